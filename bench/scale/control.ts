@@ -44,14 +44,25 @@ export interface ApiFigures {
   readonly conflicts: number;
   /** RaftClusters whose status says that they are ready. */
   readonly ready: number;
+  /** Events that tell of a removal. */
+  readonly removalEvents: number;
+}
+
+export interface Scaling {
+  readonly clusters: readonly number[];
+  readonly to: number;
+  readonly every: number;
 }
 
 /** The fake API server: what it was asked, and how a StatefulSet is scaled down. */
 export const api = {
   figures: async (): Promise<ApiFigures> => control(ports.api, '/control/figures'),
   /** Scales these clusters down, one `every` so many milliseconds. */
-  scaleDown: async (scaling: { readonly clusters: readonly number[]; readonly to: number; readonly every: number }) =>
-    control<object>(ports.api, '/control/scale-down', scaling),
+  scaleDown: async (scaling: Scaling) => control<object>(ports.api, '/control/scale-down', scaling),
+  /** Brings them back to five voters. */
+  restore: async (scaling: Scaling) => control<object>(ports.api, '/control/restore', scaling),
+  /** When the last of their statuses told of the new size as proven; null: not all have. */
+  proven: async (scaling: Scaling) => control<{ readonly at: number | null }>(ports.api, '/control/proven', scaling),
   /** When the last pod of each cluster that was scaled down had gone, by its number. */
   gone: async (): Promise<Counts> => control(ports.api, '/control/gone'),
 };
@@ -74,8 +85,11 @@ export interface StoreFigures {
 /** The fake store: who dies, and what was removed. */
 export const store = {
   figures: async (): Promise<StoreFigures> => control(ports.storeControl, '/control/figures'),
+  /** The longest that a member went without a question after its first. Milliseconds. */
+  longestPause: async () => (await control<{ readonly pause: number }>(ports.storeControl, '/control/pause')).pause,
   kill: async (nodes: readonly (readonly [cluster: number, ordinal: number])[]) =>
     control<object>(ports.storeControl, '/control/kill', nodes),
+  revive: async (cluster: number) => control<object>(ports.storeControl, '/control/revive', { cluster }),
   /** Since it was asked the last time. */
   removals: async (): Promise<readonly Removal[]> => control(ports.storeControl, '/control/removals'),
 };

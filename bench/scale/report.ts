@@ -7,25 +7,29 @@ const rows: readonly (readonly [title: string, of: (lane: Lane) => number, unit:
   ['start until all are looked at', figure('start'), 's'],
   ['at rest: processor time a minute', figure('processor'), 's'],
   ['at rest: members asked a minute', figure('asked'), ''],
+  ['longest that a member was not asked', figure('pause'), 's'],
   ['at rest: memory (RSS)', figure('memory'), 'MB'],
   ['memory at most until then', figure('peak'), 'MB'],
   ['slowest /livez', figure('livez'), 'ms'],
   ['/metrics', figure('scrape'), 'ms'],
+  ['slowest /livez meanwhile', figure('livezScraped'), 'ms'],
   ['due to DELETE, median', ({ late }) => median(late), 'ms'],
   [
     'due to DELETE, 99 of 100 within',
     ({ late }) => late.toSorted((a, b) => a - b)[Math.floor(late.length * 0.99)] ?? Number.NaN,
     'ms',
   ],
-  ['removals sent early', ({ late }) => late.filter((milliseconds) => milliseconds < 0).length, ''],
+  ['removals sent early', figure('early'), ''],
+  ['at once: removals', figure('removals'), ''],
   ['at once: due to the last one done', figure('seconds'), 's'],
+  ['at once: due to the last one proven', figure('proven'), 's'],
   ['at once: removals missing', figure('missing'), ''],
   ['at once: two under way in one cluster', figure('overlaps'), ''],
-  ['at once: live voters removed', figure('wrong'), ''],
+  ['live voters removed', figure('wrong'), ''],
   ['a removal: processor time', figure('processorEach'), 'ms'],
   ['a removal: requests to the store', figure('requestsEach'), ''],
   ['a removal: writes of the status', figure('writesEach'), ''],
-  ['events recorded', figure('events'), ''],
+  ['events of removals lost', figure('untold'), ''],
   ['memory at most, with the removals', figure('highest'), 'MB'],
 ];
 
@@ -42,13 +46,14 @@ export function printFigures(clusters: number, lanes: ReadonlyMap<Contestant, re
     rows.map(([name, of, unit]) => {
       const each = [...lanes.values()].map((found) => said(found.map(of), unit)).join(' | ');
       const ratio = peer ? median(ours.map(of)) / median(peer.map(of)) : Number.NaN;
-      return [name, Number.isFinite(ratio) ? `${each} | ratio ${ratio.toFixed(1)}` : each];
+      return [name, Number.isFinite(ratio) ? `${each} | ratio ${ratio.toFixed(2)}` : each];
     }),
   );
 }
 
 function said(values: readonly number[], unit: string): string {
-  const short = (value: number): string => value.toFixed(Math.abs(value) < 10 ? 1 : 0);
+  if (values.every(Number.isNaN)) return '-';
+  const short = (value: number): string => String(value < 100 ? Number(value.toPrecision(3)) : Math.round(value));
   const spread = values.length > 1 ? ` (${short(Math.min(...values))} to ${short(Math.max(...values))})` : '';
   return `${short(median(values))}${spread} ${unit}`.trim();
 }

@@ -11,7 +11,7 @@ import { raftCluster } from '../objects/raft-cluster.ts';
 import { discovery } from './discovery.ts';
 import { Frames } from './frames.ts';
 import { Kind } from './kind.ts';
-import { scaleDown } from './scale-down.ts';
+import { restore, scaleDown } from './scale-down.ts';
 import { refusal, Statuses } from './statuses.ts';
 import type { Answer } from './statuses.ts';
 
@@ -28,6 +28,7 @@ for (let cluster = 0; cluster < Number(size); cluster++) clusters.put(keyOf(clus
 const statuses = new Statuses(clusters);
 const requests: Record<string, number> = {};
 const gone: Record<string, number> = {};
+let removalEvents = 0;
 
 setInterval(() => Object.values(kinds).forEach((kind) => kind.markAll()), bookmarkEvery);
 
@@ -71,17 +72,26 @@ function count(what: string): void {
 
 /** Events are taken, and forgotten. */
 function recorded(method: string | undefined, body: string): Answer {
-  const event = JSON.parse(body) as { readonly metadata?: object };
+  const event = JSON.parse(body) as { readonly metadata?: object; readonly action?: string };
+  if (event.action === 'RemoveVoter') removalEvents++;
   const metadata = { name: 'event', ...event.metadata, uid: randomUUID(), resourceVersion: '1' };
   return [method === 'POST' ? 201 : 200, { apiVersion: 'events.k8s.io/v1', kind: 'Event', ...event, metadata }];
 }
 
 function controlled(path: string, body: string): object {
   if (path === '/control/gone') return gone;
-  if (path === '/control/figures') return { requests, ...statuses.counts() };
+  if (path === '/control/figures') return { requests, removalEvents, ...statuses.counts() };
   const { clusters: those, to, every } = JSON.parse(body) as { clusters: number[]; to: number; every: number };
+  if (path === '/control/proven')
+    return {
+      at: statuses.provenAt(
+        those.map((cluster) => keyOf(cluster)),
+        to,
+      ),
+    };
   those.forEach((cluster, index) => {
-    setTimeout(() => void scaleDown(sets, pods, cluster, to).then((at) => (gone[cluster] = at)), index * every);
+    if (path === '/control/restore') setTimeout(() => void restore(sets, pods, cluster), index * every);
+    else setTimeout(() => void scaleDown(sets, pods, cluster, to).then((at) => (gone[cluster] = at)), index * every);
   });
   return {};
 }

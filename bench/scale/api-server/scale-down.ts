@@ -2,7 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { now } from '../clock.ts';
 import { store } from '../control.ts';
-import { keyOf } from '../objects/numbering.ts';
+import { keyOf, podsEach } from '../objects/numbering.ts';
+import { pod as newPod } from '../objects/pod.ts';
+import { statefulSet } from '../objects/stateful-set.ts';
 import type { Kind } from './kind.ts';
 
 /** From the first sign of a pod’s end until it is gone. Milliseconds. */
@@ -33,6 +35,23 @@ export async function scaleDown(sets: Kind, pods: Kind, cluster: number, to: num
   const status = { observedGeneration: generation, ...Object.fromEntries(counts.map((count) => [count, to])) };
   sets.put(key, { ...wanted, status: { ...before.status, ...status } });
   return gone;
+}
+
+/** Gives a set that was scaled down all its pods again, and each its vote. */
+export async function restore(sets: Kind, pods: Kind, cluster: number): Promise<void> {
+  const key = keyOf(cluster);
+  const before = sets.get(key) as Set | undefined;
+  if (!before) throw new Error(`no StatefulSet ${key}`);
+  const generation = before.metadata.generation + 1;
+  const { metadata, status, ...whole } = statefulSet(cluster) as Set;
+  sets.put(key, {
+    ...whole,
+    metadata: { ...metadata, generation },
+    status: { ...status, observedGeneration: generation },
+  });
+  await store.revive(cluster);
+  for (let ordinal = before.spec.replicas; ordinal < podsEach; ordinal++)
+    pods.put(keyOf(cluster, ordinal), newPod(cluster, ordinal), 'ADDED');
 }
 
 function changePod(pods: Kind, key: string, type: 'MODIFIED' | 'DELETED'): void {

@@ -1,8 +1,15 @@
+import { now } from '../clock.ts';
 import type { Kind, KubeObject } from './kind.ts';
 
 interface Condition {
   readonly type: string;
   readonly status: string;
+}
+
+interface Status {
+  readonly conditions?: readonly Condition[];
+  readonly voters?: number;
+  readonly removal?: object;
 }
 
 export type Answer = readonly [status: number, body: object];
@@ -16,6 +23,8 @@ export function refusal(code: number, reason: string, message: string, name?: st
 export class Statuses {
   readonly #clusters: Kind;
   readonly #ready = new Set<string>();
+  /** How many voters each had when it last told of no removal in flight, and since when. */
+  readonly #sizes = new Map<string, { readonly voters: number; readonly since: number }>();
   #written = 0;
   #conflicts = 0;
 
@@ -26,6 +35,12 @@ export class Statuses {
   /** `ready`: how many RaftClusters say that they are. */
   counts(): { readonly written: number; readonly conflicts: number; readonly ready: number } {
     return { written: this.#written, conflicts: this.#conflicts, ready: this.#ready.size };
+  }
+
+  /** Since when all of these say that they have so many voters, with no removal left to prove; null: not all do. */
+  provenAt(keys: readonly string[], voters: number): number | null {
+    const sizes = keys.map((key) => this.#sizes.get(key));
+    return sizes.every((size) => size?.voters === voters) ? Math.max(...sizes.map((size) => size?.since ?? 0)) : null;
   }
 
   write(key: string, body: string): Answer {
@@ -39,7 +54,8 @@ export class Statuses {
     }
     if (JSON.stringify(object['status']) === JSON.stringify(status)) return [200, object];
     this.#written++;
-    const { conditions = [] } = status as { readonly conditions?: readonly Condition[] };
+    const { conditions = [], voters = 0, removal } = status as Status;
+    if (!removal && this.#sizes.get(key)?.voters !== voters) this.#sizes.set(key, { voters, since: now() });
     const isReady = conditions.some(({ type, status: is }) => type === 'Ready' && is === 'True');
     this.#ready[isReady ? 'add' : 'delete'](key);
     return [200, this.#clusters.put(key, { ...object, status })];

@@ -13,7 +13,7 @@ import { Processes } from '../../../test/testbed/processes.ts';
 import { now } from '../clock.ts';
 import { ask, ports } from '../control.ts';
 import { contestants, startContestant } from './contestants.ts';
-import { atRest, probed, scaledDown, scrape, untilAllLookedAt } from './phases.ts';
+import { atRest, probed, restored, scaledDown, scrape, untilAllLookedAt, untilTold } from './phases.ts';
 import type { Figures } from './phases.ts';
 
 const [name, program = '', size = '', data = '', frames = ''] = process.argv.slice(2);
@@ -22,12 +22,10 @@ if (who === undefined) throw new Error(`WHO is one of ${contestants.join(', ')}`
 const clusters = Number(size);
 const livezPath = who === 'ours' ? '/livez' : '/healthz';
 
-/** Seconds at rest: each is polled once; then once more, while /livez is asked. */
-const [rest, probing] = [60, 60];
-/** Until each has been polled once more, and nothing about it is new; its first removal may come by then, too. Milliseconds. */
-const settled = 80_000;
+/** Seconds, in which /livez is asked, until each has been polled once more and nothing about it is new; then seconds at rest. */
+const [settling, rest] = [80, 60];
 /** How many are scaled down one after the other, and how many at once. */
-const [single, mass] = [100, 1000];
+const [single, mass] = [200, 1000];
 
 const folder = mkdtempSync(join(tmpdir(), 'raftcluster-operator-lane-'));
 const processes = new Processes();
@@ -52,16 +50,21 @@ async function play(): Promise<{ readonly figures: Figures; readonly late: reado
   await serve('API server', 'api-server/main.ts', ports.api, [size, data, frames]);
   const operator = startContestant(processes, who ?? 'ours', program, folder);
   const begun = await untilAllLookedAt(operator, clusters, now());
-  await sleep(settled);
+  const answering = await probed(livezPath, settling);
   const resting = await atRest(operator, rest);
-  const answering = await probed(livezPath, probing);
-  const scraped = await scrape();
+  const scraped = await scrape(livezPath);
   const one = Array.from({ length: single }, (_, index) => index);
-  const { late, figures } = await scaledDown(operator, { clusters: one, to: 4, every: 250 });
-  const all = Array.from({ length: Math.min(mass, clusters - single) }, (_, index) => single + index);
+  const { late, figures } = await scaledDown(operator, { clusters: one, to: 4, every: 125 });
+  await restored(one);
+  const all = Array.from({ length: Math.min(mass, clusters) }, (_, index) => index);
   const atOnce = await scaledDown(operator, { clusters: all, to: 3, every: 1 });
-  const wrong = figures['wrong'] ?? 0;
-  return { figures: { ...atOnce.figures, ...begun, ...resting, ...answering, ...scraped, wrongSingle: wrong }, late };
+  const told = who === 'ours' ? await untilTold(late.length + atOnce.late.length) : {};
+  const early = [...late, ...atOnce.late].filter((milliseconds) => milliseconds < 0).length;
+  const wrong = (figures['wrong'] ?? 0) + (atOnce.figures['wrong'] ?? 0);
+  return {
+    figures: { ...atOnce.figures, ...begun, ...resting, ...answering, ...scraped, ...told, early, wrong },
+    late,
+  };
 }
 
 /** Starts one of the fake servers; resolves when it listens. */

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Managed } from '../../../test/testbed/processes.ts';
 import { now } from '../clock.ts';
 import { api, ask, ports, store } from '../control.ts';
-import type { Counts } from '../control.ts';
+import type { Counts, Scaling } from '../control.ts';
 import { podsEach, settlingDelay } from '../objects/numbering.ts';
 import { watchLivez } from './livez.ts';
 import { megabytes, processorSeconds } from './process-figures.ts';
@@ -12,7 +12,7 @@ import { megabytes, processorSeconds } from './process-figures.ts';
 export type Figures = Readonly<Record<string, number>>;
 
 /** Milliseconds. */
-const patience = { start: 600_000, removals: 180_000, report: 15_000 } as const;
+const patience = { start: 600_000, removals: 180_000, report: 90_000, events: 30_000 } as const;
 const pause = 100;
 
 /** From the start until every RaftCluster says that it is ready. */
@@ -39,6 +39,7 @@ export async function atRest(operator: Managed, seconds: number): Promise<Figure
   return {
     processor: (processorSeconds(operator) - before.processor) / minutes,
     asked: asked / minutes,
+    pause: (await store.longestPause()) / 1000,
     memory: memory.toSorted((a, b) => a - b)[memory.length >> 1] ?? Number.NaN,
     peak: megabytes(operator, 'VmHWM'),
   };
@@ -51,11 +52,13 @@ export async function probed(livezPath: string, seconds: number): Promise<Figure
   return { livez: await slowest() };
 }
 
-export async function scrape(): Promise<Figures> {
+export async function scrape(livezPath: string): Promise<Figures> {
+  const slowest = watchLivez(livezPath);
   const start = now();
-  const { status, text } = await ask(ports.metrics, '/metrics');
+  const { status } = await ask(ports.metrics, '/metrics');
+  const figures = { scrape: now() - start, livezScraped: await slowest() };
   if (status !== 200) throw new Error(`/metrics answered ${status}`);
-  return { scrape: now() - start, scraped: text.length / 1024 };
+  return figures;
 }
 
 /**
@@ -64,7 +67,7 @@ export async function scrape(): Promise<Figures> {
  */
 export async function scaledDown(
   operator: Managed,
-  scaling: { readonly clusters: readonly number[]; readonly to: number; readonly every: number },
+  scaling: Scaling,
 ): Promise<{ readonly late: readonly number[]; readonly figures: Figures }> {
   const { clusters, to, every } = scaling;
   const wanted = clusters.length * (podsEach - to);
@@ -75,9 +78,7 @@ export async function scaledDown(
   while ((await store.figures()).removed < before.store.removed + wanted && now() < latest) await sleep(pause);
   const removals = await store.removals();
   const gone = await api.gone();
-  // The last statuses; the peer says that all is well only with its next poll.
-  const reported = now() + patience.report;
-  while ((await api.figures()).ready < before.api.ready && now() < reported) await sleep(pause);
+  const provenAt = await untilProven(scaling);
   const after = { processor: processorSeconds(operator), api: await api.figures(), store: await store.figures() };
   const dueAt = (cluster: number): number => (gone[cluster] ?? Number.NaN) + settlingDelay * 1000;
   const end = Math.max(...removals.map(({ doneAt }) => doneAt));
@@ -89,13 +90,37 @@ export async function scaledDown(
       wrong: removals.filter(({ wasDead }) => !wasDead).length,
       overlaps: after.store.overlaps - before.store.overlaps,
       seconds: (end - Math.max(...clusters.map(dueAt))) / 1000,
+      proven: (provenAt - Math.max(...clusters.map(dueAt))) / 1000,
+      removals: removals.length,
       processorEach: each((after.processor - before.processor) * 1000),
       requestsEach: each(sum(after.store.requests) - sum(before.store.requests)),
       writesEach: each(after.api.written - before.api.written),
-      events: (after.api.requests['POST events'] ?? 0) - (before.api.requests['POST events'] ?? 0),
       highest: megabytes(operator, 'VmHWM'),
     },
   };
+}
+
+/** Each removal has an event for its beginning and one for its end: how many of them never come. */
+export async function untilTold(removals: number): Promise<Figures> {
+  const missing = async (): Promise<number> => 2 * removals - (await api.figures()).removalEvents;
+  const latest = now() + patience.events;
+  while ((await missing()) > 0 && now() < latest) await sleep(pause);
+  return { untold: await missing() };
+}
+
+/** Gives these clusters five voters again, and waits until their statuses say so. */
+export async function restored(clusters: readonly number[]): Promise<void> {
+  const scaling = { clusters, to: podsEach, every: 10 };
+  await api.restore(scaling);
+  await untilProven(scaling);
+}
+
+async function untilProven(scaling: Scaling): Promise<number> {
+  for (const latest = now() + patience.report; now() < latest; await sleep(pause)) {
+    const { at } = await api.proven(scaling);
+    if (at !== null) return at;
+  }
+  throw new Error(`not all statuses tell of ${scaling.to} voters after ${patience.report / 1000} s`);
 }
 
 function viewsIn(requests: Counts): number {

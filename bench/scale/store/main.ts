@@ -52,6 +52,7 @@ const nodes = createServer({ noDelay: true }, (socket) => {
 
 function serve(socket: Socket, state: ClusterState, self: number, method: string, path: string): void {
   count(`${method} ${path.replace(/nodes\/.*/, 'nodes/{id}')}`);
+  state.ask(self);
   const id = /^\/api\/v1\/cluster\/nodes\/(.+)$/.exec(path)?.[1];
   if (method === 'DELETE' && id !== undefined) remove(socket, state, self, id);
   else if (method === 'GET' && path === '/api/v1/cluster') answer(socket, 200, view(state, self));
@@ -86,16 +87,23 @@ function remove(socket: Socket, state: ClusterState, self: number, id: string): 
 const control = createHttpServer((request, response) => {
   const reply = (body: object): void => void response.end(JSON.stringify(body));
   if (request.url === '/control/figures') return reply({ requests, overlaps, removed });
+  if (request.url === '/control/pause')
+    return reply({ pause: states.values().reduce((most, { longestPause }) => Math.max(most, longestPause), 0) });
   if (request.url === '/control/removals') {
     reply(removals);
     removals = [];
     return;
   }
-  void kill(request).then(reply);
+  void (request.url === '/control/revive' ? revive : kill)(request).then(reply);
 });
 
 async function kill(request: IncomingMessage): Promise<object> {
   for (const [cluster, ordinal] of (await json(request)) as readonly [number, number][]) stateOf(cluster).kill(ordinal);
+  return {};
+}
+
+async function revive(request: IncomingMessage): Promise<object> {
+  stateOf(((await json(request)) as { readonly cluster: number }).cluster).revive();
   return {};
 }
 

@@ -3,18 +3,22 @@ import { podsEach } from '../objects/numbering.ts';
 /** Without a leader until the others have chosen one. Milliseconds. */
 const election = 2000;
 const heartbeatEvery = 5000;
+const everybody = Array.from({ length: podsEach }, (_, ordinal) => ordinal);
 const started = Date.now();
 
 /** One cluster of the fake store. Two entries a second are written and committed at once. */
 export class ClusterState {
   readonly number: number;
   /** By ordinal. */
-  voters: readonly number[] = Array.from({ length: podsEach }, (_, ordinal) => ordinal);
+  voters: readonly number[] = everybody;
   leader: number | undefined;
   term: number;
   /** Removals under way. */
   removing = 0;
   readonly #died = new Map<number, number>();
+  /** When each was asked last. */
+  readonly #asked = new Map<number, number>();
+  #longestPause = 0;
   #changes = 0;
 
   constructor(number: number) {
@@ -25,6 +29,17 @@ export class ClusterState {
 
   get lastIndex(): number {
     return 1000 + ((this.number * 13) % 5000) + this.#changes + Math.floor((Date.now() - started) / 500);
+  }
+
+  /** Between two questions to one node, or since the last. Milliseconds. */
+  get longestPause(): number {
+    return Math.max(this.#longestPause, Date.now() - Math.min(...this.#asked.values()));
+  }
+
+  ask(ordinal: number): void {
+    const now = Date.now();
+    this.#longestPause = Math.max(this.#longestPause, now - (this.#asked.get(ordinal) ?? now));
+    this.#asked.set(ordinal, now);
   }
 
   isDead(ordinal: number): boolean {
@@ -47,6 +62,13 @@ export class ClusterState {
       this.term++;
       this.#changes++;
     }, election);
+  }
+
+  /** All run and vote again. */
+  revive(): void {
+    this.#died.clear();
+    this.voters = everybody;
+    this.#changes++;
   }
 
   /** False: the voters that are left alive are too few to agree on it. */
