@@ -4,6 +4,11 @@ import { ChunkReader, NotHttp } from './http-chunk-reader.ts';
 /** Bytes of status line and headers, as Node.js allows them. */
 const largestHead = 16_384;
 
+const endOfHead = Buffer.from('\r\n\r\n');
+/** After a 101 another protocol would be spoken. */
+const statusLine = /^HTTP\/1\.[01] (?!101)[1-5]\d\d(?: |\r\n|$)/;
+const headerLine = /\r\n[!#$%&'*+.^`|~\w-]+:[^\r\n\0]*/y;
+
 /** The body has more bytes than allowed. */
 export class TooLarge extends Error {
   override readonly name = 'TooLarge';
@@ -40,7 +45,7 @@ export class AnswerReader {
   read(piece: Buffer): HttpAnswer | undefined {
     if (this.#framing !== undefined) return this.#readBody(piece, this.#framing) ? this.#answer() : undefined;
     const bytes = this.#rest === undefined ? piece : Buffer.concat([this.#rest, piece]);
-    const end = bytes.indexOf('\r\n\r\n');
+    const end = bytes.indexOf(endOfHead);
     if (end > largestHead || (end === -1 && bytes.length > largestHead)) throw new NotHttp('The head is too large');
     if (end === -1) {
       if (!'HTTP/1.'.startsWith(bytes.toString('latin1', 0, 7))) throw new NotHttp('This is no HTTP/1.1');
@@ -60,22 +65,23 @@ export class AnswerReader {
   }
 
   #readHead(head: string): void {
-    const [first = '', ...lines] = head.split('\r\n');
-    const [, minor, status] = /^HTTP\/1\.([01]) ([1-5]\d\d)(?: |$)/.exec(first) ?? [];
-    if (status === undefined || status === '101') throw new NotHttp('This is no HTTP/1.1');
+    if (!statusLine.test(head)) throw new NotHttp('This is no HTTP/1.1');
     const headers: Record<string, string> = {};
-    for (const line of lines) {
-      const [, name, value] = /^([!#$%&'*+.^`|~\w-]+):[ \t]*([^\r\n\0]*)$/.exec(line) ?? [];
-      if (name === undefined || value === undefined) throw new NotHttp('A header cannot be read');
-      const key = name.toLowerCase();
-      const text = value.trimEnd();
+    for (let at = head.indexOf('\r\n'); at !== -1 && at < head.length; at = headerLine.lastIndex) {
+      headerLine.lastIndex = at;
+      if (!headerLine.test(head)) throw new NotHttp('A header cannot be read');
+      const colon = head.indexOf(':', at);
+      const key = head.slice(at + 2, colon).toLowerCase();
+      let start = colon + 1;
+      while (head[start] === ' ' || head[start] === '\t') start++;
+      const text = head.slice(start, headerLine.lastIndex).trimEnd();
       const isFraming = key === 'content-length' || key === 'transfer-encoding';
       if (isFraming && headers[key] !== undefined) throw new NotHttp('The length is told twice');
       headers[key] ??= text;
     }
-    this.#status = Number(status);
+    this.#status = Number(head.slice(9, 12));
     this.#headers = headers;
-    this.#isLast = minor === '0' || /\bclose\b/i.test(headers['connection'] ?? '');
+    this.#isLast = head[7] === '0' || /\bclose\b/i.test(headers['connection'] ?? '');
   }
 
   #framingOf({ 'transfer-encoding': encoding, 'content-length': length }: Readonly<Record<string, string>>): Framing {
@@ -109,7 +115,7 @@ export class AnswerReader {
   }
 
   #answer(): HttpAnswer {
-    const [first] = this.#pieces;
+    const first = this.#pieces[0];
     const body = first !== undefined && this.#pieces.length === 1 ? first : Buffer.concat(this.#pieces);
     return { status: this.#status, headers: this.#headers, body };
   }

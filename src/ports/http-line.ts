@@ -124,12 +124,12 @@ export class Line implements WireEnd {
   }
 
   /** The server, or the way to it, ended the connection. */
-  lost(error: Error = new errors.SocketError('other side closed')): void {
+  lost(error?: Error): void {
     const exchange = this.#current;
     if (exchange && this.#isDoubtful) return this.#connectAnew();
     const answer = exchange?.reader.end();
     if (exchange && answer) this.#succeed(exchange, answer);
-    else if (exchange) exchange.fail(error);
+    else if (exchange) exchange.fail(error ?? new errors.SocketError('other side closed'));
     else this.#hangUp();
   }
 
@@ -179,22 +179,16 @@ export class Line implements WireEnd {
   }
 }
 
-function textOf({
-  origin,
-  method,
-  path,
-  headers: { host = new URL(origin).host, ...headers } = {},
-  body,
-}: HttpRequest) {
-  const all = {
-    host,
-    connection: 'keep-alive',
-    ...headers,
-    ...(body !== undefined && { 'content-length': String(Buffer.byteLength(body)) }),
-  };
-  const lines = Object.entries(all).map(([name, value]) => `${name}: ${value}`);
-  const head = [`${method} ${path} HTTP/1.1`, ...lines];
-  if (!head.every((line) => /^[\t\x20-\x7e]+$/.test(line)))
-    throw new errors.InvalidArgumentError('A header cannot be sent');
-  return `${head.join('\r\n')}\r\n\r\n${body ?? ''}`;
+function textOf({ origin, method, path, headers = {}, body }: HttpRequest): string {
+  const host = headers['host'] ?? new URL(origin).host;
+  let head = `${method} ${sendable(path)} HTTP/1.1\r\nhost: ${sendable(host)}\r\nconnection: keep-alive\r\n`;
+  for (const name in headers) if (name !== 'host') head += `${sendable(name)}: ${sendable(headers[name] ?? '')}\r\n`;
+  return body === undefined ? `${head}\r\n` : `${head}content-length: ${Buffer.byteLength(body)}\r\n\r\n${body}`;
+}
+
+const unsendable = /[^\t\x20-\x7e]/;
+
+function sendable(text: string): string {
+  if (unsendable.test(text)) throw new errors.InvalidArgumentError('A header cannot be sent');
+  return text;
 }

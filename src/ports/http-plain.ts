@@ -1,5 +1,7 @@
 import { errors } from 'undici';
+import { AbortWatch } from './abort-watch.ts';
 import type { Clock } from './clock.ts';
+import { endOfTurn } from './end-of-turn.ts';
 import type { HttpAnswer, HttpRequest, NotSent } from './http.ts';
 import { TooLarge } from './http-answer-reader.ts';
 import { failure, toHttpError } from './http-failure.ts';
@@ -31,7 +33,7 @@ export class PlainHttp {
     this.#connectTimeout = connectTimeout;
   }
 
-  async send(request: HttpRequest): Promise<HttpAnswer> {
+  send(request: HttpRequest): Promise<HttpAnswer> {
     return this.#exchange(request, () => this.#lines.get(request.origin) ?? this.#open(request.origin));
   }
 
@@ -63,25 +65,26 @@ export class PlainHttp {
     const { timeout, signal, maxBytes } = request;
     let exchange: Exchange | undefined;
     let line: Line | undefined;
-    const abort = (): void => exchange?.fail(signal?.reason);
     const deadline = this.#clock.after(timeout, () => {
       exchange?.fail(new DOMException(`Not done within ${timeout} ms`, 'TimeoutError'));
     });
-    signal?.addEventListener('abort', abort);
+    const watch = new AbortWatch(signal, () => exchange?.fail(signal?.reason));
     try {
       if (this.#isClosed) throw new errors.ClientDestroyedError();
       signal?.throwIfAborted();
       exchange = new Exchange(request);
       line = lineFor();
       line.ask(exchange);
-      return await exchange.answer;
+      const answer = await exchange.answer;
+      await endOfTurn();
+      return answer;
     } catch (error) {
       if (exchange) line?.giveUp(exchange);
       if (error instanceof TooLarge) throw failure('tooLarge', request, undefined, `more than ${maxBytes} bytes`);
       throw toHttpError(error, request, exchange?.isWritten ?? false);
     } finally {
       deadline.cancel();
-      signal?.removeEventListener('abort', abort);
+      watch.end();
     }
   }
 

@@ -1,5 +1,7 @@
 import { Client, type Dispatcher } from 'undici';
+import { AbortWatch } from './abort-watch.ts';
 import type { Clock } from './clock.ts';
+import { endOfTurn } from './end-of-turn.ts';
 import type {
   CreateHttpClient,
   HttpAnswer,
@@ -53,7 +55,7 @@ class UndiciHttpClient implements HttpClient {
     this.#plain = this.#single && !options.proxy ? new PlainHttp(clock, { connectTimeout, keep }) : undefined;
   }
 
-  async send(request: HttpRequest): Promise<HttpAnswer> {
+  send(request: HttpRequest): Promise<HttpAnswer> {
     return this.#plainFor(request)?.send(request) ?? this.#exchange(request, new Flight());
   }
 
@@ -108,20 +110,21 @@ class UndiciHttpClient implements HttpClient {
   async #exchange(request: HttpRequest, flight: Flight): Promise<HttpAnswer> {
     const { timeout, signal } = request;
     const whole = new WholeAnswer(this.#named(request), flight);
-    const abort = (): void => whole.fail(signal?.reason);
     const deadline = this.#clock.after(timeout, () => {
       whole.fail(new DOMException(`Not done within ${timeout} ms`, 'TimeoutError'));
     });
-    signal?.addEventListener('abort', abort);
+    const watch = new AbortWatch(signal, () => whole.fail(signal?.reason));
     try {
       signal?.throwIfAborted();
       this.#agent.dispatch(toUndici(request), whole);
-      return await whole.answer;
+      const answer = await whole.answer;
+      await endOfTurn();
+      return answer;
     } catch (error) {
       throw error instanceof Refusal ? error : this.#toHttpError(error, request, flight);
     } finally {
       deadline.cancel();
-      signal?.removeEventListener('abort', abort);
+      watch.end();
     }
   }
 

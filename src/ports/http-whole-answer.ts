@@ -68,7 +68,9 @@ export class WholeAnswer implements Dispatcher.DispatchHandler {
 /** Of a repeated header the first. */
 export function flatten(headers: Headers): Record<string, string> {
   const first: Record<string, string> = {};
-  for (const [name, value = ''] of Object.entries(headers))
-    first[name] = typeof value === 'string' ? value : (value[0] ?? '');
+  for (const name in headers) {
+    const value = headers[name];
+    first[name] = typeof value === 'string' ? value : (value?.[0] ?? '');
+  }
   return first;
 }

@@ -18,6 +18,19 @@ test('does not act after it was cancelled', async () => {
   expect(acted).toBe(false);
 });
 
+test('a timer does not wait for a later one that was set before it, nor is one lost that an action sets', async () => {
+  const order: string[] = [];
+  const late = clock.after(3_600_000, () => order.push('late'));
+  await new Promise<void>((resolve) => {
+    clock.after(2, () => {
+      order.push('early');
+      clock.after(0, resolve);
+    });
+  });
+  late.cancel();
+  expect(order).toEqual(['early']);
+});
+
 test('does not take a delay beyond the range of setTimeout for none', async () => {
   let acted = false;
   const timer = clock.after(2 ** 31, () => (acted = true));

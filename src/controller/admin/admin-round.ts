@@ -1,5 +1,6 @@
 import type { Reading, ReadResult } from '../../membership/evidence.ts';
 import type { RoundNeeds } from '../../membership/round.ts';
+import { AbortWatch } from '../../ports/abort-watch.ts';
 import type { Clock, Timer } from '../../ports/clock.ts';
 
 /** Before a pod is asked that has been asked twice already. Milliseconds. */
@@ -67,14 +68,13 @@ class Round<Pod extends RoundPod> {
 
   async run(): Promise<readonly Reading[]> {
     const { signal, first } = this.#options;
-    const stop = (): void => this.#ended.resolve();
-    signal.addEventListener('abort', stop, { once: true });
+    const watch = new AbortWatch(signal, () => this.#ended.resolve());
     if (!this.#startAlone(first)) this.#startOthers();
     try {
       await this.#ended.promise;
       return this.#readings;
     } finally {
-      signal.removeEventListener('abort', stop);
+      watch.end();
       for (const timer of [this.#end?.timer, this.#waiting, this.#weighing]) timer?.cancel();
       // Who still hangs is given up, so that the next round does not wait behind this one's request.
       if (this.#asking.size > 0) this.#late.abort();

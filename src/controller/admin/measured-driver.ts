@@ -17,7 +17,7 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
   const { handOver, admit } = driver;
   return {
     ...driver,
-    read: async (node, closely) => timed('read', async () => driver.read(node, closely)),
+    read: (node, closely) => timed('read', () => driver.read(node, closely)),
     mayRemove: async (node) => timed('mayRemove', async () => driver.mayRemove(node)),
     remove: async (node, id, mayStillSend) => timed('remove', async () => driver.remove(node, id, mayStillSend)),
     ...(handOver && {

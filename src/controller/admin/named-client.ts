@@ -4,7 +4,7 @@ import type { HttpClient, HttpRequest } from '../../ports/http.ts';
 export function namedClient(client: HttpClient, name: string): HttpClient {
   const named = (request: HttpRequest): HttpRequest => ({ ...request, headers: { ...request.headers, host: name } });
   return {
-    send: async (request) => client.send(named(request)),
+    send: (request) => client.send(named(request)),
     sendNow: async (request, mayStillSend) => client.sendNow(named(request), mayStillSend),
     stream: async (request) => client.stream(named(request)),
     close: async () => client.close(),

@@ -1,0 +1,16 @@
+import { getEventListeners } from 'node:events';
+
+import { expect, test } from '@jest/globals';
+
+import { AbortWatch } from '../../src/ports/abort-watch.ts';
+
+test('acts when the signal aborts, unless it has ended, and leaves no listener behind', () => {
+  const stop = new AbortController();
+  const acted: string[] = [];
+  const [ended, kept] = ['ended', 'kept'].map((name) => new AbortWatch(stop.signal, () => void acted.push(name)));
+  ended?.end();
+  stop.abort();
+  kept?.end();
+  expect(acted).toEqual(['kept']);
+  expect(getEventListeners(stop.signal, 'abort')).toEqual([]);
+});
