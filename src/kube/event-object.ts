@@ -21,14 +21,14 @@ const longestInstance = 128;
 /** An event as the API server takes it (`events.k8s.io/v1`). */
 export function toEventObject(
   { note, regarding, type, reason, action }: EventNote,
-  { name, firstWall, ...repeats }: Repeats & { readonly name: string; readonly firstWall: number },
+  repeats: Repeats & { readonly name: string; readonly firstWall: number },
   { controller, instance }: Reporter,
 ): Writable {
   return {
     apiVersion: 'events.k8s.io/v1',
     kind: 'Event',
-    metadata: { namespace: regarding.namespace, name },
-    eventTime: formatMicroTime(firstWall),
+    metadata: { namespace: regarding.namespace, name: repeats.name },
+    eventTime: formatMicroTime(repeats.firstWall),
     reportingController: controller,
     reportingInstance: cut(instance, longestInstance),
     type,
@@ -47,8 +47,8 @@ export function toSeries({ count, lastWall }: Repeats): object {
 
 /** At most `limit` bytes of UTF-8, ending in an ellipsis where something is missing. */
 function cut(text: string, limit: number): string {
+  if (Buffer.byteLength(text) <= limit) return text;
   const bytes = new TextEncoder().encode(text);
-  if (bytes.length <= limit) return text;
   const ellipsis = '…';
   const room = limit - new TextEncoder().encode(ellipsis).length;
   // A character that is cut in two decodes to U+FFFD or, in streaming mode, to nothing.

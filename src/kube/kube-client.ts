@@ -167,7 +167,7 @@ export class KubeClient {
   async #call(method: HttpRequest['method'], resource: Resource, target: Target, call: Call): Promise<KubeObject> {
     const what = `${method} ${describeTarget(resource, target)}`;
     const answer = await this.#send(what, method, resource, target, call);
-    const object = parse(answer.body);
+    const object = parse(answer.body, resource);
     if (isVersioned(object)) return object;
     throw new KubeError('internal', `${what}: the answer is no object of the API: is this an API server?`);
   }
@@ -202,9 +202,12 @@ function contentType(method: HttpRequest['method']): Record<string, string> {
   };
 }
 
-function parse(body: Uint8Array): unknown {
+const utf8 = new TextDecoder();
+
+function parse(body: Uint8Array, { abridge }: Resource): unknown {
   try {
-    return JSON.parse(new TextDecoder().decode(body));
+    const text = utf8.decode(body);
+    return JSON.parse(abridge?.(text) ?? text);
   } catch {
     // The parser's message quotes the body, which may be a Secret.
     return undefined;

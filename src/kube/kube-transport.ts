@@ -92,37 +92,27 @@ export class KubeTransport {
   async #try<A extends { readonly status: number }>(request: KubeRequest, send: Send<A>, fresh: boolean): Promise<A> {
     const { headers, tls } = await this.#credentials(request, fresh);
     try {
-      const answer = await this.#counted(
-        async () => send(this.#clients.with(tls), this.#toHttp(request, headers)),
-        request,
-      );
+      const answer = await send(this.#clients.with(tls), this.#toHttp(request, headers));
+      this.#count(request, String(answer.status));
       this.#isTlsDoubtful = false;
       return answer;
     } catch (error) {
+      this.#count(request, '<error>');
       this.#isTlsDoubtful = error instanceof HttpError && error.code === 'tls';
       throw error;
     }
   }
 
-  async #counted<A extends { readonly status: number }>(send: () => Promise<A>, request: KubeRequest): Promise<A> {
-    const host = this.#host;
-    const count = (code: string): void =>
-      this.#metrics.count('rest_client_requests_total', { code, method: request.method, host });
-    try {
-      const answer = await send();
-      count(String(answer.status));
-      return answer;
-    } catch (error) {
-      count('<error>');
-      throw error;
-    }
+  #count({ method }: KubeRequest, code: string): void {
+    this.#metrics.count('rest_client_requests_total', { code, method, host: this.#host });
   }
 
   #toHttp(request: KubeRequest, authorization: Authorization['headers']): HttpRequest {
-    const { what: _, signal, ...rest } = request;
+    const { method, timeout, body, signal } = request;
     const { userAgent } = this.#connection;
     return {
-      ...rest,
+      method,
+      timeout,
       origin: this.#origin,
       path: this.#prefix + request.path,
       headers: {
@@ -132,6 +122,7 @@ export class KubeTransport {
         ...authorization,
       },
       maxBytes,
+      ...(body !== undefined && { body }),
       ...(signal === undefined ? {} : { signal }),
     };
   }

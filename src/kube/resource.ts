@@ -6,6 +6,8 @@ export interface Resource {
   readonly namespaced: boolean;
   /** Whether a watch is asked for in protobuf: `protobuf/objects.ts` knows what is wanted of it. */
   readonly isWatchedInProtobuf?: boolean;
+  /** Takes what nobody reads out of the JSON of an answer or an event, before it is parsed. */
+  readonly abridge?: (json: string) => string;
 }
 
 /** The kinds that the operator reads or writes besides its own. */
@@ -65,16 +67,20 @@ export interface Target {
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>;
 
 /** Path and query of a request, encoded. */
-export function pathOf(resource: Resource, target: Target, query: Query = {}): string {
-  const root = resource.group === '' ? ['api'] : ['apis', resource.group];
-  const scope = resource.namespaced && target.namespace !== undefined ? ['namespaces', target.namespace] : [];
-  const object = [target.name, target.subresource].filter((part) => part !== undefined);
-  const path = [...root, resource.version, ...scope, resource.plural, ...object].map(encodeURIComponent).join('/');
+export function pathOf(resource: Resource, target: Target, query?: Query): string {
+  const root = resource.group === '' ? 'api' : `apis/${resource.group}`;
+  const scope = resource.namespaced && target.namespace !== undefined ? `/namespaces${step(target.namespace)}` : '';
+  const path = `${root}/${resource.version}${scope}/${resource.plural}${step(target.name)}${step(target.subresource)}`;
+  if (!query) return `/${path}`;
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries(query)) {
     if (value !== undefined) search.set(name, String(value));
   }
   return search.size === 0 ? `/${path}` : `/${path}?${search.toString()}`;
+}
+
+function step(part: string | undefined): string {
+  return part === undefined ? '' : `/${encodeURIComponent(part)}`;
 }
 
 /** `statefulsets arc/arc-writer`, `pods in arc`, `leases in all namespaces`: a target as messages name it. */

@@ -1,6 +1,8 @@
+import type { Resource } from '../resource.ts';
 import { KubeError } from '../kube-error.ts';
 
 const newline = 0x0a;
+const utf8 = new TextDecoder();
 
 /**
  * Cuts a watch stream into its JSON values, one a line, whatever pieces it arrives in. A line that is too long or no
@@ -8,12 +10,14 @@ const newline = 0x0a;
  */
 export class JsonLines {
   readonly #maxBytes: number;
+  readonly #abridge: Resource['abridge'];
   /** Pieces of the line that has not ended yet: joined once, not at every piece. */
   #pieces: Uint8Array[] = [];
   #size = 0;
 
   /** `maxBytes` bounds one line. */
-  constructor(maxBytes: number) {
+  constructor(maxBytes: number, abridge?: Resource['abridge']) {
+    this.#abridge = abridge;
     this.#maxBytes = maxBytes;
   }
 
@@ -24,7 +28,7 @@ export class JsonLines {
       this.#keep(chunk.subarray(start, end));
       start = end + 1;
       const line = this.#take();
-      if (line.trim() !== '') yield parse(line);
+      if (line.trim() !== '') yield parse(this.#abridge?.(line) ?? line);
     }
     this.#keep(chunk.subarray(start));
   }
@@ -37,8 +41,7 @@ export class JsonLines {
   }
 
   #take(): string {
-    const decoder = new TextDecoder();
-    const text = this.#pieces.map((piece) => decoder.decode(piece, { stream: true })).join('') + decoder.decode();
+    const text = utf8.decode(this.#pieces.length === 1 ? this.#pieces[0] : Buffer.concat(this.#pieces));
     this.#pieces = [];
     this.#size = 0;
     return text;

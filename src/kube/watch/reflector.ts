@@ -218,7 +218,7 @@ export class Reflector<T extends Identified> {
       watchdog.feed(this.#patience);
       this.#hear();
       if (version !== undefined) this.#report(undefined);
-      const events = new StreamEvents(maxEventBytes);
+      const events = new StreamEvents(maxEventBytes, this.#resource.abridge);
       for await (const chunk of stream) {
         this.#hear();
         for (const value of events.push(chunk)) this.#take(value);

@@ -1,3 +1,4 @@
+import type { Resource } from '../resource.ts';
 import { Frames } from './frames.ts';
 import { JsonLines } from './json-lines.ts';
 
@@ -7,17 +8,19 @@ import { JsonLines } from './json-lines.ts';
  */
 export class StreamEvents {
   readonly #maxBytes: number;
+  readonly #abridge: Resource['abridge'];
   #cutter: JsonLines | Frames | undefined;
 
   /** `maxBytes` bounds one event: 16 MB at most. */
-  constructor(maxBytes: number) {
+  constructor(maxBytes: number, abridge?: Resource['abridge']) {
+    this.#abridge = abridge;
     this.#maxBytes = maxBytes;
   }
 
   /** The events that end in `chunk`, as JSON has them. Throws `KubeError`. */
   push(chunk: Uint8Array): Iterable<unknown> {
     if (chunk.length === 0) return [];
-    this.#cutter ??= chunk[0] === 0 ? new Frames(this.#maxBytes) : new JsonLines(this.#maxBytes);
+    this.#cutter ??= chunk[0] === 0 ? new Frames(this.#maxBytes) : new JsonLines(this.#maxBytes, this.#abridge);
     return this.#cutter.push(chunk);
   }
 }
