@@ -18,11 +18,17 @@ const onlyWhenTrue: ReadonlySet<ConditionType> = new Set(['SizeContested', 'Reco
  * time) only when the condition's status changes; reason, message and observedGeneration are always those of `next`.
  */
 export function setCondition(previous: readonly Condition[], next: ConditionState, now: string): Condition[] {
-  const before = previous.find(({ type }) => type === next.type);
-  const others = previous.filter(({ type }) => type !== next.type);
-  if (onlyWhenTrue.has(next.type) && next.status !== 'True') return others;
-  const lastTransitionTime = before?.status === next.status ? before.lastTransitionTime : now;
-  return [...others, { ...next, lastTransitionTime }].toSorted(
-    (a, b) => conditionTypes.indexOf(a.type) - conditionTypes.indexOf(b.type),
-  );
+  const conditions: Condition[] = [];
+  for (const type of conditionTypes) {
+    const before = previous.find((known) => known.type === type);
+    const after = type === next.type ? following(before, next, now) : before;
+    if (after) conditions.push(after);
+  }
+  return conditions;
+}
+
+/** What becomes of one condition, dated as `setCondition` says; undefined: it is not listed. */
+export function following(before: Condition | undefined, next: ConditionState, now: string): Condition | undefined {
+  if (onlyWhenTrue.has(next.type) && next.status !== 'True') return undefined;
+  return { ...next, lastTransitionTime: before?.status === next.status ? before.lastTransitionTime : now };
 }

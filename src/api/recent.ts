@@ -9,10 +9,10 @@ export class Recent<K, V> {
     this.#most = most;
   }
 
-  get(key: K, workOut: () => V): V {
+  get(key: K, workOut: (key: K) => V): V {
     const known = this.#new.get(key);
     if (known !== undefined) return known;
-    const value = this.#old.get(key) ?? workOut();
+    const value = this.#old.get(key) ?? workOut(key);
     if (this.#new.size === this.#most) {
       this.#old = this.#new;
       this.#new = new Map();

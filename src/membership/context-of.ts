@@ -46,7 +46,7 @@ export function contextOf(
   const { heartbeatInterval } = traits;
   const sightings = continueSightings(before.sightings, sightedIn(scene, before.sightings), now.monotonic);
   const sightedAt = Math.max(...Array.from(sightings.values(), ({ since }) => since));
-  const isHeard = leader !== undefined && (heartbeatInterval !== null || countsBytes(leader));
+  const isHeard = sightings.size > 0 && leader !== undefined && (heartbeatInterval !== null || countsBytes(leader));
   const heard = isHeard ? hear(before.heard, leader, heartbeatInterval ?? longestSilence / 2, sightedAt) : before.heard;
   const memory: Memory = {
     ...before,
@@ -92,6 +92,7 @@ function rememberFailures(
     const { member, startedAt } = life.record;
     failures.set(member, failAgain(failures.get(member), startedAt, now.monotonic));
   }
+  if (failures.size === 0) return failures;
   const isMember = (id: string) => configuration.length === 0 || configuration.some((member) => member.id === id);
   const hasLost = (id: string) =>
     configuration.some(

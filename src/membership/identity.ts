@@ -23,7 +23,9 @@ function withNames(template: string, set: string, namespace: string): string {
 /** The places of the spec's sets to which a member's name maps, by exact comparison with what the templates give. */
 export function placesOf(name: string, settings: Settings): readonly Place[] {
   const known = placesKnown.get(settings, () => new Recent(mostNames));
-  return known.get(name, () => settings.targets.flatMap((target) => readOwn(target, name, settings.namespace) ?? []));
+  return known.get(name, () =>
+    settings.targets.map((target) => readOwn(target, name, settings.namespace)).filter((place) => place !== undefined),
+  );
 }
 
 /** Every round asks the same few names, many times over. */
@@ -32,7 +34,7 @@ const mostNames = 200;
 
 /** The place of this set whose member has that name. */
 function readOwn({ set, template }: MemberSet, name: string, namespace: string): Place | undefined {
-  const start = withNames(template, set, namespace).indexOf('{ordinal}');
+  const start = template === '{pod}' ? set.length + 1 : withNames(template, set, namespace).indexOf('{ordinal}');
   const digits = name.slice(start, start + 10).replace(/\D.*$/, '');
   // A digit of the template may follow those of the ordinal.
   for (let { length } = digits; length > 0; length--) {

@@ -35,8 +35,10 @@ export function roundNeeds(facts: Facts, settings: Settings, memory: Memory, now
   const judgement = judge(facts, settings, now);
   const { leader, views, dissents, proof, claims } = judgement;
   const claim = claims.highest;
-  const { quorumHealthy } = clusterState(facts, settings, judgement, memory.lesserClaims);
-  if (!leader) return { again: [], patience: quorumHealthy === 'False' ? lostGrace : undefined, claim };
+  if (!leader) {
+    const { quorumHealthy } = clusterState(facts, settings, judgement, memory.lesserClaims);
+    return { again: [], patience: quorumHealthy === 'False' ? lostGrace : undefined, claim };
+  }
   const reads = (pod: string) => facts.readings.filter((reading) => reading.pod === pod).length;
   const doubtful = views
     .filter(({ view, pod }) => pod !== leader.pod && dissents.get(view.memberId) !== undefined)

@@ -24,7 +24,7 @@ export const together = 100;
 export function upcomingAfter(chosen: Target | undefined, context: Context): Upcoming | undefined {
   if (context.memory.sightings.size === 0) return undefined;
   const waiting = memberTargets(context)
-    .filter(({ id }) => id !== chosen?.id)
+    .filter(({ id, sightingKey }) => id !== chosen?.id && context.memory.sightings.has(sightingKey))
     .map((target) => ({ target, at: dueAt(target, context) }))
     .filter(({ at }) => at < Infinity);
   const earliest = Math.min(...waiting.map(({ at }) => at));

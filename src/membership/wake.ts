@@ -22,7 +22,10 @@ export function wakeAt(context: Context, { opinions, memory, course }: Omit<Conc
   // Whole milliseconds: a timer adds up fractions, and may end a trace before.
   const due = Math.ceil(memory.upcoming?.at ?? Infinity);
   const settled = [
-    ...opinions.flatMap(({ refusal: { until } }) => until ?? []).map((until) => (until > now ? until : now + soonest)),
+    ...opinions
+      .map(({ refusal }) => refusal.until)
+      .filter((until) => until !== undefined)
+      .map((until) => (until > now ? until : now + soonest)),
     ...[...memory.sightings.values()].map(({ since }) => since + settings.delay),
   ];
   const moments = [

@@ -16,10 +16,10 @@ export function asMap<S extends z.ZodObject>(list: z.ZodArray<S>, key: string & 
 function differing<T>(keyOf: (entry: T) => string | number) {
   return z.superRefine<T[]>((entries, context) => {
     const seen = new Set<string | number>();
-    for (const [index, entry] of entries.entries()) {
+    entries.forEach((entry, index) => {
       const key = keyOf(entry);
       if (seen.has(key)) context.addIssue({ code: 'custom', message: `Duplicate value: ${key}`, path: [index] });
       seen.add(key);
-    }
+    });
   });
 }

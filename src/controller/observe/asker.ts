@@ -51,10 +51,12 @@ export class Asker {
 
   /** The token goes only to pods that a StatefulSet of the spec, as it is now, controls. */
   podsToAsk({ namespace, spec }: ReadableCluster): readonly AddressedPod[] {
-    return spec.members.flatMap(({ statefulSet }) => {
+    const pods: AddressedPod[] = [];
+    for (const { statefulSet } of spec.members) {
       const set = this.#caches.set(namespace, statefulSet);
-      return set ? this.#caches.podsOf(set).filter(isAddressed) : [];
-    });
+      if (set) pods.push(...this.#caches.podsOf(set).filter(isAddressed));
+    }
+    return pods;
   }
 
   /** One round. Whether the credentials may remove has time until the next one while many wait, or until a removal. */
@@ -95,10 +97,10 @@ export class Asker {
       first: whomFirst(pods, cluster, settings),
       leaderIn: (result) => leaderIn(result, pods, settings),
       isCalm,
-      ask: async (pod, late) =>
+      ask: (pod, late) =>
         access.missing === undefined
           ? access.driver.read(access.readNode(pod, late), isWeighed)
-          : { kind: 'failed', failure: 'unauthorized', message: access.missing },
+          : Promise.resolve({ kind: 'failed', failure: 'unauthorized', message: access.missing }),
       needs: (answers) => {
         if (isEnough?.(answers) === true) return { again: [], patience: undefined };
         const facts = factsOf(this.#caches, cluster, answers, access.mayRemove, isCalm);

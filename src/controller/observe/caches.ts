@@ -37,7 +37,10 @@ export class Caches {
 
   /** The RaftClusters that need facts of a StatefulSet, whether it exists or not. */
   clustersOf(namespace: string, set: string): readonly CachedCluster[] {
-    return this.#concerned.at(`${namespace}/${set}`).flatMap((name) => this.#clusters.get(namespace, name) ?? []);
+    return this.#concerned
+      .at(`${namespace}/${set}`)
+      .map((name) => this.#clusters.get(namespace, name))
+      .filter((cluster) => cluster !== undefined);
   }
 
   set(namespace: string, name: string): CachedSet | undefined {
@@ -49,13 +52,19 @@ export class Caches {
   }
 
   podsOf({ namespace, uid }: CachedSet): readonly CachedPod[] {
-    return this.#owned.at(uid).flatMap((name) => this.#pods.get(namespace, name) ?? []);
+    return this.#owned
+      .at(uid)
+      .map((name) => this.#pods.get(namespace, name))
+      .filter((pod) => pod !== undefined);
   }
 
   /** To be told of every event of a RaftCluster. */
   indexCluster(event: StoreEvent<CachedCluster>): void {
     const { name } = event.object;
     const { before, after } = turnOf(event);
+    // Only the sets of decommissioned members are known by the status.
+    if (after && after.spec === before?.spec && ('invalid' in after.spec || after.spec.decommission.length === 0))
+      return;
     for (const key of before ? setKeysOf(before) : []) this.#concerned.remove(key, name);
     for (const key of after ? setKeysOf(after) : []) this.#concerned.add(key, name);
   }

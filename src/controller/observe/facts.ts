@@ -89,7 +89,7 @@ function podFacts(
     for (const pod of set ? caches.podsOf(set) : []) pods.set(pod.name, pod);
   }
   for (const name of podsOfInterest(namedIn(readings, membersOfInterest({ cluster }, settings, undefined)), settings))
-    pods.set(name, caches.pod(namespace, name) ?? 'absent');
+    if (!pods.has(name)) pods.set(name, caches.pod(namespace, name) ?? 'absent');
   return pods;
 }
 

@@ -9,15 +9,18 @@ const fewestRestarts = 2;
 
 /** Whether a container of the pod has been started again and again, and its last run was over soon. */
 export function endsSoon(podStatus: unknown): boolean {
-  return ['containerStatuses', 'initContainerStatuses']
-    .flatMap((name) => field(podStatus, name) ?? [])
-    .some((container) => {
-      const restarts = field(container, 'restartCount');
-      const last = field(field(container, 'lastState'), 'terminated');
-      const [start, end] = [timeIn(last, 'startedAt'), timeIn(last, 'finishedAt')];
-      if (typeof restarts !== 'number' || start === undefined || end === undefined) return false;
-      return restarts >= fewestRestarts && end - start <= shortRun;
-    });
+  return ['containerStatuses', 'initContainerStatuses'].some((name) => {
+    const containers = field(podStatus, name);
+    return Array.isArray(containers) && containers.some(endedSoon);
+  });
+}
+
+function endedSoon(container: unknown): boolean {
+  const restarts = field(container, 'restartCount');
+  if (typeof restarts !== 'number' || restarts < fewestRestarts) return false;
+  const last = field(field(container, 'lastState'), 'terminated');
+  const [start, end] = [timeIn(last, 'startedAt'), timeIn(last, 'finishedAt')];
+  return start !== undefined && end !== undefined && end - start <= shortRun;
 }
 
 /** Of several containers nobody knows which is the store's. */

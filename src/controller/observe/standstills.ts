@@ -65,11 +65,12 @@ export class Standstills {
    */
   sceneOf(cluster: ReadableCluster, access: AdminAccess): readonly unknown[] {
     const { namespace, spec } = cluster;
-    const found = spec.members.flatMap(({ statefulSet }) => {
+    let scene: readonly unknown[] = [access, cluster];
+    for (const { statefulSet } of spec.members) {
       const set = this.#caches.set(namespace, statefulSet);
-      return [set, ...this.#caches.clustersOf(namespace, statefulSet), ...(set ? this.#caches.podsOf(set) : [])];
-    });
-    return [access, cluster, ...found];
+      scene = scene.concat([set], this.#caches.clustersOf(namespace, statefulSet), set ? this.#caches.podsOf(set) : []);
+    }
+    return scene;
   }
 
   /** `scene` is the one of the moment at which the facts were taken. */

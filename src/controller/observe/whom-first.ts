@@ -1,7 +1,7 @@
 import type { ReadResult } from '../../membership/evidence.ts';
 import { nameOf } from '../../membership/names.ts';
 import type { Settings } from '../../membership/settings.ts';
-import { expectedNames } from '../../membership/views/answers.ts';
+import { expectedName } from '../../membership/views/answers.ts';
 import type { AddressedPod } from '../admin/admin-access.ts';
 import type { ReadableCluster } from './facts.ts';
 
@@ -25,6 +25,5 @@ export function leaderIn(result: ReadResult, pods: readonly AddressedPod[], sett
 /** Whose member has this name. */
 function podOf(member: string | undefined, pods: readonly AddressedPod[], settings: Settings): string | undefined {
   if (member === undefined) return undefined;
-  const names = expectedNames({ pods: new Map(pods.map((pod) => [pod.name, pod])) }, settings);
-  return pods.find(({ name }) => names.get(name) === member)?.name;
+  return pods.find(({ name }) => expectedName(name, settings) === member)?.name;
 }

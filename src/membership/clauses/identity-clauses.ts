@@ -14,7 +14,7 @@ export function identity(target: Target, context: Context): Refusal | undefined 
   const { name, intent } = target;
   const { settings } = context;
   const places = intent === 'open' ? namedPlaces(name, settings) : placesOf(name, settings);
-  const [place] = places;
+  const place = places[0];
   if (places.length > 1) return ambiguous(target, places);
   if (intent === 'open') return meantByName(target, context);
   const refusal = place ? (contradicted(target, place, settings) ?? misread(place, context)) : unmanaged(target);
@@ -92,6 +92,7 @@ export function unrivalled(_: Target, { facts, settings }: Context): Refusal | u
 
 /** Which older RaftCluster names a set of this one, for people; of equal age the smaller name is the older. */
 export function conflictIn({ cluster, rivals }: Facts, { targets }: Settings): string | undefined {
+  if (rivals.length === 0) return undefined;
   const [oldest] = rivals
     .filter((rival) => isOlder(rival, cluster) && targets.some(({ set }) => rival.sets.includes(set)))
     .toSorted((a, b) => (isOlder(a, b) ? -1 : 1));

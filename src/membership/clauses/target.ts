@@ -56,7 +56,7 @@ export function targetOf(
     intent: listed ? 'honoured' : 'none',
     place,
     pod,
-    ...(formerDisk && { formerDisk }),
+    formerDisk,
     sightingKey: formerDisk
       ? diskKey(id, facts.disks?.pods.get(String(pod)))
       : place

@@ -19,28 +19,39 @@ export function membersOfInterest(
   settings: Settings,
   judgement: Judgement | undefined,
 ): readonly Named[] {
-  const bare = [...settings.decommission, ...(judgement?.claims.highest?.view.records.keys() ?? [])];
-  const named = [...bare.map(asNamed), ...knownMembers(facts, []), ...(judgement?.configuration ?? [])];
+  const named = new Map<string, Named>();
+  for (const id of settings.decommission) named.set(id, asNamed(id));
+  judgement?.claims.highest?.view.records.forEach((_, id) => named.set(id, asNamed(id)));
   // Who lists a member knows best what it is called.
-  return [...new Map(named.map((member) => [member.id, member])).values()];
+  for (const member of knownMembers(facts, [])) named.set(member.id, member);
+  for (const member of judgement?.configuration ?? []) named.set(member.id, member);
+  return [...named.values()];
 }
 
 /** The StatefulSets of which facts are needed: the spec's, and those that decommissioned members name. */
 export function setsOfInterest(settings: Settings, { members = [] }: RaftClusterStatus): ReadonlySet<string> {
-  const names = settings.decommission.map((entry) => members.find(({ id }) => id === entry)?.name ?? entry);
-  const named = names.flatMap((name) => namedPlaces(name, settings).map(({ set }) => set));
-  return new Set([...settings.targets.map(({ set }) => set), ...named]);
+  const sets = new Set<string>();
+  for (const { set } of settings.targets) sets.add(set);
+  for (const entry of settings.decommission)
+    for (const { set } of namedPlaces(members.find(({ id }) => id === entry)?.name ?? entry, settings)) sets.add(set);
+  return sets;
 }
 
 /** The names of pods that may have to be absent, so that an observation says of each whether it is. */
 export function podsOfInterest(members: Iterable<Named>, settings: Settings): ReadonlySet<string> {
-  const names = [...members].flatMap((member) => {
-    if (settings.decommission.some((entry) => isMeantBy(entry, member)))
-      return podToBeGone(member.name, settings) ?? [];
+  const names = new Set<string>();
+  for (const member of members) {
+    const isMeant = settings.decommission.some((entry) => isMeantBy(entry, member));
     const place = placeOf(member.name, settings);
-    return place ? podName(place.set, place.ordinal) : [];
-  });
-  return new Set(names);
+    const pod = isMeant ? podToBeGone(member.name, settings) : place && podName(place.set, place.ordinal);
+    if (pod !== undefined) names.add(pod);
+  }
+  return names;
+}
+
+/** Nobody is while all pods are there, unless a person or a lost disk says otherwise. */
+export function mayBeSighted({ pods }: Facts, { decommission, removesLostDisks }: Settings): boolean {
+  return removesLostDisks || decommission.length > 0 || [...pods.values()].includes('absent');
 }
 
 /** What is out of range with its pod 404 now, for `continueSightings`. */
@@ -50,6 +61,7 @@ export function sightedIn(
 ): ReadonlyMap<string, Sighted> {
   const { facts, settings, judgement, trust } = context;
   const sighted = new Map<string, Sighted>();
+  if (!mayBeSighted(facts, settings)) return sighted;
   for (const { set: name, ordinal } of placesOfInterest(facts, settings, judgement, before)) {
     const set = facts.sets.get(name);
     if (!isGone(set, ordinal, facts.pods) || trust.get(name)?.uid !== set.uid) continue;
@@ -71,6 +83,7 @@ function lostDisksIn(
   { facts, settings, judgement }: Pick<Context, 'facts' | 'settings' | 'judgement'>,
   sightings: Sightings,
 ): readonly string[] {
+  if (!settings.removesLostDisks) return [];
   return judgement.configuration
     .map((member) => memberTarget(member, facts, settings))
     .filter((target) => hasLostDisk(target, { facts, memory: { sightings } }))
@@ -88,11 +101,13 @@ function decommissioned({ facts, settings, judgement }: Pick<Context, 'facts' | 
 
 /** A sighting goes on while its ordinal is of interest or was sighted before, so that a round that fails ends none. */
 function placesOfInterest(facts: Facts, settings: Settings, judgement: Judgement, before: Sightings): readonly Place[] {
-  const named = membersOfInterest(facts, settings, judgement).flatMap(({ name }) => placeOf(name, settings) ?? []);
-  const known = [...before].flatMap(([key, { set, ordinal }]) =>
-    set !== undefined && ordinal !== undefined && key === placeKey(set, ordinal) ? [{ set, ordinal }] : [],
-  );
-  return [...named, ...known];
+  const places = membersOfInterest(facts, settings, judgement)
+    .map(({ name }) => placeOf(name, settings))
+    .filter((place) => place !== undefined);
+  before.forEach(({ set, ordinal }, key) => {
+    if (set !== undefined && ordinal !== undefined && key === placeKey(set, ordinal)) places.push({ set, ordinal });
+  });
+  return places;
 }
 
 /** A pod that exists, but answers under another id, is not the one that is gone. */

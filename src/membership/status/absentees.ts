@@ -31,22 +31,17 @@ export function absenteesIn(
 ): readonly Absentee[] {
   const { facts, settings, judgement } = context;
   const next = leavingPod(facts, settings);
-  return [...expectedNames(facts, settings)]
-    .filter(([pod]) => facts.pods.get(pod) !== 'absent')
-    .map(([pod, name]) => {
-      const place = placeOfPod(pod, settings);
-      const inRange = isWanted(place, facts);
-      const found = whyAbsent(name, judgement.newest.get(pod));
-      const isMember = members.has(name);
-      return {
-        pod,
-        ...(pod === next ? leaving : place && inRange && !isMember ? withOldData(found, place, context) : found),
-        inRange,
-        isMember,
-      };
-    })
-    .filter(({ why, isMember }) => !isMember || why === 'OtherId')
-    .toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
+  const absentees: Absentee[] = [];
+  expectedNames(facts, settings).forEach((name, pod) => {
+    if (facts.pods.get(pod) === 'absent') return;
+    const found = pod === next ? leaving : whyAbsent(name, judgement.newest.get(pod));
+    const isMember = members.has(name);
+    if (isMember && found.why !== 'OtherId') return;
+    const place = placeOfPod(pod, settings);
+    const inRange = isWanted(place, facts);
+    absentees.push({ pod, ...(place && inRange && !isMember ? withOldData(found, place, context) : found), inRange });
+  });
+  return absentees.toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
 }
 
 type Found = Pick<Absentee, 'why' | 'message'>;

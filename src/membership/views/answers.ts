@@ -42,12 +42,20 @@ export function sortAnswers(facts: Facts, expected: ReadonlyMap<string, string>)
 export function expectedNames(facts: Pick<Facts, 'pods'>, settings: Settings): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   for (const pod of facts.pods.keys()) {
-    for (const { set, template } of settings.targets) {
-      const ordinal = ordinalIn(set, pod);
-      if (ordinal !== undefined) names.set(pod, memberIdOf(template, { set, ordinal }, settings.namespace));
-    }
+    const name = expectedName(pod, settings);
+    if (name !== undefined) names.set(pod, name);
   }
   return names;
+}
+
+/** The same of one pod; undefined: it is named like none of these sets. */
+export function expectedName(pod: string, { targets, namespace }: Settings): string | undefined {
+  let name: string | undefined;
+  for (const { set, template } of targets) {
+    const ordinal = ordinalIn(set, pod);
+    if (ordinal !== undefined) name = memberIdOf(template, { set, ordinal }, namespace);
+  }
+  return name;
 }
 
 /** A node that shows no configuration may not know what the others call it. */
@@ -67,14 +75,18 @@ function hasLeft({ result }: Reading, listed: readonly Member[], { cluster }: Fa
   return isRemoved && !listed.some(({ id }) => id === memberId);
 }
 
+/** Needed only for nodes that do not know their names. */
 function listedIn(readings: readonly Reading[]): readonly Member[] {
+  if (!readings.some(({ result }) => result.kind === 'view' && result.view.name === '')) return [];
   return readings.flatMap(({ result }) => (result.kind === 'view' ? result.view.configuration : []));
 }
 
+const wholeNumber = /^(?:0|[1-9]\d*)$/;
+
 /** The ordinal of `pod` in `set`, if it is named like a pod of it. */
 export function ordinalIn(set: string, pod: string): number | undefined {
-  const digits = pod.startsWith(`${set}-`) ? pod.slice(set.length + 1) : '';
-  return /^(?:0|[1-9]\d*)$/.test(digits) ? Number(digits) : undefined;
+  const digits = pod[set.length] === '-' && pod.startsWith(set) ? pod.slice(set.length + 1) : '';
+  return wholeNumber.test(digits) ? Number(digits) : undefined;
 }
 
 function newestOfEachPod(readings: readonly Reading[]): readonly Reading[] {

@@ -18,9 +18,10 @@ export interface CommitProof {
 export function proveCommit(readings: readonly Reading[], leader: View, wasShown = false): CommitProof | undefined {
   if (leader.confirmed) return { leader: leader.memberId, term: leader.term, commitIndex: leader.commitIndex };
   const reads = readings
-    .flatMap(({ askedAt, answeredAt, result }) =>
-      result.kind === 'view' && isReignOf(leader, result.view) ? [{ askedAt, answeredAt, view: result.view }] : [],
+    .map(({ askedAt, answeredAt, result }) =>
+      result.kind === 'view' && isReignOf(leader, result.view) ? { askedAt, answeredAt, view: result.view } : undefined,
     )
+    .filter((read) => read !== undefined)
     .toSorted((a, b) => a.askedAt - b.askedAt);
   const since = reads.findLastIndex(({ view }) => !sameConfiguration(view.configuration, leader.configuration)) + 1;
   const usable = reads.slice(since);
@@ -41,9 +42,8 @@ export function proveCommit(readings: readonly Reading[], leader: View, wasShown
  */
 export function proveHeld(leader: View, live: readonly View[], quorum: number): CommitProof | undefined {
   const ends = live
-    .flatMap(({ lastLogTerm, lastLogIndex }) =>
-      lastLogTerm === leader.term && lastLogIndex !== null ? lastLogIndex : [],
-    )
+    .map(({ lastLogTerm, lastLogIndex }) => (lastLogTerm === leader.term ? lastLogIndex : null))
+    .filter((index) => index !== null)
     .toSorted((a, b) => (a < b ? 1 : a > b ? -1 : 0));
   const commitIndex = ends[quorum - 1];
   if (commitIndex === undefined || quorum < 2) return undefined;

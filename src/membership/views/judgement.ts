@@ -38,8 +38,7 @@ export interface Judgement extends Answers {
 
 export function judge(facts: Facts, settings: Settings, now: number): Judgement {
   const expected = expectedNames(facts, settings);
-  const answers = sortAnswers(facts, expected);
-  const { views, strangers, former } = answers;
+  const { newest, views, strangers, former } = sortAnswers(facts, expected);
   const claims = claimsAmong([...views, ...strangers, ...former]);
   const leader = views.find((counted) => counted === claims.highest && isCoherentClaim(counted.view));
   const configuration = leader?.view.configuration ?? newestConfiguration(views);
@@ -56,9 +55,15 @@ export function judge(facts: Facts, settings: Settings, now: number): Judgement 
   const alive = views.map(({ view }) => view).filter(({ memberId }) => liveVoters.includes(memberId));
   const wasRead = facts.isCalm === true && leader !== undefined && wasShown(facts.cluster.status, leader);
   const leaving = new Set(views.filter(({ pod }) => isTerminating(facts, pod)).map(({ view }) => view.memberId));
-  const absent = new Set([...expected].filter(([pod]) => facts.pods.get(pod) === 'absent').map(([, name]) => name));
+  const absent = new Set<string>();
+  expected.forEach((name, pod) => {
+    if (facts.pods.get(pod) === 'absent') absent.add(name);
+  });
   return {
-    ...answers,
+    newest,
+    views,
+    strangers,
+    former,
     claims,
     leader,
     configuration,

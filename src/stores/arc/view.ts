@@ -33,9 +33,8 @@ export function toView(answer: ClusteredAnswer, raft: RaftAnswer): View {
  * meanwhile, and a node could seem to lead in a term in which it does not.
  */
 function roleOf({ state, is_leader, stats }: RaftAnswer): RaftRole {
-  const leads = [state, stats.state].map((each) => each === 'Leader');
-  const claims = [...leads, is_leader, stats.last_contact === '0'];
-  if (state !== stats.state || new Set(claims).size > 1)
+  const leads = state === 'Leader';
+  if (state !== stats.state || is_leader !== leads || (stats.last_contact === '0') !== leads)
     throw new InvalidAnswer('raft: state, is_leader, stats.state and stats.last_contact disagree on the role');
   return state;
 }
@@ -63,7 +62,8 @@ function checkMembership(configuration: readonly Member[], { membership }: RaftA
 
 /** The node's own registry: not consensus, but the only sign of life. */
 function recordsOf({ nodes }: ClusteredAnswer): ReadonlyMap<string, MemberRecord> {
-  const records = new Map(nodes.map(({ id, last_heartbeat }) => [id, { lastHeard: last_heartbeat }]));
+  const records = new Map<string, MemberRecord>();
+  for (const { id, last_heartbeat } of nodes) records.set(id, { lastHeard: last_heartbeat });
   if (records.size < nodes.length) throw new InvalidAnswer('nodes: lists an id twice');
   return records;
 }

@@ -1,5 +1,6 @@
-import { setCondition } from '../../../api/conditions.ts';
-import type { Condition, ConditionType } from '../../../api/conditions.ts';
+import { conditionTypes } from '../../../api/status/conditions.ts';
+import { following, setCondition } from '../../../api/conditions.ts';
+import type { Condition, ConditionState, ConditionType } from '../../../api/conditions.ts';
 import { clipped } from '../../../api/limits.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Finding, Findings } from './findings.ts';
@@ -20,22 +21,26 @@ export function concludeConditions(findings: Findings): Condition[] {
   const [reconciling, stalled] = isStuck
     ? [undefined, going]
     : [going, failing ?? (going ? undefined : blindness(context))];
-  const found: [ConditionType, Finding | undefined][] = [
-    ['Ready', readiness(findings, { health, sync, stalled: failing, reconciling: going })],
-    ['QuorumHealthy', health],
-    ['MembersInSync', sync],
-    ['ScaleDownSafe', scaleDownSafety(findings)],
-    ['RemovalBlocked', blockage(findings)],
-    ['Scaled', findings.course?.finding],
-    ['SizeContested', findings.course?.contested],
-    ['Reconciling', reconciling],
-    ['Stalled', stalled],
-    ['Suspended', undefined],
-  ];
-  return found.reduce(
-    (conditions, [type, finding]) => withCondition(conditions, type, finding, context),
-    context.facts.cluster.status.conditions ?? [],
-  );
+  const found: Record<ConditionType, Finding | undefined> = {
+    Ready: readiness(findings, { health, sync, stalled: failing, reconciling: going }),
+    QuorumHealthy: health,
+    MembersInSync: sync,
+    ScaleDownSafe: scaleDownSafety(findings),
+    RemovalBlocked: blockage(findings),
+    Scaled: findings.course?.finding,
+    SizeContested: findings.course?.contested,
+    Reconciling: reconciling,
+    Stalled: stalled,
+    Suspended: undefined,
+  };
+  const { facts, now } = context;
+  return conditionTypes
+    .map((type) => {
+      const finding = found[type];
+      const before = facts.cluster.status.conditions?.find((known) => known.type === type);
+      return finding && following(before, stateOf(type, finding, facts), formatTime(now.wall));
+    })
+    .filter((condition) => condition !== undefined);
 }
 
 function resizing(course: Course | undefined): Finding | undefined {
@@ -50,7 +55,9 @@ export function withCondition(
   { facts, now }: Pick<Context, 'facts' | 'now'>,
 ): Condition[] {
   if (!finding) return conditions.filter((condition) => condition.type !== type);
-  const { status, reason, message } = finding;
-  const state = { type, status, reason, message: clipped(message), observedGeneration: facts.cluster.generation };
-  return setCondition(conditions, state, formatTime(now.wall));
+  return setCondition(conditions, stateOf(type, finding, facts), formatTime(now.wall));
+}
+
+function stateOf(type: ConditionType, { status, reason, message }: Finding, facts: Context['facts']): ConditionState {
+  return { type, status, reason, message: clipped(message), observedGeneration: facts.cluster.generation };
 }

@@ -21,18 +21,17 @@ export interface Company {
  * then. Ordinals that are wanted and no members yet count as joining, whether their pod exists already or not.
  */
 export function marginOf(company: Company, facts: Facts, settings: Settings): Margin | undefined {
-  const sets = settings.targets.flatMap((target) => knownSet(target, facts) ?? []);
+  const sets = settings.targets.map((target) => knownSet(target, facts)).filter((set) => set !== undefined);
   const isKnown = settings.targets.every(({ set }) => facts.sets.has(set));
   if (!isKnown || sets.some((set) => isShrinking(set, facts.pods))) return undefined;
   const wanted = sets.reduce((sum, { replicas }) => sum + replicas, 0);
   // A pod that lost its data may be listed twice.
-  const joined = new Set(
-    company.members.flatMap((name) => {
-      const place = placeOf(name, settings);
-      const isWanted = sets.some((set) => set.name === place?.set && inRange(set, place.ordinal));
-      return place && isWanted ? podName(place.set, place.ordinal) : [];
-    }),
-  );
+  const joined = new Set<string>();
+  for (const name of company.members) {
+    const place = placeOf(name, settings);
+    const isWanted = sets.some((set) => set.name === place?.set && inRange(set, place.ordinal));
+    if (place && isWanted) joined.add(podName(place.set, place.ordinal));
+  }
   const next = leavingPod(facts, settings);
   const leaving = next !== undefined && !joined.has(next) ? next : undefined;
   return {

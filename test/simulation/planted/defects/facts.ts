@@ -89,9 +89,9 @@ export const factDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/controller/observe/asker.ts',
-        find: 'return set ? this.#caches.podsOf(set).filter(isAddressed) : [];',
+        find: 'if (set) pods.push(...this.#caches.podsOf(set).filter(isAddressed));',
         replace:
-          "return [0, 1, 2, 3, 4, 5, 6].flatMap((ordinal) => [statefulSet, 'other'].flatMap((name) => this.#caches.pod(namespace, `${name}-${ordinal}`) ?? [])).filter(isAddressed);",
+          "pods.push(...[0, 1, 2, 3, 4, 5, 6].flatMap((ordinal) => [statefulSet, 'other'].flatMap((name) => this.#caches.pod(namespace, `${name}-${ordinal}`) ?? [])).filter(isAddressed));",
       },
     ],
     likely: '25',
