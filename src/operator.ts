@@ -97,7 +97,7 @@ export class Operator {
       controller: 'raftcluster.dev/operator',
       instance: holder,
       foremost: removalAction,
-      isBusy: () => queue.pressing > many,
+      isBusy: () => queue.depth > many,
     });
     const clients = new TlsClients(options.createHttpClient);
     const measured = {

@@ -3,6 +3,7 @@ import { KubeError } from '../kube/kube-error.ts';
 import type { StoreEvent } from '../kube/watch/object-store.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
+import { Flocks } from './flocks.ts';
 import { FloorRaiser } from './floor-raiser.ts';
 import { setsOf, turnOf } from './observe/caches.ts';
 import type { Caches } from './observe/caches.ts';
@@ -23,11 +24,6 @@ const workers = 64;
  * ones allowed takes a few minutes. Milliseconds.
  */
 const longestPass = 10 * 60_000;
-/**
- * Events of StatefulSets and pods come in flocks: a pass looks so long after the first, and thus once for most of them,
- * unless one shows that somebody is gone, whose silence counts from the next answer on. Milliseconds.
- */
-const flock = 150;
 const labels = { controller: 'raftcluster' } as const;
 
 export interface ControllerOptions {
@@ -35,15 +31,15 @@ export interface ControllerOptions {
   readonly reconciler: Pick<Reconciler, 'reconcile' | 'raise' | 'sight'>;
   readonly caches: Caches;
   readonly memories: Memories;
-  readonly statuses: Pick<StatusStore, 'isWriting'>;
+  readonly statuses: Pick<StatusStore, 'isWriting' | 'isWritingFloors'>;
   readonly clock: Clock;
   readonly logs: PassLogs;
   readonly metrics: Metrics;
 }
 
 interface Waking {
-  /** Milliseconds. */
-  readonly delay?: number;
+  /** Whether more events are likely to follow. */
+  readonly isFlock?: boolean;
   /** Whether somebody may be gone since. */
   readonly isNews?: boolean;
   /** Keys of RaftClusters, beside those that the sets concern. */
@@ -55,6 +51,9 @@ export class Controller {
   readonly #options: ControllerOptions;
   readonly #queue: WorkQueue;
   readonly #floors: FloorRaiser;
+  readonly #flocks: Flocks;
+  /** Keys whose pass is under way, and has been concerned by no event since it began. */
+  readonly #undisturbed = new Set<string>();
   /** Until the caches are complete, a pod that no watch has delivered yet would be taken for one that is gone. */
   #isComplete = false;
 
@@ -62,6 +61,7 @@ export class Controller {
     const { queue, reconciler, clock } = options;
     this.#options = options;
     this.#queue = queue;
+    this.#flocks = new Flocks(clock, queue);
     this.#floors = new FloorRaiser({
       clock,
       raise: async (key, doubted, signal) =>
@@ -110,7 +110,7 @@ export class Controller {
     const { before, after } = turnOf(event);
     this.#options.caches.indexCluster(event);
     // Another status may have been written over floors that were raised.
-    this.#floors.ring(keyOf(event.object));
+    if (!this.#hasFreshFloors(event.object)) this.#floors.ring(keyOf(event.object));
     if (before && after && isSameWish(before, after) && (isSameRecord(before, after) || this.#isOwn(after))) return;
     const sets = [before, after].flatMap((cluster) => (cluster ? setsOf(cluster) : []));
     this.#wake(event.object.namespace, sets, { others: [keyOf(event.object)] });
@@ -120,16 +120,16 @@ export class Controller {
     const { before, after } = turnOf(event);
     this.#options.memories.onSet(event);
     const isNews = !before || !after || !isSameRange(before, after);
-    this.#wake(event.object.namespace, [event.object.name], { delay: flock, isNews });
+    this.#wake(event.object.namespace, [event.object.name], { isFlock: true, isNews });
   }
 
   onPod(event: StoreEvent<CachedPod>): void {
     const { before, after } = turnOf(event);
     this.#options.caches.indexPod(event);
     this.#options.memories.onPod(event);
-    if (before && after && isSamePod(before, after)) return;
-    const owners = [before, after].flatMap((pod) => pod?.ownerName ?? []);
-    this.#wake(event.object.namespace, owners, { delay: flock, isNews: !after });
+    if (!this.#isComplete || (before && after && isSamePod(before, after))) return;
+    const owners = [...new Set([before?.ownerName, after?.ownerName])].filter((name) => typeof name === 'string');
+    this.#wake(event.object.namespace, owners, { isFlock: true, isNews: !after });
     if (before && !isStillThere(before, after)) this.#ring(event.object.namespace, owners, before.name);
   }
 
@@ -138,17 +138,28 @@ export class Controller {
     return !('invalid' in status) && this.#options.statuses.isWriting({ ...cluster, status });
   }
 
+  /** Its floors are those that a pass writes just now, which knew all that the caches know. */
+  #hasFreshFloors(cluster: CachedCluster): boolean {
+    return this.#undisturbed.has(keyOf(cluster)) && this.#options.statuses.isWritingFloors(cluster);
+  }
+
   /** Each once: a key that is added twice may be taken in between, and is worked on twice then. */
-  #wake(namespace: string, sets: readonly string[], { delay = 0, isNews = true, others = [] }: Waking): void {
+  #wake(namespace: string, sets: readonly string[], { isFlock = false, isNews = true, others = [] }: Waking): void {
+    // All are looked at when the caches are complete.
+    if (!this.#isComplete) return;
     const { caches } = this.#options;
-    const concerned = sets.flatMap((set) => caches.clustersOf(namespace, set).map(keyOf));
-    for (const key of new Set([...others, ...concerned])) this.#want(key, delay, isNews);
+    const keys = new Set(others);
+    for (const set of sets) for (const cluster of caches.clustersOf(namespace, set)) keys.add(keyOf(cluster));
+    for (const key of keys) this.#want(key, isFlock, isNews);
     this.#ring(namespace, sets);
   }
 
-  #want(key: string, delay = 0, isNews = true): void {
+  /** Who is gone is looked at at once: its silence counts from the next answer on. */
+  #want(key: string, isFlock = false, isNews = true): void {
     const isGone = this.#isComplete && isNews && this.#options.reconciler.sight(key);
-    this.#queue.add(key, isGone ? 0 : delay);
+    this.#undisturbed.delete(key);
+    if (isFlock) this.#flocks.add(key);
+    if (isGone || !isFlock) this.#queue.add(key);
   }
 
   #ring(namespace: string, sets: readonly string[], pod?: string): void {
@@ -160,6 +171,8 @@ export class Controller {
     const { reconciler, clock, metrics, logs } = this.#options;
     for (let key = await this.#queue.take(); key !== undefined; key = await this.#queue.take()) {
       const start = clock.now().monotonic;
+      this.#flocks.forget(key);
+      this.#undisturbed.add(key);
       logs.begin(key);
       const ended = (result: 'success' | 'requeue' | 'requeue_after' | 'error'): void =>
         metrics.count('controller_runtime_reconcile_total', { ...labels, result });
@@ -175,6 +188,7 @@ export class Controller {
         if (!signal.aborted) this.#complain(key, 'The pass', error);
         this.#queue.failed(key);
       }
+      this.#undisturbed.delete(key);
       logs.end(key);
       metrics.time('controller_runtime_reconcile_time_seconds', labels, clock.now().monotonic - start);
     }

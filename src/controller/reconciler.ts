@@ -6,6 +6,7 @@ import type { Context } from '../membership/context.ts';
 import { decide } from '../membership/decide.ts';
 import type { Decision } from '../membership/decide.ts';
 import type { Memory } from '../membership/memory/memory.ts';
+import { mayBeSighted } from '../membership/memory/sighted.ts';
 import type { Moment } from '../membership/moment.ts';
 import type { Observation } from '../membership/observation.ts';
 import type { Intention, RemovalOrder } from '../membership/order.ts';
@@ -31,7 +32,7 @@ import type { Successions } from './resize/successions.ts';
 import type { ReportableCluster, StatusStore } from './report/status-store.ts';
 import { raiseFloors } from './report/raise-floors.ts';
 import type { Occasion } from './report/raise-floors.ts';
-import { reportTimeout, writeReport } from './report/write-report.ts';
+import { reportTimeout, withoutRecord, writeReport } from './report/write-report.ts';
 import { keyOf } from './resource.ts';
 import { StartOver } from './start-over.ts';
 import { isDue, isResting, pollIntervalOf, Polls } from './timing.ts';
@@ -108,7 +109,7 @@ export class Reconciler {
     const [namespace = '', name = ''] = key.split('/');
     const cluster = caches.cluster(namespace, name);
     if (!cluster || !isReadable(cluster) || isResting(cluster)) return false;
-    const context = this.#unasked(cluster);
+    const context = this.#unasked(cluster, mayBeSighted);
     return context !== undefined && memories.sight(cluster, context.memory.sightings);
   }
 
@@ -134,11 +135,13 @@ export class Reconciler {
     return whenSomethingHappens;
   }
 
-  /** What the caches alone show; undefined where the spec cannot be used. */
-  #unasked(cluster: CachedCluster): Context | undefined {
+  /** What the caches alone show; undefined where the spec cannot be used, or they show nothing `ofInterest`. */
+  #unasked(cluster: CachedCluster, ofInterest?: typeof mayBeSighted): Context | undefined {
     const observation = this.#options.observer.unasked(cluster);
     const { settings } = observation.cluster;
-    return 'invalid' in settings ? undefined : contextOf(observation, settings, ...this.#knowledge(cluster));
+    if ('invalid' in settings) return undefined;
+    const knowledge = this.#knowledge(cluster);
+    return ofInterest?.(observation, settings) === false ? undefined : contextOf(observation, settings, ...knowledge);
   }
 
   async #pass(key: string, before: ReadableCluster, signal: AbortSignal): Promise<Next> {
@@ -288,11 +291,4 @@ export class Reconciler {
     this.#options.memories.put(cluster, conclusion.memory);
     return conclusion;
   }
-}
-
-/** A fresh look that came to another removal is reported without the record that it would have begun with. */
-function withoutRecord({ status, effect }: Decision<RemovalOrder>): Decision<RemovalOrder>['status'] {
-  if (!effect) return status;
-  const { removal: _, ...rest } = status;
-  return rest;
 }

@@ -40,9 +40,9 @@ export class WorkQueue {
   readonly #quick = new Map<string, Timer>();
   /** Of these the ones that were pressing. */
   readonly #ahead = new Set<string>();
-  /** Wanted once more while being worked on, and from when on. */
-  readonly #again = new Map<string, number>();
-  readonly #timers = new Map<string, { readonly at: number; readonly timer: Timer }>();
+  /** Wanted once more while being worked on. */
+  readonly #again = new Set<string>();
+  readonly #timers = new Map<string, Timer>();
   readonly #failures = new Map<string, number>();
   readonly #takers: ((key: string | undefined) => void)[] = [];
   #inRow = 0;
@@ -55,18 +55,18 @@ export class WorkQueue {
     this.#metrics = metrics;
   }
 
-  /**
-   * Wanted `delay` milliseconds from now, or sooner if that was agreed on. A moment after that is forgotten: whoever works on
-   * the key says the next.
-   */
-  add(key: string, delay = 0): void {
+  /** Wanted now. A later moment that was agreed on is forgotten: whoever works on the key says the next. */
+  add(key: string): void {
     if (this.#closed || this.#pressing.has(key)) return;
     const since = this.#waiting.get(key);
     if (since !== undefined) return this.#moveUp(key, since);
-    const at = this.#now() + delay;
-    if (this.#working.has(key)) this.#again.set(key, Math.min(at, this.#again.get(key) ?? Infinity));
-    else if (delay > 0) this.#wait(key, at);
+    if (this.#working.has(key)) this.#again.add(key);
     else this.#line(key);
+  }
+
+  /** Forgets the moment that was agreed on, unless the key is pressing. The caller will add it. */
+  putOff(key: string): void {
+    if (!this.#isPressing(key)) this.#unplan(key);
   }
 
   /** The next key; `undefined` when the queue is closed. Whoever takes one says `done` or `failed`. */
@@ -97,11 +97,6 @@ export class WorkQueue {
     return this.#pressing.size + this.#waiting.size;
   }
 
-  /** How many of them are pressing. */
-  get pressing(): number {
-    return this.#pressing.size;
-  }
-
   /** Whether its turn is near, or began a moment ago. */
   isImminent(key: string): boolean {
     const inLineSince = this.#pressing.get(key) ?? this.#waiting.get(key) ?? -Infinity;
@@ -118,7 +113,7 @@ export class WorkQueue {
   /** Hands out nothing more. */
   close(): void {
     this.#closed = true;
-    for (const { timer } of this.#timers.values()) timer.cancel();
+    for (const timer of this.#timers.values()) timer.cancel();
     this.#timers.clear();
     this.#pressing.clear();
     this.#waiting.clear();
@@ -130,27 +125,28 @@ export class WorkQueue {
     this.#working.delete(key);
     this.#makeRoom(key);
     if (since !== undefined) this.#metrics.time('workqueue_work_duration_seconds', queueLabels, this.#now() - since);
-    const again = this.#again.get(key) ?? Infinity;
-    this.#again.delete(key);
+    const isWanted = this.#again.delete(key);
     if (this.#closed) return;
-    if (again <= this.#now()) this.#line(key);
-    else this.#wait(key, Math.min(again, wakeAt));
+    if (isWanted) this.#line(key);
+    else this.#wait(key, wakeAt);
+  }
+
+  #unplan(key: string): void {
+    this.#timers.get(key)?.cancel();
+    this.#timers.delete(key);
   }
 
   #line(key: string): void {
-    this.#timers.get(key)?.timer.cancel();
-    this.#timers.delete(key);
+    this.#unplan(key);
     (this.#isPressing(key) ? this.#pressing : this.#waiting).set(key, this.#now());
     this.#metrics.count('workqueue_adds_total', queueLabels);
     this.#hand();
   }
 
   #wait(key: string, at: number): void {
-    const known = this.#timers.get(key);
-    if (at === Infinity || (known && known.at <= at)) return;
-    known?.timer.cancel();
+    if (at === Infinity) return;
     const timer = this.#clock.after(Math.max(at - this.#now(), 0), () => this.#line(key));
-    this.#timers.set(key, { at, timer });
+    this.#timers.set(key, timer);
   }
 
   #moveUp(key: string, since: number): void {

@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
 
-import { pod } from './fakes/objects.ts';
+import { projectPod } from '../../src/controller/observe/projections.ts';
+import { pod, raftCluster } from './fakes/objects.ts';
+import { running } from './fakes/running.ts';
 import { World } from './fakes/world.ts';
 
 const key = 'store/arc';
@@ -43,6 +45,51 @@ test('so is that of a set that shrinks', async () => {
   await world.clock.advance(500);
   expect(world.status().statefulSets).toMatchObject([{ replicas: 4, minSafeReplicas: 4 }]);
   world.stopping.abort();
+});
+
+test('a storm of events about other RaftClusters puts off the look, but not the floor', async () => {
+  const world = World.healthy();
+  for (let other = 0; other < 40; other++)
+    world.apply(raftCluster({ name: `other-${other}`, spec: { members: [{ statefulSet: 'another' }] } }));
+  void world.controller.run(world.stopping.signal);
+  await world.clock.advance(5_000);
+  const set = world.caches.set('store', 'arc');
+  if (!set) throw new Error('no set');
+  let asked = 0;
+  world.store.reading = async () => new Promise<never>(() => asked++);
+  world.controller.onSet({ type: 'deleted', object: { ...set, name: 'another', uid: 'another' } });
+  world.delete('pods', 'arc-1');
+  await world.clock.advance(500);
+  expect(floor(world)).toBe(4);
+  expect(asked).toBe(0);
+  await world.clock.advance(2_500);
+  expect(asked).toBe(4);
+  world.stopping.abort();
+});
+
+test.each([
+  { what: 'are not held against the caches once more', isDisturbed: false, times: 0 },
+  { what: 'are held against the caches if an event came since it began', isDisturbed: true, times: 1 },
+])('the floors that a pass writes $what', async ({ isDisturbed, times }) => {
+  const world = World.healthy();
+  await world.pass();
+  let raised = 0;
+  const { controller, next } = running(
+    world,
+    async () => new Promise<never>(() => {}),
+    async () => ++raised > 0,
+  );
+  await next();
+  if (isDisturbed) controller.onPod({ type: 'deleted', object: projectPod(pod('arc-1')) });
+  await next(1_000);
+  raised = 0;
+  const [previous] = world.caches.clusters();
+  if (!previous || 'invalid' in previous.status) throw new Error('no cluster');
+  const object = { ...previous, status: { ...previous.status, liveVoters: 4 } };
+  world.kube.before = () => controller.onCluster({ type: 'updated', previous, object });
+  await world.statuses.write({ ...previous, status: previous.status }, object.status, {});
+  await next(1_000);
+  expect(raised).toBe(times);
 });
 
 test('nothing is written while nothing has become too low', async () => {

@@ -159,34 +159,18 @@ test('closed, it forgets who was in line', async () => {
   expect(taken).toEqual([undefined]);
 });
 
-test('a key that is wanted within a while is handed out once then, or sooner if somebody wants it sooner', async () => {
-  const { clock, queue, taken, take } = setUp();
-  for (const delay of [100, 150, 120]) queue.add('a', delay);
-  queue.add('b', 100);
-  queue.add('b');
+test('the moment that was agreed on can be put off, but not that of a key that is pressing', async () => {
+  const { clock, queue, taken, take, now } = setUp((key) => key === 'pressing');
+  for (const key of ['calm', 'pressing']) {
+    queue.add(key);
+    await queue.take();
+    queue.done(key, now() + 100);
+    queue.putOff(key);
+  }
   take();
   take();
-  await clock.advance(99);
-  expect(taken).toEqual(['b']);
-  await clock.advance(1);
-  expect(taken).toEqual(['b', 'a']);
-  take();
-  await clock.advance(1_000);
-  expect(taken).toEqual(['b', 'a']);
-});
-
-test('what is wanted within a while of a key that is being worked on waits for that moment, too', async () => {
-  const { clock, queue, taken, take, now } = setUp();
-  queue.add('a');
-  take();
-  await clock.advance(0);
-  queue.add('a', 100);
-  queue.done('a', now() + 1000);
-  take();
-  await clock.advance(99);
-  expect(taken).toEqual(['a']);
-  await clock.advance(1);
-  expect(taken).toEqual(['a', 'a']);
+  await clock.advance(100_000);
+  expect(taken).toEqual(['pressing']);
 });
 
 test('a key that is pressing does not wait behind those that are not, and not for ever do they', async () => {

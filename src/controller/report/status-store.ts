@@ -83,6 +83,12 @@ export class StatusStore {
     return status !== undefined && isDeepStrictEqual(status.removal, cluster.status.removal);
   }
 
+  /** The same of what it tells of the StatefulSets. */
+  isWritingFloors(cluster: CachedCluster): boolean {
+    const rows = this.#underWay.get(keyOf(cluster))?.statefulSets;
+    return rows !== undefined && !('invalid' in cluster.status) && isDeepStrictEqual(rows, cluster.status.statefulSets);
+  }
+
   /** Writes a status that tells of no removal, beside whatever pass is under way: its write without an answer is still one. */
   async amend(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<void> {
     this.#remember(await this.#replace(cluster, status, options));

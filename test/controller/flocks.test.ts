@@ -1,0 +1,62 @@
+import { expect, test } from '@jest/globals';
+
+import { Flocks } from '../../src/controller/flocks.ts';
+import { ManualClock } from '../kube/manual-clock.ts';
+
+/** `looks`: milliseconds from the beginning to each look at the key `mine`. */
+function setUp() {
+  const clock = new ManualClock();
+  const start = clock.now().monotonic;
+  const looks: number[] = [];
+  const putOff: string[] = [];
+  const flocks = new Flocks(clock, {
+    add: (key) => void (key === 'mine' && looks.push(clock.now().monotonic - start)),
+    putOff: (key) => void putOff.push(key),
+  });
+  const storm = (): void => {
+    for (let other = 0; other < 31; other++) flocks.add(`other-${other}`);
+  };
+  return { clock, flocks, looks, putOff, storm };
+}
+
+test('however many events concern one RaftCluster: it is looked at once, a moment after the first', async () => {
+  const { clock, flocks, looks, putOff } = setUp();
+  for (let event = 0; event < 100; event++) {
+    flocks.add('mine');
+    await clock.advance(1);
+  }
+  await clock.advance(60_000);
+  expect(looks).toEqual([150]);
+  expect(putOff).toEqual([]);
+});
+
+test('a pass that begins meanwhile is that look; an event after its beginning has another', async () => {
+  const { clock, flocks, looks } = setUp();
+  flocks.add('mine');
+  await clock.advance(100);
+  flocks.forget('mine');
+  flocks.add('mine');
+  await clock.advance(60_000);
+  expect(looks).toEqual([250]);
+});
+
+test('in a storm the look waits for its end, and takes the place of the poll; afterwards all is as before', async () => {
+  const { clock, flocks, looks, putOff, storm } = setUp();
+  storm();
+  flocks.add('mine');
+  await clock.advance(5000);
+  flocks.add('mine');
+  await clock.advance(5000);
+  expect(looks).toEqual([1000, 5150]);
+  expect(putOff.filter((key) => key === 'mine')).toHaveLength(1);
+});
+
+test('a storm that never ends holds up no look for more than three seconds', async () => {
+  const { clock, flocks, looks, storm } = setUp();
+  for (let step = 0; step < 20; step++) {
+    storm();
+    flocks.add('mine');
+    await clock.advance(500);
+  }
+  expect(looks).toEqual([3000, 6000, 9000]);
+});
