@@ -7,6 +7,11 @@ const period = 1000;
 /** Of more RaftClusters than `many` one is looked at every quarter of a second, or more often; of `veryMany`, every 20 ms. */
 const [many, veryMany] = [200, 3000];
 
+/**
+ * V8 would take what it sees at a start, where much is kept, for the rule, and make the answers of all later polls in its old
+ * generation. And its compiler Maglev would free what it has used only when it has nothing left to compile: 15 MB after a start.
+ */
+const always = ['--no-allocation-site-pretenuring', '--no-maglev-destroy-on-background'];
 const saveMemory = ['--optimize-for-size', '--heap-growing-percent=0', '--parallel-scavenge'];
 const saveTime = ['--no-optimize-for-size', '--heap-growing-percent=20', '--no-parallel-scavenge'];
 const saveMoreTime = ['--no-optimize-for-size', '--heap-growing-percent=40', '--no-parallel-scavenge'];
@@ -20,6 +25,7 @@ const saveMoreTime = ['--no-optimize-for-size', '--heap-growing-percent=40', '--
  * takes no more, and 5 MB less.
  */
 export function fitHeap(clock: Clock, clusters: () => number | undefined, setFlag = setFlagsFromString): void {
+  always.forEach((flag) => setFlag(flag));
   let flags: readonly string[] = [];
   const look = (): void => {
     const count = clusters() ?? veryMany;
