@@ -23,6 +23,7 @@ const rows: readonly (readonly [title: string, of: (lane: Lane) => number, unit:
   ['at once: removals', figure('removals'), ''],
   ['at once: due to the last one done', figure('seconds'), 's'],
   ['at once: due to the last one proven', figure('proven'), 's'],
+  ['at once: writes of the status', figure('writes'), ''],
   ['at once: removals missing', figure('missing'), ''],
   ['at once: two under way in one cluster', figure('overlaps'), ''],
   ['live voters removed', figure('wrong'), ''],

@@ -1,5 +1,4 @@
 /** A fake API server for so many RaftClusters: node bench/scale/api-server/main.ts CLUSTERS FOLDER FRAMES */
-import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
@@ -9,6 +8,7 @@ import { keyOf } from '../objects/numbering.ts';
 import { readPrepared } from '../objects/prepared.ts';
 import { raftCluster } from '../objects/raft-cluster.ts';
 import { discovery } from './discovery.ts';
+import { Events } from './events.ts';
 import { Frames } from './frames.ts';
 import { Kind } from './kind.ts';
 import { restore, scaleDown } from './scale-down.ts';
@@ -28,7 +28,7 @@ for (let cluster = 0; cluster < Number(size); cluster++) clusters.put(keyOf(clus
 const statuses = new Statuses(clusters);
 const requests: Record<string, number> = {};
 const gone: Record<string, number> = {};
-let removalEvents = 0;
+const events = new Events();
 
 setInterval(() => Object.values(kinds).forEach((kind) => kind.markAll()), bookmarkEvery);
 
@@ -54,7 +54,7 @@ async function answer(request: IncomingMessage, path: string): Promise<Answer> {
   if (found) return [200, found];
   const { namespace = '', plural = '', name = '', subresource = '' } = place.exec(path)?.groups ?? {};
   count(`${request.method} ${plural}${subresource && `/${subresource}`}`);
-  if (plural === 'events') return recorded(request.method, body);
+  if (plural === 'events') return events.record(request.method, name, body);
   const key = `${namespace}/${name}`;
   if (request.method === 'PUT' && subresource === 'status') return statuses.write(key, body);
   const object = kinds[plural]?.get(key);
@@ -70,17 +70,9 @@ function count(what: string): void {
   requests[what] = (requests[what] ?? 0) + 1;
 }
 
-/** Events are taken, and forgotten. */
-function recorded(method: string | undefined, body: string): Answer {
-  const event = JSON.parse(body) as { readonly metadata?: object; readonly action?: string };
-  if (event.action === 'RemoveVoter') removalEvents++;
-  const metadata = { name: 'event', ...event.metadata, uid: randomUUID(), resourceVersion: '1' };
-  return [method === 'POST' ? 201 : 200, { apiVersion: 'events.k8s.io/v1', kind: 'Event', ...event, metadata }];
-}
-
 function controlled(path: string, body: string): object {
   if (path === '/control/gone') return gone;
-  if (path === '/control/figures') return { requests, removalEvents, ...statuses.counts() };
+  if (path === '/control/figures') return { requests, removalEvents: events.ofRemovals, ...statuses.counts() };
   const { clusters: those, to, every } = JSON.parse(body) as { clusters: number[]; to: number; every: number };
   if (path === '/control/proven')
     return {

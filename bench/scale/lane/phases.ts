@@ -12,7 +12,7 @@ import { megabytes, processorSeconds } from './process-figures.ts';
 export type Figures = Readonly<Record<string, number>>;
 
 /** Milliseconds. */
-const patience = { start: 600_000, removals: 180_000, report: 90_000, events: 30_000 } as const;
+const patience = { start: 600_000, removals: 180_000, report: 90_000, events: 45_000 } as const;
 const pause = 100;
 
 /** From the start until every RaftCluster says that it is ready. */
@@ -94,6 +94,7 @@ export async function scaledDown(
       removals: removals.length,
       processorEach: each((after.processor - before.processor) * 1000),
       requestsEach: each(sum(after.store.requests) - sum(before.store.requests)),
+      writes: after.api.written - before.api.written,
       writesEach: each(after.api.written - before.api.written),
       highest: megabytes(operator, 'VmHWM'),
     },

@@ -1,0 +1,27 @@
+import { randomUUID } from 'node:crypto';
+
+import type { Answer } from './statuses.ts';
+
+interface Written {
+  readonly metadata?: { readonly name?: string };
+  readonly action?: string;
+  readonly series?: { readonly count: number };
+}
+
+/** Events are taken and forgotten; those that tell of a removal are counted. */
+export class Events {
+  /** By name, how often each happened: a repeat comes as a patch of its series. */
+  readonly #counts = new Map<string, number>();
+
+  get ofRemovals(): number {
+    return this.#counts.values().reduce((sum, count) => sum + count, 0);
+  }
+
+  record(method: string | undefined, name: string, body: string): Answer {
+    const event = JSON.parse(body) as Written;
+    const metadata = { name, ...event.metadata, uid: randomUUID(), resourceVersion: '1' };
+    if (event.action === 'RemoveVoter' || this.#counts.has(metadata.name))
+      this.#counts.set(metadata.name, event.series?.count ?? 1);
+    return [method === 'POST' ? 201 : 200, { apiVersion: 'events.k8s.io/v1', kind: 'Event', ...event, metadata }];
+  }
+}
