@@ -32,7 +32,7 @@ USER 65532:65532
 WORKDIR /operator
 EXPOSE 8081
 STOPSIGNAL SIGTERM
-ENTRYPOINT ["/nodejs/bin/node", "--max-semi-space-size=8", "--v8-pool-size=1", "--no-separate-gc-phases", "--no-wasm-tier-up", "--no-wasm-dynamic-tiering", "/operator/operator.mjs"]
+ENTRYPOINT ["/nodejs/bin/node", "--max-semi-space-size=4", "--v8-pool-size=1", "--no-separate-gc-phases", "--no-wasm-tier-up", "--no-wasm-dynamic-tiering", "/operator/operator.mjs"]
 # Not those of the base: an empty CMD.
 CMD []
 ARG VERSION=0.1.0

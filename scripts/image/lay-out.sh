@@ -19,7 +19,7 @@ chmod 755 /nodejs/bin/node
 # The bundle compiled, for the version, architecture and flags of the image's Node.js: the same as in its ENTRYPOINT. A seed
 # makes the cache the same each time; it seeds nothing at run time. For another architecture than this there is none.
 if /nodejs/bin/node --version >/dev/null 2>&1; then
-  NODE_COMPILE_CACHE=/operator/compile-cache /nodejs/bin/node --random-seed=1 --max-semi-space-size=8 \
+  NODE_COMPILE_CACHE=/operator/compile-cache /nodejs/bin/node --random-seed=1 --max-semi-space-size=4 \
     --v8-pool-size=1 --no-separate-gc-phases --no-wasm-tier-up --no-wasm-dynamic-tiering \
     /operator/operator.mjs --help >/dev/null
   # Node.js looks for it under the number of its user.

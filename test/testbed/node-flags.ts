@@ -5,7 +5,7 @@
  * back, and the compiled bundle kept between starts.
  */
 export const nodeFlags = [
-  '--max-semi-space-size=8',
+  '--max-semi-space-size=4',
   '--v8-pool-size=1',
   '--no-separate-gc-phases',
   '--no-wasm-tier-up',
