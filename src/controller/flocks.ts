@@ -3,8 +3,8 @@ import type { WorkQueue } from './work-queue.ts';
 
 /** Milliseconds from the first event of a flock to the look at it: as a rule, and in a storm at most. */
 const [usual, longest] = [150, 3000];
-/** In a storm events concern more RaftClusters than `many` within `span` milliseconds. It lasts for as long again. */
-const [many, span] = [30, 1000];
+/** In a storm events concern more RaftClusters than `many` within `span` milliseconds. It is over after a `lull`. */
+const [many, span, lull] = [30, 1000, 2000];
 
 /**
  * Events of StatefulSets and pods come in flocks: a pass looks a moment after the first, and thus once for most of them. In a storm
@@ -42,7 +42,7 @@ export class Flocks {
       this.#counted.clear();
       this.#countedUntil = now + span;
     }
-    if (this.#counted.add(key).size > many) this.#stormUntil = now + span;
+    if (this.#counted.add(key).size > many) this.#stormUntil = now + lull;
   }
 
   #wait(key: string, delay: number, latest: number): void {

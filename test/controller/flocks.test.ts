@@ -47,7 +47,7 @@ test('in a storm the look waits for its end, and takes the place of the poll; af
   await clock.advance(5000);
   flocks.add('mine');
   await clock.advance(5000);
-  expect(looks).toEqual([1000, 5150]);
+  expect(looks).toEqual([2000, 5150]);
   expect(putOff.filter((key) => key === 'mine')).toHaveLength(1);
 });
 
