@@ -52,13 +52,13 @@ export class Replica<T extends Identified> {
 
   /** The initial state is complete, as of `version`. Throws `unavailable` when it is older than what is known. */
   adopt(version: string): void {
-    const events: StoreEvent<T>[] = [];
+    let cleared: readonly StoreEvent<T>[] = [];
     if (this.#newest !== undefined && isNewer(this.#newest, version)) {
       this.#refuseLagging();
-      events.push(...this.store.clear());
+      cleared = this.store.clear();
     }
     this.#olderSince = undefined;
-    events.push(...this.store.replace(this.#initial, version));
+    const events = cleared.concat(this.store.replace(this.#initial, version));
     this.#initial = new ObjectStore<T>();
     this.#version = version;
     this.#newest = version;
