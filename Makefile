@@ -115,7 +115,7 @@ bench: needs-all install dist/operator.js ## Measure footprint, idle requests, t
 	@node bench/guard.ts
 	@node bench/floor-freshness.ts
 
-bench-scale: needs-all install dist/operator.js ## This operator beside one in Go with 1,000 and 10,000 RaftClusters, about twenty minutes a round; ROUNDS=5 for medians, SIZE=1000 plays that size, WITH=ours that lane.
+bench-scale: needs-all install dist/operator.js ## This operator beside one in Go with 1,000 and 10,000 RaftClusters, about a quarter of an hour a round; ROUNDS=5 for medians, SIZE=1000 plays that size, WITH=ours that lane.
 	@node bench/scale/main.ts $(or $(ROUNDS),1) $(SIZE)
 
 build: needs-node install dist/operator.js ## Bundle the operator into dist/operator.js.
