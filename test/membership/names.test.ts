@@ -122,6 +122,12 @@ describe('a member without a vote', () => {
     expect(world.pass().status.absentees ?? []).toEqual([]);
   });
 
+  test('is known by the name that those give it who answer, while another one does not', () => {
+    const world = withLearner().answers('etcd-3', { name: '', configuration: [] }).hangs('etcd-1');
+    expect(world.pass().status.absentees ?? []).toEqual([]);
+    expect(rowOf(world, world.id('etcd-3'))).toMatchObject({ name: 'etcd-3', live: true });
+  });
+
   test.each([
     ['is live while it keeps up, though it shows no configuration', 100n, true],
     ['is not while its log lags behind', 99n, false],
