@@ -1,19 +1,13 @@
+import { Agenda } from '../../../src/ports/agenda.ts';
 import type { Timer } from '../../../src/ports/clock.ts';
-
-interface Event extends Timer {
-  readonly time: number;
-  readonly sequence: number;
-  action: (() => void) | undefined;
-}
 
 /**
  * Virtual time: one queue of events, in milliseconds since the start of the run. Events of one moment happen in the order in
  * which they were planned. Nothing else decides an order, so one seed gives one run.
  */
 export class Timeline {
-  readonly #heap: Event[] = [];
+  readonly #agenda = new Agenda();
   #now = 0;
-  #sequence = 0;
   #isTouched = false;
   /** How many events have happened. */
   steps = 0;
@@ -23,16 +17,7 @@ export class Timeline {
   }
 
   at(time: number, action: () => void): Timer {
-    const event: Event = {
-      time: Math.max(time, this.#now),
-      sequence: this.#sequence++,
-      action,
-      cancel: () => {
-        event.action = undefined;
-      },
-    };
-    this.#push(event);
-    return event;
+    return this.#agenda.add(Math.max(time, this.#now), action);
   }
 
   after(delay: number, action: () => void): Timer {
@@ -48,12 +33,10 @@ export class Timeline {
   async run(until: number, holds: () => boolean = () => false): Promise<void> {
     await this.#settle();
     while (!holds()) {
-      const next = this.#heap[0];
-      if (next === undefined || next.time > until) break;
-      this.#pop();
-      const { action } = next;
-      if (action === undefined) continue;
-      this.#now = next.time;
+      const { next } = this.#agenda;
+      const action = this.#agenda.take(until);
+      if (action === undefined) break;
+      this.#now = next;
       this.steps++;
       action();
       if (this.#isTouched) await this.#settle();
@@ -66,41 +49,4 @@ export class Timeline {
     this.#isTouched = false;
     await new Promise((resolve) => process.nextTick(resolve));
   }
-
-  #push(event: Event): void {
-    const heap = this.#heap;
-    let child = heap.push(event) - 1;
-    while (child > 0) {
-      const parent = (child - 1) >> 1;
-      const above = heap[parent];
-      if (above === undefined || isBefore(above, event)) break;
-      heap[child] = above;
-      heap[parent] = event;
-      child = parent;
-    }
-  }
-
-  #pop(): void {
-    const heap = this.#heap;
-    const last = heap.pop();
-    if (last === undefined || heap.length === 0) return;
-    heap[0] = last;
-    let parent = 0;
-    for (;;) {
-      const left = 2 * parent + 1;
-      const right = left + 1;
-      const [leftEvent, rightEvent] = [heap[left], heap[right]];
-      if (leftEvent === undefined) return;
-      const child = rightEvent !== undefined && isBefore(rightEvent, leftEvent) ? right : left;
-      const below = heap[child];
-      if (below === undefined || isBefore(last, below)) return;
-      heap[parent] = below;
-      heap[child] = last;
-      parent = child;
-    }
-  }
-}
-
-function isBefore(one: Event, other: Event): boolean {
-  return one.time < other.time || (one.time === other.time && one.sequence < other.sequence);
 }
