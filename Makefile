@@ -10,7 +10,7 @@ OPERATOR_ARCHIVE := $(or $(OPERATOR_IMAGE),dist/image.tar)
 
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 .DEFAULT_GOAL := help
-.PHONY: help dashboard picture image release publish e2e-container cluster e2e-cluster demo test test-times test-long check unit e2e e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-weaviate contract contract-etcd fixtures-compare simulate soak exhaustive planted told conformance bench bench-scale page-picture build generate format install clean needs-node needs-all
+.PHONY: help dashboard picture image release publish e2e-container cluster e2e-cluster demo test test-times test-long check unit e2e e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-weaviate contract contract-etcd fixtures-compare simulate soak exhaustive planted told conformance bench bench-scale page-picture build generate format install clean needs-node needs-all needs-namespaces
 
 help: ## Show this.
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -115,7 +115,7 @@ bench: needs-all install dist/operator.js ## Measure footprint, idle requests, t
 	@node bench/guard.ts
 	@node bench/floor-freshness.ts
 
-bench-scale: needs-all install dist/operator.js ## This operator beside one in Go with 1,000 and 10,000 RaftClusters, about a quarter of an hour a round; ROUNDS=5 for medians, SIZE=1000 plays that size, WITH=ours that lane.
+bench-scale: needs-all needs-namespaces install dist/operator.js ## This operator beside one in Go with 1,000 and 10,000 RaftClusters, about a quarter of an hour a round; ROUNDS=5 for medians, SIZE=1000 plays that size, WITH=ours that lane.
 	@node bench/scale/main.ts $(or $(ROUNDS),1) $(SIZE)
 
 build: needs-node install dist/operator.js ## Bundle the operator into dist/operator.js.
@@ -146,3 +146,6 @@ needs-node:
 
 needs-all:
 	@PATH='$(SYSTEM_PATH)' scripts/prerequisites.sh node go linux
+
+needs-namespaces:
+	@PATH='$(SYSTEM_PATH)' scripts/prerequisites.sh namespaces

@@ -38,5 +38,11 @@ linux() {
   fi
 }
 
+namespaces() {
+  if ! unshare --map-root-user --net ip link set lo up >/dev/null 2>&1; then
+    lacks "A network namespace cannot be set up: that takes unshare (package util-linux), ip (package iproute2), and root or user namespaces."
+  fi
+}
+
 for requirement in "$@"; do "$requirement"; done
 exit $missing
