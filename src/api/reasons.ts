@@ -104,6 +104,10 @@ const texts = {
     meaning: 'The removal would leave fewer voters than spec.removal.minVoters.',
     cure: 'Lower spec.removal.minVoters, or scale up.',
   },
+  DataAtRisk: {
+    meaning: 'Removing the member could destroy data that is stored outside the Raft log.',
+    cure: 'Scale the StatefulSet back up and keep the member’s PVC.',
+  },
   NoLeader: {
     meaning: 'Enough voters answer to have a quorum, but they have no leader.',
     cure: 'Wait for an election; if none succeeds within a minute, look at the logs of the voters that answer, and whether they reach each other’s Raft port.',

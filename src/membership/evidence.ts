@@ -29,6 +29,8 @@ export interface View {
   /** Its name, as of a `Member`; `''`: it does not tell. */
   readonly name: string;
   readonly clusterName: string;
+  /** The store version that the node reports, e.g. `1.35.2`. Absent: unknown. */
+  readonly version?: string;
   readonly role: RaftRole;
   /** Whom it follows, itself if it leads, `null` when it knows no leader. */
   readonly leaderId: string | null;

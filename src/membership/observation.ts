@@ -164,6 +164,8 @@ export interface StoreTraits {
   readonly endsWhenRemoved?: boolean;
   /** Who is to join can be given a place without a vote before its first start, and the vote once it runs. */
   readonly admits?: boolean;
+  /** Only for a store whose removal can destroy data: whether this version is known to leave the data alone. */
+  readonly removalKeepsData?: (version: string) => boolean;
   /** What credentials need to remove members, to complete "give them …". */
   readonly removalRight: string;
   /** Why it may have no endpoint to remove members, and the cure, as a sentence. Absent: its version is too old. */

@@ -1,4 +1,5 @@
 import { isTerminating } from '../views/judgement.ts';
+import { dataSafe } from './data-clauses.ts';
 import { refuse } from './refusal.ts';
 import type { Context } from '../context.ts';
 import type { StoreTraits } from '../observation.ts';
@@ -67,7 +68,8 @@ export const mayNotRemove = {
 } as const;
 
 /** A leader that q(n) live voters follow (judged in `cluster-state.ts`), that stays, and that would obey. */
-export function led(_: Target, { state, facts, traits }: Context): Refusal | undefined {
+export function led(target: Target, context: Context): Refusal | undefined {
+  const { state, facts, traits } = context;
   const { leader, problem } = state;
   if (problem) return refuse('Blocked', problem.reason, problem.message);
   if (leader && isTerminating(facts, leader.pod)) {
@@ -80,7 +82,7 @@ export function led(_: Target, { state, facts, traits }: Context): Refusal | und
   if (facts.mayRemove === 'unsupported') {
     return refuse('Blocked', 'StoreUnsupported', mayNotRemove.unsupported(traits));
   }
-  return undefined;
+  return dataSafe(target, context);
 }
 
 /** The leader's configuration is committed and nobody contradicts. That q(n) live voters show it is part of being live. */

@@ -1,4 +1,5 @@
 import { labelOf } from '../../api/label.ts';
+import { dataRisk } from '../clauses/data-clauses.ts';
 import { hasLostDisk } from '../clauses/disk-clauses.ts';
 import { conflictIn } from '../clauses/identity-clauses.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
@@ -52,7 +53,7 @@ type Rule = (change: Change, scene: Scene) => Obstacle | undefined;
 
 /** What holds up any step, then what holds up one of its direction; the first counts. */
 export function obstacleTo(change: Change, scene: Scene): Obstacle | undefined {
-  const own = change.to < change.from ? [sparable, leaderKept, affordable] : [allLive, quorumAfterwards];
+  const own = change.to < change.from ? [sparable, dataKept, leaderKept, affordable] : [allLive, quorumAfterwards];
   return first([permitted, alone, led, quiet, nobodyLeaves, setsAtRest, disksKept, ...own], change, scene);
 }
 
@@ -178,6 +179,13 @@ function sparable(_: Change, scene: Scene): Obstacle | undefined {
   if (left < settings.minVoters)
     return lasting(`Without ${who}, ${left} voters are left; spec.removal.minVoters is ${settings.minVoters}.`);
   return undefined;
+}
+
+/** A step down whose removal would be blocked must not start. */
+function dataKept(_: Change, { set, context }: Scene): Obstacle | undefined {
+  const cause = dataRisk(context);
+  if (cause === undefined) return undefined;
+  return { message: `Removing ${lastPodOf(set)} could destroy the data it holds: ${cause}.`, isLasting: true };
 }
 
 /** Before its pod or after it, the vote has to go soon: a dead one would count until the budget lets it go. */

@@ -41,3 +41,10 @@ export function decodeStatistics(body: Uint8Array): StatisticsAnswer | undefined
   const answer = decodeAnswer(statistics, body);
   return answer.raft && { ...answer, raft: answer.raft };
 }
+
+const nodeStatus = z.object({ version: shownText.min(1).max(64) });
+
+/** The version in a 200 response to `GET /nodes/status`. Throws `InvalidAnswer`. */
+export function decodeVersion(body: Uint8Array): string {
+  return decodeAnswer(nodeStatus, body).version;
+}

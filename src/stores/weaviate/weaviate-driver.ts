@@ -3,13 +3,15 @@ import { toBasicRequest } from '../basic-request.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
 import { classifyReadError, failed } from '../read-failure.ts';
-import { decodeStatistics } from './answers.ts';
+import { decodeStatistics, decodeVersion } from './answers.ts';
 import { classifyRefusedRead } from './classify-read.ts';
 import { classifyRemoval, isWithoutRoute } from './classify-removal.ts';
 import { describe, reasonOf } from './refusal.ts';
+import { removalKeepsShards } from './versions.ts';
 import { toView } from './view.ts';
 
 const statisticsPath = '/nodes/statistics';
+const statusPath = '/nodes/status';
 const removalPath = '/v1/cluster/remove';
 
 /** Weaviate with Raft, by the port on which its nodes speak to each other. */
@@ -23,6 +25,7 @@ export function createWeaviateDriver(): StoreDriver {
       longestAct: 15_000,
       leavesRecords: false,
       rejoins: true,
+      removalKeepsData: removalKeepsShards,
       removalRight: 'the user of its cluster API',
       lacksRemoval:
         'While Weaviate reports to Sentry, it has no endpoint to remove members: switch SENTRY_ENABLED off for that.',
@@ -40,9 +43,19 @@ async function read(node: AdminNode): Promise<ReadResult> {
     if (answer.status !== 200) return classifyRefusedRead(answer, node);
     const statistics = decodeStatistics(answer.body);
     if (statistics === undefined) return failed('unreachable', 'it is starting: its Raft is not running yet');
-    return { kind: 'view', view: toView(statistics) };
+    return { kind: 'view', view: { ...toView(statistics), ...(await readVersion(node)) } };
   } catch (error) {
     return classifyReadError(error);
+  }
+}
+
+/** A failure leaves the version unknown, which blocks removals; the Raft state is still worth reporting. */
+async function readVersion(node: AdminNode): Promise<{ version?: string }> {
+  try {
+    const response = await node.http.send(toBasicRequest(node, 'GET', statusPath));
+    return response.status === 200 ? { version: decodeVersion(response.body) } : {};
+  } catch {
+    return {};
   }
 }
 

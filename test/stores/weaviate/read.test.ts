@@ -82,12 +82,24 @@ describe('a view', () => {
     expect(await read(answered(200, alone))).toMatchObject({ view: { configuration: [] } });
   });
 
-  test('is asked of each node itself, with the password, and costs one question even when somebody is gone', async () => {
+  test('is asked of each node itself, with the password', async () => {
     const node = nodeOf(() => answered(200, statistics), { session });
     await driver.read(node, true);
     expect(node.http.sent).toMatchObject([
       { method: 'GET', path, headers: { authorization: 'Basic b3BlcmF0b3I6cGFzcyB3b3Jk' } },
+      { method: 'GET', path: '/nodes/status', headers: { authorization: 'Basic b3BlcmF0b3I6cGFzcyB3b3Jk' } },
     ]);
+  });
+
+  test.each<[string, HttpAnswer | Error, string | undefined]>([
+    ['reported', answered(200, { version: '1.38.2' }), '1.38.2'],
+    ['missing', answered(200, {}), undefined],
+    ['refused', answered(500, { version: '1.35.2' }), undefined],
+    ['late', new HttpError('timeout', 'no answer in time'), undefined],
+  ])('when the version is %s', async (_what, status, version) => {
+    const node = nodeOf((request) => (request.path === path ? answered(200, statistics) : status));
+    const result = await driver.read(node);
+    expect(result.kind === 'view' && result.view.version).toBe(version);
   });
 });
 
