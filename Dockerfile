@@ -22,7 +22,7 @@ FROM ${RUNTIME}
 # Two layers: Node.js changes less often than the operator.
 COPY --from=build /layers/node /
 COPY --from=build /layers/operator /
-# A small footprint: docs/decisions/0006.
+# A small footprint: docs/development/decisions/0006.
 ENV MALLOC_ARENA_MAX=1 \
     MALLOC_TRIM_THRESHOLD_=65536 \
     MALLOC_MMAP_THRESHOLD_=32768 \

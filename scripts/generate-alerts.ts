@@ -20,14 +20,14 @@ export function alertsTemplate(rule: string): string {
   return whereInstalled('.Values.alerts.enabled', escaped.replace(metadata, placed));
 }
 
-/** docs/monitoring.md with its table of alerts. */
+/** docs/guides/monitoring.md with its table of alerts. */
 export function monitoringPage(page: string): string {
   const [before, rest = ''] = page.split(beginning);
   const after = rest.slice(rest.indexOf(end));
-  if (!after.startsWith(end)) throw new Error('docs/monitoring.md has no place for the table of alerts');
+  if (!after.startsWith(end)) throw new Error('docs/guides/monitoring.md has no place for the table of alerts');
   const rows = alertRules().map(({ alert, for: wait, labels, annotations: { summary, runbook } }) => {
     const name = basename(runbook);
-    return `| \`${alert}\` | ${labels.severity} | ${wait} | ${spoken(summary)} | [${name}](runbooks/${name}) |`;
+    return `| \`${alert}\` | ${labels.severity} | ${wait} | ${spoken(summary)} | [${name}](../runbooks/${name}) |`;
   });
   return `${before}${beginning}\n| alert | severity | after | what it says | runbook |\n| --- | --- | --- | --- | --- |\n${rows.join('\n')}\n\n${after}`;
 }

@@ -5,7 +5,7 @@ import type { StructuralSchema } from '../src/api/schema/structural.ts';
 /** What the column of types says already. */
 const toldOfTypes: ReadonlySet<string> = new Set(Object.values(mistyped));
 
-/** docs/api.md: one table row a field, from the same schema that the API server enforces. */
+/** docs/reference/api.md: one table row a field, from the same schema that the API server enforces. */
 export function apiPage(crd: ReturnType<typeof customResourceDefinition>): string {
   const { group, names, versions } = crd.spec;
   const sections = versions.map(({ name, schema }) => {

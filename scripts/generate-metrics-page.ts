@@ -1,6 +1,6 @@
 import { metricCatalogue } from '../src/telemetry/metric-catalogue.ts';
 
-/** docs/metrics.md: every metric with its kind and labels. */
+/** docs/reference/metrics.md: every metric with its kind and labels. */
 export function metricsPage(): string {
   const rows = Object.entries(metricCatalogue).map(
     ([name, { kind, labels, help }]) =>

@@ -1,6 +1,6 @@
 import { reasonTexts } from '../src/api/reasons.ts';
 
-/** docs/reasons.md: every reason with its meaning and its cure. */
+/** docs/reference/reasons.md: every reason with its meaning and its cure. */
 export function reasonsPage(): string {
   const rows = Object.entries(reasonTexts)
     .toSorted(([a], [b]) => a.localeCompare(b, 'en'))

@@ -31,10 +31,11 @@ const files = {
   [`${chart}/dashboards/raftcluster-operator.json`]: dashboard,
   [`${chart}/README.md`]: async () =>
     formatted(`${chart}/README.md`, chartReadme(await text(`${chart}/README.md`), await text(`${chart}/values.yaml`))),
-  'docs/api.md': () => formatted('docs/api.md', apiPage(customResourceDefinition())),
-  'docs/monitoring.md': async () => formatted('docs/monitoring.md', monitoringPage(await text('docs/monitoring.md'))),
-  'docs/metrics.md': () => formatted('docs/metrics.md', metricsPage()),
-  'docs/reasons.md': () => formatted('docs/reasons.md', reasonsPage()),
+  'docs/reference/api.md': () => formatted('docs/reference/api.md', apiPage(customResourceDefinition())),
+  'docs/guides/monitoring.md': async () =>
+    formatted('docs/guides/monitoring.md', monitoringPage(await text('docs/guides/monitoring.md'))),
+  'docs/reference/metrics.md': () => formatted('docs/reference/metrics.md', metricsPage()),
+  'docs/reference/reasons.md': () => formatted('docs/reference/reasons.md', reasonsPage()),
 };
 
 const { values } = parseArgs({ options: { check: { type: 'boolean', default: false } } });

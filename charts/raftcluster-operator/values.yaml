@@ -49,14 +49,14 @@ rbac:
   readSecrets: true
   # -- Add `list` to what the operator watches: for API servers that refuse streaming watches (its log says so).
   listFallback: false
-  # -- Let the operator change the size of StatefulSets, for RaftClusters with `spec.replicas` (docs/planned-scaling.md).
+  # -- Let the operator change the size of StatefulSets, for RaftClusters with `spec.replicas` (docs/guides/scaling.md).
   scaleStatefulSets: false
   # -- Let the operator look at the claims and volumes of the whole cluster, for RaftClusters with
-  # `spec.removal.lostDisks: Remove` (docs/etcd.md).
+  # `spec.removal.lostDisks: Remove` (docs/guides/lost-disks.md).
   readVolumes: false
 
 scaleDownGuard:
-  # -- Install the policies that judge scale-downs, for the whole cluster (docs/scale-down-guard.md). They do nothing but in
+  # -- Install the policies that judge scale-downs, for the whole cluster (docs/guides/scale-down-guard.md). They do nothing but in
   # namespaces with the label `raftcluster.dev/scale-down-guard=enabled`.
   enabled: false
 
@@ -84,13 +84,13 @@ podMonitor:
   labels: {}
 
 alerts:
-  # -- Add a PrometheusRule with the alerts of docs/monitoring.md. Wants the CRDs of the Prometheus operator.
+  # -- Add a PrometheusRule with the alerts of docs/guides/monitoring.md. Wants the CRDs of the Prometheus operator.
   enabled: false
   # -- More labels of it: those by which your Prometheus chooses its rules.
   labels: {}
 
 dashboard:
-  # -- Add a ConfigMap with the dashboard for Grafana (docs/monitoring.md).
+  # -- Add a ConfigMap with the dashboard for Grafana (docs/guides/monitoring.md).
   enabled: false
   # -- Labels of it: those for which Grafana's sidecar for dashboards looks.
   labels: { grafana_dashboard: '1' }
@@ -105,7 +105,7 @@ resources:
     memory: 512Mi
 
 ui:
-  # -- Serve the status page (docs/status-page.md) on port 8082 inside each pod, for `kubectl port-forward` and nobody else.
+  # -- Serve the status page (docs/guides/status-page.md) on port 8082 inside each pod, for `kubectl port-forward` and nobody else.
   enabled: false
 
 # -- More variables; `RAFTCLUSTER_…` sets a flag of the operator. Not `NODE_OPTIONS`: with other flags than its own the image

@@ -1,4 +1,4 @@
-# What a person should be told. docs/monitoring.md lists them; test/alerts shows of each when it fires and when it does not.
+# What a person should be told. docs/guides/monitoring.md lists them; test/alerts shows of each when it fires and when it does not.
 #
 # Only the replica that leads reports how RaftClusters are: its successor's series have another pod and begin a little later.
 # Hence `max by (namespace, name)`, and `keep_firing_for`: no alert ends because the operator changed its leader. What is

@@ -1,4 +1,4 @@
-# For RaftClusters with `spec.removal.lostDisks: Remove` (docs/etcd.md): the operator may look at claims and volumes, of the
+# For RaftClusters with `spec.removal.lostDisks: Remove` (docs/guides/lost-disks.md): the operator may look at claims and volumes, of the
 # whole cluster, and change none. In an overlay:
 #
 #   resources: [../config/default]

@@ -1,4 +1,4 @@
-# For spec.replicas of RaftClusters (docs/planned-scaling.md): the operator may give StatefulSets another size, and change
+# For spec.replicas of RaftClusters (docs/guides/scaling.md): the operator may give StatefulSets another size, and change
 # nothing else of them. In an overlay:
 #
 #   resources: [../config/default]

@@ -3,7 +3,7 @@
 #
 #   kubectl get statefulset -l app.kubernetes.io/name=etcd
 #
-# Leave persistentVolumeClaimRetentionPolicy.whenScaled at Retain (docs/etcd.md says why).
+# Leave persistentVolumeClaimRetentionPolicy.whenScaled at Retain (docs/stores/etcd.md says why).
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:

@@ -25,7 +25,7 @@ spec:
   serviceName: etcd
   replicas: 3
   podManagementPolicy: Parallel
-  # Never Delete: docs/etcd.md says why.
+  # Never Delete: docs/stores/etcd.md says why.
   persistentVolumeClaimRetentionPolicy:
     whenScaled: Retain
     whenDeleted: Retain

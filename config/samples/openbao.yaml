@@ -10,7 +10,7 @@ spec:
   members:
     - statefulSet: openbao
   admin:
-    # A token of your own for the operator: docs/openbao.md says with which policy.
+    # A token of your own for the operator: docs/stores/openbao.md says with which policy.
     tokenSecretRef:
       name: openbao-operator
       key: token

@@ -121,7 +121,7 @@ const voters: Row = {
     {
       title: 'Why they are not Ready',
       description:
-        'RaftClusters that are not Ready, by reason; empty while all are. docs/reasons.md has the cure of each.',
+        'RaftClusters that are not Ready, by reason; empty while all are. docs/reference/reasons.md has the cure of each.',
       kind: 'stacked',
       unit: 'none',
       queries: [{ expr: `count by (reason) (${of('ready', { by: ', reason' })} == 0)`, legend: '{{reason}}' }],

@@ -1,6 +1,6 @@
 /**
  * Every reason that the operator ever puts into a verdict, a condition or an event: one closed list, its meaning and its
- * cure. `docs/reasons.md` is generated from it.
+ * cure. `docs/reference/reasons.md` is generated from it.
  */
 interface ReasonText {
   /** What is so, in one sentence. */

@@ -21,7 +21,7 @@ const store = z
   })
   .meta({ description: 'The Raft-based system that runs in the pods.' });
 
-/** What a person asks for. The CRD, the types and docs/api.md come from this schema. */
+/** What a person asks for. The CRD, the types and docs/reference/api.md come from this schema. */
 export const raftClusterSpec = withRules(
   z.object({
     store,

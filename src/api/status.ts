@@ -41,7 +41,7 @@ export const raftClusterStatus = z
     quorum: count.optional().meta({
       description:
         'Votes needed: half of the voters, rounded down, plus one. Also the minAvailable of a PodDisruptionBudget over the ' +
-        'pods of all voters (docs/user-guide.md).',
+        'pods of all voters (docs/guides/scale-down-guard.md).',
     }),
     faultTolerance: z.int32().optional().meta({
       description: 'liveVoters minus quorum: how many more voters may be lost before there is no leader.',

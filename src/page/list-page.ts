@@ -132,7 +132,7 @@ function nothingHere(namespace: string): Html {
     <p>
       Write one that names the StatefulSets of your store, start with <code>mode: Observe</code>, and apply it:
       <code>kubectl apply -f raftcluster.yaml</code>. Samples are in <code>config/samples</code>, each step is in
-      <code>docs/tutorial.md</code>.
+      <code>docs/quickstart.md</code>.
     </p>
   </div>`;
 }

@@ -21,7 +21,7 @@ const stores = ['Arc', 'Etcd', 'Rqlite', 'OpenBao', 'Weaviate'];
 const ofController = { controller: 'raftcluster' };
 const ofQueue = { name: 'raftcluster', ...ofController };
 
-/** Every metric that is served, and nothing else: what the registry and docs/metrics.md are made from. */
+/** Every metric that is served, and nothing else: what the registry and docs/reference/metrics.md are made from. */
 export const metricCatalogue: Readonly<Record<string, Metric>> = {
   controller_runtime_reconcile_total: counter(
     ['controller', 'result'],
@@ -62,7 +62,7 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
   ),
   raftcluster_members: gauge(
     [...cluster, 'verdict', 'reason'],
-    'Members by what is thought of them, and why (docs/reasons.md).',
+    'Members by what is thought of them, and why (docs/reference/reasons.md).',
   ),
   raftcluster_ready: gauge([...cluster, 'reason'], '1 if the condition Ready is True, else 0, with its reason.'),
   raftcluster_removal_blocked: gauge(

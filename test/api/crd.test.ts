@@ -54,7 +54,7 @@ test('every field explains itself in whole sentences', () => {
   expect(pathsWhere(({ path, schema }) => isNamed(path) && !schema.description?.endsWith('.'))).toEqual([]);
 });
 
-test('every field has a row in docs/api.md', () => {
+test('every field has a row in docs/reference/api.md', () => {
   const page = apiPage(crd);
   expect(pathsWhere(({ path }) => isNamed(path) && !page.includes(`| \`${path}\``))).toEqual([]);
 });

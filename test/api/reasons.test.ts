@@ -11,8 +11,8 @@ test.each(reasons)('%s has a name that a condition may carry, a meaning, and a c
   expect(cure).toMatch(/^$|^.+\.$/);
 });
 
-test('docs/reasons.md explains every reason once', async () => {
-  const page = await readFile(new URL('../../docs/reasons.md', import.meta.url), 'utf8');
+test('docs/reference/reasons.md explains every reason once', async () => {
+  const page = await readFile(new URL('../../docs/reference/reasons.md', import.meta.url), 'utf8');
   expect(reasonsPage()).toContain(`these ${reasons.length} reasons`);
   expect(page.match(/^\| `[A-Za-z]+`/gm)?.map((row) => row.slice(3, -1))).toEqual([...reasons].toSorted());
 });

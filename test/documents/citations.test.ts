@@ -7,7 +7,7 @@ const sources = globSync(['{bench,scripts,src,test}/**/*.{ts,md}', '*.md'], { cw
 
 /** How code refers to a page: by the number of a section, and perhaps by words that stand in it. */
 const cited = [
-  { page: 'docs/removal-rule.md', by: /removal rule,? \(?§([\d.]*\d)(?:, "([^"]+)")?/g },
+  { page: 'docs/development/safety-rules.md', by: /removal rule,? \(?§([\d.]*\d)(?:, "([^"]+)")?/g },
   // The rows of the contract name theirs.
   { page: 'test/stores/arc/arc-admin-api.md', by: /(?:arc-admin-api §|\bsection: ')([\d.]*\d)/g },
 ];

@@ -20,7 +20,7 @@ import { Reader } from './reader.ts';
 
 const US = 'test/documents/documents.check.ts';
 const INSTALLATION = 'docs/installation.md';
-const TUTORIAL = 'docs/tutorial.md';
+const TUTORIAL = 'docs/quickstart.md';
 const SYSTEM = 'raftcluster-system';
 const STORE = 'demo';
 const token = 'a-token-of-at-least-thirty-two-characters';
@@ -86,8 +86,8 @@ async function byKubectl(reader: Reader): Promise<void> {
   // The guide is for those who have a RaftCluster; the tutorial's last section deletes it.
   await reader.follow('docs/user-guide.md');
   await reader.follow(TUTORIAL, sections.at(-1));
-  await reader.follow('docs/rbac.md');
-  await reader.follow('docs/status-page.md');
+  await reader.follow('docs/reference/rbac.md');
+  await reader.follow('docs/guides/status-page.md');
   await anotherToken(reader);
   await reader.follow('docs/troubleshooting.md');
   await reader.follow(INSTALLATION, 'Uninstall', 0);
@@ -96,8 +96,8 @@ async function byKubectl(reader: Reader): Promise<void> {
 /** The page on Arc, whose reader has the token in a file; the tutorial has deleted the RaftCluster. */
 async function anotherToken(reader: Reader): Promise<void> {
   reader.write('token.txt', `${token}\n`);
-  await reader.follow('docs/tutorial.md', '4. Say what belongs together');
-  await reader.follow('docs/arc.md');
+  await reader.follow('docs/quickstart.md', '4. Say what belongs together');
+  await reader.follow('docs/stores/arc.md');
 }
 
 async function byHelm(reader: Reader): Promise<void> {

@@ -5,7 +5,7 @@ const ROOT = join(import.meta.dirname, '..', '..');
 
 /** A fenced block of a page. */
 export interface Block {
-  /** `docs/tutorial.md` */
+  /** `docs/quickstart.md` */
   readonly page: string;
   /** The heading above it. */
   readonly section: string;

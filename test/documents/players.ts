@@ -1,11 +1,12 @@
 /** Which program of this repository runs a page's commands as they stand there. */
 export const players: Readonly<Record<string, string>> = {
   'README.md': 'test/documents/documents.check.ts',
-  'docs/arc.md': 'test/documents/documents.check.ts',
-  'docs/etcd.md': 'test/e2e/scenarios/etcd-old-claim.ts',
+  'docs/stores/arc.md': 'test/documents/documents.check.ts',
+  'docs/stores/etcd.md': 'test/e2e/scenarios/etcd-old-claim.ts',
+  'docs/guides/lost-disks.md': 'test/e2e/scenarios/48-kept-volume.ts',
   'docs/installation.md': 'test/documents/documents.check.ts',
-  'docs/planned-scaling.md': 'test/e2e/scenarios/47-planned.ts',
-  'docs/rbac.md': 'test/documents/documents.check.ts',
+  'docs/guides/scaling.md': 'test/e2e/scenarios/47-planned.ts',
+  'docs/reference/rbac.md': 'test/documents/documents.check.ts',
   'docs/runbooks/dead-voter-stays.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/lost-disk.md': 'test/e2e/scenarios/etcd-lost-disk.ts',
   'docs/runbooks/member-missing.md': 'test/documents/runbooks.check.ts',
@@ -20,10 +21,10 @@ export const players: Readonly<Record<string, string>> = {
   'docs/runbooks/state-unknown.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/suspended.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/voter-not-live.md': 'test/documents/runbooks.check.ts',
-  'docs/scale-down-guard.md': 'test/e2e/guard/page.ts',
-  'docs/status-page.md': 'test/documents/documents.check.ts',
+  'docs/guides/scale-down-guard.md': 'test/e2e/guard/page.ts',
+  'docs/guides/status-page.md': 'test/documents/documents.check.ts',
   'docs/troubleshooting.md': 'test/documents/documents.check.ts',
-  'docs/tutorial.md': 'test/documents/documents.check.ts',
+  'docs/quickstart.md': 'test/documents/documents.check.ts',
   'docs/user-guide.md': 'test/documents/documents.check.ts',
 };
 

@@ -10,11 +10,11 @@ import { clausesOfPage, situationsOfPage, storiesOfPage } from './rule-page.ts';
 
 const told = new Set(scenarios.map(({ number }) => number));
 
-test('docs/removal-rule.md has the clauses of clauses.ts, in their order', () => {
+test('docs/development/safety-rules.md has the clauses of clauses.ts, in their order', () => {
   expect(clausesOfPage().map(({ name }) => name)).toEqual(clauses.map(([name]) => name));
 });
 
-describe.each(clauses.map(([clause]) => clause))('what docs/removal-rule.md says of %s', (clause) => {
+describe.each(clauses.map(([clause]) => clause))('what docs/development/safety-rules.md says of %s', (clause) => {
   const text = clausesOfPage().find(({ name }) => name === clause);
 
   test('names every outcome that its rows have, and no other', () => {
@@ -27,11 +27,11 @@ describe.each(clauses.map(([clause]) => clause))('what docs/removal-rule.md says
   });
 });
 
-test('every story that docs/removal-rule.md names is told', () => {
+test('every story that docs/development/safety-rules.md names is told', () => {
   expect(storiesOfPage().filter((number) => !told.has(number))).toEqual([]);
 });
 
-test('docs/removal-rule.md lists the situations that are told, in their order', () => {
+test('docs/development/safety-rules.md lists the situations that are told, in their order', () => {
   const situations = new Set(scenarios.map(({ number }) => String(Number.parseInt(number, 10))));
   expect(situationsOfPage()).toEqual([...situations]);
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What docs/removal-rule.md says of one clause. */
+/** What docs/development/safety-rules.md says of one clause. */
 interface ClauseText {
   readonly name: string;
   /** `Blocked Protected` */
@@ -10,7 +10,7 @@ interface ClauseText {
   readonly stories: readonly string[];
 }
 
-const page = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'removal-rule.md'), 'utf8');
+const page = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'development', 'safety-rules.md'), 'utf8');
 
 /** Every clause of the page, in its order. */
 export function clausesOfPage(): readonly ClauseText[] {

@@ -479,7 +479,7 @@ spec:
                         'etcd: what becomes of the old member of a pod that is wanted and has lost its disk. Keep, also where this
                         is absent: it stays, and the status tells what to do. Remove: it goes once the PersistentVolumes
                         on which it was last seen alive are proven to exist no more, so that the pod can join anew. It
-                        needs a permission of its own (docs/etcd.md).'
+                        needs a permission of its own (docs/guides/lost-disks.md).'
                       type: string
                       enum:
                         - Keep
@@ -488,7 +488,7 @@ spec:
                   description:
                     'How many pods the StatefulSet is to have. The operator takes it there one pod at a time, and never by a
                     step that could cost the quorum; kubectl scale raft/NAME and autoscalers write it. Absent: the size
-                    is left to others. It needs a permission of its own (docs/planned-scaling.md).'
+                    is left to others. It needs a permission of its own (docs/guides/scaling.md).'
                   type: integer
                   minimum: 1
                   maximum: 2147483647
@@ -524,7 +524,7 @@ spec:
                     addMembers:
                       description:
                         'etcd: true: the operator gives each new pod its place among the members, without a vote before it starts,
-                        and its vote once it runs. For start scripts that add nobody (docs/planned-scaling.md).'
+                        and its vote once it runs. For start scripts that add nobody (docs/guides/scaling.md).'
                       type: boolean
                 decommission:
                   description:
@@ -551,8 +551,8 @@ spec:
                     'What happens when somebody scales a StatefulSet of the spec below its minSafeReplicas. Off: nothing. Warn:
                     the request is warned of, and marked in the audit log. Enforce: it is refused. Either warns whoever
                     deletes one whose voters cannot be spared. It takes effect in namespaces with the label
-                    raftcluster.dev/scale-down-guard=enabled, once the guard is installed (docs/scale-down-guard.md).
-                    Default: Off.'
+                    raftcluster.dev/scale-down-guard=enabled, once the guard is installed
+                    (docs/guides/scale-down-guard.md). Default: Off.'
                   type: string
                   default: 'Off'
                   enum:
@@ -609,7 +609,7 @@ spec:
                 quorum:
                   description:
                     'Votes needed: half of the voters, rounded down, plus one. Also the minAvailable of a PodDisruptionBudget
-                    over the pods of all voters (docs/user-guide.md).'
+                    over the pods of all voters (docs/guides/scale-down-guard.md).'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -680,7 +680,7 @@ spec:
                           - Removing
                           - Unmanaged
                       reason:
-                        description: Why, in one word; docs/reasons.md explains each.
+                        description: Why, in one word; docs/reference/reasons.md explains each.
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
@@ -1149,7 +1149,7 @@ spec:
                         type: string
                         format: date-time
                       reason:
-                        description: Why, in one word; docs/reasons.md explains each.
+                        description: Why, in one word; docs/reference/reasons.md explains each.
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$

@@ -34,7 +34,7 @@ export const removal = z
           'etcd: what becomes of the old member of a pod that is wanted and has lost its disk. Keep, also where this is ' +
           'absent: it stays, and the status tells what to do. Remove: it goes once the PersistentVolumes on which it was ' +
           'last seen alive are proven to exist no more, so that the pod can join anew. It needs a permission of its own ' +
-          '(docs/etcd.md).',
+          '(docs/guides/lost-disks.md).',
       }),
   })
   .prefault({})

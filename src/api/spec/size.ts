@@ -11,7 +11,7 @@ export const replicas = z
     description:
       'How many pods the StatefulSet is to have. The operator takes it there one pod at a time, and never by a step that ' +
       'could cost the quorum; kubectl scale raft/NAME and autoscalers write it. Absent: the size is left to others. It needs ' +
-      'a permission of its own (docs/planned-scaling.md).',
+      'a permission of its own (docs/guides/scaling.md).',
   });
 
 export const scaling = z
@@ -35,7 +35,7 @@ export const scaling = z
       .meta({
         description:
           'etcd: true: the operator gives each new pod its place among the members, without a vote before it starts, and its ' +
-          'vote once it runs. For start scripts that add nobody (docs/planned-scaling.md).',
+          'vote once it runs. For start scripts that add nobody (docs/guides/scaling.md).',
       }),
   })
   .optional()

@@ -34,7 +34,7 @@ export const condition = z.object({
   status: z.enum(['True', 'False', 'Unknown']).meta({ description: 'Unknown: it can be neither proven nor refuted.' }),
   observedGeneration: z.int().min(0).meta({ description: 'metadata.generation of the spec that this is about.' }),
   lastTransitionTime: time.meta({ description: 'When status last changed.' }),
-  reason: reason.meta({ description: 'Why, in one word; docs/reasons.md explains each.' }),
+  reason: reason.meta({ description: 'Why, in one word; docs/reference/reasons.md explains each.' }),
   message: message.meta({ description: 'Why, for people, with what to do about it.' }),
 });
 

@@ -29,7 +29,7 @@ const member = z.object({
       'judged, and a person may have to act. Removing: its removal is next or in flight. Unmanaged: it belongs to no ' +
       'StatefulSet of the spec.',
   }),
-  reason: reason.meta({ description: 'Why, in one word; docs/reasons.md explains each.' }),
+  reason: reason.meta({ description: 'Why, in one word; docs/reference/reasons.md explains each.' }),
   since: time.meta({ description: 'Since when verdict, reason and live are so.' }),
   removableAt: time.optional().meta({
     description:

@@ -10,7 +10,7 @@ export function reasonLink(reason: Reason): Html {
   return html`<a href="#${reason}">${reason}</a>`;
 }
 
-/** What every reason on a page means, and what a person does about it: the same words as in docs/reasons.md. */
+/** What every reason on a page means, and what a person does about it: the same words as in docs/reference/reasons.md. */
 export function glossary({ members = [], conditions = [] }: RaftClusterStatus, { reason }: Standing): Content {
   const named = [...(reason === undefined ? [] : [reason]), ...[...conditions, ...members].map((each) => each.reason)];
   const reasons = [...new Set(named)].toSorted();

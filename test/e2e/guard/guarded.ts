@@ -146,7 +146,7 @@ export class Guarded {
     return release;
   }
 
-  /** As docs/scale-down-guard.md says; resolves when it is at work. */
+  /** As docs/guides/scale-down-guard.md says; resolves when it is at work. */
   async install(): Promise<void> {
     await kubectl(this.bed, 'apply', '-k', `${root}/config/guard`);
     await this.#waitFor('the policies to be at work', ({ answer }) => answer === 'refused');

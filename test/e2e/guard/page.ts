@@ -9,7 +9,7 @@ export async function follow(
   section: Section,
   { namespace = 'store', step = 4 }: { readonly namespace?: string; readonly step?: number } = {},
 ): Promise<void> {
-  await followPage(bed, 'docs/scale-down-guard.md', section, (script) =>
+  await followPage(bed, 'docs/guides/scale-down-guard.md', section, (script) =>
     script.replaceAll(/(namespace |-n )store\b/g, `$1${namespace}`).replaceAll(/=4\b/g, `=${step}`),
   );
 }

@@ -5,7 +5,7 @@ import { followPage } from '../harness/follow-page.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-const page = 'docs/planned-scaling.md';
+const page = 'docs/guides/scaling.md';
 const leaving = new Set(['arc-4', 'arc-3']);
 
 /** By the page's own commands down, and up by the bounds of its autoscaler alone: nothing here measures a load. */

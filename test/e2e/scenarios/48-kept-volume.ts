@@ -11,7 +11,7 @@ export async function bindAgain(scene: Scene, { store, raft }: Healthy): Promise
   await startOnOthers(scene, 'arc-1');
   const isKept = new RegExp(`PersistentVolume ${volume}, which holds its data, is not known to be gone`);
   await raft.verdictIs('arc-1', 'Keep', 'MayHaveLostDisk', isKept);
-  await followPage(suite.bed, 'docs/etcd.md', 'A volume that was kept', (script) =>
+  await followPage(suite.bed, 'docs/guides/lost-disks.md', 'A volume that was kept', (script) =>
     script
       .replaceAll('local-7', volume)
       .replaceAll('etcd-1', 'arc-1')

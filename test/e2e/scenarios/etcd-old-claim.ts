@@ -27,8 +27,11 @@ export const oldClaim = scenario('old claim: a pod comes back after its member w
   });
   await store.everyNodeLists(ids(3));
 
-  await followPage(scene.suite.bed, 'docs/etcd.md', 'A pod that comes back after its member was removed', (script) =>
-    script.replaceAll('etcd-3', 'arc-3').replaceAll('kubectl ', `kubectl -n ${scene.namespace} `),
+  await followPage(
+    scene.suite.bed,
+    'docs/stores/etcd.md',
+    'A pod that comes back after its member was removed',
+    (script) => script.replaceAll('etcd-3', 'arc-3').replaceAll('kubectl ', `kubectl -n ${scene.namespace} `),
   );
   await raft.settledAs({ voters: ids(4) }, store);
   scene.expectDeletes([{ member: 'arc-3', status: 200 }]);

@@ -6,7 +6,7 @@ import { scenario } from '../harness/scenario.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 
-/** A limit that docs/scale-down-guard.md tells of. */
+/** A limit that docs/guides/scale-down-guard.md tells of. */
 export const operatorDown: Scenario = {
   ...scenario('guard: while the operator is down voters fail, and the old floor lets too many go', async (scene) => {
     const { store, raft, operator } = await scene.healthy(5, enforced);

@@ -16,7 +16,7 @@ export function keepsQuorum(world: World, replicasOf: (set: string) => number): 
   return 2 * staying.length > voters.length;
 }
 
-/** Why nobody can vouch for a step at this moment: the races that docs/scale-down-guard.md lists. */
+/** Why nobody can vouch for a step at this moment: the races that docs/guides/scale-down-guard.md lists. */
 export class Races {
   readonly #world: World;
   /** Milliseconds until the operator must have noticed and written: of what Kubernetes shows, and of what only the store knows. */

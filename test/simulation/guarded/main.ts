@@ -1,7 +1,7 @@
 /**
  * `node test/simulation/guarded/main.ts [--seeds=1000] [--from=1] [--first] [--show=SEED]`: people scale at will and only the
  * scale-down guard holds them back, under faults. No step that it lets through may cost the quorum, but for the races
- * that docs/scale-down-guard.md lists: these are counted. `--first` ends at the first violation, `--show` draws one seed. The last line is `N passed, N failed`.
+ * that docs/guides/scale-down-guard.md lists: these are counted. `--first` ends at the first violation, `--show` draws one seed. The last line is `N passed, N failed`.
  */
 import { parseArgs } from 'node:util';
 

@@ -33,8 +33,8 @@ for (const telling of tellings) {
 }
 compare('kstatus', seenByKstatus(tellings, program));
 if (isWhole) {
-  const seenDifferently = withScriptOf('docs/gitops.md', (script) => seenOtherwise(tellings, program, script));
-  check(seenDifferently.length === 0, `docs/gitops.md: Argo CD would see\n  ${seenDifferently.join('\n  ')}`);
+  const seenDifferently = withScriptOf('docs/guides/gitops.md', (script) => seenOtherwise(tellings, program, script));
+  check(seenDifferently.length === 0, `docs/guides/gitops.md: Argo CD would see\n  ${seenDifferently.join('\n  ')}`);
 }
 compare('events', eventsTold(tellings));
 compare('removals', removalsRetold(tellings));

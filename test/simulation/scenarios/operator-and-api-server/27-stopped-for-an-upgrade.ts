@@ -11,7 +11,7 @@ const all = [...ids(3), 'readers-0', 'readers-1'];
 const between = 300_000;
 
 /**
- * The recipe of docs/arc.md. Without the suspension the readers are removed while the writers still run; with the writers
+ * The recipe of docs/stores/arc.md. Without the suspension the readers are removed while the writers still run; with the writers
  * stopped first, one of the readers would be left as the leader, whom nobody finds again: only writers are seeds.
  */
 export const stoppedForAnUpgrade = scenario(

@@ -53,7 +53,7 @@ function keep(stage: Stage, pod: PodObject): string {
 
 /**
  * Whether the operator has seen a member live on it. One that a person gave the pod and takes away again before that is a
- * restore by hand, for which the RaftCluster is to be suspended (docs/etcd.md).
+ * restore by hand, for which the RaftCluster is to be suspended (docs/stores/etcd.md).
  */
 function isNoticed({ world }: Stage, { uid }: Volume): boolean {
   const { disks } = world.kubernetes.objects.get('raftclusters', cluster.namespace, cluster.name)?.status ?? {};
