@@ -24,7 +24,7 @@ export const lostDisk = scenario('lost disk: a wanted pod comes back empty', asy
 
   const answering = store.running.find(({ key }) => key === store.pod(other));
   const etcdctl = join(dirname(await buildEtcd('3.7', () => undefined)), 'etcdctl');
-  await followPage(bed, page, 'A member may have lost its disk', (script) =>
+  await followPage(bed, page, 'Resolution', (script) =>
     script
       // The bed has no kubelet for these two.
       .replaceAll(/^kubectl logs .*$/gm, '')
