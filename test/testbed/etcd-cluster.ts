@@ -1,16 +1,14 @@
-import { readFileSync } from 'node:fs';
-import { parseAllDocuments } from 'yaml';
 import type { EtcdVersion } from './build/etcd.ts';
+import { ETCD_VOLUME, etcdCommand, hasStartScript, PRE_STOP } from './etcd-startup.ts';
+import type { EtcdStartup } from './etcd-startup.ts';
 import type { Manifest } from './kube-object.ts';
-import type { Pod } from './node-agent/pod.ts';
 
 /** `front` hands the admin API's requests on and writes them down; without TLS only. */
 export const ETCD_PORTS = { client: 2_379, peer: 2_380, metrics: 2_381, front: 12_379 } as const;
 
-const DATA = '/var/lib/etcd';
 const TLS = '/etc/etcd/tls';
 
-export interface EtcdSet {
+export interface EtcdSet extends EtcdStartup {
   readonly namespace: string;
   /** Of the StatefulSet and of its headless Service. */
   readonly name: string;
@@ -19,8 +17,6 @@ export interface EtcdSet {
   readonly version?: EtcdVersion;
   /** So many first pods make the cluster; the others add themselves. Default: `replicas`. */
   readonly initialSize?: number;
-  /** Whether a pod that is no member yet adds itself, as by default; else its start fails until somebody has added it. */
-  readonly addsItself?: boolean;
   /** First ordinal; default 0. */
   readonly start?: number;
   /** The set whose cluster the pods join; default: this set's own. */
@@ -103,13 +99,13 @@ function podSpec(set: EtcdSet): unknown {
         name: 'etcd',
         image: etcdImage(set.version ?? '3.7'),
         imagePullPolicy: 'Never',
-        command: ['/bin/sh', '-ec', set.addsItself === false ? LISTED_START : START, 'start', ...flags(set)],
+        command: [...etcdCommand(set, initialCluster(set)), ...flags(set)],
         env: environment(set),
         ports: Object.entries(ETCD_PORTS).map(([name, containerPort]) => ({ name, containerPort })),
         readinessProbe: { httpGet: { path: '/health', port: 'metrics' }, periodSeconds: 1 },
-        ...(leave === 'preStop' && { lifecycle: { preStop: { exec: { command: ['/bin/sh', '-ec', LEAVE] } } } }),
+        ...(leave === 'preStop' && { lifecycle: { preStop: { exec: { command: ['/bin/sh', '-ec', PRE_STOP] } } } }),
         volumeMounts: [
-          { name: 'data', mountPath: DATA },
+          { name: 'data', mountPath: ETCD_VOLUME },
           ...(tlsSecret === undefined ? [] : [{ name: 'tls', mountPath: TLS, readOnly: true }]),
         ],
       },
@@ -121,30 +117,6 @@ function podSpec(set: EtcdSet): unknown {
   };
 }
 
-/** What config/samples/etcd.yaml advises: the first pods make the cluster together, each later one adds itself. */
-const START = startScript(readFileSync(new URL('../../config/samples/etcd.yaml', import.meta.url), 'utf8'));
-
-function startScript(sample: string): string {
-  const manifests = parseAllDocuments(sample).map((document) => document.toJS() as Manifest);
-  const set = manifests.find(({ kind }) => kind === 'StatefulSet') as unknown as {
-    readonly spec: { readonly template: Pick<Pod, 'spec'> };
-  };
-  const script = set.spec.template.spec.containers[0]?.command?.[2];
-  if (script === undefined) throw new Error('config/samples/etcd.yaml has no start script');
-  return script;
-}
-
-/** The same without the part that adds: who is listed starts, with the others as they are listed. */
-const LISTED_START = START.replace(
-  /(elif \[ -n "\$members" \] && \[ -z "\$me" \]; then)[^]*?(\n *fi\n)/,
-  '$1 exit 1$2',
-);
-
-/** Takes out the member of this pod's name; again, since etcd refuses while others have been connected for less than 5 s. */
-const LEAVE = `
-until etcdctl member remove "$(etcdctl member list | grep ", $POD_NAME, " | cut -d, -f1)"; do sleep 0.2; done
-`;
-
 function flags(set: EtcdSet): readonly string[] {
   const scheme = schemeOf(set);
   const pair = ['cert-file=tls.crt', 'key-file=tls.key', 'trusted-ca-file=ca.crt'].map((flag) =>
@@ -152,7 +124,7 @@ function flags(set: EtcdSet): readonly string[] {
   );
   return [
     '--name=$(POD_NAME)',
-    `--data-dir=${DATA}/data`,
+    `--data-dir=${ETCD_VOLUME}/data`,
     `--listen-client-urls=${scheme}://0.0.0.0:${ETCD_PORTS.client}`,
     `--listen-peer-urls=${peerSchemeOf(set)}://0.0.0.0:${ETCD_PORTS.peer}`,
     `--listen-metrics-urls=http://0.0.0.0:${ETCD_PORTS.metrics}`,
@@ -168,18 +140,17 @@ function flags(set: EtcdSet): readonly string[] {
 }
 
 function environment(set: EtcdSet): readonly unknown[] {
-  const { name, namespace, replicas, seedSet = name, start = 0, tlsSecret } = set;
-  const size = seedSet === name ? (set.initialSize ?? replicas) : 0;
+  const { name, namespace, seedSet = name, start = 0, tlsSecret } = set;
+  const size = initialSizeOf(set);
   const scheme = schemeOf(set);
-  const first = Array.from({ length: size }, (_, index) => `${name}-${start + index}`);
-  const peers = first.map((pod) => `${pod}=${peerSchemeOf(set)}://${hostOf(set, pod)}:${ETCD_PORTS.peer}`);
   return [
     field('POD_NAME', 'metadata.name'),
     field('POD_NAMESPACE', 'metadata.namespace'),
     field('POD_INDEX', "metadata.labels['apps.kubernetes.io/pod-index']"),
     { name: 'PEER_URL', value: `${peerSchemeOf(set)}://${hostOf(set, '$(POD_NAME)')}:${ETCD_PORTS.peer}` },
     { name: 'INITIAL_SIZE', value: String(size === 0 ? 0 : start + size) },
-    { name: 'ETCD_INITIAL_CLUSTER', value: peers.join(',') },
+    // etcd refuses a setting that is given both as a flag and as a variable.
+    ...(hasStartScript(set) ? [{ name: 'ETCD_INITIAL_CLUSTER', value: initialCluster(set) }] : []),
     { name: 'ETCDCTL_ENDPOINTS', value: `${scheme}://${seedSet}.${namespace}.svc.cluster.local:${ETCD_PORTS.client}` },
     ...(tlsSecret === undefined
       ? []
@@ -189,6 +160,16 @@ function environment(set: EtcdSet): readonly unknown[] {
           { name: 'ETCDCTL_KEY', value: `${TLS}/tls.key` },
         ]),
   ];
+}
+
+function initialCluster(set: EtcdSet): string {
+  const pods = Array.from({ length: initialSizeOf(set) }, (_, index) => `${set.name}-${(set.start ?? 0) + index}`);
+  return pods.map((pod) => `${pod}=${peerSchemeOf(set)}://${hostOf(set, pod)}:${ETCD_PORTS.peer}`).join(',');
+}
+
+function initialSizeOf({ name, seedSet = name, startup, replicas, initialSize = replicas }: EtcdSet): number {
+  if (seedSet !== name) return 0;
+  return startup === 'listFromReplicas' ? replicas : initialSize;
 }
 
 function schemeOf({ tlsSecret }: EtcdSet): 'http' | 'https' {
