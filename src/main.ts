@@ -26,6 +26,7 @@ const longestCheck = 20_000;
 async function main(): Promise<void> {
   const options = readOptions(process.argv.slice(2), process.env);
   if (options === 'help') return void process.stdout.write(helpText());
+  if (options === 'version') return void process.stdout.write(`${manifest.name} ${manifest.version}\n`);
   const log = createLog(options.logLevel);
   const clock = createClock();
   const stop = new AbortController();

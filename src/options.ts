@@ -99,17 +99,19 @@ export interface Options {
 export function readOptions(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
-): Options | 'help' {
+): Options | 'help' | 'version' {
   const { values } = parseArgs({
     args: argv.map((word, index) => (isBare(word, argv[index + 1]) ? `${word}=true` : word)),
     options: {
       help: { type: 'boolean', short: 'h' },
+      version: { type: 'boolean' },
       check: { type: 'boolean' },
       ...Object.fromEntries(Object.keys(flags).map((name) => [name, { type: 'string' as const }])),
     },
   });
   const given: Readonly<Record<string, unknown>> = values;
   if (given['help'] === true) return 'help';
+  if (given['version'] === true) return 'version';
   const read = z
     .object(Object.fromEntries(Object.entries(flags).map(([name, { schema }]) => [name, schema])))
     .safeParse(
@@ -171,6 +173,7 @@ export function helpText(): string {
   const rows = [
     ...Object.entries(flags).map(([name, { argument, help }]) => [`--${name} ${argument}`, help] as const),
     ['--check', 'say whether the CRD, the permissions and the API server are there, and end: 0 if they are, else 1'],
+    ['--version', 'Print the version and exit'],
   ] as const;
   const width = Math.max(...rows.map(([flag]) => flag.length));
   return [

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 
 /**
  * Packs the npm package into `target` and answers its path: npm's own name for it is the chart's. Its package.json says nothing
- * of how it is built, or npm would warn its users of scripts that they never run.
+ * of how it is built, or npm would warn its users of scripts that they never run. It lists no dependencies: the bundle contains them.
  */
 export function packNpm(target: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'raftcluster-operator-package-'));
@@ -14,7 +14,8 @@ export function packNpm(target: string): string {
     const file = join(folder, 'package/package.json');
     const {
       scripts: _,
-      devDependencies: __,
+      dependencies: __,
+      devDependencies: ___,
       ...about
     } = JSON.parse(readFileSync(file, 'utf8')) as Record<string, unknown>;
     writeFileSync(file, `${JSON.stringify(about, undefined, 2)}\n`);
