@@ -47,6 +47,10 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Mode
+          type: string
+          jsonPath: .spec.removal.mode
+          priority: 1
         - name: Term
           type: string
           jsonPath: .status.term
@@ -59,9 +63,9 @@ spec:
         openAPIV3Schema:
           type: object
           description:
-            A RaftCluster names the StatefulSets whose pods form one Raft cluster. The operator removes members from
-            the configuration of the store once their pods are gone for good, and nothing else. Deleting a RaftCluster
-            removes no member and no pod.
+            A RaftCluster describes the StatefulSets whose pods form one Raft cluster. The operator reports quorum
+            health, removes dead members from the Raft configuration and, if spec.replicas is set, scales a StatefulSet
+            one member at a time. Deleting a RaftCluster does not remove any member or pod.
           required:
             - spec
           properties:
@@ -74,30 +78,30 @@ spec:
             metadata:
               type: object
             spec:
-              description: Which pods form the Raft cluster, how to reach them, and when dead members are removed.
+              description: The pods that form the Raft cluster, how to connect to them, and when to remove dead members.
               type: object
               required:
                 - store
                 - members
               x-kubernetes-validations:
                 - rule: "!(self.store.type in ['Arc', 'OpenBao']) || !has(self.admin.passwordSecretRef)"
-                  message: 'has no effect with Arc and OpenBao, which have tokens: use tokenSecretRef'
+                  message: 'is not supported for Arc and OpenBao, which authenticate with tokens: use tokenSecretRef'
                   fieldPath: .admin.passwordSecretRef
                 - rule: "!(self.store.type in ['Rqlite', 'Weaviate']) || !has(self.admin.tokenSecretRef)"
-                  message: 'has no effect with Rqlite and Weaviate, which have users: use passwordSecretRef'
+                  message: 'is not supported for Rqlite and Weaviate, which authenticate with passwords: use passwordSecretRef'
                   fieldPath: .admin.tokenSecretRef
                 - rule: '!has(self.replicas) || has(self.scaling) && has(self.scaling.statefulSet) || size(self.members) == 1'
-                  message: 'is the size of one StatefulSet: name it in spec.scaling.statefulSet, since spec.members has several'
+                  message: requires spec.scaling.statefulSet when spec.members lists more than one StatefulSet
                   fieldPath: .replicas
                 - rule: '!has(self.scaling) || !has(self.scaling.statefulSet) || self.members.exists(m, m.statefulSet ==
                     self.scaling.statefulSet)'
-                  message: must be a StatefulSet of spec.members
+                  message: must be a StatefulSet listed in spec.members
                   fieldPath: .scaling.statefulSet
                 - rule: "!has(self.scaling) || !has(self.scaling.addMembers) || !self.scaling.addMembers || self.store.type == 'Etcd'"
-                  message: 'has no effect but with Etcd: members of other stores come by themselves'
+                  message: 'is only supported for Etcd: members of other stores join automatically'
                   fieldPath: .scaling.addMembers
                 - rule: self.store.type == 'Etcd' || !has(self.removal.lostDisks)
-                  message: 'has an effect with Etcd only: members of other stores come back on an empty disk by themselves'
+                  message: 'is only supported for Etcd: members of other stores rejoin automatically with an empty volume'
                   fieldPath: .removal.lostDisks
               properties:
                 store:
@@ -107,7 +111,7 @@ spec:
                     - type
                   properties:
                     type:
-                      description: The kind of store, which decides how its admin API is spoken to. It cannot be changed later.
+                      description: Store type, which selects the admin API that the operator uses. Immutable.
                       type: string
                       enum:
                         - Arc
@@ -117,11 +121,12 @@ spec:
                         - Weaviate
                       x-kubernetes-validations:
                         - rule: self == oldSelf
-                          message: 'cannot be changed: delete the RaftCluster and create it anew, which touches no voter'
+                          message: 'is immutable: delete and recreate the RaftCluster, which does not affect any member'
                 members:
                   description:
-                    'The StatefulSets whose pods are members, 1 to 16. Members of sets that are not named are reported and
-                    never removed. The order matters: the first set is protected by default (see protectedOrdinals).'
+                    'The StatefulSets (1 to 16) whose pods are members. Members outside these StatefulSets are reported, and
+                    only removed through spec.decommission. Order matters: ordinal 0 of the first StatefulSet is
+                    protected by default (see protectedOrdinals).'
                   type: array
                   minItems: 1
                   maxItems: 16
@@ -133,15 +138,15 @@ spec:
                         self.all(a, type(a.memberId) != string || a.memberId.contains('{pod}') || a.memberId.contains('{statefulSet}') ||
                         self.filter(b, b.memberId == a.memberId).size() == 1)
                       message:
-                        'members of two StatefulSets would share their ids: put {pod} or {statefulSet} into memberId, or make it
-                        differ'
+                        'two StatefulSets would have the same member IDs: add {pod} or {statefulSet} to memberId, or use different
+                        templates'
                   items:
                     type: object
                     required:
                       - statefulSet
                     properties:
                       statefulSet:
-                        description: Name of a StatefulSet in the namespace of the RaftCluster. Each may be named once.
+                        description: Name of a StatefulSet in the namespace of the RaftCluster. Must be unique in this list.
                         type: string
                         maxLength: 52
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
@@ -153,10 +158,10 @@ spec:
                         x-kubernetes-int-or-string: true
                       memberId:
                         description:
-                          'How the store calls the member of a pod: in Arc, rqlite and Weaviate by its id, in etcd by its name, in
-                          OpenBao by the pod that its address names. {pod} is the name of the pod (arc-writer-0),
-                          {statefulSet} that of its set (arc-writer), {ordinal} the number of the pod (0), {namespace}
-                          its namespace. Example: "{pod}.{namespace}". Nothing is removed before a pod has confirmed it.
+                          'Template that maps a pod to its member. It is matched against the member ID in Arc, rqlite and Weaviate,
+                          the member name in etcd, and the pod name in the member address in OpenBao. Placeholders:
+                          {pod} (arc-writer-0), {statefulSet} (arc-writer), {ordinal} (0) and {namespace}. Example:
+                          "{pod}.{namespace}". No member is removed until a running pod has confirmed the template.
                           Default: {pod}.'
                         type: string
                         default: '{pod}'
@@ -166,15 +171,15 @@ spec:
                           - rule: type(self) == string
                             message: 'must be in quotes: without them YAML reads a number'
                           - rule: type(self) != string || (self.matches(r'^([-A-Za-z0-9._:@]|\{(pod|statefulSet|ordinal|namespace)\})+$'))
-                            message: must be made of letters, digits, '-._:@' and the placeholders {pod}, {statefulSet}, {ordinal} and {namespace}
+                            message: may only contain letters, digits, '-._:@' and the placeholders {pod}, {statefulSet}, {ordinal} and {namespace}
                           - rule: type(self) != string || (self.contains('{pod}') || self.contains('{ordinal}'))
-                            message: must contain {pod} or {ordinal}, so that every pod of the set gets an id of its own
+                            message: must contain {pod} or {ordinal}, so that every pod gets a unique ID
                         x-kubernetes-int-or-string: true
                       protectedOrdinals:
                         description:
-                          'Ordinals whose members are never removed. Default: [0] for the first set, because the first pod of a store
-                          usually bootstraps a new cluster when it comes back empty; none for the other sets. []
-                          protects none.'
+                          Ordinals whose members are never removed. Defaults to [0] for the first StatefulSet, because the first pod
+                          of a store usually bootstraps a new cluster if it restarts with an empty volume, and to none
+                          for the others. Set [] to protect none.
                         type: array
                         maxItems: 64
                         x-kubernetes-list-type: set
@@ -189,7 +194,7 @@ spec:
                             - rule: type(self) == int
                               message: must be a whole number, without quotes
                 admin:
-                  description: How the admin API of the pods is reached.
+                  description: How to connect to the admin API of the pods.
                   type: object
                   default: {}
                   x-kubernetes-validations:
@@ -211,8 +216,8 @@ spec:
                   properties:
                     port:
                       description:
-                        'Port of the admin API on every pod. It is reached by pod address, never through a Service. Without it the
-                        store’s own: Arc 8000, Etcd 2379, Rqlite 4001, OpenBao 8200, Weaviate 7001. From 1 to 65535.'
+                        'Port of the admin API on each pod. The operator connects to pod IPs, never through a Service. Defaults by
+                        store: Arc 8000, Etcd 2379, Rqlite 4001, OpenBao 8200, Weaviate 7001. From 1 to 65535.'
                       type: integer
                       minimum: 1
                       maximum: 65535
@@ -223,7 +228,7 @@ spec:
                         - rule: type(self) == int
                           message: must be a whole number, without quotes
                     scheme:
-                      description: 'Whether the admin API speaks TLS. Default: HTTP.'
+                      description: 'Protocol of the admin API. Use HTTPS if it serves TLS. Default: HTTP.'
                       type: string
                       default: HTTP
                       enum:
@@ -231,8 +236,8 @@ spec:
                         - HTTPS
                     caSecretRef:
                       description:
-                        The certificate authorities that sign the certificates of the pods. Without it the public ones are trusted.
-                        Only with scheme HTTPS.
+                        CA bundle used to verify the server certificates of the pods. Defaults to the public CAs. Requires scheme
+                        HTTPS.
                       type: object
                       required:
                         - name
@@ -249,7 +254,7 @@ spec:
                               message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
                           x-kubernetes-int-or-string: true
                         key:
-                          description: 'Key of the Secret that holds PEM certificates. Default: ca.crt.'
+                          description: 'Key in the Secret that holds the PEM-encoded CA certificates. Default: ca.crt.'
                           type: string
                           default: ca.crt
                           maxLength: 253
@@ -262,10 +267,9 @@ spec:
                           x-kubernetes-int-or-string: true
                     serverName:
                       description:
-                        'The DNS name to expect in the certificates of the pods, which are asked by address. Without it a
-                        certificate must name the address of its pod. {pod} stands for the name of the pod, where each
-                        has a certificate of its own. Examples: arc.example.com, {pod}.etcd.default.svc. Only with
-                        scheme HTTPS.'
+                        'DNS name to verify in the server certificates of the pods. If unset, each certificate must contain the IP
+                        of its pod. Use {pod} for the pod name if each pod has its own certificate. Examples:
+                        arc.example.com, {pod}.etcd.default.svc. Requires scheme HTTPS.'
                       type: string
                       maxLength: 253
                       pattern: ^([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?(\.([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?)*$
@@ -278,17 +282,15 @@ spec:
                       x-kubernetes-int-or-string: true
                     clientCertificateSecretRef:
                       description:
-                        'The certificate that the operator shows to the pods, for a store that wants one of its clients (etcd:
-                        --client-cert-auth). One that is renewed in the Secret is used without a restart. An etcd with
-                        users takes only one without a common name. Only with scheme HTTPS.'
+                        'Client certificate for stores that require mutual TLS (etcd: --client-cert-auth). A renewed certificate is
+                        picked up without a restart. If etcd authentication is enabled, the certificate must not have a
+                        common name. Requires scheme HTTPS.'
                       type: object
                       required:
                         - name
                       properties:
                         name:
-                          description:
-                            'Name of the Secret, in the namespace of the RaftCluster, of type kubernetes.io/tls: with tls.crt and
-                            tls.key.'
+                          description: Name of a kubernetes.io/tls Secret with tls.crt and tls.key, in the namespace of the RaftCluster.
                           type: string
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -300,8 +302,8 @@ spec:
                           x-kubernetes-int-or-string: true
                     tokenSecretRef:
                       description:
-                        The token for the admin API; to remove members it needs admin permission in the store. It is sent to pods
-                        of the StatefulSets of this spec only. Leave it out for a store without authentication.
+                        Token for the admin API. Removing members requires admin permission in the store. The token is only sent to
+                        pods of the StatefulSets in spec.members. Omit it if the store does not use authentication.
                       type: object
                       required:
                         - name
@@ -318,7 +320,7 @@ spec:
                               message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
                           x-kubernetes-int-or-string: true
                         key:
-                          description: 'Key of the Secret that holds the token. Default: token.'
+                          description: 'Key in the Secret that holds the token. Default: token.'
                           type: string
                           default: token
                           maxLength: 253
@@ -331,9 +333,9 @@ spec:
                           x-kubernetes-int-or-string: true
                     username:
                       description:
-                        'The user of passwordSecretRef. Without it the one that may do all: root of etcd, _system_rqlite of
-                        rqlite’s own chart; for Weaviate the one under the key username of the same Secret. To remove
-                        members it needs the role root in etcd, the permissions status and remove in rqlite.'
+                        Username for passwordSecretRef. Defaults to root for etcd, _system_rqlite (the admin user of the rqlite
+                        Helm chart) for rqlite, and the username key of the same Secret for Weaviate. Removing members
+                        requires the root role in etcd, and the status and remove permissions in rqlite.
                       type: string
                       maxLength: 256
                       pattern: ^[!-~]+$
@@ -341,12 +343,12 @@ spec:
                         - rule: type(self) == string
                           message: 'must be in quotes: without them YAML reads a number'
                         - rule: type(self) != string || (self.matches(r'^[!-~]+$'))
-                          message: must be a user name without spaces, such as root
+                          message: must be a username without spaces, such as root
                       x-kubernetes-int-or-string: true
                     passwordSecretRef:
                       description:
-                        The password of a user, for a store that has users (Etcd, Rqlite, Weaviate). It is sent to pods of the
-                        StatefulSets of this spec only.
+                        Password for stores that authenticate users (Etcd, Rqlite, Weaviate). The password is only sent to pods of
+                        the StatefulSets in spec.members.
                       type: object
                       required:
                         - name
@@ -363,7 +365,7 @@ spec:
                               message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
                           x-kubernetes-int-or-string: true
                         key:
-                          description: 'Key of the Secret that holds the password. Default: password.'
+                          description: 'Key in the Secret that holds the password. Default: password.'
                           type: string
                           default: password
                           maxLength: 253
@@ -375,7 +377,7 @@ spec:
                               message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
                           x-kubernetes-int-or-string: true
                     requestTimeout:
-                      description: 'How long one pod may take to answer a question. From 1s to 30s. Default: 5s.'
+                      description: 'Timeout for a read request to one pod. Range: 1s to 30s. Default: 5s.'
                       type: string
                       default: 5s
                       x-kubernetes-int-or-string: true
@@ -388,8 +390,8 @@ spec:
                           message: must be a duration from 1s to 30s in whole hours, minutes and seconds, such as 5s
                     removeTimeout:
                       description:
-                        'How long to wait for the answer to a removal. Whatever it brings, only the configuration of the store
-                        tells afterwards whether the member was removed. From 15s to 120s. Default: 20s.'
+                        'Timeout for a removal request. The operator always verifies the result in the Raft configuration,
+                        regardless of the response. Range: 15s to 120s. Default: 20s.'
                       type: string
                       default: 20s
                       x-kubernetes-int-or-string: true
@@ -401,35 +403,8 @@ spec:
                             duration(self) <= duration('120s')
                           message: must be a duration from 15s to 120s in whole hours, minutes and seconds, such as 20s
                     pollInterval:
-                      description: 'How often every member is asked when no event asks for it. From 10s to 1h. Default: 60s.'
-                      type: string
-                      default: 60s
-                      x-kubernetes-int-or-string: true
-                      maxLength: 18
-                      pattern: ^([0-9]{1,5}[hms]){1,3}$
-                      x-kubernetes-validations:
-                        - rule:
-                            type(self) == string && self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self) >= duration('10s') &&
-                            duration(self) <= duration('1h')
-                          message: must be a duration from 10s to 1h in whole hours, minutes and seconds, such as 60s
-                removal:
-                  description: When members that are gone for good are removed.
-                  type: object
-                  default: {}
-                  properties:
-                    mode:
                       description:
-                        'Automatic: members that are gone for good are removed. Observe: the plan is published in status, and
-                        nothing is ever removed. Default: Automatic.'
-                      type: string
-                      default: Automatic
-                      enum:
-                        - Automatic
-                        - Observe
-                    delay:
-                      description:
-                        'The settling delay: how long a pod must have been unwanted and gone, without a break, before its member
-                        may be removed. A scale-up within it changes nothing in the store. From 10s to 1h. Default:
+                        'How often the operator polls every member when no event triggers a reconcile. Range: 10s to 1h. Default:
                         60s.'
                       type: string
                       default: 60s
@@ -441,8 +416,38 @@ spec:
                             type(self) == string && self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self) >= duration('10s') &&
                             duration(self) <= duration('1h')
                           message: must be a duration from 10s to 1h in whole hours, minutes and seconds, such as 60s
+                removal:
+                  description: When dead members are removed.
+                  type: object
+                  default: {}
+                  properties:
+                    mode:
+                      description:
+                        'Automatic removes dead members. Observe reports in the status what would be removed, and never removes
+                        anything. Default: Automatic.'
+                      type: string
+                      default: Automatic
+                      enum:
+                        - Automatic
+                        - Observe
+                    delay:
+                      description:
+                        'How long a pod must be continuously scaled away and deleted before its member can be removed. Scaling back
+                        up during the delay leaves the store unchanged. Range: 10s to 1h. Default: 60s.'
+                      type: string
+                      default: 60s
+                      x-kubernetes-int-or-string: true
+                      maxLength: 18
+                      pattern: ^([0-9]{1,5}[hms]){1,3}$
+                      x-kubernetes-validations:
+                        - rule:
+                            type(self) == string && self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self) >= duration('10s') &&
+                            duration(self) <= duration('1h')
+                          message: must be a duration from 10s to 1h in whole hours, minutes and seconds, such as 60s
                     minVoters:
-                      description: 'No removal leaves fewer voters than this. From 1 to 15. Default: 1.'
+                      description:
+                        'Minimum number of voters. The operator never removes a voter if fewer would remain. From 1 to 15. Default:
+                        1.'
                       type: integer
                       default: 1
                       minimum: 1
@@ -455,8 +460,8 @@ spec:
                           message: must be a whole number, without quotes
                     maxPerHour:
                       description:
-                        'A circuit breaker: at most this many removals are sent in any hour; those of members without a vote hold
-                        no voter up. From 1 to 16. Default: 8.'
+                        'Circuit breaker: the maximum number of removal requests in any hour. Removals of non-voters never delay
+                        the removal of a voter. From 1 to 16. Default: 8.'
                       type: integer
                       default: 8
                       minimum: 1
@@ -469,19 +474,19 @@ spec:
                           message: must be a whole number, without quotes
                     lostDisks:
                       description:
-                        'etcd: what becomes of the old member of a pod that is wanted and has lost its disk. Keep, also where this
-                        is absent: it stays, and the status tells what to do. Remove: it goes once the PersistentVolumes
-                        on which it was last seen alive are proven to exist no more, so that the pod can join anew. It
-                        needs a permission of its own (docs/guides/lost-disks.md).'
+                        etcd only. What to do with the old member of a desired pod that has lost its volume. Keep (default) leaves
+                        the member and reports what to do in the status. Remove removes it so that the pod can rejoin,
+                        after verifying that the PersistentVolumes it last ran on no longer exist. Remove requires
+                        additional RBAC permissions (docs/guides/lost-disks.md).
                       type: string
                       enum:
                         - Keep
                         - Remove
                 replicas:
                   description:
-                    'How many pods the StatefulSet is to have. The operator takes it there one pod at a time, and never by a
-                    step that could cost the quorum; kubectl scale raft/NAME and autoscalers write it. Absent: the size
-                    is left to others. It needs a permission of its own (docs/guides/scaling.md).'
+                    Desired number of pods in the StatefulSet. The operator scales one pod at a time, and only when the step
+                    cannot break quorum. kubectl scale raft/NAME and autoscalers set this field. If unset, the operator
+                    does not scale the StatefulSet. Requires additional RBAC permissions (docs/guides/scaling.md).
                   type: integer
                   minimum: 1
                   maximum: 2147483647
@@ -492,13 +497,11 @@ spec:
                     - rule: type(self) == int
                       message: must be a whole number, without quotes
                 scaling:
-                  description: What spec.replicas is about.
+                  description: Options for scaling through spec.replicas.
                   type: object
                   properties:
                     statefulSet:
-                      description:
-                        Which of the StatefulSets of the spec has the size that spec.replicas gives; needed where there are
-                        several.
+                      description: The StatefulSet that spec.replicas applies to. Required if spec.members lists more than one.
                       type: string
                       maxLength: 52
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
@@ -510,21 +513,21 @@ spec:
                       x-kubernetes-int-or-string: true
                     removedMembersStayOut:
                       description:
-                        'etcd: whether a pod whose member was removed stays out, however often it starts. false: its start script
-                        adds it again. Absent: the operator finds out while three or more voters are left. Of two voters
-                        one can go only where it is so.'
+                        etcd only. Whether a pod stays out of the cluster when it restarts after its member was removed. Set false
+                        if its startup script adds the member again. If unset, the operator detects this while three or
+                        more voters remain. Scaling from two voters to one requires that removed members stay out.
                       type: boolean
                     addMembers:
                       description:
-                        'etcd: true: the operator gives each new pod its place among the members, without a vote before it starts,
-                        and its vote once it runs. For start scripts that add nobody (docs/guides/scaling.md).'
+                        etcd only. If true, the operator adds each new pod as a learner before it starts, and promotes it to voter
+                        once it runs. Use it if the startup script does not add members (docs/guides/scaling.md).
                       type: boolean
                 decommission:
                   description:
-                    'Members that a person declares gone for good, by id or by name, for what Kubernetes cannot judge: one
-                    whose StatefulSet was deleted or renamed, a voter that belongs to no StatefulSet, a protected
-                    ordinal. Each is removed once, after the settling delay, and never while its pod exists or is
-                    wanted. To have it removed again, take its entry out and put it back.'
+                    'IDs or names of members that you declare permanently gone. Use it where the operator cannot tell from
+                    Kubernetes: a deleted or renamed StatefulSet, a voter outside every StatefulSet, or a protected
+                    ordinal. Each member is removed once, after spec.removal.delay, and never while its pod exists or is
+                    desired. To remove the same ID again, delete the entry and add it back.'
                   type: array
                   default: []
                   maxItems: 64
@@ -537,14 +540,14 @@ spec:
                       - rule: type(self) == string
                         message: 'must be in quotes: without them YAML reads a number'
                       - rule: type(self) != string || (self.matches(r'^[!-~]+$'))
-                        message: must be a member id exactly as the store shows it, without spaces
+                        message: must be a member ID exactly as the store reports it, without spaces
                     x-kubernetes-int-or-string: true
                 scaleDownGuard:
                   description:
-                    'What happens when somebody scales a StatefulSet of the spec below its minSafeReplicas. Off: nothing. Warn:
-                    the request is warned of, and marked in the audit log. Enforce: it is refused. Either warns whoever
-                    deletes one whose voters cannot be spared. It takes effect in namespaces with the label
-                    raftcluster.dev/scale-down-guard=enabled, once the guard is installed
+                    'How to handle a request that scales a StatefulSet in spec.members below its minSafeReplicas. Off allows
+                    it. Warn allows it with a warning and an audit annotation. Enforce denies it. Warn and Enforce also
+                    warn about deleting a StatefulSet whose voters are needed for quorum. Requires the guard to be
+                    installed and the namespace label raftcluster.dev/scale-down-guard=enabled
                     (docs/guides/scale-down-guard.md). Default: Off.'
                   type: string
                   default: 'Off'
@@ -554,66 +557,66 @@ spec:
                     - Enforce
                 suspend:
                   description:
-                    'true: nothing is sent to the store and, once no removal is in flight, nothing is asked either. Use it
-                    while you change the cluster by hand. Default: false.'
+                    'If true, the operator makes no changes to the store, and stops polling it once no removal is in flight.
+                    Use it while you change the cluster manually. Default: false.'
                   type: boolean
                   default: false
             status:
-              description: What the operator found, plans and did. Written by the operator only.
+              description: Observed state of the cluster, and planned and completed actions. Written only by the operator.
               type: object
               properties:
                 observedGeneration:
-                  description: metadata.generation of the spec that this status is about; -1 while there is none.
+                  description: The metadata.generation that this status reflects, or -1 before the first reconcile.
                   type: integer
                   format: int64
                 lastHandledReconcileAt:
-                  description: The last value of the annotation raftcluster.dev/requestedAt after which the members were asked.
+                  description: The last value of the raftcluster.dev/requestedAt annotation that the operator handled.
                   type: string
                   maxLength: 1024
                 leader:
-                  description: The proven leader, by the name that tells its pod, or by its id; absent while none is proven.
+                  description: Name or ID of the verified leader. Absent while no leader is verified.
                   type: string
                   minLength: 1
                   maxLength: 256
                 term:
-                  description: Raft term of the leader or, while there is none, of the last one; a decimal number as text.
+                  description: Raft term of the current leader, or of the last one if there is none. A decimal string.
                   type: string
                   maxLength: 20
                   pattern: ^[0-9]+$
                 leaderPodUid:
-                  description: 'UID of the pod that led in that term. A term has one leader: another one leads another cluster.'
+                  description: UID of the leader pod in that term. A different leader in the same term belongs to a different cluster.
                   type: string
                   minLength: 1
                   maxLength: 64
                 voters:
-                  description: Voters in the configuration of the store, dead ones included.
+                  description: Number of voters in the Raft configuration, including dead ones.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int32
                 liveVoters:
                   description:
-                    Voters that answered and follow the leader, or are it; while it is proven that there is no leader, those
-                    that answered. Absent while neither is known. A Ready pod may be none.
+                    Number of voters that respond and are the leader or follow it. If the cluster is verified to have no
+                    leader, the number that respond. Absent if neither is known. A Ready pod is not necessarily a live
+                    voter.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int32
                 quorum:
-                  description:
-                    'Votes needed: half of the voters, rounded down, plus one. Also the minAvailable of a PodDisruptionBudget
-                    over the pods of all voters (docs/guides/scale-down-guard.md).'
+                  description: 'Number of voters required for quorum: floor(voters / 2) + 1. Also the minAvailable for a
+                    PodDisruptionBudget that covers all voter pods (docs/guides/scale-down-guard.md).'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int32
                 faultTolerance:
-                  description: 'liveVoters minus quorum: how many more voters may be lost before there is no leader.'
+                  description: 'liveVoters minus quorum: how many more voters can fail without losing quorum.'
                   type: integer
                   maximum: 2147483647
                   format: int32
                 members:
-                  description: Every member of the store, by id, with what the operator thinks of it.
+                  description: All members of the Raft configuration by ID, each with the verdict of the operator.
                   type: array
                   maxItems: 64
                   x-kubernetes-list-type: map
@@ -631,40 +634,40 @@ spec:
                       - message
                     properties:
                       id:
-                        description: Member id in the configuration of the store.
+                        description: Member ID in the Raft configuration.
                         type: string
                         minLength: 1
                         maxLength: 256
                       name:
-                        description: 'What the store calls it, where that is not its id: as a rule the name of its pod.'
+                        description: Member name in the store, if it differs from the ID. Usually the pod name.
                         type: string
                         minLength: 1
                         maxLength: 256
                       suffrage:
-                        description: Whether it votes.
+                        description: Whether the member votes.
                         type: string
                         enum:
                           - Voter
                           - Nonvoter
                           - Staging
                       statefulSet:
-                        description: The StatefulSet that the id maps to, if any.
+                        description: The StatefulSet that the member maps to, if any.
                         type: string
                         maxLength: 253
                       ordinal:
-                        description: The ordinal of its pod, if the id maps to one.
+                        description: Ordinal of the pod that the member maps to, if any.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int32
                       live:
-                        description: Whether it is one of those that liveVoters counts, or would be if it had a vote.
+                        description: Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.
                         type: boolean
                       verdict:
                         description:
-                          'Keep: it stays. Waiting: it will be removed unless something changes. Blocked: it should go, or cannot be
-                          judged, and a person may have to act. Removing: its removal is next or in flight. Unmanaged:
-                          it belongs to no StatefulSet of the spec.'
+                          'Keep: the member stays. Waiting: it will be removed unless something changes. Blocked: a safety check
+                          prevents its removal or its state is unknown, and you may need to act. Removing: its removal
+                          is next or in flight. Unmanaged: it does not belong to a StatefulSet in spec.members.'
                         type: string
                         enum:
                           - Keep
@@ -673,26 +676,26 @@ spec:
                           - Removing
                           - Unmanaged
                       reason:
-                        description: Why, in one word; docs/reference/reasons.md explains each.
+                        description: Machine-readable reason, explained in docs/reference/reasons.md.
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
                       since:
-                        description: Since when verdict, reason and live are so.
+                        description: When verdict, reason or live last changed.
                         type: string
                         format: date-time
                       removableAt:
                         description:
-                          'When the wait of a member that is to go ends, where time alone ends it: the settling delay, a pause, the
-                          hourly budget.'
+                          When the current wait ends, if the member only waits for the removal delay, a retry backoff or the hourly
+                          limit.
                         type: string
                         format: date-time
                       message:
-                        description: Why, for people, with what to do about it.
+                        description: Human-readable state, cause and suggested action.
                         type: string
                         maxLength: 1024
                 statefulSets:
-                  description: What is known of each StatefulSet of the spec.
+                  description: State of each StatefulSet in spec.members.
                   type: array
                   maxItems: 16
                   x-kubernetes-list-type: map
@@ -713,47 +716,49 @@ spec:
                         minLength: 1
                         maxLength: 253
                       uid:
-                        description: UID of the StatefulSet whose members are judged. One re-created under its name has to be accepted first.
+                        description:
+                          UID of the accepted StatefulSet. One that is recreated under the same name must be accepted again before
+                          its members can be removed.
                         type: string
                         maxLength: 64
                       confirmedMemberId:
-                        description: The memberId template that a pod of the set has confirmed by the id it calls itself.
+                        description: The memberId template that a pod of this StatefulSet has confirmed by reporting a matching ID.
                         type: string
                         maxLength: 253
                       replicas:
-                        description: Pods that the StatefulSet wants.
+                        description: Desired replicas of the StatefulSet.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int32
                       start:
-                        description: 'The first ordinal that it wants (spec.ordinals.start); absent: 0.'
+                        description: First ordinal (spec.ordinals.start of the StatefulSet). Absent if 0.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int32
                       voters:
-                        description: Voters that belong to the set, dead ones included.
+                        description: Number of voters in this StatefulSet, including dead ones.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int32
                       liveVoters:
-                        description: Those of status.liveVoters that belong to the set.
+                        description: Number of live voters in this StatefulSet.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int32
                       minSafeReplicas:
                         description:
-                          'The smallest number of replicas to which this set alone can be scaled in one step, now, without risk to
-                          the quorum. Equal to replicas: not at all.'
+                          The lowest replica count that this StatefulSet alone can be scaled to now, in one step, without risking
+                          quorum. If it equals replicas, no scale-down is safe.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int32
                 absentees:
-                  description: Pods that run but are no members of the store.
+                  description: Running pods that are not members of the store.
                   type: array
                   maxItems: 64
                   x-kubernetes-list-type: map
@@ -772,27 +777,27 @@ spec:
                         minLength: 1
                         maxLength: 253
                       why:
-                        description: What keeps it out, in one word.
+                        description: Machine-readable reason why the pod is not a member.
                         type: string
                         maxLength: 64
                       message:
-                        description: What keeps it out, for people.
+                        description: Human-readable explanation.
                         type: string
                         maxLength: 1024
                 replicas:
-                  description: Pods of the StatefulSet that spec.replicas is about; only while that is given.
+                  description: Number of pods in the StatefulSet that spec.replicas applies to. Only present if spec.replicas is set.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int32
                 selector:
-                  description: 'Which pods these are, as a label selector in text: for autoscalers.'
+                  description: Label selector for those pods, in string form, for autoscalers.
                   type: string
                   maxLength: 4096
                 scaling:
                   description:
-                    The last step towards spec.replicas. A size that neither this nor spec.replicas names is somebody else’s,
-                    and is left as it is.
+                    The last step towards spec.replicas. If the replicas of the StatefulSet match neither this step nor
+                    spec.replicas, another client set them and the operator leaves them unchanged.
                   type: object
                   required:
                     - statefulSet
@@ -807,74 +812,76 @@ spec:
                       minLength: 1
                       maxLength: 253
                     uid:
-                      description: Its UID.
+                      description: UID of the StatefulSet.
                       type: string
                       maxLength: 64
                     wanted:
-                      description: spec.replicas, towards which this is a step.
+                      description: The value of spec.replicas that this step moves towards.
                       type: integer
                       minimum: 0
                       maximum: 2147483647
                       format: int32
                     from:
-                      description: Its size before the operator’s last step; absent while the operator has only found a size.
+                      description: Replicas before the last step. Absent until the operator has scaled the StatefulSet.
                       type: integer
                       minimum: 0
                       maximum: 2147483647
                       format: int32
                     replicas:
-                      description: The size that the operator gives it, or found.
+                      description: The replicas that the operator set, or initially observed.
                       type: integer
                       minimum: 0
                       maximum: 2147483647
                       format: int32
                     startedAt:
-                      description: When that step began.
+                      description: When the step started.
                       type: string
                       format: date-time
                     finishedAt:
-                      description: When the StatefulSet was first seen to have that size.
+                      description: When the StatefulSet was first observed with these replicas.
                       type: string
                       format: date-time
                     removedMembers:
-                      description: What became of a member whose vote went before its pod.
+                      description: What happened after a member was removed while its pod was still running.
                       type: object
                       required:
                         - revision
                         - comeBack
                       properties:
                         revision:
-                          description: The controller-revision-hash of the pod by which it was learnt, and of which it is true.
+                          description:
+                            The controller-revision-hash of the pod on which this was observed. The result applies only to that
+                            revision.
                           type: string
                           maxLength: 253
                         comeBack:
                           description: Whether a removed member was added again when its pod started.
                           type: boolean
                     admission:
-                      description: The place, or the vote, that a new pod is being given.
+                      description: The learner addition or promotion in progress for a new pod.
                       type: object
                       required:
                         - pod
                         - startedAt
                       properties:
                         pod:
-                          description: Whose member it is.
+                          description: Name of the new pod.
                           type: string
                           minLength: 1
                           maxLength: 253
                         member:
-                          description: Its id, once it is to get its vote.
+                          description: ID of the learner, once it is being promoted.
                           type: string
                           minLength: 1
                           maxLength: 256
                         startedAt:
-                          description: When it was asked for.
+                          description: When the request was made.
                           type: string
                           format: date-time
                     released:
                       description:
-                        The tool that gave the StatefulSet its size before the operator did, and that does so again with its next
-                        release, as far as is known.
+                        The tool that scaled the StatefulSet ahead of the operator, and is expected to set its replicas again on
+                        its next release.
                       type: object
                       required:
                         - manager
@@ -882,21 +889,21 @@ spec:
                         - at
                       properties:
                         manager:
-                          description: As the StatefulSet’s managed fields name it.
+                          description: Name of the field manager in the managedFields of the StatefulSet.
                           type: string
                           maxLength: 128
                         replicas:
-                          description: The size that it gave.
+                          description: The replicas that the field manager set.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
                           format: int32
                         at:
-                          description: When it last wrote the StatefulSet, as far as that is known.
+                          description: The last known time at which the field manager updated the StatefulSet.
                           type: string
                           format: date-time
                 disks:
-                  description: On what each member was last seen alive; only where spec.removal.lostDisks is Remove.
+                  description: The volumes on which each member was last seen live. Only present if spec.removal.lostDisks is Remove.
                   type: array
                   maxItems: 64
                   x-kubernetes-list-type: map
@@ -910,17 +917,17 @@ spec:
                       - volumes
                     properties:
                       member:
-                        description: Id of the member.
+                        description: ID of the member.
                         type: string
                         minLength: 1
                         maxLength: 256
                       podUid:
-                        description: UID of the pod in which it was last seen alive.
+                        description: UID of the pod in which the member was last seen live.
                         type: string
                         minLength: 1
                         maxLength: 64
                       volumes:
-                        description: The PersistentVolumes of that pod. None of them may be left before the disk counts as lost.
+                        description: PersistentVolumes of that pod. The disk counts as lost only when none of them exists.
                         type: array
                         minItems: 1
                         maxItems: 8
@@ -940,17 +947,17 @@ spec:
                               minLength: 1
                               maxLength: 253
                             uid:
-                              description: 'Its UID: another one of that name is another one.'
+                              description: UID of the PersistentVolume, which distinguishes it from a recreated one.
                               type: string
                               minLength: 1
                               maxLength: 64
                             storage:
-                              description: 'Where its data lies, by what the volume says: two volumes may stand for the same storage.'
+                              description: Backing storage, as given in the volume spec. Two PersistentVolumes can refer to the same storage.
                               type: string
                               minLength: 1
                               maxLength: 1024
                 leftovers:
-                  description: Ids in other records of the store that are no members any more, and were cleaned up.
+                  description: Former members whose leftover records in the store were cleaned up.
                   type: array
                   maxItems: 64
                   x-kubernetes-list-type: map
@@ -963,16 +970,16 @@ spec:
                       - cleanedAt
                     properties:
                       id:
-                        description: The id.
+                        description: ID of the former member.
                         type: string
                         minLength: 1
                         maxLength: 256
                       cleanedAt:
-                        description: When its clean-up was sent; it is sent once.
+                        description: When the cleanup request was sent. It is sent only once.
                         type: string
                         format: date-time
                 decommissioned:
-                  description: Entries of spec.decommission that were honoured. An id that is a member again is not removed again.
+                  description: Entries of spec.decommission that have been applied. If such an ID rejoins, it is not removed again.
                   type: array
                   maxItems: 64
                   x-kubernetes-list-type: set
@@ -982,8 +989,8 @@ spec:
                     maxLength: 256
                 removal:
                   description:
-                    The removal in flight. It ends by proof from the configuration of the store, never by an answer; and only
-                    when its request can take effect no more.
+                    The removal in flight. It completes when the Raft configuration shows the result and the request can no
+                    longer take effect. A response alone never completes it.
                   type: object
                   required:
                     - member
@@ -993,55 +1000,57 @@ spec:
                     - attempts
                   properties:
                     member:
-                      description: Id of the member that is being removed.
+                      description: ID of the member being removed.
                       type: string
                       minLength: 1
                       maxLength: 256
                     holder:
-                      description: The replica of the operator that began it.
+                      description: The operator replica that started the removal.
                       type: string
                       maxLength: 253
                     phase:
                       description:
-                        'Removing: a member of the configuration. CleaningUp: what the store kept of one that is no member any
-                        more.'
+                        'Removing: the member is being removed from the Raft configuration. CleaningUp: leftover records of a
+                        former member are being removed.'
                       type: string
                       enum:
                         - Removing
                         - CleaningUp
                     suffrage:
-                      description: 'Nonvoter: it had no vote, and costs no voter its place within maxPerHour.'
+                      description: Nonvoter if the member had no vote. Such removals do not count against voters in maxPerHour.
                       type: string
                       enum:
                         - Nonvoter
                     planned:
-                      description: 'true: a step towards spec.replicas, which takes the vote before its pod.'
+                      description: True if the removal is a step towards spec.replicas, which removes the member before its pod stops.
                       type: boolean
                     lostDisk:
-                      description: 'true: its pod is wanted, and its disk was proven to be lost (spec.removal.lostDisks).'
+                      description: True if the pod is desired and its volume was verified to be lost (spec.removal.lostDisks).
                       type: boolean
                     startedAt:
-                      description: When it began.
+                      description: When the removal started.
                       type: string
                       format: date-time
                     attempts:
-                      description: How many times it was begun.
+                      description: Number of attempts.
                       type: integer
                       minimum: 0
                       maximum: 2147483647
                       format: int32
                     term:
-                      description: Term of the leader when it began.
+                      description: Raft term of the leader when the removal started.
                       type: string
                       maxLength: 20
                       pattern: ^[0-9]+$
                     commitIndex:
-                      description: Commit index of the leader when it began. A leader behind it is not one of this cluster.
+                      description:
+                        Commit index of the leader when the removal started. A leader with a lower index belongs to a different
+                        cluster.
                       type: string
                       maxLength: 20
                       pattern: ^[0-9]+$
                 removals:
-                  description: The last 16 finished removals.
+                  description: The last 16 completed removals.
                   type: array
                   maxItems: 16
                   x-kubernetes-list-type: atomic
@@ -1056,52 +1065,52 @@ spec:
                       - evidence
                     properties:
                       member:
-                        description: Id of the member.
+                        description: ID of the member.
                         type: string
                         minLength: 1
                         maxLength: 256
                       suffrage:
-                        description: 'Nonvoter: it had no vote, and costs no voter its place within maxPerHour.'
+                        description: Nonvoter if the member had no vote. Such removals do not count against voters in maxPerHour.
                         type: string
                         enum:
                           - Nonvoter
                       planned:
-                        description: 'true: a step towards spec.replicas, which takes the vote before its pod.'
+                        description: True if the removal is a step towards spec.replicas, which removes the member before its pod stops.
                         type: boolean
                       lostDisk:
-                        description: 'true: its pod is wanted, and its disk was proven to be lost (spec.removal.lostDisks).'
+                        description: True if the pod is desired and its volume was verified to be lost (spec.removal.lostDisks).
                         type: boolean
                       startedAt:
-                        description: When it began.
+                        description: When the removal started.
                         type: string
                         format: date-time
                       finishedAt:
-                        description: When its end was proven.
+                        description: When the result was verified.
                         type: string
                         format: date-time
                       result:
-                        description: What the configuration of the store proved.
+                        description: The result, as verified in the Raft configuration.
                         type: string
                         enum:
                           - Removed
                           - NotRemoved
                       answer:
-                        description: What the store answered, if it did.
+                        description: Response of the store, if any.
                         type: string
                         maxLength: 1024
                       evidence:
-                        description: What proved the result.
+                        description: Evidence for the result.
                         type: string
                         maxLength: 1024
                       pod:
                         description:
-                          The pod whose old data no member can start on any more, while no new member runs in it. Only for stores
-                          whose removed members cannot return.
+                          The pod whose volume still holds data of the removed member, until a new member runs in it. Only set for
+                          stores whose removed members cannot rejoin with their old data.
                         type: string
                         minLength: 1
                         maxLength: 253
                 conditions:
-                  description: The state of the cluster in the form that kubectl wait and GitOps tools read.
+                  description: Standard Kubernetes conditions, for kubectl wait and GitOps tools.
                   type: array
                   maxItems: 16
                   x-kubernetes-list-type: map
@@ -1119,35 +1128,36 @@ spec:
                     properties:
                       type:
                         description:
-                          Ready (the summary), QuorumHealthy, MembersInSync, ScaleDownSafe, RemovalBlocked; Scaled only where
-                          spec.replicas is given; SizeContested, Reconciling, Stalled and Suspended only while True.
+                          Ready (the summary), QuorumHealthy, MembersInSync, ScaleDownSafe or RemovalBlocked. Scaled is present only
+                          if spec.replicas is set. SizeContested, Reconciling, Stalled and Suspended are present only
+                          while True.
                         type: string
                         minLength: 1
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
                       status:
-                        description: 'Unknown: it can be neither proven nor refuted.'
+                        description: True, False, or Unknown if the operator cannot verify either.
                         type: string
                         enum:
                           - 'True'
                           - 'False'
                           - Unknown
                       observedGeneration:
-                        description: metadata.generation of the spec that this is about.
+                        description: The metadata.generation that this condition reflects.
                         type: integer
                         minimum: 0
                         format: int64
                       lastTransitionTime:
-                        description: When status last changed.
+                        description: When the status of the condition last changed.
                         type: string
                         format: date-time
                       reason:
-                        description: Why, in one word; docs/reference/reasons.md explains each.
+                        description: Machine-readable reason, explained in docs/reference/reasons.md.
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
                       message:
-                        description: Why, for people, with what to do about it.
+                        description: Human-readable state, cause and suggested action.
                         type: string
                         maxLength: 1024
               default:

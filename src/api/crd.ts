@@ -12,6 +12,7 @@ const printerColumns = [
   { name: 'Leader', type: 'string', jsonPath: '.status.leader' },
   { name: 'Reason', type: 'string', jsonPath: ready('reason') },
   { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+  { name: 'Mode', type: 'string', jsonPath: '.spec.removal.mode', priority: 1 },
   { name: 'Term', type: 'string', jsonPath: '.status.term', priority: 1 },
   { name: 'Message', type: 'string', jsonPath: ready('message'), priority: 1 },
 ];
@@ -58,9 +59,9 @@ function objectSchema() {
   return {
     type: 'object',
     description:
-      'A RaftCluster names the StatefulSets whose pods form one Raft cluster. The operator removes members from the ' +
-      'configuration of the store once their pods are gone for good, and nothing else. Deleting a RaftCluster removes ' +
-      'no member and no pod.',
+      'A RaftCluster describes the StatefulSets whose pods form one Raft cluster. The operator reports quorum ' +
+      'health, removes dead members from the Raft configuration and, if spec.replicas is set, scales a ' +
+      'StatefulSet one member at a time. Deleting a RaftCluster does not remove any member or pod.',
     required: ['spec'],
     properties: {
       apiVersion: { type: 'string', description: `${group}/${version}` },

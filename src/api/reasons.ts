@@ -11,94 +11,113 @@ interface ReasonText {
 
 const texts = {
   InRange: {
-    meaning: 'The StatefulSet wants this pod, so its member stays, whatever state it is in.',
+    meaning: 'The pod is desired by its StatefulSet, so its member is kept even if it is not live.',
     cure: '',
   },
   Settling: {
-    meaning: 'The pod is gone; the settling delay, or the store’s own silence about the member, is not complete yet.',
+    meaning:
+      'The pod is gone. The operator is waiting for spec.removal.delay to elapse, or for the store to report the ' +
+      'member as silent for long enough.',
     cure: '',
   },
-  RemovingVoter: { meaning: 'The member is being removed, or will be with the next step.', cure: '' },
-  Removed: { meaning: 'Event: a removal is proven.', cure: '' },
+  RemovingVoter: { meaning: 'The member is being removed, or is next to be removed.', cure: '' },
+  Removed: { meaning: 'Event: the member was removed, and the result was verified.', cure: '' },
   NotRemoved: {
-    meaning: 'Event: a removal is proven not to have happened; it is tried again after a pause.',
-    cure: 'If it repeats, look at the log of the leader that status.leader names: it answers, and the member stays.',
+    meaning: 'Event: the removal did not take effect. The operator retries after a backoff.',
+    cure: 'If this repeats, check the logs of the leader (status.leader): it responds but does not remove the member.',
   },
   CleaningUp: {
-    meaning: 'Event: what the store kept of a former member is being removed from its other records.',
+    meaning: 'Event: leftover records of a former member are being removed from the store.',
     cure: '',
   },
   RemovalUnconfirmed: {
-    meaning:
-      'A removal was sent and neither its success nor its failure can be proven yet, or it failed and is retried later.',
-    cure: 'Read the message: it says what keeps it from being proven. A removal may still take effect when more voters are back, so bring them back before anything else.',
+    meaning: 'A removal request was sent and its result cannot be verified yet, or it failed and will be retried.',
+    cure:
+      'The message says what prevents verification. Restore unavailable voters first: the removal can still take ' +
+      'effect when they return.',
   },
-  Queued: { meaning: 'Another removal of this cluster is in flight; members go one at a time.', cure: '' },
+  Queued: { meaning: 'Another removal is in flight. Members are removed one at a time.', cure: '' },
   ObserveOnly: {
-    meaning: 'All conditions for a removal hold, but spec.removal.mode is Observe.',
-    cure: 'Set spec.removal.mode to Automatic to let the operator act.',
+    meaning: 'All safety checks pass, but spec.removal.mode is Observe.',
+    cure: 'Set spec.removal.mode to Automatic to enable removals.',
   },
   BudgetSpent: {
-    meaning: 'spec.removal.maxPerHour removals were sent in the last hour.',
-    cure: 'Wait, or raise spec.removal.maxPerHour if so many removals are intended.',
+    meaning: 'The limit of spec.removal.maxPerHour removals in the last hour has been reached.',
+    cure: 'Wait, or increase spec.removal.maxPerHour if this many removals are intended.',
   },
   SetNotObserved: {
-    meaning: 'The StatefulSet controller has not seen the newest spec of the set yet.',
-    cure: 'If it lasts, look at kube-controller-manager: it has stopped, or it cannot reach the API server.',
+    meaning: 'The StatefulSet controller has not yet observed the latest spec of the StatefulSet.',
+    cure: 'If this persists, check that kube-controller-manager is running and can reach the API server.',
   },
   PodPresent: {
-    meaning: 'The pod is out of range but still exists.',
-    cure: 'If nothing deletes it, look at the StatefulSet controller; a pod that it does not own must be deleted by hand.',
+    meaning: 'The pod was scaled away but still exists.',
+    cure:
+      'If the pod is not deleted, check the StatefulSet controller. Delete a pod that the StatefulSet does not own ' +
+      'manually.',
   },
   PodTerminating: {
-    meaning: 'The pod is being deleted but still exists, so its process may still run.',
-    cure: 'If its node is lost for good, delete the Node object or force-delete the pod.',
+    meaning: 'The pod is terminating, so its process may still be running.',
+    cure: 'If its node is permanently lost, delete the Node object or force-delete the pod.',
   },
   Protected: {
-    meaning: 'The ordinal is protected: a first pod that comes back empty could bootstrap a second cluster.',
-    cure: 'Add the id to spec.decommission if it is really gone for good.',
+    meaning:
+      'The ordinal is protected, because a first pod that restarts with an empty volume could bootstrap a second ' +
+      'cluster.',
+    cure: 'If the member is permanently gone, add its ID to spec.decommission.',
   },
   Unmanaged: {
-    meaning: 'The member belongs to no StatefulSet of the spec.',
-    cure: 'Name its StatefulSet in spec.members, or add the id to spec.decommission if it is gone for good.',
+    meaning: 'The member does not belong to any StatefulSet in spec.members.',
+    cure: 'Add its StatefulSet to spec.members. If the member is permanently gone, add its ID to spec.decommission.',
   },
   IdentityAmbiguous: {
-    meaning: 'The member id maps to more than one pod, or its address names another pod than its id.',
-    cure: 'Make spec.members[].memberId templates that give every pod a different id.',
+    meaning: 'The member ID maps to more than one pod, or its address and its ID refer to different pods.',
+    cure: 'Change the spec.members[].memberId templates so that every pod has a unique ID.',
   },
   IdentityMismatch: {
-    meaning: 'A pod calls itself by another id than spec.members[].memberId gives it, or no pod has confirmed it yet.',
-    cure: 'Correct spec.members[].memberId; for a set whose pods are all gone use spec.decommission.',
+    meaning:
+      'A pod reports an ID that does not match spec.members[].memberId, or no pod has confirmed the template yet.',
+    cure: 'Correct spec.members[].memberId. If all pods of the StatefulSet are gone, use spec.decommission.',
   },
   TargetConflict: {
-    meaning: 'An older RaftCluster of the namespace names the same StatefulSet; only that one acts.',
-    cure: 'Delete one of the two RaftClusters, or take the StatefulSet out of one.',
+    meaning:
+      'An older RaftCluster in the namespace lists the same StatefulSet. The operator acts only on the older one.',
+    cure: 'Delete one of the two RaftClusters, or remove the StatefulSet from one of them.',
   },
   TargetMissing: {
-    meaning: 'A StatefulSet of the spec does not exist or is being deleted.',
-    cure: 'Create it, correct spec.members[].statefulSet, or use spec.decommission for members that will not return.',
+    meaning: 'A StatefulSet in spec.members does not exist or is being deleted.',
+    cure:
+      'Create the StatefulSet or correct spec.members[].statefulSet. Use spec.decommission for members that will ' +
+      'not return.',
   },
   TargetReplaced: {
-    meaning: 'A StatefulSet was re-created under the same name; it is trusted once all its pods are live members.',
-    cure: 'Wait until every pod of the new set has joined, or use spec.decommission.',
+    meaning:
+      'A StatefulSet was recreated under the same name. The operator accepts it once all its pods are live members.',
+    cure: 'Wait until every pod of the new StatefulSet has joined, or use spec.decommission.',
   },
   Hibernating: {
-    meaning: 'All StatefulSets of the cluster are scaled to 0; that is hibernation, not a scale-down.',
-    cure: 'Scale up again; nothing is removed meanwhile.',
+    meaning:
+      'All StatefulSets of the cluster are scaled to 0. The operator treats this as hibernation, not as a scale-down.',
+    cure: 'Scale up to resume. No member is removed in the meantime.',
   },
   StillAlive: {
-    meaning: 'The pod is gone, but something still answers or sends heartbeats as this member.',
-    cure: 'Find and stop the process that still runs under this member id.',
+    meaning: 'The pod is gone, but a process still responds or sends heartbeats as this member.',
+    cure: 'Find and stop the process that still runs with this member ID.',
   },
   DecommissionSpent: {
-    meaning: 'This entry of spec.decommission was honoured once, and the id is a member again.',
-    cure: 'Take the entry out of spec.decommission; put it back only if the member is gone for good again.',
+    meaning: 'This spec.decommission entry was already applied, and the ID has rejoined since.',
+    cure: 'Remove the entry from spec.decommission. Add it again only if the member is permanently gone again.',
   },
-  Absent: { meaning: 'This id of spec.decommission is no member.', cure: 'Take the entry out of spec.decommission.' },
-  TargetIsLeader: { meaning: 'The member is the leader, or the node that would be asked.', cure: '' },
+  Absent: {
+    meaning: 'This ID in spec.decommission is not a member.',
+    cure: 'Remove the entry from spec.decommission.',
+  },
+  TargetIsLeader: {
+    meaning: 'The member is the leader, or the node that would receive the removal request.',
+    cure: '',
+  },
   QuorumGuard: {
-    meaning: 'Without this member, fewer live voters than a quorum would be left.',
-    cure: 'Bring back the voters that are not live: the message of QuorumHealthy names each, and why.',
+    meaning: 'Removing this member would leave too few live voters for quorum.',
+    cure: 'Restore the voters that are not live. The QuorumHealthy condition lists each with its cause.',
   },
   MinVoters: {
     meaning: 'The removal would leave fewer voters than spec.removal.minVoters.',
@@ -109,102 +128,146 @@ const texts = {
     cure: 'Scale the StatefulSet back up and keep the member’s PVC.',
   },
   NoLeader: {
-    meaning: 'Enough voters answer to have a quorum, but they have no leader.',
-    cure: 'Wait for an election; if none succeeds within a minute, look at the logs of the voters that answer, and whether they reach each other’s Raft port.',
+    meaning: 'Enough voters respond to form a quorum, but they have no leader.',
+    cure:
+      'Wait for an election. If none succeeds within a minute, check the logs of the responding voters and that ' +
+      'they can reach each other on the Raft port.',
   },
   QuorumLost: {
-    meaning: 'Fewer live voters than a quorum are left; the store cannot elect a leader.',
-    cure: 'Run the command of the message, or start the pods that it names. No removal can help: a store without quorum commits nothing.',
+    meaning: 'Too few voters are live for quorum, so the store cannot elect a leader.',
+    cure:
+      'Run the command in the message, or start the pods that it lists. Removing members cannot help, because a ' +
+      'store without quorum cannot commit a membership change.',
   },
   SplitBrain: {
-    meaning: 'More than one node leads, or nodes of different clusters answer.',
-    cure: 'Stop the pods of the wrong cluster: the message tells the term and the number of voters of each. Nothing is removed meanwhile.',
+    meaning: 'More than one node claims to be the leader, or the nodes belong to different clusters.',
+    cure:
+      'Stop the pods of the wrong cluster. The message gives the term and voter count of each. No member is ' +
+      'removed in the meantime.',
   },
   ViewsDisagree: {
-    meaning: 'The nodes do not yet agree on leader, term or configuration.',
-    cure: 'It passes within seconds; if not, look at the logs of the nodes that the message names, and whether they reach the leader’s Raft port.',
+    meaning: 'The nodes do not yet agree on the leader, term or Raft configuration.',
+    cure:
+      'This usually resolves within seconds. If it persists, check the logs of the nodes in the message and that ' +
+      'they can reach the leader on the Raft port.',
   },
   AdminUnreachable: {
-    meaning: 'Too few admin endpoints answer to know the state of the cluster.',
-    cure: 'Look at the pod that the message names. Check spec.admin.port and scheme, NetworkPolicies, and whether the pods’ TLS certificates are trusted.',
+    meaning: 'Too few admin endpoints respond to determine the state of the cluster.',
+    cure:
+      'Check the pod in the message, spec.admin.port, spec.admin.scheme, NetworkPolicies, and that the TLS ' +
+      'certificates of the pods are trusted.',
   },
   AdminUnauthorized: {
-    meaning: 'The credentials are missing or not accepted.',
-    cure: 'Check the Secrets that spec.admin names; corrected ones are read within 10 s. The message has the command by which they are read at once.',
+    meaning: 'The credentials are missing or were rejected.',
+    cure:
+      'Check the Secrets referenced in spec.admin. The operator re-reads them within 10s, or immediately after the ' +
+      'command in the message.',
   },
   AdminForbidden: {
     meaning: 'The credentials are valid but not allowed to remove members.',
-    cure: 'Give them the right to in the store: admin permission in Arc, the role root in etcd, the permission remove in rqlite, a policy in OpenBao.',
+    cure:
+      'Grant the permission in the store: admin in Arc, the root role in etcd, remove in rqlite, or a policy in ' +
+      'OpenBao.',
   },
   NotClustered: {
-    meaning: 'The pods answer, and say that they take part in no cluster.',
-    cure: 'Check the store’s clustering settings and licence.',
+    meaning: 'The pods respond, but report that clustering is not enabled.',
+    cure: 'Check the clustering settings and licence of the store.',
   },
   StoreAnswerInvalid: {
-    meaning: 'A node’s answer cannot be understood.',
-    cure: 'Check that spec.admin.port is the store’s admin port and that this version of the store is supported; nothing is removed meanwhile.',
+    meaning: 'The response of a node cannot be parsed.',
+    cure:
+      'Check that spec.admin.port is the admin port of the store and that the store version is supported. No ' +
+      'member is removed in the meantime.',
   },
   StoreUnsupported: {
     meaning: 'This version of the store has no endpoint to remove members.',
     cure: 'Upgrade the store (Arc: v26.05.1 or newer).',
   },
   LeaderUnmanaged: {
-    meaning: 'The leader is a node outside the StatefulSets of the spec, so it cannot be asked.',
-    cure: 'Name its StatefulSet in spec.members.',
+    meaning: 'The leader is outside the StatefulSets in spec.members, so the operator cannot query it.',
+    cure: 'Add its StatefulSet to spec.members.',
   },
-  InvalidSpec: { meaning: 'The spec is not valid; the message names the field.', cure: 'Correct the field.' },
-  DeadVoterPending: { meaning: 'A member that is gone for good is still in the configuration.', cure: '' },
+  InvalidSpec: { meaning: 'The spec is invalid. The message names the field.', cure: 'Correct the field.' },
+  DeadVoterPending: {
+    meaning: 'A dead member is still in the Raft configuration.',
+    cure:
+      'If spec.removal.mode is Observe, set it to Automatic or remove the member manually. If the RemovalBlocked ' +
+      'condition is True, follow its message. Otherwise the operator removes the member when its wait ends.',
+  },
   MemberMissing: {
-    meaning: 'A pod that says it is clustered is not in the configuration.',
-    cure: 'Look at the log of the pod that the message names: only the store can add it.',
+    meaning: 'A pod has clustering enabled but is not in the Raft configuration.',
+    cure:
+      'Check the logs of the pod in the message. Pods must join on their own, unless spec.scaling.addMembers lets ' +
+      'the operator add them (etcd only).',
   },
   NoMargin: {
-    meaning: 'At least one StatefulSet may not lose a pod now.',
-    cure: 'Before scaling down, bring back voters that are not live, or wait until the sets stand still; status.statefulSets[].minSafeReplicas says how far each may go.',
+    meaning: 'At least one StatefulSet cannot be scaled down safely right now.',
+    cure:
+      'Before scaling down, restore voters that are not live and wait for rollouts to finish. ' +
+      'status.statefulSets[].minSafeReplicas gives the lowest safe replica count.',
   },
   MayHaveLostDisk: {
     meaning:
-      'The pod is wanted, but ends soon after each start. If its disk was lost, the member can never return, and the pod cannot start while it is listed.',
-    cure: 'Look at the log of the pod; docs/runbooks/lost-disk.md says what it tells, and how the pod gets its vote back.',
+      'The pod is desired but is crash-looping. If it lost its volume, its member can never return, and the pod ' +
+      'cannot start until that member is removed.',
+    cure: 'Check the logs of the pod. docs/runbooks/lost-disk.md explains how to confirm volume loss and restore the voter.',
   },
   DisksUnseen: {
     meaning:
-      'spec.removal.lostDisks is Remove, but nobody can tell what becomes of the disk of a pod; the message says why.',
-    cure: 'If the operator may not look, install config/rbac-disks, or set rbac.readVolumes in the chart. If the pod has no PersistentVolume, or writes to another one as well, take the field out: no member of such a pod goes because its disk is lost.',
+      'spec.removal.lostDisks is Remove, but the operator cannot detect volume loss for a pod. The message gives ' +
+      'the cause.',
+    cure:
+      'If permissions are missing, apply config/rbac-disks or set rbac.readVolumes in the chart. If the pod has no ' +
+      'PersistentVolume, or also writes to another volume, unset the field: the member of such a pod is never ' +
+      'removed for volume loss.',
   },
   VoterNotLive: {
-    meaning: 'A voter whose pod is wanted is not live, and without one more the store has no quorum.',
-    cure: 'Look at the pod that the message names: why its member is not live stands beside it. Until it is back, stop no other.',
+    meaning: 'A voter whose pod is desired is not live. Quorum holds, but losing one more voter will break it.',
+    cure: 'Fix the pod in the message, which also gives the cause. Do not stop any other pod until it is back.',
   },
-  Healthy: { meaning: 'A leader is proven and a quorum of voters is live.', cure: '' },
-  InSync: { meaning: 'No member is gone for good and every clustered pod is a member.', cure: '' },
-  ScaleDownPossible: { meaning: 'Every StatefulSet may lose one pod.', cure: '' },
-  NotBlocked: { meaning: 'No removal is forbidden by a clause.', cure: '' },
-  SizeReached: { meaning: 'The StatefulSet has the pods that spec.replicas wants, each a live member.', cure: '' },
-  ScalingDown: { meaning: 'The StatefulSet is taken to spec.replicas, one pod at a time.', cure: '' },
+  Healthy: { meaning: 'The cluster has a verified leader and a quorum of live voters.', cure: '' },
+  InSync: { meaning: 'There are no dead members, and every clustered pod is a member.', cure: '' },
+  ScaleDownPossible: { meaning: 'Every StatefulSet can be scaled down by one pod safely.', cure: '' },
+  NotBlocked: { meaning: 'No removal is blocked by a safety check.', cure: '' },
+  SizeReached: { meaning: 'The StatefulSet matches spec.replicas, and every pod is a live member.', cure: '' },
+  ScalingDown: {
+    meaning: 'The operator is scaling the StatefulSet down to spec.replicas, one pod at a time.',
+    cure: '',
+  },
   ScalingUp: {
-    meaning: 'The StatefulSet is taken to spec.replicas, each pod a live member before the next.',
+    meaning:
+      'The operator is scaling the StatefulSet up to spec.replicas. Each pod must become a live member before the ' +
+      'next is added.',
     cure: '',
   },
   ScalingWaits: {
-    meaning: 'The next step towards spec.replicas could cost the quorum now; it is taken once it cannot.',
-    cure: 'Read the message: it says what the step waits for.',
+    meaning:
+      'The next step towards spec.replicas could break quorum right now. Scaling continues when the step is safe.',
+    cure: 'The message says what the step is waiting for.',
   },
   ScalingBlocked: {
-    meaning: 'The next step towards spec.replicas is never safe as things are, or not permitted.',
-    cure: 'Read the message: it says what to change. Or give spec.replicas the size that the StatefulSet has.',
+    meaning: 'The next step towards spec.replicas is unsafe or not permitted, and waiting will not change that.',
+    cure: 'Make the change that the message describes, or set spec.replicas to the current replicas of the StatefulSet.',
   },
   ScalingOverruled: {
-    meaning: 'Somebody else gave the StatefulSet another size than spec.replicas; the operator does not fight over it.',
-    cure: 'Let one of them decide: take the size out of the other tool, or spec.replicas out of the RaftCluster.',
+    meaning:
+      'Another client set the replicas of the StatefulSet to a value other than spec.replicas. The operator does ' +
+      'not revert it.',
+    cure:
+      'Manage replicas in one place: remove the replica count from the other tool, or remove spec.replicas from ' +
+      'the RaftCluster.',
   },
   SizeOwnedElsewhere: {
     meaning:
-      'A tool that the message names gave the StatefulSet a smaller size before the operator did. If its next release does so again, in one step, the quorum is lost.',
-    cure: 'Install the scale-down guard and set spec.scaleDownGuard to Enforce: it refuses such a step. Or give the tool the same number as spec.replicas, and run the command of the message; the next write of that tool that leaves the size as it is ends the warning as well.',
+      'The tool in the message scaled the StatefulSet down ahead of the operator. If its next release does so ' +
+      'again in one step, quorum will be lost.',
+    cure:
+      'Install the scale-down guard and set spec.scaleDownGuard to Enforce to deny such a step. Alternatively, set ' +
+      'the replica count in the tool to match spec.replicas and run the command in the message. The warning also ' +
+      'clears when the tool next updates the StatefulSet without changing its replicas.',
   },
   Suspended: {
-    meaning: 'spec.suspend is true: nothing is asked and nothing is sent.',
+    meaning: 'spec.suspend is true, so the operator neither polls nor changes the store.',
     cure: 'Set spec.suspend to false.',
   },
 } as const satisfies Record<string, ReasonText>;

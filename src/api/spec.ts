@@ -14,9 +14,9 @@ const store = z
   .object({
     type: withRules(z.enum(['Arc', 'Etcd', 'Rqlite', 'OpenBao', 'Weaviate']), {
       cel: 'self == oldSelf',
-      message: 'cannot be changed: delete the RaftCluster and create it anew, which touches no voter',
+      message: 'is immutable: delete and recreate the RaftCluster, which does not affect any member',
     }).meta({
-      description: 'The kind of store, which decides how its admin API is spoken to. It cannot be changed later.',
+      description: 'Store type, which selects the admin API that the operator uses. Immutable.',
     }),
   })
   .meta({ description: 'The Raft-based system that runs in the pods.' });
@@ -34,10 +34,10 @@ export const raftClusterSpec = withRules(
       .default([])
       .meta({
         description:
-          'Members that a person declares gone for good, by id or by name, for what Kubernetes cannot judge: one whose ' +
-          'StatefulSet was deleted or renamed, a voter that belongs to no StatefulSet, a protected ordinal. Each is ' +
-          'removed once, after the settling delay, and never while its pod exists or is wanted. To have it removed ' +
-          'again, take its entry out and put it back.',
+          'IDs or names of members that you declare permanently gone. Use it where the operator cannot tell from ' +
+          'Kubernetes: a deleted or renamed StatefulSet, a voter outside every StatefulSet, or a protected ' +
+          'ordinal. Each member is removed once, after spec.removal.delay, and never while its pod exists or is ' +
+          'desired. To remove the same ID again, delete the entry and add it back.',
       }),
     scaleDownGuard,
     suspend: z
@@ -45,51 +45,53 @@ export const raftClusterSpec = withRules(
       .default(false)
       .meta({
         description:
-          'true: nothing is sent to the store and, once no removal is in flight, nothing is asked either. Use it ' +
-          'while you change the cluster by hand.',
+          'If true, the operator makes no changes to the store, and stops polling it once no removal is in ' +
+          'flight. Use it while you change the cluster manually.',
       }),
   }),
   {
     cel: "!(self.store.type in ['Arc', 'OpenBao']) || !has(self.admin.passwordSecretRef)",
-    message: 'has no effect with Arc and OpenBao, which have tokens: use tokenSecretRef',
+    message: 'is not supported for Arc and OpenBao, which authenticate with tokens: use tokenSecretRef',
     holds: ({ store: { type }, admin: { passwordSecretRef } }) =>
       (type !== 'Arc' && type !== 'OpenBao') || passwordSecretRef === undefined,
     field: 'admin.passwordSecretRef',
   },
   {
     cel: "!(self.store.type in ['Rqlite', 'Weaviate']) || !has(self.admin.tokenSecretRef)",
-    message: 'has no effect with Rqlite and Weaviate, which have users: use passwordSecretRef',
+    message: 'is not supported for Rqlite and Weaviate, which authenticate with passwords: use passwordSecretRef',
     holds: ({ store: { type }, admin: { tokenSecretRef } }) =>
       (type !== 'Rqlite' && type !== 'Weaviate') || tokenSecretRef === undefined,
     field: 'admin.tokenSecretRef',
   },
   {
     cel: '!has(self.replicas) || has(self.scaling) && has(self.scaling.statefulSet) || size(self.members) == 1',
-    message: 'is the size of one StatefulSet: name it in spec.scaling.statefulSet, since spec.members has several',
+    message: 'requires spec.scaling.statefulSet when spec.members lists more than one StatefulSet',
     holds: ({ replicas: size, scaling: about, members: sets }) =>
       size === undefined || about?.statefulSet !== undefined || sets.length === 1,
     field: 'replicas',
   },
   {
     cel: '!has(self.scaling) || !has(self.scaling.statefulSet) || self.members.exists(m, m.statefulSet == self.scaling.statefulSet)',
-    message: 'must be a StatefulSet of spec.members',
+    message: 'must be a StatefulSet listed in spec.members',
     holds: ({ scaling: about, members: sets }) =>
       about?.statefulSet === undefined || sets.some(({ statefulSet }) => statefulSet === about.statefulSet),
     field: 'scaling.statefulSet',
   },
   {
     cel: "!has(self.scaling) || !has(self.scaling.addMembers) || !self.scaling.addMembers || self.store.type == 'Etcd'",
-    message: 'has no effect but with Etcd: members of other stores come by themselves',
+    message: 'is only supported for Etcd: members of other stores join automatically',
     holds: ({ store: { type }, scaling: about }) => about?.addMembers !== true || type === 'Etcd',
     field: 'scaling.addMembers',
   },
   {
     cel: "self.store.type == 'Etcd' || !has(self.removal.lostDisks)",
-    message: 'has an effect with Etcd only: members of other stores come back on an empty disk by themselves',
+    message: 'is only supported for Etcd: members of other stores rejoin automatically with an empty volume',
     holds: ({ store: { type }, removal: { lostDisks } }) => type === 'Etcd' || lostDisks === undefined,
     field: 'removal.lostDisks',
   },
-).meta({ description: 'Which pods form the Raft cluster, how to reach them, and when dead members are removed.' });
+).meta({
+  description: 'The pods that form the Raft cluster, how to connect to them, and when to remove dead members.',
+});
 
 export type RaftClusterSpec = z.output<typeof raftClusterSpec>;
 

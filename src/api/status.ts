@@ -18,42 +18,45 @@ export { verdicts } from './status/members.ts';
 export const raftClusterStatus = z
   .object({
     observedGeneration: z.int().optional().meta({
-      description: 'metadata.generation of the spec that this status is about; -1 while there is none.',
+      description: 'The metadata.generation that this status reflects, or -1 before the first reconcile.',
     }),
     lastHandledReconcileAt: message.optional().meta({
-      description: 'The last value of the annotation raftcluster.dev/requestedAt after which the members were asked.',
+      description: 'The last value of the raftcluster.dev/requestedAt annotation that the operator handled.',
     }),
     leader: memberId.optional().meta({
-      description: 'The proven leader, by the name that tells its pod, or by its id; absent while none is proven.',
+      description: 'Name or ID of the verified leader. Absent while no leader is verified.',
     }),
     term: counter.optional().meta({
-      description: 'Raft term of the leader or, while there is none, of the last one; a decimal number as text.',
+      description: 'Raft term of the current leader, or of the last one if there is none. A decimal string.',
     }),
     leaderPodUid: z.string().min(1).max(64).optional().meta({
-      description: 'UID of the pod that led in that term. A term has one leader: another one leads another cluster.',
+      description:
+        'UID of the leader pod in that term. A different leader in the same term belongs to a different cluster.',
     }),
-    voters: count.optional().meta({ description: 'Voters in the configuration of the store, dead ones included.' }),
+    voters: count.optional().meta({ description: 'Number of voters in the Raft configuration, including dead ones.' }),
     liveVoters: count.optional().meta({
       description:
-        'Voters that answered and follow the leader, or are it; while it is proven that there is no leader, those that ' +
-        'answered. Absent while neither is known. A Ready pod may be none.',
+        'Number of voters that respond and are the leader or follow it. If the cluster is verified to have no ' +
+        'leader, the number that respond. Absent if neither is known. A Ready pod is not necessarily a live ' +
+        'voter.',
     }),
     quorum: count.optional().meta({
       description:
-        'Votes needed: half of the voters, rounded down, plus one. Also the minAvailable of a PodDisruptionBudget over the ' +
-        'pods of all voters (docs/guides/scale-down-guard.md).',
+        'Number of voters required for quorum: floor(voters / 2) + 1. Also the minAvailable for a ' +
+        'PodDisruptionBudget that covers all voter pods (docs/guides/scale-down-guard.md).',
     }),
     faultTolerance: z.int32().optional().meta({
-      description: 'liveVoters minus quorum: how many more voters may be lost before there is no leader.',
+      description: 'liveVoters minus quorum: how many more voters can fail without losing quorum.',
     }),
     members: members.optional(),
     statefulSets: statefulSets.optional(),
     absentees: absentees.optional(),
     replicas: count.optional().meta({
-      description: 'Pods of the StatefulSet that spec.replicas is about; only while that is given.',
+      description:
+        'Number of pods in the StatefulSet that spec.replicas applies to. Only present if spec.replicas is set.',
     }),
     selector: z.string().max(limits.selector).optional().meta({
-      description: 'Which pods these are, as a label selector in text: for autoscalers.',
+      description: 'Label selector for those pods, in string form, for autoscalers.',
     }),
     scaling: scaling.optional(),
     disks: disks.optional(),
@@ -63,7 +66,9 @@ export const raftClusterStatus = z
     removals: removals.optional(),
     conditions: conditions.optional(),
   })
-  .meta({ description: 'What the operator found, plans and did. Written by the operator only.' });
+  .meta({
+    description: 'Observed state of the cluster, and planned and completed actions. Written only by the operator.',
+  });
 
 /** What the CRD says while nobody has written a status: without it kstatus takes a new object for done. */
 export const unwrittenStatus = { observedGeneration: -1 } as const;

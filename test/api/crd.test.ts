@@ -92,10 +92,10 @@ test('every list says how two appliers share it', () => {
   });
 });
 
-test('kubectl get shows the columns that people read, and two more when asked for wide', () => {
+test('kubectl get shows the columns that people read, and three more when asked for wide', () => {
   const columns = crd.spec.versions.flatMap(({ additionalPrinterColumns }) => additionalPrinterColumns);
   const names = (wide: boolean) =>
     columns.filter(({ priority }) => (priority === 1) === wide).map(({ name }) => name.toUpperCase());
   expect(names(false)).toEqual(['READY', 'VOTERS', 'LIVE', 'TOLERANCE', 'LEADER', 'REASON', 'AGE']);
-  expect(names(true)).toEqual(['TERM', 'MESSAGE']);
+  expect(names(true)).toEqual(['MODE', 'TERM', 'MESSAGE']);
 });

@@ -23,5 +23,5 @@ export function durationField(description: string, byDefault: string, { from, to
       parseDuration(text) <= parseDuration(to),
   })
     .default(byDefault)
-    .meta({ 'x-kubernetes-int-or-string': true, description: `${description} From ${from} to ${to}.` });
+    .meta({ 'x-kubernetes-int-or-string': true, description: `${description} Range: ${from} to ${to}.` });
 }

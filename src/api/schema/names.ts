@@ -37,9 +37,9 @@ export const serverName = text(
   'must be a DNS name in lower case, such as arc.example.com or {pod}.etcd.default.svc, without scheme or port',
 );
 
-export const username = text(visible, 256, 'must be a user name without spaces, such as root');
+export const username = text(visible, 256, 'must be a username without spaces, such as root');
 
 /** An id as a person writes it down. */
 export function memberId(maxLength: number): z.ZodString {
-  return text(visible, maxLength, 'must be a member id exactly as the store shows it, without spaces');
+  return text(visible, maxLength, 'must be a member ID exactly as the store reports it, without spaces');
 }

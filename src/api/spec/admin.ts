@@ -6,23 +6,24 @@ import { withRules } from '../schema/rule.ts';
 
 const caSecretRef = z.object({
   name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }),
-  key: secretKeyName.default('ca.crt').meta({ description: 'Key of the Secret that holds PEM certificates.' }),
+  key: secretKeyName
+    .default('ca.crt')
+    .meta({ description: 'Key in the Secret that holds the PEM-encoded CA certificates.' }),
 });
 
 const tokenSecretRef = z.object({
   name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }),
-  key: secretKeyName.default('token').meta({ description: 'Key of the Secret that holds the token.' }),
+  key: secretKeyName.default('token').meta({ description: 'Key in the Secret that holds the token.' }),
 });
 
 const passwordSecretRef = z.object({
   name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }),
-  key: secretKeyName.default('password').meta({ description: 'Key of the Secret that holds the password.' }),
+  key: secretKeyName.default('password').meta({ description: 'Key in the Secret that holds the password.' }),
 });
 
 const clientCertificateSecretRef = z.object({
   name: secretName.meta({
-    description:
-      'Name of the Secret, in the namespace of the RaftCluster, of type kubernetes.io/tls: with tls.crt and tls.key.',
+    description: 'Name of a kubernetes.io/tls Secret with tls.crt and tls.key, in the namespace of the RaftCluster.',
   }),
 });
 
@@ -34,51 +35,54 @@ const connection = z.object({
     .optional()
     .meta({
       description:
-        'Port of the admin API on every pod. It is reached by pod address, never through a Service. Without it the ' +
-        'store’s own: Arc 8000, Etcd 2379, Rqlite 4001, OpenBao 8200, Weaviate 7001.',
+        'Port of the admin API on each pod. The operator connects to pod IPs, never through a Service. Defaults ' +
+        'by store: Arc 8000, Etcd 2379, Rqlite 4001, OpenBao 8200, Weaviate 7001.',
     }),
-  scheme: z.enum(['HTTP', 'HTTPS']).default('HTTP').meta({ description: 'Whether the admin API speaks TLS.' }),
+  scheme: z
+    .enum(['HTTP', 'HTTPS'])
+    .default('HTTP')
+    .meta({ description: 'Protocol of the admin API. Use HTTPS if it serves TLS.' }),
   caSecretRef: caSecretRef.optional().meta({
     description:
-      'The certificate authorities that sign the certificates of the pods. Without it the public ones are trusted. ' +
-      'Only with scheme HTTPS.',
+      'CA bundle used to verify the server certificates of the pods. Defaults to the public CAs. Requires scheme ' +
+      'HTTPS.',
   }),
   serverName: serverName.optional().meta({
     description:
-      'The DNS name to expect in the certificates of the pods, which are asked by address. Without it a certificate ' +
-      'must name the address of its pod. {pod} stands for the name of the pod, where each has a certificate of its own. ' +
-      'Examples: arc.example.com, {pod}.etcd.default.svc. Only with scheme HTTPS.',
+      'DNS name to verify in the server certificates of the pods. If unset, each certificate must contain the IP ' +
+      'of its pod. Use {pod} for the pod name if each pod has its own certificate. Examples: arc.example.com, ' +
+      '{pod}.etcd.default.svc. Requires scheme HTTPS.',
   }),
   clientCertificateSecretRef: clientCertificateSecretRef.optional().meta({
     description:
-      'The certificate that the operator shows to the pods, for a store that wants one of its clients (etcd: ' +
-      '--client-cert-auth). One that is renewed in the Secret is used without a restart. An etcd with users takes only ' +
-      'one without a common name. Only with scheme HTTPS.',
+      'Client certificate for stores that require mutual TLS (etcd: --client-cert-auth). A renewed certificate ' +
+      'is picked up without a restart. If etcd authentication is enabled, the certificate must not have a common ' +
+      'name. Requires scheme HTTPS.',
   }),
   tokenSecretRef: tokenSecretRef.optional().meta({
     description:
-      'The token for the admin API; to remove members it needs admin permission in the store. It is sent to pods of ' +
-      'the StatefulSets of this spec only. Leave it out for a store without authentication.',
+      'Token for the admin API. Removing members requires admin permission in the store. The token is only sent ' +
+      'to pods of the StatefulSets in spec.members. Omit it if the store does not use authentication.',
   }),
   username: username.optional().meta({
     description:
-      'The user of passwordSecretRef. Without it the one that may do all: root of etcd, _system_rqlite of rqlite’s own ' +
-      'chart; for Weaviate the one under the key username of the same Secret. To remove members it needs the role root in ' +
-      'etcd, the permissions status and remove in rqlite.',
+      'Username for passwordSecretRef. Defaults to root for etcd, _system_rqlite (the admin user of the rqlite ' +
+      'Helm chart) for rqlite, and the username key of the same Secret for Weaviate. Removing members requires ' +
+      'the root role in etcd, and the status and remove permissions in rqlite.',
   }),
   passwordSecretRef: passwordSecretRef.optional().meta({
     description:
-      'The password of a user, for a store that has users (Etcd, Rqlite, Weaviate). It is sent to pods of the StatefulSets of this spec ' +
-      'only.',
+      'Password for stores that authenticate users (Etcd, Rqlite, Weaviate). The password is only sent to pods ' +
+      'of the StatefulSets in spec.members.',
   }),
-  requestTimeout: durationField('How long one pod may take to answer a question.', '5s', { from: '1s', to: '30s' }),
+  requestTimeout: durationField('Timeout for a read request to one pod.', '5s', { from: '1s', to: '30s' }),
   removeTimeout: durationField(
-    'How long to wait for the answer to a removal. Whatever it brings, only the configuration of the ' +
-      'store tells afterwards whether the member was removed.',
+    'Timeout for a removal request. The operator always verifies the result in the Raft configuration, ' +
+      'regardless of the response.',
     '20s',
     { from: '15s', to: '120s' },
   ),
-  pollInterval: durationField('How often every member is asked when no event asks for it.', '60s', {
+  pollInterval: durationField('How often the operator polls every member when no event triggers a reconcile.', '60s', {
     from: '10s',
     to: '1h',
   }),
@@ -114,4 +118,4 @@ export const admin = withRules(
   },
 )
   .prefault({})
-  .meta({ description: 'How the admin API of the pods is reached.' });
+  .meta({ description: 'How to connect to the admin API of the pods.' });

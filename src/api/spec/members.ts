@@ -11,31 +11,33 @@ const memberIdTemplate = withRules(
   z.string().max(253).regex(template),
   matches(
     template,
-    "must be made of letters, digits, '-._:@' and the placeholders {pod}, {statefulSet}, {ordinal} and {namespace}",
+    "may only contain letters, digits, '-._:@' and the placeholders {pod}, {statefulSet}, {ordinal} and {namespace}",
   ),
   {
     cel: "self.contains('{pod}') || self.contains('{ordinal}')",
-    message: 'must contain {pod} or {ordinal}, so that every pod of the set gets an id of its own',
+    message: 'must contain {pod} or {ordinal}, so that every pod gets a unique ID',
     holds: (text) => text.includes('{pod}') || text.includes('{ordinal}'),
   },
 );
 
 const target = z.object({
   statefulSet: statefulSetName.meta({
-    description: 'Name of a StatefulSet in the namespace of the RaftCluster. Each may be named once.',
+    description: 'Name of a StatefulSet in the namespace of the RaftCluster. Must be unique in this list.',
   }),
   memberId: memberIdTemplate.default('{pod}').meta({
     description:
-      'How the store calls the member of a pod: in Arc, rqlite and Weaviate by its id, in etcd by its name, in OpenBao by the pod that its address names. {pod} is the name of the pod (arc-writer-0), {statefulSet} that of its set ' +
-      '(arc-writer), {ordinal} the number of the pod (0), {namespace} its namespace. Example: "{pod}.{namespace}". ' +
-      'Nothing is removed before a pod has confirmed it.',
+      'Template that maps a pod to its member. It is matched against the member ID in Arc, rqlite and Weaviate, ' +
+      'the member name in etcd, and the pod name in the member address in OpenBao. Placeholders: {pod} ' +
+      '(arc-writer-0), {statefulSet} (arc-writer), {ordinal} (0) and {namespace}. Example: "{pod}.{namespace}". ' +
+      'No member is removed until a running pod has confirmed the template.',
   }),
   protectedOrdinals: asSet(z.array(z.int32().min(0)).max(64))
     .optional()
     .meta({
       description:
-        'Ordinals whose members are never removed. Default: [0] for the first set, because the first pod of a store ' +
-        'usually bootstraps a new cluster when it comes back empty; none for the other sets. [] protects none.',
+        'Ordinals whose members are never removed. Defaults to [0] for the first StatefulSet, because the first ' +
+        'pod of a store usually bootstraps a new cluster if it restarts with an empty volume, and to none for ' +
+        'the others. Set [] to protect none.',
     }),
 });
 
@@ -44,13 +46,15 @@ export const members = withRules(asMap(z.array(target).min(1).max(limits.sets), 
     "self.all(a, type(a.memberId) != string || a.memberId.contains('{pod}') || a.memberId.contains('{statefulSet}') || " +
     'self.filter(b, b.memberId == a.memberId).size() == 1)',
   message:
-    'members of two StatefulSets would share their ids: put {pod} or {statefulSet} into memberId, or make it differ',
+    'two StatefulSets would have the same member IDs: add {pod} or {statefulSet} to memberId, or use different ' +
+    'templates',
   holds: (targets) =>
     targets.every(
       (a) => /\{(pod|statefulSet)\}/.test(a.memberId) || targets.filter((b) => b.memberId === a.memberId).length === 1,
     ),
 }).meta({
   description:
-    'The StatefulSets whose pods are members, 1 to 16. Members of sets that are not named are reported and never ' +
-    'removed. The order matters: the first set is protected by default (see protectedOrdinals).',
+    'The StatefulSets (1 to 16) whose pods are members. Members outside these StatefulSets are reported, and ' +
+    'only removed through spec.decommission. Order matters: ordinal 0 of the first StatefulSet is protected by ' +
+    'default (see protectedOrdinals).',
 });

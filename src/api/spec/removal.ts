@@ -10,32 +10,38 @@ export const removal = z
       .default('Automatic')
       .meta({
         description:
-          'Automatic: members that are gone for good are removed. Observe: the plan is published in status, and nothing ' +
-          'is ever removed.',
+          'Automatic removes dead members. Observe reports in the status what would be removed, and never ' +
+          'removes anything.',
       }),
     delay: durationField(
-      'The settling delay: how long a pod must have been unwanted and gone, without a break, before its ' +
-        'member may be removed. A scale-up within it changes nothing in the store.',
+      'How long a pod must be continuously scaled away and deleted before its member can be removed. Scaling ' +
+        'back up during the delay leaves the store unchanged.',
       '60s',
       { from: '10s', to: '1h' },
     ),
     minVoters: z.int32().min(1).max(15).default(1).meta({
-      description: 'No removal leaves fewer voters than this.',
+      description: 'Minimum number of voters. The operator never removes a voter if fewer would remain.',
     }),
-    maxPerHour: z.int32().min(1).max(limits.removals).default(8).meta({
-      description:
-        'A circuit breaker: at most this many removals are sent in any hour; those of members without a vote hold no voter up.',
-    }),
+    maxPerHour: z
+      .int32()
+      .min(1)
+      .max(limits.removals)
+      .default(8)
+      .meta({
+        description:
+          'Circuit breaker: the maximum number of removal requests in any hour. Removals of non-voters never delay ' +
+          'the removal of a voter.',
+      }),
     lostDisks: z
       .enum(['Keep', 'Remove'])
       .optional()
       .meta({
         description:
-          'etcd: what becomes of the old member of a pod that is wanted and has lost its disk. Keep, also where this is ' +
-          'absent: it stays, and the status tells what to do. Remove: it goes once the PersistentVolumes on which it was ' +
-          'last seen alive are proven to exist no more, so that the pod can join anew. It needs a permission of its own ' +
-          '(docs/guides/lost-disks.md).',
+          'etcd only. What to do with the old member of a desired pod that has lost its volume. Keep (default) ' +
+          'leaves the member and reports what to do in the status. Remove removes it so that the pod can rejoin, ' +
+          'after verifying that the PersistentVolumes it last ran on no longer exist. Remove requires additional ' +
+          'RBAC permissions (docs/guides/lost-disks.md).',
       }),
   })
   .prefault({})
-  .meta({ description: 'When members that are gone for good are removed.' });
+  .meta({ description: 'When dead members are removed.' });

@@ -5,8 +5,8 @@ export const scaleDownGuard = z
   .default('Off')
   .meta({
     description:
-      'What happens when somebody scales a StatefulSet of the spec below its minSafeReplicas. Off: nothing. Warn: the ' +
-      'request is warned of, and marked in the audit log. Enforce: it is refused. Either warns whoever deletes one whose ' +
-      'voters cannot be spared. It takes effect in namespaces with the label raftcluster.dev/scale-down-guard=enabled, ' +
-      'once the guard is installed (docs/guides/scale-down-guard.md).',
+      'How to handle a request that scales a StatefulSet in spec.members below its minSafeReplicas. Off allows ' +
+      'it. Warn allows it with a warning and an audit annotation. Enforce denies it. Warn and Enforce also warn ' +
+      'about deleting a StatefulSet whose voters are needed for quorum. Requires the guard to be installed and ' +
+      'the namespace label raftcluster.dev/scale-down-guard=enabled (docs/guides/scale-down-guard.md).',
   });

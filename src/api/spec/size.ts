@@ -9,34 +9,33 @@ export const replicas = z
   .optional()
   .meta({
     description:
-      'How many pods the StatefulSet is to have. The operator takes it there one pod at a time, and never by a step that ' +
-      'could cost the quorum; kubectl scale raft/NAME and autoscalers write it. Absent: the size is left to others. It needs ' +
-      'a permission of its own (docs/guides/scaling.md).',
+      'Desired number of pods in the StatefulSet. The operator scales one pod at a time, and only when the step ' +
+      'cannot break quorum. kubectl scale raft/NAME and autoscalers set this field. If unset, the operator does ' +
+      'not scale the StatefulSet. Requires additional RBAC permissions (docs/guides/scaling.md).',
   });
 
 export const scaling = z
   .object({
     statefulSet: statefulSetName.optional().meta({
-      description:
-        'Which of the StatefulSets of the spec has the size that spec.replicas gives; needed where there are several.',
+      description: 'The StatefulSet that spec.replicas applies to. Required if spec.members lists more than one.',
     }),
     removedMembersStayOut: z
       .boolean()
       .optional()
       .meta({
         description:
-          'etcd: whether a pod whose member was removed stays out, however often it starts. false: its start script adds it ' +
-          'again. Absent: the operator finds out while three or more voters are left. Of two voters one can go only where it ' +
-          'is so.',
+          'etcd only. Whether a pod stays out of the cluster when it restarts after its member was removed. Set ' +
+          'false if its startup script adds the member again. If unset, the operator detects this while three or ' +
+          'more voters remain. Scaling from two voters to one requires that removed members stay out.',
       }),
     addMembers: z
       .boolean()
       .optional()
       .meta({
         description:
-          'etcd: true: the operator gives each new pod its place among the members, without a vote before it starts, and its ' +
-          'vote once it runs. For start scripts that add nobody (docs/guides/scaling.md).',
+          'etcd only. If true, the operator adds each new pod as a learner before it starts, and promotes it to ' +
+          'voter once it runs. Use it if the startup script does not add members (docs/guides/scaling.md).',
       }),
   })
   .optional()
-  .meta({ description: 'What spec.replicas is about.' });
+  .meta({ description: 'Options for scaling through spec.replicas.' });

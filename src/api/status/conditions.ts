@@ -28,16 +28,19 @@ export const condition = z.object({
     .pipe(z.enum(conditionTypes))
     .meta({
       description:
-        'Ready (the summary), QuorumHealthy, MembersInSync, ScaleDownSafe, RemovalBlocked; Scaled only where ' +
-        'spec.replicas is given; SizeContested, Reconciling, Stalled and Suspended only while True.',
+        'Ready (the summary), QuorumHealthy, MembersInSync, ScaleDownSafe or RemovalBlocked. Scaled is present ' +
+        'only if spec.replicas is set. SizeContested, Reconciling, Stalled and Suspended are present only while ' +
+        'True.',
     }),
-  status: z.enum(['True', 'False', 'Unknown']).meta({ description: 'Unknown: it can be neither proven nor refuted.' }),
-  observedGeneration: z.int().min(0).meta({ description: 'metadata.generation of the spec that this is about.' }),
-  lastTransitionTime: time.meta({ description: 'When status last changed.' }),
-  reason: reason.meta({ description: 'Why, in one word; docs/reference/reasons.md explains each.' }),
-  message: message.meta({ description: 'Why, for people, with what to do about it.' }),
+  status: z
+    .enum(['True', 'False', 'Unknown'])
+    .meta({ description: 'True, False, or Unknown if the operator cannot verify either.' }),
+  observedGeneration: z.int().min(0).meta({ description: 'The metadata.generation that this condition reflects.' }),
+  lastTransitionTime: time.meta({ description: 'When the status of the condition last changed.' }),
+  reason: reason.meta({ description: 'Machine-readable reason, explained in docs/reference/reasons.md.' }),
+  message: message.meta({ description: 'Human-readable state, cause and suggested action.' }),
 });
 
 export const conditions = asMap(z.array(condition).max(16), 'type').meta({
-  description: 'The state of the cluster in the form that kubectl wait and GitOps tools read.',
+  description: 'Standard Kubernetes conditions, for kubectl wait and GitOps tools.',
 });

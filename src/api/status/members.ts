@@ -8,36 +8,37 @@ import { sharedText } from '../shared-text.ts';
 export const verdicts = ['Keep', 'Waiting', 'Blocked', 'Removing', 'Unmanaged'] as const;
 
 const member = z.object({
-  id: memberId.meta({ description: 'Member id in the configuration of the store.' }),
+  id: memberId.meta({ description: 'Member ID in the Raft configuration.' }),
   name: z.string().min(1).max(limits.memberId).optional().meta({
-    description: 'What the store calls it, where that is not its id: as a rule the name of its pod.',
+    description: 'Member name in the store, if it differs from the ID. Usually the pod name.',
   }),
-  suffrage: z.enum(['Voter', 'Nonvoter', 'Staging']).meta({ description: 'Whether it votes.' }),
+  suffrage: z.enum(['Voter', 'Nonvoter', 'Staging']).meta({ description: 'Whether the member votes.' }),
   statefulSet: z
     .string()
     .max(253)
     .overwrite(sharedText)
     .optional()
-    .meta({ description: 'The StatefulSet that the id maps to, if any.' }),
-  ordinal: count.optional().meta({ description: 'The ordinal of its pod, if the id maps to one.' }),
+    .meta({ description: 'The StatefulSet that the member maps to, if any.' }),
+  ordinal: count.optional().meta({ description: 'Ordinal of the pod that the member maps to, if any.' }),
   live: z.boolean().meta({
-    description: 'Whether it is one of those that liveVoters counts, or would be if it had a vote.',
+    description: 'Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.',
   }),
   verdict: z.enum(verdicts).meta({
     description:
-      'Keep: it stays. Waiting: it will be removed unless something changes. Blocked: it should go, or cannot be ' +
-      'judged, and a person may have to act. Removing: its removal is next or in flight. Unmanaged: it belongs to no ' +
-      'StatefulSet of the spec.',
+      'Keep: the member stays. Waiting: it will be removed unless something changes. Blocked: a safety check ' +
+      'prevents its removal or its state is unknown, and you may need to act. Removing: its removal is next or ' +
+      'in flight. Unmanaged: it does not belong to a StatefulSet in spec.members.',
   }),
-  reason: reason.meta({ description: 'Why, in one word; docs/reference/reasons.md explains each.' }),
-  since: time.meta({ description: 'Since when verdict, reason and live are so.' }),
+  reason: reason.meta({ description: 'Machine-readable reason, explained in docs/reference/reasons.md.' }),
+  since: time.meta({ description: 'When verdict, reason or live last changed.' }),
   removableAt: time.optional().meta({
     description:
-      'When the wait of a member that is to go ends, where time alone ends it: the settling delay, a pause, the hourly budget.',
+      'When the current wait ends, if the member only waits for the removal delay, a retry backoff or the hourly ' +
+      'limit.',
   }),
-  message: message.meta({ description: 'Why, for people, with what to do about it.' }),
+  message: message.meta({ description: 'Human-readable state, cause and suggested action.' }),
 });
 
 export const members = asMap(z.array(member).max(limits.members), 'id').meta({
-  description: 'Every member of the store, by id, with what the operator thinks of it.',
+  description: 'All members of the Raft configuration by ID, each with the verdict of the operator.',
 });

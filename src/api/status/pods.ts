@@ -6,36 +6,41 @@ import { count, message } from '../schema/observed.ts';
 
 const statefulSet = z.object({
   name: z.string().min(1).max(253).meta({ description: 'Name of the StatefulSet.' }),
-  uid: z.string().max(64).optional().meta({
-    description:
-      'UID of the StatefulSet whose members are judged. One re-created under its name has to be accepted first.',
-  }),
+  uid: z
+    .string()
+    .max(64)
+    .optional()
+    .meta({
+      description:
+        'UID of the accepted StatefulSet. One that is recreated under the same name must be accepted again before ' +
+        'its members can be removed.',
+    }),
   confirmedMemberId: z.string().max(253).optional().meta({
-    description: 'The memberId template that a pod of the set has confirmed by the id it calls itself.',
+    description: 'The memberId template that a pod of this StatefulSet has confirmed by reporting a matching ID.',
   }),
-  replicas: count.meta({ description: 'Pods that the StatefulSet wants.' }),
+  replicas: count.meta({ description: 'Desired replicas of the StatefulSet.' }),
   start: count.optional().meta({
-    description: 'The first ordinal that it wants (spec.ordinals.start); absent: 0.',
+    description: 'First ordinal (spec.ordinals.start of the StatefulSet). Absent if 0.',
   }),
-  voters: count.meta({ description: 'Voters that belong to the set, dead ones included.' }),
-  liveVoters: count.meta({ description: 'Those of status.liveVoters that belong to the set.' }),
+  voters: count.meta({ description: 'Number of voters in this StatefulSet, including dead ones.' }),
+  liveVoters: count.meta({ description: 'Number of live voters in this StatefulSet.' }),
   minSafeReplicas: count.meta({
     description:
-      'The smallest number of replicas to which this set alone can be scaled in one step, now, without risk to the ' +
-      'quorum. Equal to replicas: not at all.',
+      'The lowest replica count that this StatefulSet alone can be scaled to now, in one step, without risking ' +
+      'quorum. If it equals replicas, no scale-down is safe.',
   }),
 });
 
 export const statefulSets = asMap(z.array(statefulSet).max(limits.sets), 'name').meta({
-  description: 'What is known of each StatefulSet of the spec.',
+  description: 'State of each StatefulSet in spec.members.',
 });
 
 const absentee = z.object({
   pod: z.string().min(1).max(253).meta({ description: 'Name of the pod.' }),
-  why: z.string().max(64).meta({ description: 'What keeps it out, in one word.' }),
-  message: message.meta({ description: 'What keeps it out, for people.' }),
+  why: z.string().max(64).meta({ description: 'Machine-readable reason why the pod is not a member.' }),
+  message: message.meta({ description: 'Human-readable explanation.' }),
 });
 
 export const absentees = asMap(z.array(absentee).max(limits.absentees), 'pod').meta({
-  description: 'Pods that run but are no members of the store.',
+  description: 'Running pods that are not members of the store.',
 });

@@ -4,54 +4,56 @@ import { limits } from '../limits.ts';
 import { asMap, asSet } from '../schema/lists.ts';
 import { count, counter, memberId, message, time } from '../schema/observed.ts';
 
-const suffrage = z
-  .enum(['Nonvoter'])
-  .optional()
-  .meta({ description: 'Nonvoter: it had no vote, and costs no voter its place within maxPerHour.' });
+const suffrage = z.enum(['Nonvoter']).optional().meta({
+  description: 'Nonvoter if the member had no vote. Such removals do not count against voters in maxPerHour.',
+});
 
-const planned = z
-  .boolean()
-  .optional()
-  .meta({ description: 'true: a step towards spec.replicas, which takes the vote before its pod.' });
+const planned = z.boolean().optional().meta({
+  description: 'True if the removal is a step towards spec.replicas, which removes the member before its pod stops.',
+});
 
 const lostDisk = z
   .boolean()
   .optional()
-  .meta({ description: 'true: its pod is wanted, and its disk was proven to be lost (spec.removal.lostDisks).' });
+  .meta({ description: 'True if the pod is desired and its volume was verified to be lost (spec.removal.lostDisks).' });
 
 export const removal = z
   .object({
-    member: memberId.meta({ description: 'Id of the member that is being removed.' }),
-    holder: z.string().max(limits.holder).meta({ description: 'The replica of the operator that began it.' }),
+    member: memberId.meta({ description: 'ID of the member being removed.' }),
+    holder: z.string().max(limits.holder).meta({ description: 'The operator replica that started the removal.' }),
     phase: z.enum(['Removing', 'CleaningUp']).meta({
       description:
-        'Removing: a member of the configuration. CleaningUp: what the store kept of one that is no member any more.',
+        'Removing: the member is being removed from the Raft configuration. CleaningUp: leftover records of a ' +
+        'former member are being removed.',
     }),
     suffrage,
     planned,
     lostDisk,
-    startedAt: time.meta({ description: 'When it began.' }),
-    attempts: count.meta({ description: 'How many times it was begun.' }),
-    term: counter.optional().meta({ description: 'Term of the leader when it began.' }),
+    startedAt: time.meta({ description: 'When the removal started.' }),
+    attempts: count.meta({ description: 'Number of attempts.' }),
+    term: counter.optional().meta({ description: 'Raft term of the leader when the removal started.' }),
     commitIndex: counter.optional().meta({
-      description: 'Commit index of the leader when it began. A leader behind it is not one of this cluster.',
+      description:
+        'Commit index of the leader when the removal started. A leader with a lower index belongs to a different ' +
+        'cluster.',
     }),
   })
   .meta({
     description:
-      'The removal in flight. It ends by proof from the configuration of the store, never by an answer; and only when its request can take effect no more.',
+      'The removal in flight. It completes when the Raft configuration shows the result and the request can no ' +
+      'longer take effect. A response alone never completes it.',
   });
 
 const finished = z.object({
-  member: memberId.meta({ description: 'Id of the member.' }),
+  member: memberId.meta({ description: 'ID of the member.' }),
   suffrage,
   planned,
   lostDisk,
-  startedAt: time.meta({ description: 'When it began.' }),
-  finishedAt: time.meta({ description: 'When its end was proven.' }),
-  result: z.enum(['Removed', 'NotRemoved']).meta({ description: 'What the configuration of the store proved.' }),
-  answer: message.meta({ description: 'What the store answered, if it did.' }),
-  evidence: message.meta({ description: 'What proved the result.' }),
+  startedAt: time.meta({ description: 'When the removal started.' }),
+  finishedAt: time.meta({ description: 'When the result was verified.' }),
+  result: z.enum(['Removed', 'NotRemoved']).meta({ description: 'The result, as verified in the Raft configuration.' }),
+  answer: message.meta({ description: 'Response of the store, if any.' }),
+  evidence: message.meta({ description: 'Evidence for the result.' }),
   pod: z
     .string()
     .min(1)
@@ -59,8 +61,8 @@ const finished = z.object({
     .optional()
     .meta({
       description:
-        'The pod whose old data no member can start on any more, while no new member runs in it. Only for stores whose ' +
-        'removed members cannot return.',
+        'The pod whose volume still holds data of the removed member, until a new member runs in it. Only set ' +
+        'for stores whose removed members cannot rejoin with their old data.',
     }),
 });
 
@@ -68,19 +70,19 @@ export const removals = z
   .array(finished)
   .max(limits.removals)
   .meta({
-    description: `The last ${limits.removals} finished removals.`,
+    description: `The last ${limits.removals} completed removals.`,
     'x-kubernetes-list-type': 'atomic',
   });
 
 const leftover = z.object({
-  id: memberId.meta({ description: 'The id.' }),
-  cleanedAt: time.meta({ description: 'When its clean-up was sent; it is sent once.' }),
+  id: memberId.meta({ description: 'ID of the former member.' }),
+  cleanedAt: time.meta({ description: 'When the cleanup request was sent. It is sent only once.' }),
 });
 
 export const leftovers = asMap(z.array(leftover).max(limits.leftovers), 'id').meta({
-  description: 'Ids in other records of the store that are no members any more, and were cleaned up.',
+  description: 'Former members whose leftover records in the store were cleaned up.',
 });
 
 export const decommissioned = asSet(z.array(memberId).max(limits.decommissioned)).meta({
-  description: 'Entries of spec.decommission that were honoured. An id that is a member again is not removed again.',
+  description: 'Entries of spec.decommission that have been applied. If such an ID rejoins, it is not removed again.',
 });

@@ -5,45 +5,54 @@ import { count, memberId, time } from '../schema/observed.ts';
 export const scaling = z
   .object({
     statefulSet: z.string().min(1).max(253).meta({ description: 'Name of the StatefulSet.' }),
-    uid: z.string().max(64).meta({ description: 'Its UID.' }),
-    wanted: count.meta({ description: 'spec.replicas, towards which this is a step.' }),
+    uid: z.string().max(64).meta({ description: 'UID of the StatefulSet.' }),
+    wanted: count.meta({ description: 'The value of spec.replicas that this step moves towards.' }),
     from: count.optional().meta({
-      description: 'Its size before the operator’s last step; absent while the operator has only found a size.',
+      description: 'Replicas before the last step. Absent until the operator has scaled the StatefulSet.',
     }),
-    replicas: count.meta({ description: 'The size that the operator gives it, or found.' }),
-    startedAt: time.meta({ description: 'When that step began.' }),
-    finishedAt: time.optional().meta({ description: 'When the StatefulSet was first seen to have that size.' }),
+    replicas: count.meta({ description: 'The replicas that the operator set, or initially observed.' }),
+    startedAt: time.meta({ description: 'When the step started.' }),
+    finishedAt: time.optional().meta({ description: 'When the StatefulSet was first observed with these replicas.' }),
     removedMembers: z
       .object({
-        revision: z.string().max(253).meta({
-          description: 'The controller-revision-hash of the pod by which it was learnt, and of which it is true.',
-        }),
+        revision: z
+          .string()
+          .max(253)
+          .meta({
+            description:
+              'The controller-revision-hash of the pod on which this was observed. The result applies only to that ' +
+              'revision.',
+          }),
         comeBack: z.boolean().meta({ description: 'Whether a removed member was added again when its pod started.' }),
       })
       .optional()
-      .meta({ description: 'What became of a member whose vote went before its pod.' }),
+      .meta({ description: 'What happened after a member was removed while its pod was still running.' }),
     admission: z
       .object({
-        pod: z.string().min(1).max(253).meta({ description: 'Whose member it is.' }),
-        member: memberId.optional().meta({ description: 'Its id, once it is to get its vote.' }),
-        startedAt: time.meta({ description: 'When it was asked for.' }),
+        pod: z.string().min(1).max(253).meta({ description: 'Name of the new pod.' }),
+        member: memberId.optional().meta({ description: 'ID of the learner, once it is being promoted.' }),
+        startedAt: time.meta({ description: 'When the request was made.' }),
       })
       .optional()
-      .meta({ description: 'The place, or the vote, that a new pod is being given.' }),
+      .meta({ description: 'The learner addition or promotion in progress for a new pod.' }),
     released: z
       .object({
-        manager: z.string().max(128).meta({ description: 'As the StatefulSet’s managed fields name it.' }),
-        replicas: count.meta({ description: 'The size that it gave.' }),
-        at: time.meta({ description: 'When it last wrote the StatefulSet, as far as that is known.' }),
+        manager: z
+          .string()
+          .max(128)
+          .meta({ description: 'Name of the field manager in the managedFields of the StatefulSet.' }),
+        replicas: count.meta({ description: 'The replicas that the field manager set.' }),
+        at: time.meta({ description: 'The last known time at which the field manager updated the StatefulSet.' }),
       })
       .optional()
       .meta({
         description:
-          'The tool that gave the StatefulSet its size before the operator did, and that does so again with its next ' +
-          'release, as far as is known.',
+          'The tool that scaled the StatefulSet ahead of the operator, and is expected to set its replicas again ' +
+          'on its next release.',
       }),
   })
   .meta({
     description:
-      'The last step towards spec.replicas. A size that neither this nor spec.replicas names is somebody else’s, and is left as it is.',
+      'The last step towards spec.replicas. If the replicas of the StatefulSet match neither this step nor ' +
+      'spec.replicas, another client set them and the operator leaves them unchanged.',
   });
