@@ -154,7 +154,7 @@ export class Guarded {
 
   /** Resolves when it is forgotten. */
   async uninstall(): Promise<void> {
-    await follow(this.bed, 'When the CRD is gone, and uninstalling');
+    await follow(this.bed, 'Uninstall the guard');
     await this.#waitFor('the policies to be forgotten', ({ answer }) => answer === 'allowed');
   }
 

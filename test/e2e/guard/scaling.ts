@@ -11,7 +11,7 @@ export const enforced = { scaleDownGuard: 'Enforce' } as const;
 export async function guard(scene: Scene, statefulSet = 'arc'): Promise<void> {
   const { bed } = scene.suite;
   await scene.suite.guard();
-  await follow(bed, 'Switch it on', { namespace: scene.namespace });
+  await follow(bed, 'Enable the guard', { namespace: scene.namespace });
   await waitUntil('the guard to be at work', { timeout: 30_000 }, async () => {
     const dryRun = ['scale', `statefulset/${statefulSet}`, '--replicas=0', '--dry-run=server'];
     const { code } = await bed.kubectl(['-n', scene.namespace, ...dryRun]);

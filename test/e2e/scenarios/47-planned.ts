@@ -19,8 +19,8 @@ export const planned = scenario('47: kubectl scale raft/arc, and an autoscaler',
   raft.changedByOthers();
   store.ungraceful();
 
-  await follow('Switch it on');
-  await follow('What you see');
+  await follow('Enable planned scaling');
+  await follow('Follow progress');
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
   // Nobody knows who is live while a leader is elected, after one that went. Where a live member can go first, none is missing.
   const missing = raft.history.map(({ object: { status } }) =>
@@ -44,11 +44,11 @@ export const planned = scenario('47: kubectl scale raft/arc, and an autoscaler',
     await suite.kubectl(['delete', 'pvc', 'data-arc-3', '-n', namespace]);
   }
   await raft.becomes('a fourth member', ({ scaling, liveVoters }) => scaling?.replicas === 4 && liveVoters === 4);
-  await follow('What you see');
+  await follow('Follow progress');
   await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);
 
   await suite.kubectl(['delete', 'hpa', 'arc', '-n', namespace]);
-  await follow('Switch it off');
+  await follow('Disable planned scaling');
   await raft.becomes('no size', ({ conditions = [] }) => conditions.every(({ type }) => type !== 'Scaled'));
   raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
 });

@@ -45,7 +45,7 @@ async function stepByStep(scene: Scene, steps: readonly number[]): Promise<void>
 /** As a person does: where a voter was slow for a moment, the guard refuses, and the same commands are given again. */
 async function takeStep({ suite, namespace }: Scene, step: number): Promise<void> {
   await waitUntil(`the step to ${step}`, { timeout: 60_000, interval: 1000 }, async () => {
-    await follow(suite.bed, 'Deep cuts, step by step', { namespace, step });
+    await follow(suite.bed, 'Scale down in steps', { namespace, step });
     return true;
   });
 }
