@@ -61,7 +61,7 @@ const folders: readonly Planted[] = [
     IMPORTS,
   ]),
   ['src/membership/x.ts', imports('../ports/clock.ts'), IMPORTS],
-  ['src/membership/clauses/x.ts', imports('../../ports/clock.ts'), IMPORTS],
+  ['src/membership/checks/x.ts', imports('../../ports/clock.ts'), IMPORTS],
   ['src/membership/x.ts', imports('zod'), IMPORTS],
   ['src/ports/x.ts', imports('../api/y.ts'), IMPORTS],
   ...['api', 'kube', 'controller', 'telemetry'].map((folder): Planted => [

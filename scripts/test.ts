@@ -22,7 +22,7 @@ const wholly = [
   '--coverage',
   '--coverageReporters=text-summary',
   '--coverageThreshold={"global":{"branches":100}}',
-  ...['membership/**', 'stores/**', 'controller/remove/**'].map((path) => `--collectCoverageFrom=src/${path}`),
+  ...['membership/**', 'stores/**', 'controller/execute/**'].map((path) => `--collectCoverageFrom=src/${path}`),
 ];
 const tests = RegExp.escape(join(import.meta.dirname, '../test/'));
 

@@ -4,23 +4,23 @@ import type { CachedCluster } from './controller/observe/projections.ts';
 import { clusterSamples } from './controller/report/cluster-samples.ts';
 import { Caches } from './controller/observe/caches.ts';
 import { Controller } from './controller/controller.ts';
-import { Fence } from './controller/remove/fence.ts';
+import { Fence } from './controller/execute/fence.ts';
 import { Memories } from './controller/memories.ts';
 import { measuredDriver } from './controller/admin/measured-driver.ts';
 import { PassLogs } from './controller/pass-logs.ts';
 import { Observer } from './controller/observe/observer.ts';
 import { Reconciler } from './controller/reconciler.ts';
-import { Remover } from './controller/remove/remover.ts';
-import { Admissions } from './controller/resize/admissions.ts';
-import { Resizer } from './controller/resize/resizer.ts';
-import { Successions } from './controller/resize/successions.ts';
+import { Remover } from './controller/execute/remover.ts';
+import { LearnerManager } from './controller/execute/learner-manager.ts';
+import { Scaler } from './controller/execute/scaler.ts';
+import { LeadershipTransferrer } from './controller/execute/leadership-transferrer.ts';
 import { RemovalCounts } from './controller/report/removal-counts.ts';
 import { raftClusters } from './controller/resource.ts';
 import { removalAction } from './controller/report/status-events.ts';
 import { StatusStore } from './controller/report/status-store.ts';
 import { TlsClients } from './controller/admin/tls-clients.ts';
 import { Watches } from './controller/observe/watches.ts';
-import { WorkQueue } from './controller/work-queue.ts';
+import { WorkQueue } from './controller/queue/work-queue.ts';
 import { EventRecorder } from './kube/event-recorder.ts';
 import type { KubeClient } from './kube/kube-client.ts';
 import { LeaseElector } from './kube/lease-elector.ts';
@@ -31,6 +31,7 @@ import type { CreateHttpClient } from './ports/http.ts';
 import type { Log } from './ports/log.ts';
 import type { Metrics, Sampled } from './ports/metrics.ts';
 import type { Random } from './ports/random.ts';
+import { Executor } from './controller/execute/executor.ts';
 
 export interface OperatorOptions {
   readonly client: KubeClient;
@@ -118,7 +119,16 @@ export class Operator {
     });
     const fence = new Fence({ client, statuses, clock, mayAct: () => isLeading() && !stopping.aborted });
     const again = (key: string): void => queue.add(key);
-    const resizer = new Resizer({ client, fence, memories, clock, logs });
+    const remover = new Remover({ fence, memories, accesses, clock, logs, again });
+    const executor = new Executor({
+      fence,
+      caches,
+      logs,
+      remover,
+      learners: new LearnerManager(memories, clock),
+      leadership: new LeadershipTransferrer(memories, clock),
+      scaler: new Scaler({ client, memories, clock }),
+    });
     const reconciler = new Reconciler({
       client,
       caches,
@@ -126,10 +136,8 @@ export class Operator {
       accesses,
       observer: new Observer({ caches, client, clock, random, isBusy: () => queue.depth > many }),
       statuses,
-      resizer,
-      admissions: new Admissions({ fence, caches, memories, resizer, clock, logs }),
-      successions: new Successions({ fence, caches, memories, resizer, clock, logs }),
-      remover: new Remover({ fence, caches, memories, accesses, clock, logs, again }),
+      remover,
+      executor,
       clock,
       random,
       logs,

@@ -3,7 +3,7 @@ import { KubeError } from '../kube/kube-error.ts';
 import type { StoreEvent } from '../kube/watch/object-store.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
-import { Flocks } from './flocks.ts';
+import { Debouncer } from './queue/debouncer.ts';
 import { FloorRaiser } from './floor-raiser.ts';
 import { setsOf, turnOf } from './observe/caches.ts';
 import type { Caches } from './observe/caches.ts';
@@ -14,8 +14,8 @@ import type { PassLogs } from './pass-logs.ts';
 import { keyOf } from './resource.ts';
 import type { StatusStore } from './report/status-store.ts';
 import { StartOver } from './start-over.ts';
-import { queueLabels } from './work-queue.ts';
-import type { WorkQueue } from './work-queue.ts';
+import { queueLabels } from './queue/work-queue.ts';
+import type { WorkQueue } from './queue/work-queue.ts';
 
 /** RaftClusters looked at side by side: passes wait most of the time, those over clusters that hang for seconds. */
 const workers = 64;
@@ -39,19 +39,19 @@ export interface ControllerOptions {
 
 interface Waking {
   /** Whether more events are likely to follow. */
-  readonly isFlock?: boolean;
+  readonly isDebounced?: boolean;
   /** Whether somebody may be gone since. */
   readonly isNews?: boolean;
   /** Keys of RaftClusters, beside those that the sets concern. */
   readonly others?: readonly string[];
 }
 
-/** Turns watch events into keys, and keys into passes. An event begins and ends sightings; it is never a fact. */
+/** Turns watch events into keys, and keys into passes. An event begins and ends absence timers; it is never a fact. */
 export class Controller {
   readonly #options: ControllerOptions;
   readonly #queue: WorkQueue;
   readonly #floors: FloorRaiser;
-  readonly #flocks: Flocks;
+  readonly #debouncer: Debouncer;
   /** Keys whose pass is under way, and has been concerned by no event since it began. */
   readonly #undisturbed = new Set<string>();
   /** Until the caches are complete, a pod that no watch has delivered yet would be taken for one that is gone. */
@@ -61,7 +61,7 @@ export class Controller {
     const { queue, reconciler, clock } = options;
     this.#options = options;
     this.#queue = queue;
-    this.#flocks = new Flocks(clock, queue);
+    this.#debouncer = new Debouncer(clock, queue);
     this.#floors = new FloorRaiser({
       clock,
       raise: async (key, doubted, signal) =>
@@ -120,7 +120,7 @@ export class Controller {
     const { before, after } = turnOf(event);
     this.#options.memories.onSet(event);
     const isNews = !before || !after || !isSameRange(before, after);
-    this.#wake(event.object.namespace, [event.object.name], { isFlock: true, isNews });
+    this.#wake(event.object.namespace, [event.object.name], { isDebounced: true, isNews });
   }
 
   onPod(event: StoreEvent<CachedPod>): void {
@@ -129,7 +129,7 @@ export class Controller {
     this.#options.memories.onPod(event);
     if (!this.#isComplete || (before && after && isSamePod(before, after))) return;
     const owners = [...new Set([before?.ownerName, after?.ownerName])].filter((name) => typeof name === 'string');
-    this.#wake(event.object.namespace, owners, { isFlock: true, isNews: !after });
+    this.#wake(event.object.namespace, owners, { isDebounced: true, isNews: !after });
     if (before && !isStillThere(before, after)) this.#ring(event.object.namespace, owners, before.name);
   }
 
@@ -144,22 +144,22 @@ export class Controller {
   }
 
   /** Each once: a key that is added twice may be taken in between, and is worked on twice then. */
-  #wake(namespace: string, sets: readonly string[], { isFlock = false, isNews = true, others = [] }: Waking): void {
+  #wake(namespace: string, sets: readonly string[], { isDebounced = false, isNews = true, others = [] }: Waking): void {
     // All are looked at when the caches are complete.
     if (!this.#isComplete) return;
     const { caches } = this.#options;
     const keys = new Set(others);
     for (const set of sets) for (const cluster of caches.clustersOf(namespace, set)) keys.add(keyOf(cluster));
-    for (const key of keys) this.#want(key, isFlock, isNews);
+    for (const key of keys) this.#want(key, isDebounced, isNews);
     this.#ring(namespace, sets);
   }
 
   /** Who is gone is looked at at once: its silence counts from the next answer on. */
-  #want(key: string, isFlock = false, isNews = true): void {
+  #want(key: string, isDebounced = false, isNews = true): void {
     const isGone = this.#isComplete && isNews && this.#options.reconciler.sight(key);
     this.#undisturbed.delete(key);
-    if (isFlock) this.#flocks.add(key);
-    if (isGone || !isFlock) this.#queue.add(key);
+    if (isDebounced) this.#debouncer.add(key);
+    if (isGone || !isDebounced) this.#queue.add(key);
   }
 
   #ring(namespace: string, sets: readonly string[], pod?: string): void {
@@ -171,7 +171,7 @@ export class Controller {
     const { reconciler, clock, metrics, logs } = this.#options;
     for (let key = await this.#queue.take(); key !== undefined; key = await this.#queue.take()) {
       const start = clock.now().monotonic;
-      this.#flocks.forget(key);
+      this.#debouncer.forget(key);
       this.#undisturbed.add(key);
       logs.begin(key);
       const ended = (result: 'success' | 'requeue' | 'requeue_after' | 'error'): void =>

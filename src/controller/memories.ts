@@ -1,17 +1,17 @@
 import type { StoreEvent } from '../kube/watch/object-store.ts';
-import { newMemory } from '../membership/memory/memory.ts';
-import type { Memory } from '../membership/memory/memory.ts';
-import { fenceWindow } from '../membership/memory/record.ts';
-import { afterPodEvent, afterSetEvent } from '../membership/memory/sightings.ts';
-import type { Sightings } from '../membership/memory/sightings.ts';
+import { newMemory } from '../membership/state/memory.ts';
+import type { Memory } from '../membership/state/memory.ts';
+import { fenceWindow } from '../membership/state/record.ts';
+import { afterPodEvent, afterSetEvent } from '../membership/state/absence-timers.ts';
+import type { AbsenceTimers } from '../membership/state/absence-timers.ts';
 import type { Clock } from '../ports/clock.ts';
 import { parseTime } from '../ports/wall-time.ts';
 import { turnOf } from './observe/caches.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './observe/projections.ts';
-import type { Flight } from '../membership/memory/record-life.ts';
+import type { Flight } from '../membership/state/record-life.ts';
 
 /**
- * What is remembered of every RaftCluster, bound to its UID. Watch events end sightings here at once, so that no fact
+ * What is remembered of every RaftCluster, bound to its UID. Watch events end absence timers here at once, so that no fact
  * is lost between two passes however many events come between them: whoever puts a memory must have read it in the
  * same turn.
  */
@@ -41,7 +41,7 @@ export class Memories {
   /** Whether anybody of the RaftCluster `namespace/name` is sighted to be gone. */
   isAnybodyGone(key: string): boolean {
     const [namespace = '', name = ''] = key.split('/');
-    return (this.#known.get(namespace)?.get(name)?.sightings.size ?? 0) > 0;
+    return (this.#known.get(namespace)?.get(name)?.absenceTimers.size ?? 0) > 0;
   }
 
   put({ namespace, name }: CachedCluster, memory: Memory): void {
@@ -49,11 +49,12 @@ export class Memories {
     this.#known.set(namespace, names.set(name, memory));
   }
 
-  /** Begins sightings that are new, and ends none. Answers whether there are any. */
-  sight(cluster: CachedCluster, sightings: Sightings): boolean {
+  /** Begins absence timers that are new, and ends none. Answers whether there are any. */
+  sight(cluster: CachedCluster, absenceTimers: AbsenceTimers): boolean {
     const memory = this.#find(cluster);
-    if (!memory || [...sightings].every(([key, { since }]) => memory.sightings.get(key)?.since === since)) return false;
-    this.put(cluster, { ...memory, sightings: new Map([...memory.sightings, ...sightings]) });
+    if (!memory || [...absenceTimers].every(([key, { since }]) => memory.absenceTimers.get(key)?.since === since))
+      return false;
+    this.put(cluster, { ...memory, absenceTimers: new Map([...memory.absenceTimers, ...absenceTimers]) });
     return true;
   }
 
@@ -85,7 +86,8 @@ export class Memories {
   /** A new pod was to get its place, or its vote: how long it was gone before says nothing any more. */
   admit(cluster: CachedCluster, pod: string, admission: NonNullable<Memory['admission']>): void {
     const memory = this.#find(cluster);
-    if (memory) this.put(cluster, { ...memory, admission, sightings: afterPodEvent(memory.sightings, { name: pod }) });
+    if (memory)
+      this.put(cluster, { ...memory, admission, absenceTimers: afterPodEvent(memory.absenceTimers, { name: pod }) });
   }
 
   forget(namespace: string, name: string): void {
@@ -96,20 +98,21 @@ export class Memories {
   onSet(event: StoreEvent<CachedSet>): void {
     const { namespace, name } = event.object;
     const { before, after } = turnOf(event);
-    this.#endSightings(namespace, (sightings) => afterSetEvent(sightings, name, before, after));
+    this.#endAbsenceTimers(namespace, (absenceTimers) => afterSetEvent(absenceTimers, name, before, after));
   }
 
   onPod(event: StoreEvent<CachedPod>): void {
     const { object } = event;
-    if (event.type !== 'deleted') this.#endSightings(object.namespace, (sightings) => afterPodEvent(sightings, object));
+    if (event.type !== 'deleted')
+      this.#endAbsenceTimers(object.namespace, (absenceTimers) => afterPodEvent(absenceTimers, object));
   }
 
-  #endSightings(namespace: string, end: (sightings: Sightings) => Sightings): void {
+  #endAbsenceTimers(namespace: string, end: (absenceTimers: AbsenceTimers) => AbsenceTimers): void {
     const names = this.#known.get(namespace);
     for (const [name, memory] of names ?? []) {
-      if (memory.sightings.size === 0) continue;
-      const sightings = end(memory.sightings);
-      if (sightings !== memory.sightings) names?.set(name, { ...memory, sightings, upcoming: undefined });
+      if (memory.absenceTimers.size === 0) continue;
+      const absenceTimers = end(memory.absenceTimers);
+      if (absenceTimers !== memory.absenceTimers) names?.set(name, { ...memory, absenceTimers, upcoming: undefined });
     }
   }
 

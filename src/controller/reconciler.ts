@@ -1,18 +1,12 @@
-import { isDeepStrictEqual } from 'node:util';
-
-import { contextOf } from '../membership/context-of.ts';
-import type { Environment } from '../membership/context-of.ts';
-import type { Context } from '../membership/context.ts';
+import { contextOf } from '../membership/assess/context-of.ts';
+import type { Environment } from '../membership/assess/context-of.ts';
+import type { Context } from '../membership/state/context.ts';
 import { decide } from '../membership/decide.ts';
 import type { Decision } from '../membership/decide.ts';
-import type { Memory } from '../membership/memory/memory.ts';
-import { mayBeSighted } from '../membership/memory/sighted.ts';
-import type { Moment } from '../membership/moment.ts';
-import type { Observation } from '../membership/observation.ts';
-import type { Intention, RemovalOrder } from '../membership/order.ts';
-import type { Admission } from '../membership/size/admission.ts';
-import type { HandOver } from '../membership/size/hand-over.ts';
-import type { SizeStep } from '../membership/size/record.ts';
+import type { Memory } from '../membership/state/memory.ts';
+import { mayBeAbsent } from '../membership/assess/absences.ts';
+import type { Moment } from '../membership/model/moment.ts';
+import type { Observation } from '../membership/model/observation.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Random } from '../ports/random.ts';
@@ -22,22 +16,22 @@ import type { Caches } from './observe/caches.ts';
 import { isReadable } from './observe/facts.ts';
 import type { ReadableCluster } from './observe/facts.ts';
 import type { Memories } from './memories.ts';
-import type { FreshLook, Observer } from './observe/observer.ts';
+import type { Observer } from './observe/observer.ts';
 import type { PassLogs } from './pass-logs.ts';
 import type { CachedCluster } from './observe/projections.ts';
-import type { Remover } from './remove/remover.ts';
-import type { Admissions } from './resize/admissions.ts';
-import type { Resizer } from './resize/resizer.ts';
-import type { Successions } from './resize/successions.ts';
+import type { Remover } from './execute/remover.ts';
 import type { ReportableCluster, StatusStore } from './report/status-store.ts';
 import { raiseFloors } from './report/raise-floors.ts';
 import type { Occasion } from './report/raise-floors.ts';
-import { reportTimeout, withoutRecord, writeReport } from './report/write-report.ts';
+import { reportTimeout, writeReport } from './report/write-report.ts';
 import { keyOf } from './resource.ts';
 import { StartOver } from './start-over.ts';
-import { isDue, isResting, pollIntervalOf, Polls } from './timing.ts';
-import { freshLooks } from './turnstile.ts';
-import type { Turnstile } from './turnstile.ts';
+import { isDue, isResting, pollIntervalOf, PollSchedule } from './queue/poll-schedule.ts';
+import { Semaphore } from './queue/semaphore.ts';
+import { fenceWindow } from '../membership/state/record.ts';
+import { intentOf } from '../membership/model/action.ts';
+import type { Intent } from '../membership/model/action.ts';
+import type { Executor } from './execute/executor.ts';
 
 /** When a key wants to be looked at again, monotonic milliseconds; Infinity: when something happens. */
 export interface Next {
@@ -47,6 +41,8 @@ export interface Next {
 const whenSomethingHappens: Next = { wakeAt: Infinity };
 /** Until a removal that was handed over is looked at, answered or not. Milliseconds. */
 const firstLook = 50;
+/** Concurrent confirmations. With many more on one busy CPU, most miss the fence and start over. */
+const maxConfirmations = 16;
 
 export interface ReconcilerOptions {
   readonly client: Pick<KubeClient, 'get'>;
@@ -56,9 +52,7 @@ export interface ReconcilerOptions {
   readonly observer: Observer;
   readonly statuses: Pick<StatusStore, 'write' | 'amend' | 'forget'>;
   readonly remover: Remover;
-  readonly resizer: Resizer;
-  readonly successions: Successions;
-  readonly admissions: Admissions;
+  readonly executor: Executor;
   readonly clock: Clock;
   readonly random: Random;
   readonly logs: PassLogs;
@@ -70,12 +64,12 @@ export interface ReconcilerOptions {
 /** One pass over one RaftCluster: observe, decide, and then either confirm and carry out, or report. */
 export class Reconciler {
   readonly #options: ReconcilerOptions;
-  readonly #afresh: Turnstile;
-  readonly #polls = new Polls();
+  readonly #confirmations: Semaphore;
+  readonly #polls = new PollSchedule();
 
   constructor(options: ReconcilerOptions) {
     this.#options = options;
-    this.#afresh = freshLooks(options.clock);
+    this.#confirmations = new Semaphore(options.clock, maxConfirmations, fenceWindow);
   }
 
   /** Throws `KubeError` for all that a later try may mend, `StartOver` when the facts have changed under way. */
@@ -100,7 +94,7 @@ export class Reconciler {
   }
 
   /**
-   * Begins the sightings of what the caches show to be gone: it counts from the event that told of it, however late the
+   * Begins the absence timers of what the caches show to be gone: it counts from the event that told of it, however late the
    * pass is that the event asks for. For a RaftCluster that is suspended they begin when it goes on. Answers whether any
    * began.
    */
@@ -109,8 +103,8 @@ export class Reconciler {
     const [namespace = '', name = ''] = key.split('/');
     const cluster = caches.cluster(namespace, name);
     if (!cluster || !isReadable(cluster) || isResting(cluster)) return false;
-    const context = this.#unasked(cluster, mayBeSighted);
-    return context !== undefined && memories.sight(cluster, context.memory.sightings);
+    const context = this.#unasked(cluster, mayBeAbsent);
+    return context !== undefined && memories.sight(cluster, context.memory.absenceTimers);
   }
 
   /** Raises the published floors, beside whatever pass is under way: see `raiseFloors`. */
@@ -128,7 +122,7 @@ export class Reconciler {
     return whenSomethingHappens;
   }
 
-  /** A standby keeps the sightings, so that a takeover does not begin them anew. */
+  /** A standby keeps the absence timers, so that a takeover does not begin them anew. */
   #stand(cluster: CachedCluster): Next {
     const context = this.#unasked(cluster);
     if (context) this.#remember(cluster, context);
@@ -136,7 +130,7 @@ export class Reconciler {
   }
 
   /** What the caches alone show; undefined where the spec cannot be used, or they show nothing `ofInterest`. */
-  #unasked(cluster: CachedCluster, ofInterest?: typeof mayBeSighted): Context | undefined {
+  #unasked(cluster: CachedCluster, ofInterest?: typeof mayBeAbsent): Context | undefined {
     const observation = this.#options.observer.unasked(cluster);
     const { settings } = observation.cluster;
     if ('invalid' in settings) return undefined;
@@ -152,7 +146,7 @@ export class Reconciler {
     if (upcoming && isDue(upcoming, before, memory, now)) {
       // Once: if nothing comes of it, the next pass finds out from the caches what to tell people.
       this.#remember(before, { memory: { ...memory, upcoming: undefined } });
-      return this.#afresh.through(async () => this.#confirm(key, before, access, upcoming.intention, signal));
+      return this.#confirmations.run(async () => this.#confirm(key, before, access, upcoming.intent, signal));
     }
     const look = await observer.cached(before, access, memory, signal);
     if (this.#isOver(signal)) return whenSomethingHappens;
@@ -161,101 +155,42 @@ export class Reconciler {
     this.#learn(key, observation);
     const knowledge = this.#knowledge(cluster);
     const decision = this.#remember(cluster, decide(observation, ...knowledge));
-    const { effect, step, handOver, admission } = decision;
-    if (effect) return this.#afresh.through(async () => this.#confirm(key, cluster, access, effect, signal));
-    if (step) return this.#afresh.through(async () => this.#resize(cluster, access, step, signal));
-    if (handOver) return this.#afresh.through(async () => this.#handOver(cluster, access, handOver, signal));
-    if (admission) return this.#afresh.through(async () => this.#admit(cluster, access, admission, signal));
+    const { action } = decision;
+    if (action)
+      return this.#confirmations.run(async () => this.#confirm(key, cluster, access, intentOf(action), signal));
     const next = await this.#report(cluster, decision, signal);
     if (decision.wakeAt === knowledge[1].monotonic + pollIntervalOf(cluster)) observer.rest(look, decision.memory);
     return next;
   }
 
-  /** Looks again, afresh, and goes on only if the same function comes to the same removal. */
+  /** Decides again on uncached reads, and executes the action only if it is the same one. */
   async #confirm(
     key: string,
     cluster: ReadableCluster,
     access: AdminAccess,
-    intention: Intention,
+    intent: Intent,
     signal: AbortSignal,
   ): Promise<Next> {
-    const { observer, remover, resizer, clock } = this.#options;
+    const { observer, remover, executor, clock } = this.#options;
     const [memory] = this.#knowledge(cluster);
-    // The removal before it is over, but its request may still wait for an answer: on the connection needed now.
+    // The previous removal is over, but its request may still occupy the connection that is needed now.
     remover.giveUp(key);
-    const look = await observer.fresh(cluster, access, memory, intention.pod, signal);
+    const look = await observer.fresh(cluster, access, memory, intent.pod, signal);
     if (this.#isOver(signal)) return whenSomethingHappens;
     this.#learn(key, look.observation);
     if (await remover.takeBack(look.cluster)) return { wakeAt: clock.now().monotonic };
     const decision = this.#remember(cluster, decide(look.observation, ...this.#knowledge(cluster)));
-    const { effect, prepares } = decision;
-    if (effect?.id === intention.id) {
-      if (!prepares || (await resizer.isPermitted(look, prepares)))
-        await remover.carryOut(look.cluster, effect, decision.status, access);
-      return { wakeAt: clock.now().monotonic + firstLook };
+    const { action, status } = decision;
+    if (!action) return this.#report(look.cluster, decision, signal);
+    const { key: confirmed } = intentOf(action);
+    if (confirmed !== intent.key) {
+      await this.#report(look.cluster, decision, signal);
+      throw new StartOver(`RaftCluster ${key}: uncached reads call for ${confirmed}, not ${intent.key}`);
     }
-    const next = await this.#report(look.cluster, { ...decision, status: withoutRecord(decision) }, signal);
-    if (!effect) return next;
-    throw new StartOver(`RaftCluster ${key}: fresh reads speak for ${effect.id}, not for ${intention.id}`);
-  }
-
-  /** The same for a step towards the wanted size. */
-  async #resize(cluster: ReadableCluster, access: AdminAccess, known: SizeStep, signal: AbortSignal): Promise<Next> {
-    const again = await this.#lookAgain(cluster, access, signal);
-    if (!again) return whenSomethingHappens;
-    const { look, decision } = again;
-    const { step } = decision;
-    if (decision.effect || step?.to !== known.to || step.set !== known.set)
-      return this.#refute(look, decision, `${known.to} replicas`, signal);
-    await this.#options.resizer.carryOut(look, step, decision.status);
-    return this.#soon();
-  }
-
-  /** And for a new pod that gets its place, or its vote. */
-  async #admit(cluster: ReadableCluster, access: AdminAccess, known: Admission, signal: AbortSignal): Promise<Next> {
-    const again = await this.#lookAgain(cluster, access, signal);
-    if (!again) return whenSomethingHappens;
-    const { look, decision } = again;
-    const { admission } = decision;
-    if (decision.effect || admission?.pod !== known.pod || admission.kind !== known.kind)
-      return this.#refute(look, decision, `the ${known.kind} of ${known.pod}`, signal);
-    await this.#options.admissions.carryOut(look, admission, decision.status, access, signal);
-    return this.#soon();
-  }
-
-  /** And for a leader that hands over before its pod goes. */
-  async #handOver(cluster: ReadableCluster, access: AdminAccess, known: HandOver, signal: AbortSignal): Promise<Next> {
-    const again = await this.#lookAgain(cluster, access, signal);
-    if (!again) return whenSomethingHappens;
-    const { look, decision } = again;
-    const { handOver, prepares } = decision;
-    if (prepares && isDeepStrictEqual(handOver, known))
-      await this.#options.successions.carryOut(look, known, prepares, access, signal);
-    await this.#report(look.cluster, { ...decision, status: withoutRecord(decision) }, signal);
-    return this.#soon();
-  }
-
-  /** Decides afresh; undefined: this process leads no more. */
-  async #lookAgain(cluster: ReadableCluster, access: AdminAccess, signal: AbortSignal) {
-    const [memory] = this.#knowledge(cluster);
-    const look = await this.#options.observer.fresh(cluster, access, memory, undefined, signal);
-    if (this.#isOver(signal)) return undefined;
-    this.#learn(keyOf(cluster), look.observation);
-    return { look, decision: this.#remember(cluster, decide(look.observation, ...this.#knowledge(cluster))) };
-  }
-
-  async #refute(
-    { cluster }: FreshLook,
-    decision: Decision<RemovalOrder>,
-    what: string,
-    signal: AbortSignal,
-  ): Promise<never> {
-    await this.#report(cluster, { ...decision, status: withoutRecord(decision) }, signal);
-    throw new StartOver(`RaftCluster ${keyOf(cluster)}: fresh reads do not speak for ${what}`);
-  }
-
-  #soon(): Next {
-    return { wakeAt: this.#options.clock.now().monotonic + firstLook };
+    await executor.execute(action, status, look, access, signal);
+    // Every other action has written the status with its record.
+    if (action.kind === 'TransferLeadership') await this.#report(look.cluster, decision, signal);
+    return { wakeAt: clock.now().monotonic + firstLook };
   }
 
   #learn(key: string, { readings, mayRemove }: Observation): void {
@@ -264,7 +199,7 @@ export class Reconciler {
     if (mayRemove === 'forbidden') accesses.doubt(key);
   }
 
-  async #report(cluster: ReportableCluster, { status, wakeAt }: Decision<unknown>, signal: AbortSignal): Promise<Next> {
+  async #report(cluster: ReportableCluster, { status, wakeAt }: Decision, signal: AbortSignal): Promise<Next> {
     await writeReport(this.#options, cluster, status, { timeout: reportTimeout, signal });
     return this.#wake(cluster, wakeAt);
   }

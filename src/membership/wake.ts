@@ -1,10 +1,10 @@
 import { lesserClaimGrace } from './views/cluster-state.ts';
 import { stallAfter } from './status/conditions/progress.ts';
-import type { Context } from './context.ts';
-import type { InFlight } from './memory/record-life.ts';
-import { spacing } from './memory/sign-of-life.ts';
-import type { Conclusion } from './status/status.ts';
-import { together } from './upcoming.ts';
+import type { Context } from './state/context.ts';
+import type { InFlight } from './state/record-life.ts';
+import { spacing } from './state/sign-of-life.ts';
+import { together } from './plan/upcoming.ts';
+import type { Assessment } from './assess/assessment.ts';
 
 /** The end of a wait is not looked at by itself when a removal is due so soon after. Milliseconds. */
 const brief = 5000;
@@ -16,22 +16,22 @@ const verifySoonest = 20;
 const verifyLatest = 2000;
 
 /** The next moment, monotonic milliseconds, at which something can change without an event. Always later than now. */
-export function wakeAt(context: Context, { opinions, memory, course }: Omit<Conclusion, 'status'>): number {
+export function wakeAt(context: Context, assessments: readonly Assessment[], planUntil = Infinity): number {
   const now = context.now.monotonic;
-  const { settings, life } = context;
+  const { settings, life, memory } = context;
   // Whole milliseconds: a timer adds up fractions, and may end a trace before.
   const due = Math.ceil(memory.upcoming?.at ?? Infinity);
   const settled = [
-    ...opinions
+    ...assessments
       .map(({ refusal }) => refusal.until)
       .filter((until) => until !== undefined)
       .map((until) => (until > now ? until : now + soonest)),
-    ...[...memory.sightings.values()].map(({ since }) => since + settings.delay),
+    ...[...memory.absenceTimers.values()].map(({ since }) => since + settings.delay),
   ];
   const moments = [
     now + settings.pollInterval,
     ...settled.filter((at) => at < due - brief || at > due),
-    ...(course?.until === undefined ? [] : [course.until]),
+    planUntil,
     ...[...memory.lesserClaims.values()].map((since) => since + lesserClaimGrace),
     ...[...memory.failures.values()].map(({ firstAt }) => firstAt + stallAfter),
     ...(life.kind === 'inFlight' ? [life.until, now + pacedVerification(life, now)] : []),
@@ -50,7 +50,7 @@ function pacedVerification({ flight, until }: InFlight, now: number): number {
 }
 
 /** Somebody is sighted of whom the leader has not been asked since: its silence is measured from the next answer on. */
-function lacksBaseline({ memory: { heard, sightings }, state }: Context): boolean {
+function lacksBaseline({ memory: { heard, absenceTimers }, state }: Context): boolean {
   if (!state.leader || !heard) return false;
-  return [...sightings.values()].some(({ since }) => heard.answers.every(({ askedAt }) => askedAt < since));
+  return [...absenceTimers.values()].some(({ since }) => heard.answers.every(({ askedAt }) => askedAt < since));
 }

@@ -1,4 +1,4 @@
-import type { Member } from '../membership/evidence.ts';
+import type { Member } from '../membership/model/evidence.ts';
 import { InvalidAnswer } from './invalid-answer.ts';
 
 /**

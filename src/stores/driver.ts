@@ -1,5 +1,5 @@
-import type { ReadResult, RemovalAnswer } from '../membership/evidence.ts';
-import type { StoreTraits } from '../membership/observation.ts';
+import type { ReadResult, RemovalAnswer } from '../membership/model/evidence.ts';
+import type { StoreTraits } from '../membership/model/observation.ts';
 import type { HttpClient } from '../ports/http.ts';
 import type { Session } from './session.ts';
 

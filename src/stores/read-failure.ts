@@ -1,4 +1,4 @@
-import type { ReadFailure, ReadResult } from '../membership/evidence.ts';
+import type { ReadFailure, ReadResult } from '../membership/model/evidence.ts';
 import { HttpError, type HttpErrorCode } from '../ports/http-error.ts';
 import { describeFailure } from './describe-failure.ts';
 import { InvalidAnswer } from './invalid-answer.ts';

@@ -257,8 +257,8 @@ test('the settling delay begins with the event that tells of the change, however
   await clock.advance(10_000);
   await world.pass();
   const [cluster] = world.caches.clusters();
-  const sightings = cluster && world.memories.of(cluster, 0).sightings;
-  expect([...(sightings ?? [])].map(([place, { since }]) => [place, since])).toEqual([['place:arc/4', goneAt]]);
+  const absenceTimers = cluster && world.memories.of(cluster, 0).absenceTimers;
+  expect([...(absenceTimers ?? [])].map(([place, { since }]) => [place, since])).toEqual([['place:arc/4', goneAt]]);
 });
 
 test('a pod that no watch has delivered yet is not taken for one that is gone', async () => {
@@ -267,7 +267,7 @@ test('a pod that no watch has delivered yet is not taken for one that is gone', 
   world.apply(statefulSet({ replicas: 3, generation: 2 }));
   world.delete('pods', 'arc-4');
   const [cluster] = world.caches.clusters();
-  expect(cluster && world.memories.of(cluster, 0).sightings.size).toBe(0);
+  expect(cluster && world.memories.of(cluster, 0).absenceTimers.size).toBe(0);
 });
 
 test('an event ends a sighting before any pass', async () => {
@@ -275,7 +275,7 @@ test('an event ends a sighting before any pass', async () => {
   await world.settleAt(4);
   const [cluster] = world.caches.clusters();
   if (!cluster) throw new Error('no cluster');
-  expect(world.memories.of(cluster, 0).sightings.size).toBe(1);
+  expect(world.memories.of(cluster, 0).absenceTimers.size).toBe(1);
   world.apply(statefulSet({ replicas: 5, generation: 3 }));
-  expect(world.memories.of(cluster, 0).sightings.size).toBe(0);
+  expect(world.memories.of(cluster, 0).absenceTimers.size).toBe(0);
 });

@@ -3,12 +3,12 @@ import { expect, test } from '@jest/globals';
 import { Memories } from '../../src/controller/memories.ts';
 import { projectCluster, projectPod, projectSet } from '../../src/controller/observe/projections.ts';
 import type { CachedSet } from '../../src/controller/observe/projections.ts';
-import type { Sighting } from '../../src/membership/memory/sightings.ts';
+import type { AbsenceTimer } from '../../src/membership/state/absence-timers.ts';
 import { ManualClock } from '../kube/manual-clock.ts';
 import { pod, raftCluster, statefulSet } from './fakes/objects.ts';
 
 const cluster = projectCluster(raftCluster());
-const sighting = (ordinal: number): Sighting => ({
+const absenceTimer = (ordinal: number): AbsenceTimer => ({
   pod: `arc-${ordinal}`,
   set: 'arc',
   setUid: 'uid-set-arc',
@@ -32,12 +32,12 @@ function setUp() {
   const memories = new Memories(clock);
   memories.put(cluster, {
     ...memories.of(cluster, 0),
-    sightings: new Map([
-      ['3', sighting(3)],
-      ['4', sighting(4)],
+    absenceTimers: new Map([
+      ['3', absenceTimer(3)],
+      ['4', absenceTimer(4)],
     ]),
   });
-  const sighted = (): readonly string[] => [...memories.of(cluster, 0).sightings.keys()];
+  const sighted = (): readonly string[] => [...memories.of(cluster, 0).absenceTimers.keys()];
   return { clock, memories, sighted };
 }
 
@@ -96,7 +96,7 @@ test('events of other namespaces and other sets change nothing', () => {
 test('a RaftCluster that was re-created is remembered anew', () => {
   const { memories } = setUp();
   const second = projectCluster(raftCluster({ uid: 'second' }));
-  expect(memories.of(second, 0)).toMatchObject({ uid: 'second', sightings: new Map() });
+  expect(memories.of(second, 0)).toMatchObject({ uid: 'second', absenceTimers: new Map() });
 });
 
 test('what is known of a removal is revised only if it is still the one in flight, of this very RaftCluster', () => {

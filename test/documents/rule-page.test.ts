@@ -2,8 +2,8 @@ import { describe, expect, test } from '@jest/globals';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { clauses } from '../../src/membership/clauses/clauses.ts';
-import { refusals } from '../membership/clauses/rows.ts';
+import { clauses } from '../../src/membership/checks/removal-checks.ts';
+import { refusals } from '../membership/checks/rows.ts';
 import { clauses as dropped } from '../simulation/planted/defects/clauses.ts';
 import { scenarios } from '../simulation/scenarios/all.ts';
 import { clausesOfPage, situationsOfPage, storiesOfPage } from './rule-page.ts';

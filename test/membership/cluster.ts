@@ -1,10 +1,19 @@
 import { raftClusterStatus } from '../../src/api/raftcluster.ts';
-import type { Context } from '../../src/membership/context.ts';
-import { contextOf } from '../../src/membership/context-of.ts';
+import type { Context } from '../../src/membership/state/context.ts';
+import { contextOf } from '../../src/membership/assess/context-of.ts';
 import { decide } from '../../src/membership/decide.ts';
 import type { Decision } from '../../src/membership/decide.ts';
-import type { Intention, RemovalOrder } from '../../src/membership/order.ts';
 import { World } from './world.ts';
+import { withRecord } from '../../src/membership/model/action.ts';
+import type { Action, Confirmed, RemoveMember } from '../../src/membership/model/action.ts';
+
+/** A decision, with its action also under the name of its kind. */
+interface Pass<A extends Action = Action> extends Decision<A> {
+  readonly removal: (A & { kind: 'RemoveMember' }) | undefined;
+  readonly step: (A & { kind: 'Scale' }) | undefined;
+  readonly transfer: (A & { kind: 'TransferLeadership' }) | undefined;
+  readonly learner: (A & { kind: 'AddLearner' | 'PromoteLearner' }) | undefined;
+}
 
 /** Three pods of StatefulSet `arc` in a store of three voters, all well, unless told otherwise. */
 export function cluster(): Cluster {
@@ -26,13 +35,15 @@ export class Cluster extends World {
   }
 
   /** One pass on cached reads; its status and memory are kept. */
-  pass(): Decision<Intention> {
+  pass(): Pass {
     return this.#keep(decide(this.observe(), this.memory, this.now(), this.environment));
   }
 
-  /** One pass on fresh reads. */
-  freshPass(): Decision<RemovalOrder> {
-    return this.#keep(decide(this.fresh(), this.memory, this.now(), this.environment));
+  /** One pass on fresh reads. A removal is recorded, as the executor would. */
+  freshPass(): Pass<Confirmed> {
+    const decision = decide(this.fresh(), this.memory, this.now(), this.environment);
+    const { action, status } = decision;
+    return this.#keep({ ...decision, status: action?.kind === 'RemoveMember' ? withRecord(status, action) : status });
   }
 
   context(): Context {
@@ -41,20 +52,20 @@ export class Cluster extends World {
 
   /** `Blocked QuorumGuard`, and `, to be removed` if this pass would have it removed. */
   verdictOn(id: string): string {
-    const { status, effect } = this.pass();
+    const { status, removal } = this.pass();
     const row = status.members?.find((member) => member.id === this.id(id));
     const said = row ? `${row.verdict} ${row.reason}` : 'not shown';
-    return effect?.id === this.id(id) ? `${said}, to be removed` : said;
+    return removal?.id === this.id(id) ? `${said}, to be removed` : said;
   }
 
   /** Begins the removal of whoever is next, as the operator does: a record, then the request. */
-  send(): RemovalOrder {
-    const { effect } = this.freshPass();
-    if (!effect) throw new Error('nobody is next');
+  send(): Confirmed<RemoveMember> {
+    const { removal } = this.freshPass();
+    if (!removal) throw new Error('nobody is next');
     const { monotonic } = this.now();
     const flight = {
-      member: effect.id,
-      startedAt: effect.record.startedAt,
+      member: removal.id,
+      startedAt: removal.record.startedAt,
       seenAt: monotonic,
       sentAt: monotonic,
       answer: undefined,
@@ -62,15 +73,23 @@ export class Cluster extends World {
       proof: undefined,
     };
     this.memory = { ...this.memory, flight };
-    return effect;
+    return removal;
   }
 
-  #keep<Effect>(decision: Decision<Effect>): Decision<Effect> {
+  #keep<A extends Action>(decision: Decision<A>): Pass<A> {
     raftClusterStatus.strict().parse(decision.status);
     if (!(decision.wakeAt > this.now().monotonic))
       throw new Error(`wakes at ${decision.wakeAt}, now is ${this.now().monotonic}`);
     this.status = decision.status;
     this.memory = decision.memory;
-    return decision;
+    const only = <Kind extends Action['kind']>(...kinds: Kind[]) =>
+      kinds.some((kind) => kind === decision.action?.kind) ? (decision.action as A & { kind: Kind }) : undefined;
+    return {
+      ...decision,
+      removal: only('RemoveMember'),
+      step: only('Scale'),
+      transfer: only('TransferLeadership'),
+      learner: only('AddLearner', 'PromoteLearner'),
+    };
   }
 }

@@ -2,38 +2,32 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 
 import { decide } from '../../src/membership/decide.ts';
-import type { RemovalOrder } from '../../src/membership/order.ts';
 import { reasons } from '../../src/api/reasons.ts';
 import { cluster, scaledDown } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
+import type { Action, Confirmed } from '../../src/membership/model/action.ts';
+import type { Executor } from '../../src/controller/execute/executor.ts';
 
-describe('a removal order', () => {
-  test('comes from fresh reads only, and the compiler knows', () => {
+describe('a confirmed action', () => {
+  test('comes from uncached reads only, and the compiler knows', () => {
     const world = scaledDown().settled();
     const { memory, environment } = world;
-    const cached = decide(world.observe(), memory, world.now(), environment);
-    // @ts-expect-error -- what cached reads suggest is no order
-    const notAnOrder: RemovalOrder | undefined = cached.effect;
-    expect(notAnOrder).toEqual({ kind: 'confirm', id: 'arc-4', pod: 'arc-4' });
-    const fresh = decide(world.fresh(), memory, world.now(), environment);
-    const order: RemovalOrder | undefined = fresh.effect;
-    expect(order).toMatchObject({
-      kind: 'remove',
-      id: 'arc-4',
-      leader: { pod: 'arc-0', podUid: 'arc-0-uid', memberId: 'arc-0' },
-    });
-    if (!order) throw new Error('no order');
-    const { id, leader, record, firstReadAt } = order;
-    // @ts-expect-error -- nobody but the core makes one
-    const forged: RemovalOrder = { kind: 'remove', id, leader, record, firstReadAt };
-    expect(forged.id).toBe('arc-4');
+    const cached = decide(world.observe(), memory, world.now(), environment).action;
+    const fresh: Confirmed | undefined = decide(world.fresh(), memory, world.now(), environment).action;
+    expect(cached).toMatchObject({ kind: 'RemoveMember', id: 'arc-4', leader: { pod: 'arc-0', podUid: 'arc-0-uid' } });
+    expect(fresh).toEqual({ ...cached, firstReadAt: world.monotonic });
+    // The type checker fails here if the executor accepts any kind of unconfirmed action, even with a forged time.
+    type Accepted<A> = A extends Parameters<Executor['execute']>[0] ? A : never;
+    expect(
+      cached satisfies [Accepted<Action & { firstReadAt: number }>] extends [never] ? unknown : never,
+    ).not.toHaveProperty('firstReadAt');
   });
 
   test('is as old as the oldest of its facts', () => {
     const world = scaledDown().settled();
     const observation = { ...world.fresh(), firstReadAt: world.monotonic + 3 };
-    expect(decide(observation, world.memory, world.now(), world.environment).effect?.firstReadAt).toBe(world.monotonic);
-    expect(world.freshPass().effect?.firstReadAt).toBe(world.monotonic);
+    expect(decide(observation, world.memory, world.now(), world.environment).action?.firstReadAt).toBe(world.monotonic);
+    expect(world.freshPass().removal?.firstReadAt).toBe(world.monotonic);
   });
 });
 
@@ -46,7 +40,7 @@ describe('the order of candidates', () => {
     for (const name of ['arc', 'brc']) world.set(name, { replicas: name === 'arc' ? 3 : 2 });
     world.voters(1, 'brc', 1).settled();
     const order: string[] = [];
-    for (let next = world.pass().effect; next; next = world.pass().effect) {
+    for (let next = world.pass().removal; next; next = world.pass().removal) {
       order.push(next.id);
       world.notMember(next.id).heardFrom(next.id, undefined);
     }
@@ -57,7 +51,7 @@ describe('the order of candidates', () => {
     const world = scaledDown().settled();
     world.send();
     world.after(20_010).pass();
-    expect(world.after(3_600_000).pass().effect?.id).toBe('arc-3');
+    expect(world.after(3_600_000).pass().removal?.id).toBe('arc-3');
   });
 
   test('takes ids without a place in their own order', () => {
@@ -66,7 +60,7 @@ describe('the order of candidates', () => {
     for (const id of ids) world.member(id);
     world.settled();
     const order = ids.map(() => {
-      const next = world.pass().effect?.id ?? '';
+      const next = world.pass().removal?.id ?? '';
       world.notMember(next).heardFrom(next, undefined);
       return next;
     });
@@ -80,8 +74,8 @@ describe('the order of candidates', () => {
       .member('a')
       .spec({ decommission: ['a'] })
       .settled();
-    expect(world.pass().effect?.id).toBe('arc-3');
-    expect(world.notMember('arc-3').pass().effect?.id).toBe('a');
+    expect(world.pass().removal?.id).toBe('arc-3');
+    expect(world.notMember('arc-3').pass().removal?.id).toBe('a');
   });
 });
 
@@ -91,8 +85,8 @@ describe('an invalid spec', () => {
   test('sends nothing, knows nothing, says why, and waits for an event', () => {
     const world = scaledDown().settled();
     world.pass();
-    const { status, effect, wakeAt } = world.facts({ invalid: 'spec.members: is empty' }).pass();
-    expect({ effect, wakeAt }).toEqual({ effect: undefined, wakeAt: Infinity });
+    const { status, removal, wakeAt } = world.facts({ invalid: 'spec.members: is empty' }).pass();
+    expect({ removal, wakeAt }).toEqual({ removal: undefined, wakeAt: Infinity });
     expect(status).not.toHaveProperty('leader');
     expect(status.members?.every(({ verdict, reason }) => `${verdict} ${reason}` === 'Blocked InvalidSpec')).toBe(true);
     expect(status.statefulSets).toEqual([expect.objectContaining({ uid: 'arc-uid', replicas: 3, minSafeReplicas: 3 })]);
@@ -125,8 +119,8 @@ describe('a suspended RaftCluster', () => {
     const world = cluster().set('arc').voters(3);
     const before = world.pass().status;
     expect(before.statefulSets?.[0]?.minSafeReplicas).toBe(2);
-    const { status, effect, wakeAt } = world.spec({ suspend: true }).hangs('arc-0').pass();
-    expect({ effect, wakeAt }).toEqual({ effect: undefined, wakeAt: Infinity });
+    const { status, removal, wakeAt } = world.spec({ suspend: true }).hangs('arc-0').pass();
+    expect({ removal, wakeAt }).toEqual({ removal: undefined, wakeAt: Infinity });
     const { conditions, statefulSets, observedGeneration, ...rest } = status;
     expect(before).toMatchObject(rest);
     expect(statefulSets?.[0]).toMatchObject({ uid: 'arc-uid', replicas: 3, minSafeReplicas: 3 });
@@ -161,7 +155,7 @@ describe('a suspended RaftCluster', () => {
     expect(wakeAt).toBeLessThan(world.now().monotonic + 100);
     const ended = world.notMember('arc-4').pass();
     expect(ended).toMatchObject({
-      effect: undefined,
+      removal: undefined,
       wakeAt: Infinity,
       status: { removals: [{ member: 'arc-4', result: 'Removed' }] },
     });
@@ -178,7 +172,7 @@ describe('a suspended RaftCluster', () => {
         .pass()
         .status.conditions?.map(({ type }) => type),
     ).not.toContain('Suspended');
-    expect(world.pass().effect?.id).toBe('arc-4');
+    expect(world.pass().removal?.id).toBe('arc-4');
   });
 });
 
@@ -244,10 +238,10 @@ describe('deciding again a moment later', () => {
     fc.assert(
       fc.property(worlds, (given) => {
         const world = worldOf(...given).settled();
-        const { status, effect } = world.freshPass();
+        const { status, removal } = world.freshPass();
         const emitted = [...(status.members ?? []), ...(status.conditions ?? [])].map(({ reason }) => reason);
         expect(emitted.filter((reason) => !reasons.includes(reason))).toEqual([]);
-        if (effect) expect(status).toMatchObject({ leader: effect.leader.memberId });
+        if (removal) expect(status).toMatchObject({ leader: removal.leader.memberId });
       }),
       { numRuns: 300 },
     );

@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { setsOfInterest } from '../../src/membership/memory/sighted.ts';
+import { setsOfInterest } from '../../src/membership/assess/absences.ts';
 import { cluster, scaledDown } from './cluster.ts';
-import { removed } from './clauses/row.ts';
+import { removed } from './checks/row.ts';
 
 describe('an entry of decommission', () => {
   test('has a foreign dead voter removed after the delay', () => {
@@ -119,7 +119,7 @@ describe('an entry of decommission', () => {
       .member('old-2')
       .spec({ decommission: ['old-2'] })
       .settled();
-    expect(world.foreignSet('old', { replicas: 1 }).event('old', 'added').memory.sightings.size).toBe(0);
+    expect(world.foreignSet('old', { replicas: 1 }).event('old', 'added').memory.absenceTimers.size).toBe(0);
   });
 
   test('is refused for a pod that is wanted [an id by mistake]', () => {

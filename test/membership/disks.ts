@@ -1,4 +1,4 @@
-import type { DiskFacts, PodDisk, PodFacts, UnknownDisk } from '../../src/membership/observation.ts';
+import type { DiskFacts, PodDisk, PodFacts, UnknownDisk } from '../../src/membership/model/observation.ts';
 
 /** What pods have for disks: each a volume of its own, unless a test says otherwise. */
 export class Disks {

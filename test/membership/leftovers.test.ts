@@ -10,14 +10,14 @@ function leftover(id = 'arc-4'): Cluster {
 
 test('what the store kept of a former member is cleaned up once', () => {
   const world = leftover().settled();
-  expect(world.pass().effect).toEqual({ kind: 'confirm', id: 'arc-4', pod: 'arc-4' });
+  expect(world.pass().removal).toMatchObject({ id: 'arc-4', pod: 'arc-4' });
   expect(world.send().record).toMatchObject({ member: 'arc-4', phase: 'CleaningUp' });
   world.heardFrom('arc-4', undefined).after(100).pass();
   expect(world.status).toMatchObject({
     leftovers: [{ id: 'arc-4', cleanedAt: '2027-01-31T12:01:00.410Z' }],
     removals: [],
   });
-  expect(world.heardFrom('arc-4', 'long ago').settled().pass().effect).toBeUndefined();
+  expect(world.heardFrom('arc-4', 'long ago').settled().pass().removal).toBeUndefined();
 });
 
 test('it does not make MembersInSync False', () => {
@@ -34,17 +34,17 @@ test('a store that never drops it is not asked again', () => {
   const world = leftover().settled();
   world.send();
   expect(world.after(22_999).pass().status.removal?.phase).toBe('CleaningUp');
-  expect(world.after(1).pass()).toMatchObject({ status: { leftovers: [{ id: 'arc-4' }] }, effect: undefined });
+  expect(world.after(1).pass()).toMatchObject({ status: { leftovers: [{ id: 'arc-4' }] }, removal: undefined });
   expect(world.status.removal).toBeUndefined();
-  expect(world.settled().pass().effect).toBeUndefined();
+  expect(world.settled().pass().removal).toBeUndefined();
 });
 
 test('the pass that ends its clean-up does not begin another', () => {
   const world = leftover().settled();
   world.send();
-  const { status, effect } = world.after(23_000).freshPass();
+  const { status, removal } = world.after(23_000).freshPass();
   expect(status).toMatchObject({ leftovers: [{ id: 'arc-4' }] });
-  expect(effect).toBeUndefined();
+  expect(removal).toBeUndefined();
 });
 
 test('it ends after its time without a leader, too', () => {
@@ -59,16 +59,16 @@ test('minVoters and the budget do not hold it back, all else does', () => {
     leftover()
       .spec({ removal: { minVoters: 3, maxPerHour: 1 } })
       .settled()
-      .pass().effect?.id,
+      .pass().removal?.id,
   ).toBe('arc-4');
-  expect(leftover('arc-1').settled().pass().effect).toBeUndefined();
-  expect(leftover('stranger').settled().pass().effect).toBeUndefined();
-  expect(leftover().settled().heardFrom('arc-4', 'just now').pass().effect).toBeUndefined();
-  expect(leftover().settled().commitsNothing().pass().effect).toBeUndefined();
+  expect(leftover('arc-1').settled().pass().removal).toBeUndefined();
+  expect(leftover('stranger').settled().pass().removal).toBeUndefined();
+  expect(leftover().settled().heardFrom('arc-4', 'just now').pass().removal).toBeUndefined();
+  expect(leftover().settled().commitsNothing().pass().removal).toBeUndefined();
 });
 
 test('members go first', () => {
-  expect(leftover('arc-9').member('arc-3').settled().pass().effect?.id).toBe('arc-3');
+  expect(leftover('arc-9').member('arc-3').settled().pass().removal?.id).toBe('arc-3');
 });
 
 test('a member again, it may be left over again', () => {
@@ -80,10 +80,10 @@ test('a member again, it may be left over again', () => {
 test('nothing is cleaned up where the store leaves nothing behind, or the list of those is full', () => {
   const without = leftover();
   without.environment = { ...without.environment, traits: { ...without.environment.traits, leavesRecords: false } };
-  expect(without.settled().pass().effect).toBeUndefined();
+  expect(without.settled().pass().removal).toBeUndefined();
   const full = leftover();
   full.status = {
     leftovers: Array.from({ length: 64 }, (_, index) => ({ id: `old-${index}`, cleanedAt: '2026-01-01T00:00:00Z' })),
   };
-  expect(full.settled().pass().effect).toBeUndefined();
+  expect(full.settled().pass().removal).toBeUndefined();
 });

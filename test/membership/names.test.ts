@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
-import { removed } from './clauses/row.ts';
+import { removed } from './checks/row.ts';
 import { provenBy } from './proof.ts';
 
 /** A store whose ids are made up: `name` is what tells whose pod a member is. */
@@ -63,7 +63,7 @@ describe('two members of one name', () => {
     const first = world.send().id;
     world.configuration = world.configuration.filter(({ id }) => world.id(id) !== first);
     world.pass();
-    expect(world.freshPass().effect?.id).toBe(first === world.id('again') ? world.id('etcd-3') : world.id('again'));
+    expect(world.freshPass().removal?.id).toBe(first === world.id('again') ? world.id('etcd-3') : world.id('again'));
   });
 
   test('both stay while the store does not tell whom it hears, until a person says which is gone', () => {

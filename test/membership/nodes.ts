@@ -1,4 +1,4 @@
-import type { Member, ReadResult, View } from '../../src/membership/evidence.ts';
+import type { Member, ReadResult, View } from '../../src/membership/model/evidence.ts';
 import { currentProof, idOf, viewBy } from './proof.ts';
 import type { Proof } from './proof.ts';
 

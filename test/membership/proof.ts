@@ -1,5 +1,5 @@
-import type { Member, MemberRecord, View } from '../../src/membership/evidence.ts';
-import type { StoreTraits } from '../../src/membership/observation.ts';
+import type { Member, MemberRecord, View } from '../../src/membership/model/evidence.ts';
+import type { StoreTraits } from '../../src/membership/model/observation.ts';
 
 /**
  * How a store proves what the rule asks for. `compared`: several answers are held side by side, as Arc needs it, and a

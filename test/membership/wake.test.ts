@@ -149,7 +149,7 @@ describe('the next look', () => {
     const one = { member: 'x', startedAt, finishedAt: startedAt, result: 'Removed' as const, answer: '', evidence: '' };
     world.status = { ...world.status, removals: Array.from({ length: 8 }, () => one) };
     expect(inMs(world)).toBe(1_000);
-    expect(world.after(1_000).pass().effect?.id).toBe('arc-4');
+    expect(world.after(1_000).pass().removal?.id).toBe('arc-4');
   });
 
   test('is when failing for ten minutes becomes stalling', () => {

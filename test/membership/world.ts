@@ -1,27 +1,27 @@
 import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
-import type { Environment } from '../../src/membership/context-of.ts';
-import type { Reading, View } from '../../src/membership/evidence.ts';
-import { memberIdOf } from '../../src/membership/identity.ts';
-import { newMemory } from '../../src/membership/memory/memory.ts';
-import type { Memory } from '../../src/membership/memory/memory.ts';
-import type { Moment } from '../../src/membership/moment.ts';
-import { podName } from '../../src/membership/observation.ts';
+import type { Environment } from '../../src/membership/assess/context-of.ts';
+import type { Reading, View } from '../../src/membership/model/evidence.ts';
+import { memberIdOf } from '../../src/membership/model/identity.ts';
+import { newMemory } from '../../src/membership/state/memory.ts';
+import type { Memory } from '../../src/membership/state/memory.ts';
+import type { Moment } from '../../src/membership/model/moment.ts';
+import { podName } from '../../src/membership/model/observation.ts';
 import type {
   CachedObservation,
   FreshObservation,
   PodFacts,
   Rival,
   SetFacts,
-} from '../../src/membership/observation.ts';
-import { settingsOf } from '../../src/membership/settings.ts';
-import type { Settings } from '../../src/membership/settings.ts';
-import { podsOfInterest, setsOfInterest } from '../../src/membership/memory/sighted.ts';
-import { afterPodEvent, afterSetEvent } from '../../src/membership/memory/sightings.ts';
+} from '../../src/membership/model/observation.ts';
+import { settingsOf } from '../../src/membership/model/settings.ts';
+import type { Settings } from '../../src/membership/model/settings.ts';
+import { podsOfInterest, setsOfInterest } from '../../src/membership/assess/absences.ts';
+import { afterPodEvent, afterSetEvent } from '../../src/membership/state/absence-timers.ts';
 import { Disks } from './disks.ts';
 import { Nodes } from './nodes.ts';
 import { traitsOf } from './proof.ts';
-import { asNamed } from '../../src/membership/names.ts';
+import { asNamed } from '../../src/membership/model/names.ts';
 
 type SetOptions = Partial<SetFacts> & { readonly memberId?: string; readonly protectedOrdinals?: readonly number[] };
 
@@ -124,8 +124,13 @@ export class World extends Nodes {
     const after = typeof change === 'string' ? before : { ...before, ...change };
     this.#sets.set(name, change === 'deleted' ? 'absent' : after);
     const previous = change === 'added' ? undefined : before;
-    const sightings = afterSetEvent(this.memory.sightings, name, previous, change === 'deleted' ? undefined : after);
-    this.memory = { ...this.memory, sightings };
+    const absenceTimers = afterSetEvent(
+      this.memory.absenceTimers,
+      name,
+      previous,
+      change === 'deleted' ? undefined : after,
+    );
+    this.memory = { ...this.memory, absenceTimers };
     return this;
   }
 
@@ -149,7 +154,7 @@ export class World extends Nodes {
     const found = typeof facts === 'string' ? facts : { ...standard, ...facts };
     this.#pods.set(name, found);
     if (typeof found !== 'string')
-      this.memory = { ...this.memory, sightings: afterPodEvent(this.memory.sightings, found) };
+      this.memory = { ...this.memory, absenceTimers: afterPodEvent(this.memory.absenceTimers, found) };
     return this;
   }
 

@@ -1,6 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import type { Facts } from '../../membership/observation.ts';
+import type { Facts } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminNode, StoreDriver } from '../../stores/driver.ts';
 import type { Credentials } from './credentials.ts';

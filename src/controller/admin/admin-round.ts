@@ -1,5 +1,5 @@
-import type { Reading, ReadResult } from '../../membership/evidence.ts';
-import type { RoundNeeds } from '../../membership/round.ts';
+import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
+import type { RoundNeeds } from '../../membership/state/round.ts';
 import { AbortWatch } from '../../ports/abort-watch.ts';
 import type { Clock, Timer } from '../../ports/clock.ts';
 

@@ -1,8 +1,8 @@
-import type { Reading } from '../../membership/evidence.ts';
-import type { Memory } from '../../membership/memory/memory.ts';
-import { roundNeeds } from '../../membership/round.ts';
-import type { Weighed } from '../../membership/round.ts';
-import { settingsOf } from '../../membership/settings.ts';
+import type { Reading } from '../../membership/model/evidence.ts';
+import type { Memory } from '../../membership/state/memory.ts';
+import { roundNeeds } from '../../membership/state/round.ts';
+import type { Weighed } from '../../membership/state/round.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { isAddressed } from '../admin/admin-access.ts';
 import type { AdminAccess, AddressedPod } from '../admin/admin-access.ts';
@@ -87,7 +87,7 @@ export class Asker {
   ): Promise<Round> {
     const settings = settingsOf(cluster.namespace, cluster.spec);
     // Somebody has gone: a sign of life will decide.
-    const isWeighed = memory.sightings.size > 0;
+    const isWeighed = memory.absenceTimers.size > 0;
     const pods = this.podsToAsk(cluster);
     let claim: Round['claim'];
     const readings = await adminRound({

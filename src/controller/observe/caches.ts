@@ -1,6 +1,6 @@
 import type { ObjectStore, StoreEvent } from '../../kube/watch/object-store.ts';
-import { setsOfInterest } from '../../membership/memory/sighted.ts';
-import { settingsOf } from '../../membership/settings.ts';
+import { setsOfInterest } from '../../membership/assess/absences.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
 import { NameIndex } from './name-index.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 

@@ -1,14 +1,14 @@
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { requestedAt } from '../../api/request.ts';
-import type { Reading } from '../../membership/evidence.ts';
-import type { ClusterFacts, Facts, PodFacts, Rival } from '../../membership/observation.ts';
-import { settingsOf } from '../../membership/settings.ts';
-import type { Settings } from '../../membership/settings.ts';
-import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/memory/sighted.ts';
+import type { Reading } from '../../membership/model/evidence.ts';
+import type { ClusterFacts, Facts, PodFacts, Rival } from '../../membership/model/observation.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
+import type { Settings } from '../../membership/model/settings.ts';
+import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Caches } from './caches.ts';
 import type { CachedCluster } from './projections.ts';
-import { asNamed } from '../../membership/names.ts';
-import type { Named } from '../../membership/names.ts';
+import { asNamed } from '../../membership/model/names.ts';
+import type { Named } from '../../membership/model/names.ts';
 
 /** A RaftCluster whose spec and status are understood. */
 export interface ReadableCluster extends CachedCluster {

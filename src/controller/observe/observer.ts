@@ -6,20 +6,19 @@ import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { pods as podResource, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
-import type { Reading } from '../../membership/evidence.ts';
-import { isCalm } from '../../membership/views/earlier-look.ts';
+import type { Reading } from '../../membership/model/evidence.ts';
 import { judge } from '../../membership/views/judgement.ts';
-import { disksOfInterest } from '../../membership/memory/disks.ts';
-import type { Memory } from '../../membership/memory/memory.ts';
+import { disksOfInterest } from '../../membership/assess/disks.ts';
+import type { Memory } from '../../membership/state/memory.ts';
 import type {
   CachedObservation,
   DiskFacts,
   FreshObservation,
   PodFacts,
   SetFacts,
-} from '../../membership/observation.ts';
-import { settingsOf } from '../../membership/settings.ts';
-import { setsOfInterest } from '../../membership/memory/sighted.ts';
+} from '../../membership/model/observation.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
+import { setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Random } from '../../ports/random.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
@@ -33,6 +32,7 @@ import type { CachedCluster } from './projections.ts';
 import { Standstills } from './standstills.ts';
 import { raftClusters } from '../resource.ts';
 import { StartOver } from '../start-over.ts';
+import { isCalm } from '../../membership/state/calm.ts';
 
 export interface CachedLook {
   readonly observation: CachedObservation;

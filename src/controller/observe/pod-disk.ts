@@ -1,7 +1,7 @@
 import { limits } from '../../api/limits.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
-import type { PodDisk, UnknownDisk } from '../../membership/observation.ts';
+import type { PodDisk, UnknownDisk } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 
 /** A PersistentVolumeClaim and the volume that it is bound to. */

@@ -3,7 +3,7 @@ import type { DecodedRaftCluster } from '../../api/decode.ts';
 import { sharedText } from '../../api/shared-text.ts';
 import type { Identified, KubeObject } from '../../kube/kube-object.ts';
 import { field } from '../../kube/kube-object.ts';
-import type { PodFacts, SetFacts } from '../../membership/observation.ts';
+import type { PodFacts, SetFacts } from '../../membership/model/observation.ts';
 import { releaseIn } from './releases.ts';
 import { endsSoon, newestRun } from './runs.ts';
 import { selectorText } from './selector-text.ts';

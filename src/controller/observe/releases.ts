@@ -1,6 +1,6 @@
 import { field } from '../../kube/kube-object.ts';
 import type { ObjectMeta } from '../../kube/kube-object.ts';
-import type { Release } from '../../membership/observation.ts';
+import type { Release } from '../../membership/model/observation.ts';
 
 /** This operator, as its requests name it. */
 const ourselves = 'raftcluster-operator';

@@ -1,5 +1,5 @@
 import { field } from '../../kube/kube-object.ts';
-import type { Run } from '../../membership/observation.ts';
+import type { Run } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 
 /** A container that ran longer has started; what ended it then is another matter. Milliseconds. */

@@ -1,5 +1,5 @@
-import type { Reading } from '../../membership/evidence.ts';
-import type { Memory } from '../../membership/memory/memory.ts';
+import type { Reading } from '../../membership/model/evidence.ts';
+import type { Memory } from '../../membership/state/memory.ts';
 import { areInStep } from '../../membership/views/in-step.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { digest } from '../../ports/digest.ts';

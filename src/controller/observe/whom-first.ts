@@ -1,6 +1,6 @@
-import type { ReadResult } from '../../membership/evidence.ts';
-import { nameOf } from '../../membership/names.ts';
-import type { Settings } from '../../membership/settings.ts';
+import type { ReadResult } from '../../membership/model/evidence.ts';
+import { nameOf } from '../../membership/model/names.ts';
+import type { Settings } from '../../membership/model/settings.ts';
 import { expectedName } from '../../membership/views/answers.ts';
 import type { AddressedPod } from '../admin/admin-access.ts';
 import type { ReadableCluster } from './facts.ts';

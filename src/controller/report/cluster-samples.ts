@@ -1,7 +1,7 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import type { Memory } from '../../membership/memory/memory.ts';
-import { idKey, placeKey } from '../../membership/memory/sightings.ts';
+import type { Memory } from '../../membership/state/memory.ts';
+import { idKey, placeKey } from '../../membership/state/absence-timers.ts';
 import type { Sample, Sampled } from '../../ports/metrics.ts';
 import type { CachedCluster } from '../observe/projections.ts';
 import type { Counts } from './removal-counts.ts';
@@ -94,7 +94,7 @@ function oldestDeadVoter({ members = [] }: RaftClusterStatus, { memory, now }: K
       idKey(id),
       ...(statefulSet === undefined || ordinal === undefined ? [] : [placeKey(statefulSet, ordinal)]),
     ])
-    .flatMap((key) => memory?.sightings.get(key) ?? [])
+    .flatMap((key) => memory?.absenceTimers.get(key) ?? [])
     .map(({ since }) => (now - since) / 1000);
   return Math.max(0, ...ages);
 }

@@ -1,5 +1,5 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { raisedStatus } from '../../membership/status/floor/raised.ts';
+import { raisedStatus } from '../../membership/status/raise-min-safe-replicas.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Caches } from '../observe/caches.ts';
 import { isReadable } from '../observe/facts.ts';

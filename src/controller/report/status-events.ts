@@ -1,8 +1,8 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
 import type { EventNote } from '../../kube/event-recorder.ts';
-import { isMeantBy } from '../../membership/names.ts';
-import type { Named } from '../../membership/names.ts';
+import { isMeantBy } from '../../membership/model/names.ts';
+import type { Named } from '../../membership/model/names.ts';
 import { labelOf } from '../../api/label.ts';
 import { sizeEventsBetween } from './size-events.ts';
 

@@ -3,7 +3,6 @@ import { isDeepStrictEqual } from 'node:util';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { CallOptions, KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import type { Decision } from '../../membership/decide.ts';
 import { projectCluster } from '../observe/projections.ts';
 import { raftClusters } from '../resource.ts';
 import type { ReportableCluster, StatusStore } from './status-store.ts';
@@ -41,13 +40,6 @@ export async function writeReport(
       onto = { ...now, status: cluster.status };
     }
   }
-}
-
-/** A fresh look that came to another removal is reported without the record that it would have begun with. */
-export function withoutRecord({ status, effect }: Decision<unknown>): RaftClusterStatus {
-  if (!effect) return status;
-  const { removal: _, ...rest } = status;
-  return rest;
 }
 
 function isSameButForLabels(before: ReportableCluster, now: ReturnType<typeof projectCluster>): boolean {

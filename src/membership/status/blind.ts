@@ -2,7 +2,7 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import { withCondition } from './conditions/conditions.ts';
 import { handled } from './status.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../state/context.ts';
 
 /**
  * A spec that cannot be used (clause `valid`): nobody can be asked, so that nothing is known but what the records say. No

@@ -2,13 +2,13 @@ import type { ConditionType } from '../../api/conditions.ts';
 import { labelOf } from '../../api/label.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { formatTime } from '../../ports/wall-time.ts';
-import type { Moment } from '../moment.ts';
-import { podName } from '../observation.ts';
-import type { Facts } from '../observation.ts';
+import type { Moment } from '../model/moment.ts';
+import { podName } from '../model/observation.ts';
+import type { Facts } from '../model/observation.ts';
 import { faultTolerance } from '../views/quorum.ts';
 import { withCondition } from './conditions/conditions.ts';
-import type { Finding } from './conditions/findings.ts';
 import type { MemberRow } from './rows.ts';
+import type { Finding } from '../model/finding.ts';
 
 /**
  * The published status without live members whose pod has gone since, or is one of `doubted`: what can be said before the

@@ -1,32 +1,16 @@
 import { clipped } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import type { Member } from '../evidence.ts';
-import type { Context } from '../context.ts';
-import { leftOverOf, lostDiskOf } from './lost-disk.ts';
-import { whyNotLive } from './not-live.ts';
-import { oldDataOf } from './old-data.ts';
-import { isFlying, isProven } from '../memory/record-life.ts';
-import { outlookOf } from './opinion.ts';
-import type { Opinion } from './opinion.ts';
-import { knownMembers } from '../names.ts';
-import { labelOf } from '../../api/label.ts';
+import type { Context } from '../state/context.ts';
+import { leftOverOf, lostDiskOf } from '../assess/lost-disk.ts';
+import { whyNotLive } from '../assess/not-live.ts';
+import { oldDataOf } from '../assess/old-data.ts';
+import { outlookOf } from '../assess/member-assessment.ts';
+import type { Assessment } from '../assess/assessment.ts';
 
 export type MemberRow = NonNullable<RaftClusterStatus['members']>[number];
 
-/**
- * The members shown: the configuration's; while none is known those last known; and the one whose removal is in flight, until
- * it is proven to be none any more.
- */
-export function shownMembers({ judgement, facts, life }: Context): readonly Member[] {
-  const known = knownMembers(facts, judgement.configuration);
-  const missing = knownMembers(facts, []).filter(
-    ({ id }) => isFlying(id, life) && !isProven(life) && !known.some((member) => member.id === id),
-  );
-  return [...known, ...missing].toSorted((a, b) => (labelOf(a) < labelOf(b) ? -1 : 1));
-}
-
-export function rowOf(opinion: Opinion, context: Context): MemberRow {
-  const { target, suffrage, refusal, live, since, removableAt } = opinion;
+export function rowOf(assessment: Assessment, context: Context): MemberRow {
+  const { target, suffrage, refusal, live, since, removableAt } = assessment;
   return {
     id: target.id,
     ...(target.name !== target.id && target.name !== '' && { name: target.name }),
@@ -37,16 +21,16 @@ export function rowOf(opinion: Opinion, context: Context): MemberRow {
     reason: refusal.reason,
     since,
     ...(removableAt !== undefined && { removableAt }),
-    message: clipped(messageOf(opinion, context)),
+    message: clipped(messageOf(assessment, context)),
   };
 }
 
 /** Of a member that stays because its pod is wanted: also why it is of no use as it is, and what would cure it. */
-function messageOf(opinion: Opinion, context: Context): string {
-  const { target, suffrage, refusal } = opinion;
+function messageOf(assessment: Assessment, context: Context): string {
+  const { target, suffrage, refusal } = assessment;
   const { verdict, reason } = refusal;
   // Who settles says so the same way each time: `removableAt` stands beside it, and events count the repeats.
-  const message = reason === 'Settling' ? refusal.message : outlookOf(opinion);
+  const message = reason === 'Settling' ? refusal.message : outlookOf(assessment);
   const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, context) : undefined;
   if (why === undefined) return message;
   const lost = reason === 'MayHaveLostDisk' ? lostDiskOf(target, context) : leftOverOf(target, context);

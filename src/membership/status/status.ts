@@ -1,84 +1,47 @@
 import { clipped, limits } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
-import { placeOf } from '../identity.ts';
+import { placeOf } from '../model/identity.ts';
 import type { Judgement } from '../views/judgement.ts';
-import { podName } from '../observation.ts';
-import type { Settings } from '../settings.ts';
-import { absenteesIn } from './absentees.ts';
+import { podName } from '../model/observation.ts';
+import type { Settings } from '../model/settings.ts';
 import { concludeConditions } from './conditions/conditions.ts';
-import type { Memory } from '../memory/memory.ts';
-import type { Facts } from '../observation.ts';
-import type { Context } from '../context.ts';
+import type { Facts } from '../model/observation.ts';
+import type { Context } from '../state/context.ts';
 import { faultTolerance } from '../views/quorum.ts';
-import { isProven } from '../memory/record-life.ts';
-import { disksAfter } from '../memory/disks.ts';
-import { remembered } from '../memory/remembered.ts';
-import type { Finished, RemovalRecord } from '../memory/record-life.ts';
-import { liveMembers } from './live.ts';
-import { opinionOf } from './opinion.ts';
-import { rowOf, shownMembers } from './rows.ts';
-import type { Opinion } from './opinion.ts';
-import { setRows } from './floor/set-rows.ts';
-import type { Target } from '../clauses/target.ts';
-import { unsettledIn } from './unsettled.ts';
-import { courseOf } from '../size/course.ts';
-import type { Course } from '../size/course.ts';
-import { isMeantBy, knownMembers, nameOf } from '../names.ts';
-import { upcomingAfter } from '../upcoming.ts';
+import { isProven } from '../state/record-life.ts';
+import { disksAfter } from '../assess/disks.ts';
+import { remembered } from '../state/remembered.ts';
+import { liveMembers } from '../assess/live.ts';
+import { rowOf } from './rows.ts';
+import type { Course } from '../plan/course.ts';
+import { isMeantBy, knownMembers, nameOf } from '../model/names.ts';
+import type { Finished } from '../model/records.ts';
+import type { ClusterAssessment } from '../assess/assess.ts';
 
-/** What a pass leaves behind. */
-export interface Conclusion {
-  readonly status: RaftClusterStatus;
-  readonly memory: Memory;
-  readonly opinions: readonly Opinion[];
-  readonly course: Course | undefined;
-}
-
-/** The whole new status. `chosen` is the member that is to go next; `begun` its record, if this pass begins its removal. */
-export function concludeStatus(
+/** The whole new status, without the record of an action that is yet to begin. */
+export function renderStatus(
   context: Context,
-  chosen: Target | undefined,
-  begun: RemovalRecord | undefined,
-): Conclusion {
-  const { facts, memory } = context;
-  const opinions = shownMembers(context).map((member) => opinionOf(member, context, chosen));
-  const ended = afterEnd(context);
-  const absentees = absenteesIn(ended, new Set(opinions.map(({ target }) => target.name)));
-  const rows = setRows(ended);
-  const unsettled = unsettledIn(context, opinions, absentees);
-  const course = courseOf(ended, { opinions, absentees, setRows: rows, next: chosen });
-  const status: RaftClusterStatus = {
-    observedGeneration: facts.cluster.generation,
-    ...handled(facts.cluster),
+  { assessments, absentees, setRows }: ClusterAssessment,
+  course: Course | undefined,
+): RaftClusterStatus {
+  const { cluster } = context.facts;
+  return {
+    observedGeneration: cluster.generation,
+    ...handled(cluster),
     ...counts(context),
     ...reignAfter(context),
-    members: opinions.map((opinion) => rowOf(opinion, context)),
-    statefulSets: rows.map(({ row }) => row),
+    members: assessments.map((assessment) => rowOf(assessment, context)),
+    statefulSets: setRows.map(({ row }) => row),
     absentees: absentees
       .slice(0, limits.absentees)
       .map(({ pod, why, message }) => ({ pod, why, message: clipped(message) })),
     decommissioned: decommissionedAfter(context),
     ...sizeAfter(context, course),
     ...disksAfter(context),
-    ...recordsAfter(context, begun),
-    conditions: concludeConditions({ context, opinions, absentees, setRows: rows, course }),
+    ...recordsAfter(context),
+    conditions: concludeConditions({ context, assessments, absentees, setRows, course }),
   };
-  return {
-    status,
-    memory: { ...memory, unsettled, watched: course?.watched, upcoming: upcomingAfter(chosen, context) },
-    opinions,
-    course,
-  };
-}
-
-/** With the removal whose end this pass has proven among those that are over. */
-function afterEnd(context: Context): Context {
-  const { life, facts } = context;
-  if (life.kind !== 'removed' && life.kind !== 'notRemoved') return context;
-  const { removal: _, removals = [], ...known } = facts.cluster.status;
-  const status = { ...known, removals: [...removals, life.finished] };
-  return { ...context, facts: { ...facts, cluster: { ...facts.cluster, status } } };
 }
 
 /** Whoever asked for a look sees that it was done. */
@@ -126,12 +89,16 @@ function counts(context: Context): RaftClusterStatus {
 }
 
 /** The removal in flight, those that are finished, and the clean-ups: what the next pass relies on (removal rule §4). */
-export function recordsAfter(
-  { facts, settings, judgement, state, life, now }: Context,
-  begun: RemovalRecord | undefined,
-): Pick<RaftClusterStatus, 'removal' | 'removals' | 'leftovers'> {
+export function recordsAfter({
+  facts,
+  settings,
+  judgement,
+  state,
+  life,
+  now,
+}: Context): Pick<RaftClusterStatus, 'removal' | 'removals' | 'leftovers'> {
   const { removals = [], leftovers = [] } = facts.cluster.status;
-  const removal = begun ?? (life.kind === 'inFlight' ? life.record : undefined);
+  const removal = life.kind === 'inFlight' ? life.record : undefined;
   const finished = life.kind === 'removed' || life.kind === 'notRemoved' ? [life.finished] : [];
   const cleaned = life.kind === 'cleanedUp' ? [{ id: life.record.member, cleanedAt: formatMilliTime(now.wall) }] : [];
   const isMember = (id: string) =>

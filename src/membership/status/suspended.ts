@@ -1,8 +1,8 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { withCondition } from './conditions/conditions.ts';
-import { sizeOf } from './floor/margin.ts';
-import type { SetRow } from './floor/set-rows.ts';
-import type { Context } from '../context.ts';
+import { sizeOf } from '../assess/min-safe-replicas/margin.ts';
+import type { SetRow } from '../assess/min-safe-replicas/set-rows.ts';
+import type { Context } from '../state/context.ts';
 
 const finding = {
   status: 'True',

@@ -1,9 +1,9 @@
-import type { Member, Reading } from '../evidence.ts';
-import { memberIdOf } from '../identity.ts';
+import type { Member, Reading } from '../model/evidence.ts';
+import { memberIdOf } from '../model/identity.ts';
 import type { CountedView } from './leadership.ts';
-import type { Facts } from '../observation.ts';
-import type { Settings } from '../settings.ts';
-import { nameOf } from '../names.ts';
+import type { Facts } from '../model/observation.ts';
+import type { Settings } from '../model/settings.ts';
+import { nameOf } from '../model/names.ts';
 
 /** The answers of one admin round, sorted by whether they count. In the order of the pods' names, so that texts stay put. */
 export interface Answers {

@@ -1,11 +1,11 @@
 import type { CommitProof } from './commit-proof.ts';
-import type { View } from '../evidence.ts';
+import type { View } from '../model/evidence.ts';
 import type { Judgement } from './judgement.ts';
 import { isBacked, isInOwnConfiguration, newestTerm } from './leadership.ts';
 import type { CountedView } from './leadership.ts';
-import type { Facts } from '../observation.ts';
-import type { Settings } from '../settings.ts';
-import { labelIn, speakerOf } from '../names.ts';
+import type { Facts } from '../model/observation.ts';
+import type { Settings } from '../model/settings.ts';
+import { labelIn, speakerOf } from '../model/names.ts';
 import { lostHistory } from './lost-history.ts';
 import { leaderless, problem, whyUnknown } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';

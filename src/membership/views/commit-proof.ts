@@ -1,4 +1,4 @@
-import type { Member, Reading, View } from '../evidence.ts';
+import type { Member, Reading, View } from '../model/evidence.ts';
 
 /** What showed that a configuration is committed. */
 export interface CommitProof {

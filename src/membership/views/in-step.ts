@@ -1,5 +1,5 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import type { Reading } from '../evidence.ts';
+import type { Reading } from '../model/evidence.ts';
 import { proveCommit } from './commit-proof.ts';
 import { wasShown } from './earlier-look.ts';
 import { dissentOf } from './liveness.ts';

@@ -3,15 +3,15 @@ import type { Answers } from './answers.ts';
 import { proveCommit, proveHeld } from './commit-proof.ts';
 import type { CommitProof } from './commit-proof.ts';
 import { wasShown } from './earlier-look.ts';
-import type { Member, View } from '../evidence.ts';
+import type { Member, View } from '../model/evidence.ts';
 import { claimsAmong, isCoherentClaim, newestIndex, newestTerm } from './leadership.ts';
 import type { Claims, CountedView } from './leadership.ts';
 import { dissentOf } from './liveness.ts';
 import type { Dissent } from './liveness.ts';
-import type { Facts } from '../observation.ts';
+import type { Facts } from '../model/observation.ts';
 import { quorum } from './quorum.ts';
-import type { Settings } from '../settings.ts';
-import { nameOf } from '../names.ts';
+import type { Settings } from '../model/settings.ts';
+import { nameOf } from '../model/names.ts';
 
 /** What the answers of one admin round amount to, before anything is asked about a single member. */
 export interface Judgement extends Answers {

@@ -1,4 +1,5 @@
-import type { View } from '../evidence.ts';
+import type { View } from '../model/evidence.ts';
+import type { LeaderRequest } from '../model/action.ts';
 
 /** The newest view of one pod. */
 export interface CountedView {
@@ -52,4 +53,9 @@ export function isBacked(view: View): boolean {
 /** Of a node that is not in its own configuration nothing is concluded (removal rule §3, "Never"). */
 export function isInOwnConfiguration(view: View): boolean {
   return view.configuration.some((member) => member.id === view.memberId);
+}
+
+/** The leader as the recipient of an action. */
+export function recipient({ pod, podUid, view }: CountedView): LeaderRequest['leader'] {
+  return { pod, podUid, memberId: view.memberId };
 }

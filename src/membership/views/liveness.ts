@@ -1,5 +1,5 @@
 import { isReignOf, sameConfiguration } from './commit-proof.ts';
-import type { Reading, View } from '../evidence.ts';
+import type { Reading, View } from '../model/evidence.ts';
 import { newestIndex } from './leadership.ts';
 import type { CountedView } from './leadership.ts';
 

@@ -1,8 +1,8 @@
-import { memberIdOf } from '../identity.ts';
-import { speakerOf } from '../names.ts';
-import { podName } from '../observation.ts';
-import type { Facts } from '../observation.ts';
-import type { MemberSet, Settings } from '../settings.ts';
+import { memberIdOf } from '../model/identity.ts';
+import { speakerOf } from '../model/names.ts';
+import { podName } from '../model/observation.ts';
+import type { Facts } from '../model/observation.ts';
+import type { MemberSet, Settings } from '../model/settings.ts';
 import { ordinalIn } from './answers.ts';
 import type { Judgement } from './judgement.ts';
 import type { CountedView } from './leadership.ts';

@@ -1,9 +1,9 @@
 import type { Reason } from '../../api/reasons.ts';
 import type { Judgement } from './judgement.ts';
-import type { Facts } from '../observation.ts';
-import type { Settings } from '../settings.ts';
-import { labelIn, nameOf } from '../names.ts';
-import { placeOf } from '../identity.ts';
+import type { Facts } from '../model/observation.ts';
+import type { Settings } from '../model/settings.ts';
+import { labelIn, nameOf } from '../model/names.ts';
+import { placeOf } from '../model/identity.ts';
 
 /** Something that keeps the cluster as a whole from being relied on. */
 export interface Problem {

@@ -1,4 +1,4 @@
-import type { ReadResult, RemovalAnswer } from '../../membership/evidence.ts';
+import type { ReadResult, RemovalAnswer } from '../../membership/model/evidence.ts';
 import type { HttpRequest } from '../../ports/http.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
 import { classifyReadError } from '../read-failure.ts';

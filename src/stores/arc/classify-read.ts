@@ -1,4 +1,4 @@
-import type { ReadResult } from '../../membership/evidence.ts';
+import type { ReadResult } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import { decodeCluster } from './answers.ts';
 import { describeFailure } from '../describe-failure.ts';

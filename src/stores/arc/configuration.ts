@@ -1,4 +1,4 @@
-import type { Member, Suffrage } from '../../membership/evidence.ts';
+import type { Member, Suffrage } from '../../membership/model/evidence.ts';
 import { checkMembers } from '../check-members.ts';
 import { InvalidAnswer } from '../invalid-answer.ts';
 

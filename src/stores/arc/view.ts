@@ -1,4 +1,4 @@
-import type { Member, MemberRecord, RaftRole, View } from '../../membership/evidence.ts';
+import type { Member, MemberRecord, RaftRole, View } from '../../membership/model/evidence.ts';
 import type { ClusteredAnswer, RaftAnswer } from './answers.ts';
 import { parseConfiguration } from './configuration.ts';
 import { InvalidAnswer } from '../invalid-answer.ts';

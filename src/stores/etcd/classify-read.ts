@@ -1,4 +1,4 @@
-import type { ReadFailure, ReadResult } from '../../membership/evidence.ts';
+import type { ReadFailure, ReadResult } from '../../membership/model/evidence.ts';
 import { HttpError } from '../../ports/http-error.ts';
 import type { AdminNode } from '../driver.ts';
 import { classifyReadError, failed } from '../read-failure.ts';

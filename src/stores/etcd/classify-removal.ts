@@ -1,4 +1,4 @@
-import type { RemovalAnswer } from '../../membership/evidence.ts';
+import type { RemovalAnswer } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { AdminNode } from '../driver.ts';

@@ -1,4 +1,4 @@
-import type { MemberRecord } from '../../membership/evidence.ts';
+import type { MemberRecord } from '../../membership/model/evidence.ts';
 
 /**
  * Whether the member `self` is connected to each of the others in `ids`, by its own metrics: the only sign of life that

@@ -1,4 +1,4 @@
-import type { MemberRecord, View } from '../../membership/evidence.ts';
+import type { MemberRecord, View } from '../../membership/model/evidence.ts';
 import type { AdminNode } from '../driver.ts';
 import { excerpt } from '../excerpt.ts';
 import { decodeMembers, decodeStatus, type MembersAnswer, type StatusAnswer } from './answers.ts';

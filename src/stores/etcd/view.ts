@@ -1,4 +1,4 @@
-import type { Member, MemberRecord, View } from '../../membership/evidence.ts';
+import type { Member, MemberRecord, View } from '../../membership/model/evidence.ts';
 import { firstLabel } from '../first-label.ts';
 import { InvalidAnswer } from '../invalid-answer.ts';
 import type { MemberAnswer, MembersAnswer, StatusAnswer } from './answers.ts';

@@ -1,4 +1,4 @@
-import type { ReadResult } from '../../membership/evidence.ts';
+import type { ReadResult } from '../../membership/model/evidence.ts';
 import type { AdminNode } from '../driver.ts';
 import { classifyReadError, failed } from '../read-failure.ts';
 import { describe, isUnknownToken, ownReasonOf } from './refusal.ts';

@@ -1,4 +1,4 @@
-import type { ReadResult, RemovalAnswer } from '../../membership/evidence.ts';
+import type { ReadResult, RemovalAnswer } from '../../membership/model/evidence.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
 import { failed } from '../read-failure.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { MemberRecord, View } from '../../membership/evidence.ts';
+import type { MemberRecord, View } from '../../membership/model/evidence.ts';
 import { HttpError } from '../../ports/http-error.ts';
 import type { AdminNode } from '../driver.ts';
 import { parseGoDuration } from '../go-duration.ts';

@@ -1,4 +1,4 @@
-import type { Member, MemberRecord, View } from '../../membership/evidence.ts';
+import type { Member, MemberRecord, View } from '../../membership/model/evidence.ts';
 import { checkMembers } from '../check-members.ts';
 import { firstLabel } from '../first-label.ts';
 import type { IndexesAnswer, ServerAnswer } from './answers.ts';

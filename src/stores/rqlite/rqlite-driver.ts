@@ -1,4 +1,4 @@
-import type { MemberRecord, ReadResult, RemovalAnswer, View } from '../../membership/evidence.ts';
+import type { MemberRecord, ReadResult, RemovalAnswer, View } from '../../membership/model/evidence.ts';
 import { toBasicRequest } from '../basic-request.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';

@@ -1,4 +1,4 @@
-import type { Member, MemberRecord, RaftRole, View } from '../../membership/evidence.ts';
+import type { Member, MemberRecord, RaftRole, View } from '../../membership/model/evidence.ts';
 import { checkMembers } from '../check-members.ts';
 import { InvalidAnswer } from '../invalid-answer.ts';
 import { parseLastContact } from '../last-contact.ts';

@@ -1,4 +1,4 @@
-import type { ReadResult } from '../../membership/evidence.ts';
+import type { ReadResult } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import type { AdminNode } from '../driver.ts';
 import { failed } from '../read-failure.ts';

@@ -7,7 +7,7 @@ import { projectCluster, projectPod } from '../../../src/controller/observe/proj
 import { isAddressed } from '../../../src/controller/admin/admin-access.ts';
 import type { AddressedPod } from '../../../src/controller/admin/admin-access.ts';
 import { TlsClients } from '../../../src/controller/admin/tls-clients.ts';
-import type { Reading, ReadFailure } from '../../../src/membership/evidence.ts';
+import type { Reading, ReadFailure } from '../../../src/membership/model/evidence.ts';
 import { formatTime } from '../../../src/ports/wall-time.ts';
 import { selfSigned } from '../../ports/self-signed.ts';
 import { answered as httpAnswer, ScriptedHttp } from '../../stores/scripted-http.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 
 import { adminRound } from '../../../src/controller/admin/admin-round.ts';
-import type { Reading, ReadResult } from '../../../src/membership/evidence.ts';
-import type { RoundNeeds } from '../../../src/membership/round.ts';
+import type { Reading, ReadResult } from '../../../src/membership/model/evidence.ts';
+import type { RoundNeeds } from '../../../src/membership/state/round.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
 
 const answered: ReadResult = { kind: 'notClustered', message: '' };

@@ -1,4 +1,4 @@
-import type { Member, ReadResult, RemovalAnswer, View } from '../../../src/membership/evidence.ts';
+import type { Member, ReadResult, RemovalAnswer, View } from '../../../src/membership/model/evidence.ts';
 import type { HttpClient, HttpClientOptions } from '../../../src/ports/http.ts';
 import type { AdminNode, AdmissionAnswer, RemovalPermission, StoreDriver } from '../../../src/stores/driver.ts';
 

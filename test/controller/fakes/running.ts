@@ -1,5 +1,5 @@
 import { Controller } from '../../../src/controller/controller.ts';
-import { WorkQueue } from '../../../src/controller/work-queue.ts';
+import { WorkQueue } from '../../../src/controller/queue/work-queue.ts';
 import type { World } from './world.ts';
 
 /** Within which events of StatefulSets and pods are answered by one pass. Milliseconds. */

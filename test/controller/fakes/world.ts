@@ -3,7 +3,7 @@ import { AdminAccessCache } from '../../../src/controller/admin/admin-access-cac
 import { Caches } from '../../../src/controller/observe/caches.ts';
 import { clusterSamples } from '../../../src/controller/report/cluster-samples.ts';
 import { Controller } from '../../../src/controller/controller.ts';
-import { Fence } from '../../../src/controller/remove/fence.ts';
+import { Fence } from '../../../src/controller/execute/fence.ts';
 import { measuredDriver } from '../../../src/controller/admin/measured-driver.ts';
 import { Memories } from '../../../src/controller/memories.ts';
 import { Observer } from '../../../src/controller/observe/observer.ts';
@@ -11,15 +11,15 @@ import { PassLogs } from '../../../src/controller/pass-logs.ts';
 import { projectCluster, projectPod, projectSet } from '../../../src/controller/observe/projections.ts';
 import type { CachedCluster, CachedPod, CachedSet } from '../../../src/controller/observe/projections.ts';
 import { Reconciler } from '../../../src/controller/reconciler.ts';
-import { Remover } from '../../../src/controller/remove/remover.ts';
-import { Admissions } from '../../../src/controller/resize/admissions.ts';
-import { Resizer } from '../../../src/controller/resize/resizer.ts';
-import { Successions } from '../../../src/controller/resize/successions.ts';
+import { Remover } from '../../../src/controller/execute/remover.ts';
+import { LearnerManager } from '../../../src/controller/execute/learner-manager.ts';
+import { Scaler } from '../../../src/controller/execute/scaler.ts';
+import { LeadershipTransferrer } from '../../../src/controller/execute/leadership-transferrer.ts';
 import { RemovalCounts } from '../../../src/controller/report/removal-counts.ts';
 import { raftClusters } from '../../../src/controller/resource.ts';
 import { StatusStore } from '../../../src/controller/report/status-store.ts';
 import { TlsClients } from '../../../src/controller/admin/tls-clients.ts';
-import { WorkQueue } from '../../../src/controller/work-queue.ts';
+import { WorkQueue } from '../../../src/controller/queue/work-queue.ts';
 import type { EventNote } from '../../../src/kube/event-recorder.ts';
 import type { KubeObject } from '../../../src/kube/kube-object.ts';
 import { ObjectStore } from '../../../src/kube/watch/object-store.ts';
@@ -33,6 +33,7 @@ import { exposed, seriesIn } from '../../telemetry/exposed.ts';
 import { FakeKube } from './fake-kube.ts';
 import { FakeHttp, FakeStore } from './fake-store.ts';
 import { namespace, pod, raftCluster, statefulSet } from './objects.ts';
+import { Executor } from '../../../src/controller/execute/executor.ts';
 
 const key = `${namespace}/arc`;
 
@@ -92,7 +93,17 @@ export class World {
   constructor() {
     const { kube: client, statuses, clock, random, logs, metrics, caches, memories, accesses } = this;
     const fence = new Fence({ client, statuses, clock, mayAct: () => this.leading && !this.stopping.signal.aborted });
-    const resizer = new Resizer({ client, fence, memories, clock, logs });
+    const again = (name: string): void => void this.woken.push(name);
+    const remover = new Remover({ fence, memories, accesses, clock, logs, again });
+    const executor = new Executor({
+      fence,
+      caches,
+      logs,
+      remover,
+      learners: new LearnerManager(memories, clock),
+      leadership: new LeadershipTransferrer(memories, clock),
+      scaler: new Scaler({ client, memories, clock }),
+    });
     this.reconciler = new Reconciler({
       client,
       clock,
@@ -103,18 +114,8 @@ export class World {
       accesses,
       observer: this.observer,
       statuses,
-      resizer,
-      admissions: new Admissions({ fence, caches, memories, resizer, clock, logs }),
-      successions: new Successions({ fence, caches, memories, resizer, clock, logs }),
-      remover: new Remover({
-        fence,
-        caches,
-        memories,
-        accesses,
-        clock,
-        logs,
-        again: (name) => void this.woken.push(name),
-      }),
+      remover,
+      executor,
       holder: 'me',
       isLeading: () => this.leading,
     });

@@ -11,8 +11,8 @@ import { projectCluster, projectPod, projectSet } from '../../../src/controller/
 import type { CachedCluster, CachedPod, CachedSet } from '../../../src/controller/observe/projections.ts';
 import type { KubeObject } from '../../../src/kube/kube-object.ts';
 import { ObjectStore } from '../../../src/kube/watch/object-store.ts';
-import { placeOf } from '../../../src/membership/identity.ts';
-import { settingsOf } from '../../../src/membership/settings.ts';
+import { placeOf } from '../../../src/membership/model/identity.ts';
+import { settingsOf } from '../../../src/membership/model/settings.ts';
 import { World } from '../fakes/world.ts';
 
 setFlagsFromString('--expose-gc');

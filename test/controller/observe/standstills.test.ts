@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { KubeError } from '../../../src/kube/kube-error.ts';
-import type { ReadResult, View } from '../../../src/membership/evidence.ts';
+import type { ReadResult, View } from '../../../src/membership/model/evidence.ts';
 import { pod, raftCluster, statefulSet } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 

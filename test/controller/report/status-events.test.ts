@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
 import { statusEventsBetween } from '../../../src/controller/report/status-events.ts';
-import { refusals } from '../../membership/clauses/rows.ts';
+import { refusals } from '../../membership/checks/rows.ts';
 
 type Member = NonNullable<RaftClusterStatus['members']>[number];
 type Condition = NonNullable<RaftClusterStatus['conditions']>[number];

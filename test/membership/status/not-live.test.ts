@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import type { ReadFailure } from '../../../src/membership/evidence.ts';
+import type { ReadFailure } from '../../../src/membership/model/evidence.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { View } from '../../../src/membership/evidence.ts';
+import type { View } from '../../../src/membership/model/evidence.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { provenBy } from '../proof.ts';

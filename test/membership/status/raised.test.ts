@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { raisedStatus } from '../../../src/membership/status/floor/raised.ts';
+import { raisedStatus } from '../../../src/membership/status/raise-min-safe-replicas.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { SetFacts } from '../../../src/membership/observation.ts';
-import { minSafeReplicas } from '../../../src/membership/status/floor/scale-down.ts';
+import type { SetFacts } from '../../../src/membership/model/observation.ts';
+import { minSafeReplicas } from '../../../src/membership/assess/min-safe-replicas/scale-down.ts';
 import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { newMemory } from '../../../src/membership/memory/memory.ts';
+import { newMemory } from '../../../src/membership/state/memory.ts';
 import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
@@ -32,7 +32,10 @@ function failed(): Cluster {
 
 function justCome(): Cluster {
   const world = scaledDown().notMember('arc-3').settled();
-  world.memory = { ...newMemory('cluster-uid', 0, world.monotonic + 18_000), sightings: world.memory.sightings };
+  world.memory = {
+    ...newMemory('cluster-uid', 0, world.monotonic + 18_000),
+    absenceTimers: world.memory.absenceTimers,
+  };
   return world.heardFrom('arc-4', undefined);
 }
 

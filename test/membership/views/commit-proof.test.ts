@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { Member, Reading, View } from '../../../src/membership/evidence.ts';
+import type { Member, Reading, View } from '../../../src/membership/model/evidence.ts';
 import { proveCommit, proveHeld, sameConfiguration } from '../../../src/membership/views/commit-proof.ts';
 import { cluster } from '../cluster.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { View } from '../../../src/membership/evidence.ts';
-import { isCalm } from '../../../src/membership/views/earlier-look.ts';
+import type { View } from '../../../src/membership/model/evidence.ts';
 import { judge } from '../../../src/membership/views/judgement.ts';
 import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
+import { isCalm } from '../../../src/membership/state/calm.ts';
 
 const pod = { ready: true, terminating: false };
 const pods = [pod, pod, pod];
@@ -48,7 +48,9 @@ describe('calm', () => {
     const world = scaledDown();
     world.pass();
     const { memory, status } = looked();
-    expect(isCalm({ status, generation: 1 }, { ...memory, sightings: world.memory.sightings }, pods)).toBe(false);
+    expect(isCalm({ status, generation: 1 }, { ...memory, absenceTimers: world.memory.absenceTimers }, pods)).toBe(
+      false,
+    );
     expect(isCalm({ status: world.status, generation: 1 }, memory, [...pods, pod, pod])).toBe(false);
     const removal = { member: 'arc-4', holder: 'operator-1', phase: 'Removing', startedAt: '', attempts: 1 } as const;
     expect(isCalm({ status: { ...status, removal }, generation: 1 }, memory, pods)).toBe(false);

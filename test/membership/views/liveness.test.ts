@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import type { View } from '../../../src/membership/evidence.ts';
+import type { View } from '../../../src/membership/model/evidence.ts';
 import { dissentOf } from '../../../src/membership/views/liveness.ts';
 import { cluster, scaledDown } from '../cluster.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { ReadResult } from '../../../src/membership/evidence.ts';
+import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { Seeded } from '../engine/seeded.ts';
 import { type ViewFault, viewFaults } from '../store/faults.ts';
 import { formCluster } from './formed-cluster.ts';

@@ -1,4 +1,4 @@
-import type { ReadResult, RemovalAnswer } from '../../../src/membership/evidence.ts';
+import type { ReadResult, RemovalAnswer } from '../../../src/membership/model/evidence.ts';
 import type { HttpClient, HttpRequest } from '../../../src/ports/http.ts';
 import { createArcDriver } from '../../../src/stores/arc/arc-driver.ts';
 import { Network } from '../engine/network.ts';

@@ -1,5 +1,5 @@
-import type { Grounds } from '../../../src/membership/order.ts';
 import type { LogLine } from './log-line.ts';
+import type { Grounds } from '../../../src/membership/model/grounds.ts';
 
 /** What became of one removal, as far as the log alone tells it. */
 export interface RemovalStory {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import type { RemovalAnswer } from '../../../src/membership/evidence.ts';
+import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
 import { classifyRemoval, classifyRemovalError } from '../../../src/stores/etcd/classify-removal.ts';
 import { answered } from '../scripted-http.ts';

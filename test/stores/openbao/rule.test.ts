@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Reading } from '../../../src/membership/evidence.ts';
+import type { Reading } from '../../../src/membership/model/evidence.ts';
 import { judge } from '../../../src/membership/views/judgement.ts';
 import { createOpenBaoDriver } from '../../../src/stores/openbao/openbao-driver.ts';
 import { World } from '../../membership/world.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import type { ReadResult } from '../../../src/membership/evidence.ts';
+import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
 import type { HttpAnswer } from '../../../src/ports/http.ts';
 import { createWeaviateDriver } from '../../../src/stores/weaviate/weaviate-driver.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import type { RemovalAnswer } from '../../../src/membership/evidence.ts';
-import { mayNotRemove } from '../../../src/membership/clauses/store-clauses.ts';
+import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
+import { mayNotRemove } from '../../../src/membership/checks/store-checks.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
 import { classifyRemoval } from '../../../src/stores/weaviate/classify-removal.ts';
 import { createWeaviateDriver } from '../../../src/stores/weaviate/weaviate-driver.ts';

@@ -3,12 +3,13 @@ import { following, setCondition } from '../../../api/conditions.ts';
 import type { Condition, ConditionState, ConditionType } from '../../../api/conditions.ts';
 import { clipped } from '../../../api/limits.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
-import type { Finding, Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { quorumHealth, membersSync, scaleDownSafety } from './health.ts';
 import { blindness, blockage, reconciliation, stall } from './progress.ts';
 import { readiness } from './readiness.ts';
-import type { Context } from '../../context.ts';
-import type { Course } from '../../size/course.ts';
+import type { Context } from '../../state/context.ts';
+import type { Course } from '../../plan/course.ts';
+import type { Finding } from '../../model/finding.ts';
 
 export function concludeConditions(findings: Findings): Condition[] {
   const { context } = findings;

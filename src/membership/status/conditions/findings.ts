@@ -1,19 +1,15 @@
-import type { ConditionState } from '../../../api/conditions.ts';
-import type { Context } from '../../context.ts';
-import type { Absentee } from '../absentees.ts';
-import type { Opinion } from '../opinion.ts';
-import type { SetRow } from '../floor/set-rows.ts';
-import type { Course } from '../../size/course.ts';
+import type { Context } from '../../state/context.ts';
+import type { Absentee } from '../../assess/absentees.ts';
+import type { SetRow } from '../../assess/min-safe-replicas/set-rows.ts';
+import type { Course } from '../../plan/course.ts';
+import type { Assessment } from '../../assess/assessment.ts';
 
 /** What a pass found, for the conditions to sum up. */
 export interface Findings {
   readonly context: Context;
-  readonly opinions: readonly Opinion[];
+  readonly assessments: readonly Assessment[];
   readonly absentees: readonly Absentee[];
   readonly setRows: readonly SetRow[];
   /** Undefined: the spec wants no size. */
   readonly course: Course | undefined;
 }
-
-/** What one condition says. */
-export type Finding = Pick<ConditionState, 'status' | 'reason' | 'message'>;

@@ -1,16 +1,17 @@
-import { lockoutAdvice, quorumLostAdvice } from './advice.ts';
+import { lockoutAdvice, quorumLostAdvice } from '../../assess/advice.ts';
 import type { Reason } from '../../../api/reasons.ts';
-import type { Context } from '../../context.ts';
-import type { Finding, Findings } from './findings.ts';
-import { notLive } from '../not-live.ts';
-import { isFlying } from '../../memory/record-life.ts';
-import { outlookOf } from '../opinion.ts';
-import type { Opinion } from '../opinion.ts';
-import { speakerOf } from '../../names.ts';
+import type { Context } from '../../state/context.ts';
+import type { Findings } from './findings.ts';
+import { notLive } from '../../assess/not-live.ts';
+import { isFlying } from '../../state/record-life.ts';
+import { outlookOf } from '../../assess/member-assessment.ts';
+import { speakerOf } from '../../model/names.ts';
 import { labelOf } from '../../../api/label.ts';
+import type { Finding } from '../../model/finding.ts';
+import type { Assessment } from '../../assess/assessment.ts';
 
 /** A leader, and live voters ≥ q(n). */
-export function quorumHealth({ context, opinions }: Findings): Finding {
+export function quorumHealth({ context, assessments }: Findings): Finding {
   const { judgement, state } = context;
   if (state.leader) {
     const { liveVoters, voters, quorum } = judgement;
@@ -18,7 +19,7 @@ export function quorumHealth({ context, opinions }: Findings): Finding {
     return {
       status: 'True',
       reason: 'Healthy',
-      message: `${counts}; ${speakerOf(state.leader.view)} leads.${notLive(opinions, context)}`,
+      message: `${counts}; ${speakerOf(state.leader.view)} leads.${notLive(assessments, context)}`,
     };
   }
   const { reason, message } = state.problem;
@@ -35,12 +36,12 @@ function adviceOn(reason: Reason, { facts, settings, judgement }: Context): stri
 const strayReasons: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldData']);
 
 /** No member is gone for good, and every in-range pod that says it is clustered is a member. */
-export function membersSync({ context, opinions, absentees }: Findings): Finding {
+export function membersSync({ context, assessments, absentees }: Findings): Finding {
   const { state, life } = context;
   if (!state.leader) return { status: 'Unknown', ...state.problem };
   const isPlanned = life.kind === 'inFlight' && life.record.planned === true;
-  const flying = opinions.filter(({ target }) => isFlying(target.id, life) && !isPlanned);
-  const dead = opinions.filter((opinion) => opinion.goneForGood || flying.includes(opinion));
+  const flying = assessments.filter(({ target }) => isFlying(target.id, life) && !isPlanned);
+  const dead = assessments.filter((assessment) => assessment.goneForGood || flying.includes(assessment));
   if (dead.length > 0) {
     const reason = flying.length > 0 ? 'RemovingVoter' : 'DeadVoterPending';
     const names = dead.map(({ target }) => labelOf(target)).join(', ');
@@ -61,7 +62,7 @@ export function membersSync({ context, opinions, absentees }: Findings): Finding
 const progress: readonly string[] = ['Waiting', 'Removing'];
 
 /** What becomes of those that are to go: of the one that is furthest. */
-function nextStep(dead: readonly Opinion[]): string {
+function nextStep(dead: readonly Assessment[]): string {
   const steps = dead
     .toSorted((a, b) => progress.indexOf(b.refusal.verdict) - progress.indexOf(a.refusal.verdict))
     .map((each) => (dead.length > 1 ? `${labelOf(each.target)}: ${outlookOf(each)}` : outlookOf(each)));

@@ -1,27 +1,27 @@
-import { lockoutAdvice } from './advice.ts';
-import { misnaming } from '../../clauses/identity-clauses.ts';
+import { lockoutAdvice } from '../../assess/advice.ts';
+import { misnaming, conflictIn } from '../../checks/identity-checks.ts';
 import type { Reason } from '../../../api/reasons.ts';
-import { hasLostDisk } from '../../clauses/disk-clauses.ts';
-import { conflictIn } from '../../clauses/identity-clauses.ts';
-import { mayNotRemove } from '../../clauses/store-clauses.ts';
+import { hasLostDisk } from '../../checks/disk-checks.ts';
+import { mayNotRemove } from '../../checks/store-checks.ts';
 import { ordinalIn } from '../../views/answers.ts';
-import type { Finding, Findings } from './findings.ts';
-import { isWanted } from '../../observation.ts';
-import type { Context } from '../../context.ts';
-import { isProven } from '../../memory/record-life.ts';
-import type { InFlight } from '../../memory/record-life.ts';
-import type { Verdict } from '../../clauses/refusal.ts';
-import { outlookOf } from '../opinion.ts';
-import type { Opinion } from '../opinion.ts';
-import { knownMembers, labelIn } from '../../names.ts';
+import type { Findings } from './findings.ts';
+import { isWanted } from '../../model/observation.ts';
+import type { Context } from '../../state/context.ts';
+import { isProven } from '../../state/record-life.ts';
+import type { InFlight } from '../../state/record-life.ts';
+import type { Verdict } from '../../checks/refusal.ts';
+import { outlookOf } from '../../assess/member-assessment.ts';
+import { knownMembers, labelIn } from '../../model/names.ts';
 import { labelOf } from '../../../api/label.ts';
+import type { Finding } from '../../model/finding.ts';
+import type { Assessment } from '../../assess/assessment.ts';
 
 /**
  * A member should go, or cannot be judged, and a clause forbids it. One whose pod is wanted is not meant to go, unless its disk
  * is lost.
  */
-export function blockage({ context, opinions }: Findings): Finding {
-  const [first, ...others] = opinions.filter(
+export function blockage({ context, assessments }: Findings): Finding {
+  const [first, ...others] = assessments.filter(
     ({ refusal, target }) =>
       refusal.verdict === 'Blocked' && (!isWanted(target.place, context.facts) || hasLostDisk(target, context)),
   );
@@ -79,8 +79,8 @@ function stalled(reason: Reason, message: string): Finding {
 }
 
 /** Something goes on that will end by itself. */
-export function reconciliation({ context: { life, facts }, opinions }: Findings): Finding | undefined {
-  const having = (verdict: Verdict) => opinions.filter(({ refusal }) => refusal.verdict === verdict);
+export function reconciliation({ context: { life, facts }, assessments }: Findings): Finding | undefined {
+  const having = (verdict: Verdict) => assessments.filter(({ refusal }) => refusal.verdict === verdict);
   const [first, ...others] = [...having('Removing'), ...having('Waiting')];
   if (first) {
     const more = others.length > 0 ? ` Also waiting: ${idsOf(others)}.` : '';
@@ -99,6 +99,6 @@ function inFlightInWords(life: InFlight, member: string): string {
     : `The removal of ${member} is being verified.`;
 }
 
-function idsOf(opinions: readonly Opinion[]): string {
-  return opinions.map(({ target }) => labelOf(target)).join(', ');
+function idsOf(assessments: readonly Assessment[]): string {
+  return assessments.map(({ target }) => labelOf(target)).join(', ');
 }

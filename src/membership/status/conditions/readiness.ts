@@ -1,6 +1,7 @@
-import { isToReturn, notLive } from '../not-live.ts';
-import type { Opinion } from '../opinion.ts';
-import type { Finding, Findings } from './findings.ts';
+import { isToReturn, notLive } from '../../assess/not-live.ts';
+import type { Findings } from './findings.ts';
+import type { Finding } from '../../model/finding.ts';
+import type { Assessment } from '../../assess/assessment.ts';
 
 interface Parts {
   readonly health: Finding;
@@ -24,7 +25,9 @@ export function readiness(findings: Findings, { health, sync, stalled, reconcili
 }
 
 /** Voters that are not live although there is a leader, and whose pods are wanted. */
-function missingVoters({ context, opinions }: Findings): readonly Opinion[] {
+function missingVoters({ context, assessments }: Findings): readonly Assessment[] {
   if (!context.state.leader) return [];
-  return opinions.filter(({ suffrage, live, target }) => suffrage === 'Voter' && !live && isToReturn(target, context));
+  return assessments.filter(
+    ({ suffrage, live, target }) => suffrage === 'Voter' && !live && isToReturn(target, context),
+  );
 }

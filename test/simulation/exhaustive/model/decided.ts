@@ -4,6 +4,7 @@ import type { Answers, Look } from './observed.ts';
 import { condense, deciding, recall } from './recalled.ts';
 import type { Recalled } from './recalled.ts';
 import type { Scope } from './state.ts';
+import { withRecord } from '../../../../src/membership/model/action.ts';
 
 /** What the operator concludes, as far as states keep it. */
 export interface Decided {
@@ -51,7 +52,7 @@ export class Decisions {
 
   decide(look: Look, memory: Recalled, isFresh: boolean): Decided {
     const { replicas, observed, pods, answers, removal } = look;
-    const key = `${Number(isFresh)}${Number(observed)}${replicas} ${pods} ${keyOf(answers)} ${removal} ${memory.sightings}${Number(memory.heardNow)}${memory.flight}${Number(memory.isProven)}${Number(memory.isAnswered)} ${memory.failures}`;
+    const key = `${Number(isFresh)}${Number(observed)}${replicas} ${pods} ${keyOf(answers)} ${removal} ${memory.absenceTimers}${Number(memory.heardNow)}${memory.flight}${Number(memory.isProven)}${Number(memory.isAnswered)} ${memory.failures}`;
     const known = this.#known.get(key);
     if (known) return known;
     const decided = this.#decide(look, memory, isFresh);
@@ -66,12 +67,13 @@ export class Decisions {
     const decision = isFresh
       ? decide(freshObservation(look, this.#vouched), memory, moment, this.#environment)
       : decide(cachedObservation(look, this.#vouched), memory, moment, this.#environment);
-    const { removal, removals } = decision.status;
+    const action = decision.action?.kind === 'RemoveMember' ? decision.action : undefined;
+    const { removal, removals } = action && isFresh ? withRecord(decision.status, action) : decision.status;
     const ended = removals?.at(-1);
     return {
       memory: condense(decision.memory, before),
       removal: removal && ordinalOf(removal.member),
-      effect: decision.effect && ordinalOf(decision.effect.id),
+      effect: action && ordinalOf(action.id),
       ended: ended && { member: ordinalOf(ended.member), result: ended.result },
     };
   }

@@ -67,7 +67,7 @@ export function restartSteps(state: State): readonly Step[] {
       knownReplicas: replicas,
       podNews: '',
       knownPods: pods,
-      sightings: '-'.repeat(pods.length),
+      absenceTimers: '-'.repeat(pods.length),
       heardNow: false,
       flight: removal === undefined ? 'none' : 'unseen',
       isProven: false,

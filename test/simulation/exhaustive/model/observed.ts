@@ -1,13 +1,13 @@
 import { raftClusterSpec } from '../../../../src/api/raftcluster.ts';
-import type { Reading } from '../../../../src/membership/evidence.ts';
-import { podName } from '../../../../src/membership/observation.ts';
+import type { Reading } from '../../../../src/membership/model/evidence.ts';
+import { podName } from '../../../../src/membership/model/observation.ts';
 import type {
   CachedObservation,
   FreshObservation,
   PodFacts,
   SetFacts,
-} from '../../../../src/membership/observation.ts';
-import { settingsOf } from '../../../../src/membership/settings.ts';
+} from '../../../../src/membership/model/observation.ts';
+import { settingsOf } from '../../../../src/membership/model/settings.ts';
 import { quorum } from '../../../../src/membership/views/quorum.ts';
 import { has, minus, ordinalsIn } from './ordinals.ts';
 import { asking, clusterUid, current, setUid, startedAt, term, tick } from './recalled.ts';

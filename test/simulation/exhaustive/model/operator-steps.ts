@@ -55,7 +55,7 @@ function afterDeliveries(ways: readonly Delivered[], stepAfter: (name: string, s
 function isSame(a: State, b: State): boolean {
   return (
     a.removal === b.removal &&
-    a.sightings === b.sightings &&
+    a.absenceTimers === b.absenceTimers &&
     isHeardNow(a) === isHeardNow(b) &&
     a.flight === b.flight &&
     a.isProven === b.isProven &&
@@ -106,8 +106,8 @@ function foreseenPass(name: string, state: State, target: number): Step {
 }
 
 /** Sighted since the tick before or longer. What the watches deliver can end that, but not bring it about. */
-function hasSettled(ordinal: number, { sightings }: State): boolean {
-  const seen = sightings[ordinal] ?? '-';
+function hasSettled(ordinal: number, { absenceTimers }: State): boolean {
+  const seen = absenceTimers[ordinal] ?? '-';
   return seen !== '-' && seen !== 'y';
 }
 
@@ -196,7 +196,7 @@ function leave(state: State): State {
 }
 
 export function forgetHeard(state: State): State {
-  return { ...state, heardNow: false, sightings: state.sightings.replaceAll(/\d/g, '0') };
+  return { ...state, heardNow: false, absenceTimers: state.absenceTimers.replaceAll(/\d/g, '0') };
 }
 
 /** The fence is looked at in the turn in which the request is handed over. */

@@ -40,7 +40,7 @@ export function pack(state: State): string {
     (wire ? code(wire.target) + code(wire.leader) + code(wire.ticks) : '000') +
     state.pods +
     state.knownPods +
-    state.sightings +
+    state.absenceTimers +
     state.failures +
     state.setNews +
     ',' +
@@ -109,7 +109,7 @@ export function unpack(text: string, voters: number): State {
     wire: text[21] === '0' ? undefined : { target: at(21), leader: at(22), ticks: at(23) },
     pods: perOrdinal(0),
     knownPods: perOrdinal(1),
-    sightings: perOrdinal(2),
+    absenceTimers: perOrdinal(2),
     failures: perOrdinal(3),
     setNews: text.slice(firstList + 4 * voters, comma),
     podNews: text.slice(comma + 1),

@@ -1,13 +1,13 @@
-import { newMemory } from '../../../../src/membership/memory/memory.ts';
-import type { Memory } from '../../../../src/membership/memory/memory.ts';
-import type { Flight as KnownFlight } from '../../../../src/membership/memory/record-life.ts';
-import { podName } from '../../../../src/membership/observation.ts';
-import { placeKey } from '../../../../src/membership/memory/sightings.ts';
-import type { Sighting } from '../../../../src/membership/memory/sightings.ts';
+import { newMemory } from '../../../../src/membership/state/memory.ts';
+import type { Memory } from '../../../../src/membership/state/memory.ts';
+import type { Flight as KnownFlight } from '../../../../src/membership/state/record-life.ts';
+import { podName } from '../../../../src/membership/model/observation.ts';
+import { placeKey } from '../../../../src/membership/state/absence-timers.ts';
+import type { AbsenceTimer } from '../../../../src/membership/state/absence-timers.ts';
 import type { Flight, State } from './state.ts';
 
 /** The operator's memory as a state keeps it. */
-export interface Recalled extends Pick<State, 'sightings' | 'heardNow' | 'flight' | 'isProven' | 'failures'> {
+export interface Recalled extends Pick<State, 'absenceTimers' | 'heardNow' | 'flight' | 'isProven' | 'failures'> {
   /** The DELETE that this process sent is not on the wire any more. */
   readonly isAnswered: boolean;
 }
@@ -26,9 +26,9 @@ export const startedAt = '2027-01-01T00:00:00.000Z';
  * A sighting, `-` for none: `y`, since this tick; else since the tick before or longer, as a digit: 1, the leader's newest
  * answer since then shows the stamp that its records have now; 2, the answer before that does; 3, both do.
  */
-export function recallSightings(sightings: string): ReadonlyMap<string, Sighting> {
-  const recalled = new Map<string, Sighting>();
-  for (const [ordinal, seen] of Array.from(sightings).entries()) {
+export function recallSightings(absenceTimers: string): ReadonlyMap<string, AbsenceTimer> {
+  const recalled = new Map<string, AbsenceTimer>();
+  for (const [ordinal, seen] of Array.from(absenceTimers).entries()) {
     if (seen === '-') continue;
     const since = seen === 'y' ? deciding : deciding - 2 * tick;
     recalled.set(placeKey('arc', ordinal), { pod: podName('arc', ordinal), set: 'arc', setUid, ordinal, since });
@@ -45,10 +45,13 @@ export function keepSightings(codes: string, left: ReadonlyMap<string, unknown>)
 
 /** `heardFrom`: the leader whose answers are remembered. */
 export function recall(recalled: Recalled, removal: number | undefined, heardFrom: number): Memory {
-  const { sightings, heardNow, failures } = recalled;
+  const { absenceTimers, heardNow, failures } = recalled;
   const stamps = (good: number) =>
     new Map(
-      Array.from(sightings).map((seen, ordinal) => [podName('arc', ordinal), Number(seen) & good ? current : outdated]),
+      Array.from(absenceTimers).map((seen, ordinal) => [
+        podName('arc', ordinal),
+        Number(seen) & good ? current : outdated,
+      ]),
     );
   const answer = (ticks: number, good: number) => {
     const askedAt = asking - ticks * tick + 4;
@@ -63,7 +66,7 @@ export function recall(recalled: Recalled, removal: number | undefined, heardFro
   });
   return {
     ...newMemory(clusterUid, 0, 0),
-    sightings: recallSightings(sightings),
+    absenceTimers: recallSightings(absenceTimers),
     heard: { leader: podName('arc', heardFrom), term, answers },
     failures: new Map(failed),
     flight: removal === undefined ? undefined : recallFlight(podName('arc', removal), recalled),
@@ -100,18 +103,18 @@ function recallFlight(member: string, { flight, isProven, isAnswered }: Recalled
 }
 
 export function condense(memory: Memory, before: Recalled): Omit<Recalled, 'isAnswered'> {
-  const { sightings, heard, failures, flight } = memory;
+  const { absenceTimers, heard, failures, flight } = memory;
   const [newest, older] = heard?.answers.toReversed() ?? [];
   const heardNow = newest !== undefined && newest.askedAt >= asking;
   return {
-    sightings: Array.from(before.sightings)
+    absenceTimers: Array.from(before.absenceTimers)
       .map((_, ordinal) => {
-        const sighting = sightings.get(placeKey('arc', ordinal));
-        if (!sighting) return '-';
-        if (deciding - sighting.since < tick) return 'y';
+        const absenceTimer = absenceTimers.get(placeKey('arc', ordinal));
+        if (!absenceTimer) return '-';
+        if (deciding - absenceTimer.since < tick) return 'y';
         const isGood = (answer: typeof newest) =>
           answer !== undefined &&
-          answer.askedAt >= sighting.since &&
+          answer.askedAt >= absenceTimer.since &&
           answer.lastHeard.get(podName('arc', ordinal)) === current;
         return String((isGood(newest) ? 1 : 0) + (heardNow && isGood(older) ? 2 : 0));
       })

@@ -30,7 +30,7 @@ export interface State {
   /** The first ordinal of those that have been out of range for a tick at least: the truth, for the oracle alone. */
   readonly unwantedFrom: number;
   /** The operator's sightings, by ordinal (`recalled.ts`). */
-  readonly sightings: string;
+  readonly absenceTimers: string;
   /** Its newest answer of the leader is of this tick. */
   readonly heardNow: boolean;
   /** The member of `status.removal`. */
@@ -129,7 +129,7 @@ export function initial({ voters, scales, faults }: Scope): State {
     pending: undefined,
     leader: 0,
     unwantedFrom: voters,
-    sightings: '-'.repeat(voters),
+    absenceTimers: '-'.repeat(voters),
     heardNow: false,
     removal: undefined,
     flight: 'none',
@@ -153,6 +153,6 @@ export function canonical(state: State): State {
 }
 
 /** Whoever is not sighted, or only since this tick, is not compared with an answer of this tick. */
-export function isHeardNow({ heardNow, sightings }: State): boolean {
-  return heardNow && /\d/.test(sightings);
+export function isHeardNow({ heardNow, absenceTimers }: State): boolean {
+  return heardNow && /\d/.test(absenceTimers);
 }

@@ -15,7 +15,7 @@ function later(state: State): State {
   return {
     ...state,
     heardNow: false,
-    sightings: Array.from(state.sightings)
+    absenceTimers: Array.from(state.absenceTimers)
       .map((seen, ordinal) => olderSighting(seen, has(alive, ordinal)))
       .join(''),
     flight: olderFlights[flight],

@@ -1,5 +1,5 @@
-import { afterPodEvent, afterSetEvent } from '../../../../src/membership/memory/sightings.ts';
-import type { Sightings } from '../../../../src/membership/memory/sightings.ts';
+import { afterPodEvent, afterSetEvent } from '../../../../src/membership/state/absence-timers.ts';
+import type { AbsenceTimers } from '../../../../src/membership/state/absence-timers.ts';
 import { podFacts, setFacts } from './observed.ts';
 import { minus, put } from './ordinals.ts';
 import { keepSightings, recallSightings } from './recalled.ts';
@@ -72,7 +72,7 @@ export function keepUp(state: State, lag: number): State {
 
 /** The next `count` of the set's news as one event. */
 export function deliverSet(state: State, count: number): State {
-  const { setNews, knownReplicas, sightings } = state;
+  const { setNews, knownReplicas, absenceTimers } = state;
   const replicas = Number(setNews[count - 1]);
   const before = setFacts(knownReplicas, true, 2);
   const after = setFacts(replicas, true, 2 + count);
@@ -80,7 +80,7 @@ export function deliverSet(state: State, count: number): State {
     ...state,
     setNews: setNews.slice(count),
     knownReplicas: replicas,
-    sightings: afterEvent(sightings, (all) => afterSetEvent(all, 'arc', before, after)),
+    absenceTimers: afterEvent(absenceTimers, (all) => afterSetEvent(all, 'arc', before, after)),
   };
 }
 
@@ -100,7 +100,7 @@ const phaseNames = { r: 'running', t: 'terminating', a: 'gone' } as const;
 
 /** The next event of the pods. */
 export function deliverPod(state: State): State {
-  const { podNews, knownPods, sightings, progress } = state;
+  const { podNews, knownPods, absenceTimers, progress } = state;
   const ordinal = Number(podNews[0]);
   const phase = nextPhase(knownPods, ordinal);
   const pod = podFacts(ordinal, phase);
@@ -108,7 +108,7 @@ export function deliverPod(state: State): State {
     ...state,
     podNews: podNews.slice(1),
     knownPods: put(knownPods, ordinal, phase),
-    sightings: pod === 'absent' ? sightings : afterEvent(sightings, (all) => afterPodEvent(all, pod)),
+    absenceTimers: pod === 'absent' ? absenceTimers : afterEvent(absenceTimers, (all) => afterPodEvent(all, pod)),
     progress: phase === 't' ? progress : withoutAnswer(progress, ordinal),
   };
 }
@@ -125,7 +125,7 @@ function withoutAnswer(progress: Progress, ordinal: number): Progress {
   return { ...progress, round: { ...round, answering: minus(round.answering, ordinal) } };
 }
 
-function afterEvent(sightings: string, event: (sightings: Sightings) => Sightings): string {
-  if (!/[^-]/.test(sightings)) return sightings;
-  return keepSightings(sightings, event(recallSightings(sightings)));
+function afterEvent(absenceTimers: string, event: (absenceTimers: AbsenceTimers) => AbsenceTimers): string {
+  if (!/[^-]/.test(absenceTimers)) return absenceTimers;
+  return keepSightings(absenceTimers, event(recallSightings(absenceTimers)));
 }

@@ -1,6 +1,6 @@
 import type { Defect } from '../defect.ts';
 
-const newcomer = 'src/membership/size/newcomer.ts';
+const newcomer = 'src/membership/plan/newcomer.ts';
 
 /** How a new pod gets its vote: each is a history of what can come of it. */
 export const admissions: readonly Defect[] = [
@@ -21,7 +21,7 @@ export const admissions: readonly Defect[] = [
     why: 'what was asked for first takes effect on other members than it was asked for',
     edits: [
       {
-        file: 'src/membership/clauses/pace-clauses.ts',
+        file: 'src/membership/checks/pace-checks.ts',
         find: 'if (admission?.isOver === false)',
         replace: 'if (admission?.startedAt === "")',
       },
@@ -51,7 +51,7 @@ export const admissions: readonly Defect[] = [
     why: 'should the new one fail, there is no quorum',
     edits: [
       {
-        file: 'src/membership/size/obstacles.ts',
+        file: 'src/membership/plan/obstacles.ts',
         find: 'quiet, nobodyLeaves, setsAtRest, disksKept, quorumAfterwards]',
         replace: 'quiet, nobodyLeaves, setsAtRest, disksKept]',
       },
@@ -63,9 +63,9 @@ export const admissions: readonly Defect[] = [
     why: 'it never starts, and holds the only place that etcd has for a newcomer',
     edits: [
       {
-        file: 'src/controller/resize/resizer.ts',
-        find: '(oldData && (await this.#obstacleIn(cluster.namespace, oldData))) ?? ',
-        replace: '',
+        file: 'src/controller/execute/scaler.ts',
+        find: '(step.oldData && (await',
+        replace: "(action.kind !== 'Scale' ? undefined : step.oldData && (await",
       },
     ],
     likely: '47k',
@@ -76,8 +76,8 @@ export const admissions: readonly Defect[] = [
     edits: [
       {
         file: 'src/controller/memories.ts',
-        find: 'sightings: afterPodEvent(memory.sightings, { name: pod })',
-        replace: 'sightings: memory.sightings',
+        find: 'absenceTimers: afterPodEvent(memory.absenceTimers, { name: pod })',
+        replace: 'absenceTimers: memory.absenceTimers',
       },
     ],
     likely: '47x',

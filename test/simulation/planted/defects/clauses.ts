@@ -1,6 +1,6 @@
 import type { Defect } from '../defect.ts';
 
-const file = 'src/membership/clauses/clauses.ts';
+const file = 'src/membership/checks/removal-checks.ts';
 
 /** Every clause of the rule that can be dropped by itself, in its order. */
 export const clauses: readonly Defect[] = [
@@ -25,7 +25,7 @@ export const clauses: readonly Defect[] = [
     why: 'whoever has a new claim passes for lost, and its volume may be bound again; a loss is sighted by the same clause',
     edits: [
       {
-        file: 'src/membership/clauses/disk-clauses.ts',
+        file: 'src/membership/checks/disk-checks.ts',
         find: 'if (left === undefined) return undefined;',
         replace: 'if (left === undefined || left !== undefined) return undefined;',
       },
@@ -37,7 +37,7 @@ export const clauses: readonly Defect[] = [
     why: 'the data is there under another name; a loss is sighted by the same clause',
     edits: [
       {
-        file: 'src/membership/clauses/disk-clauses.ts',
+        file: 'src/membership/checks/disk-checks.ts',
         find: 'if (!formerDisk) return undefined;',
         replace: 'if (!formerDisk || formerDisk) return undefined;',
       },
@@ -57,13 +57,17 @@ export const clauses: readonly Defect[] = [
     edits: [
       { file, find: "  ['agreement', agreement],\n", replace: '' },
       {
-        file: 'src/membership/order.ts',
+        file: 'src/membership/plan/remove-member.ts',
         find: 'if (!leader || !committed) return undefined;',
         replace: 'if (!leader) return undefined;',
       },
-      { file: 'src/membership/order.ts', find: 'String(committed.term)', replace: 'String(leader.view.term)' },
       {
-        file: 'src/membership/order.ts',
+        file: 'src/membership/plan/remove-member.ts',
+        find: 'String(committed.term)',
+        replace: 'String(leader.view.term)',
+      },
+      {
+        file: 'src/membership/plan/remove-member.ts',
         find: 'String(committed.commitIndex)',
         replace: 'String(leader.view.commitIndex)',
       },

@@ -76,7 +76,7 @@ export const factDefects: readonly Defect[] = [
     why: 'a set that was deleted and created anew is another one, until its pods are members',
     edits: [
       {
-        file: 'src/membership/memory/trust.ts',
+        file: 'src/membership/state/trust.ts',
         find: 'const isReplaced = uid !== undefined && uid !== set.uid;',
         replace: 'const isReplaced = false;',
       },
@@ -101,12 +101,12 @@ export const factDefects: readonly Defect[] = [
     why: 'a pod that calls itself otherwise shows that the template is wrong',
     edits: [
       {
-        file: 'src/membership/clauses/identity-clauses.ts',
+        file: 'src/membership/checks/identity-checks.ts',
         find: '  if (stranger) {',
         replace: '  if (stranger && stranger.pod === place.set) {',
       },
       {
-        file: 'src/membership/clauses/identity-clauses.ts',
+        file: 'src/membership/checks/identity-checks.ts',
         find: 'trust.get(place.set)?.confirmedMemberId === template',
         replace: 'trust.has(place.set)',
       },
@@ -118,7 +118,7 @@ export const factDefects: readonly Defect[] = [
     why: 'ids that no pod has answered with may be read wrongly, and name a pod that runs',
     edits: [
       {
-        file: 'src/membership/clauses/identity-clauses.ts',
+        file: 'src/membership/checks/identity-checks.ts',
         find: 'trust.get(place.set)?.confirmedMemberId === template',
         replace: 'trust.has(place.set)',
       },

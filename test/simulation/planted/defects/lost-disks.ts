@@ -1,6 +1,6 @@
 import type { Defect } from '../defect.ts';
 
-const file = 'src/membership/clauses/disk-clauses.ts';
+const file = 'src/membership/checks/disk-checks.ts';
 
 /** Each is a history in which a wanted voter only seemed to have lost its disk. */
 export const lostDisks: readonly Defect[] = [
@@ -9,7 +9,7 @@ export const lostDisks: readonly Defect[] = [
     why: 'a pod that was deleted by force leaves its process behind, with its data',
     edits: [
       {
-        file: 'src/membership/clauses/store-clauses.ts',
+        file: 'src/membership/checks/store-checks.ts',
         find: "    case 'seen': {",
         replace: "    case 'seen': {\n      if (formerDisk) return undefined;",
       },
@@ -28,9 +28,9 @@ export const lostDisks: readonly Defect[] = [
     edits: [
       {
         file,
-        find: 'if (disk.doubt === undefined || memory.sightings.has(sightingKey)) return undefined;',
+        find: 'if (disk.doubt === undefined || memory.absenceTimers.has(absenceKey)) return undefined;',
         replace:
-          'if (disk.doubt === undefined || sightingKey !== undefined || memory.sightings.size >= 0) return undefined;',
+          'if (disk.doubt === undefined || absenceKey !== undefined || memory.absenceTimers.size >= 0) return undefined;',
       },
     ],
     likely: '48e',
@@ -52,7 +52,7 @@ export const lostDisks: readonly Defect[] = [
     why: 'a member that was taken in under its old id lives on its new disk',
     edits: [
       {
-        file: 'src/membership/memory/disks.ts',
+        file: 'src/membership/assess/disks.ts',
         find: 'if (!view || view.podUid === known?.podUid) return known ?? [];',
         replace: 'if (!view || known) return known ?? [];',
       },

@@ -1,7 +1,7 @@
 import type { Defect } from '../defect.ts';
 
-const record = 'src/membership/memory/record.ts';
-const order = 'src/membership/clauses/target.ts';
+const record = 'src/membership/state/record.ts';
+const order = 'src/membership/state/target.ts';
 
 /** How a removal ends, and what is remembered of it. */
 export const recordDefects: readonly Defect[] = [
@@ -153,7 +153,7 @@ export const recordDefects: readonly Defect[] = [
     why: 'a restart does not give back what was sent',
     edits: [
       {
-        file: 'src/membership/clauses/pace-clauses.ts',
+        file: 'src/membership/checks/pace-checks.ts',
         find: 'export function budget({ kind }: Target, { facts, settings, now }: Context): Refusal | undefined {',
         replace:
           'export function budget({ kind }: Target, { facts, settings, now, memory }: Context): Refusal | undefined {\n  if (memory.flight === undefined) return undefined;',
@@ -166,7 +166,7 @@ export const recordDefects: readonly Defect[] = [
     why: 'an entry that was forgotten in the spec removes who comes back under that id',
     edits: [
       {
-        file: 'src/membership/clauses/target.ts',
+        file: 'src/membership/state/target.ts',
         find: 'if (listed && !honoured) {',
         replace: 'if (listed || honoured) {',
       },

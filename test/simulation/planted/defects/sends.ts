@@ -1,6 +1,6 @@
 import type { Defect } from '../defect.ts';
 
-const fence = 'src/controller/remove/fence.ts';
+const fence = 'src/controller/execute/fence.ts';
 const driver = 'src/stores/arc/arc-driver.ts';
 
 /** What stands between an order and its request. */
@@ -59,7 +59,7 @@ export const sendDefects: readonly Defect[] = [
     why: 'somebody else’s record stands for a request that may still act',
     edits: [
       {
-        file: 'src/controller/remove/remover.ts',
+        file: 'src/controller/execute/remover.ts',
         find: 'if (!removal || !this.#unsent.has(key, cluster.uid, removal)) return false;',
         replace: 'if (!removal || this.#underWay.has(key)) return false;',
       },
@@ -111,7 +111,7 @@ export const sendDefects: readonly Defect[] = [
     why: 'suspended means: not one request',
     edits: [
       {
-        file: 'src/controller/timing.ts',
+        file: 'src/controller/queue/poll-schedule.ts',
         find: 'return spec.suspend && !status.removal;',
         replace: 'return spec.suspend && status.removal !== undefined;',
       },
@@ -120,7 +120,11 @@ export const sendDefects: readonly Defect[] = [
         find: 'if (settings.suspend && !published.removal)',
         replace: 'if (settings.suspend && published.removal)',
       },
-      { file: 'src/membership/decide.ts', find: 'if (settings.suspend) return proveEnd(context);', replace: '' },
+      {
+        file: 'src/membership/decide.ts',
+        find: 'if (settings.suspend) return verifyWhileSuspended(context);',
+        replace: '',
+      },
     ],
     likely: '27',
   },

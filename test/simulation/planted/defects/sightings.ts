@@ -1,7 +1,7 @@
 import type { Defect } from '../defect.ts';
 
-const sightings = 'src/membership/memory/sightings.ts';
-const clauses = 'src/membership/clauses/kubernetes-clauses.ts';
+const absenceTimers = 'src/membership/state/absence-timers.ts';
+const clauses = 'src/membership/checks/kubernetes-checks.ts';
 
 /** Since when somebody has been gone. */
 export const sightingDefects: readonly Defect[] = [
@@ -10,7 +10,7 @@ export const sightingDefects: readonly Defect[] = [
     why: 'a set that is scaled every minute never settles: each ghost has its own delay',
     edits: [
       {
-        file: sightings,
+        file: absenceTimers,
         find: 'ordinal !== undefined && !inRange(after, ordinal)',
         replace: 'ordinal !== undefined && after.generation === before.generation',
       },
@@ -22,7 +22,7 @@ export const sightingDefects: readonly Defect[] = [
     why: 'the ordinal may have been wanted in a generation that the watch never showed',
     edits: [
       {
-        file: sightings,
+        file: absenceTimers,
         find: 'after.generation === before.generation || after.generation === before.generation + 1',
         replace: 'after.generation >= before.generation',
       },
@@ -34,14 +34,14 @@ export const sightingDefects: readonly Defect[] = [
     why: 'who is scaled up and down again settles anew',
     edits: [
       {
-        file: sightings,
+        file: absenceTimers,
         find: '  return new Map(\n    [...sighted].map(([key, found]) => {',
         replace: '  return new Map(\n    [...before, ...sighted].map(([key, found]) => {',
       },
       {
-        file: sightings,
-        find: 'const kept = [...sightings].filter(([, sighting]) => holds(sighting));',
-        replace: 'const kept = [...sightings].filter(([, sighting]) => holds(sighting) || true);',
+        file: absenceTimers,
+        find: 'const kept = [...absenceTimers].filter(([, absenceTimer]) => holds(absenceTimer));',
+        replace: 'const kept = [...absenceTimers].filter(([, absenceTimer]) => holds(absenceTimer) || true);',
       },
     ],
     likely: '29d',
@@ -50,7 +50,11 @@ export const sightingDefects: readonly Defect[] = [
     name: 'sighting not ended by a watch event of the set',
     why: 'between two passes a set may have wanted the pod and not want it any more',
     edits: [
-      { file: sightings, find: 'set !== name || (goesOn', replace: 'set !== name || sightings.size > 0 || (goesOn' },
+      {
+        file: absenceTimers,
+        find: 'set !== name || (goesOn',
+        replace: 'set !== name || absenceTimers.size > 0 || (goesOn',
+      },
     ],
     likely: '29e',
   },
@@ -60,8 +64,8 @@ export const sightingDefects: readonly Defect[] = [
     edits: [
       {
         file: clauses,
-        find: '  const until = sighting.since + delay;',
-        replace: `  const seen = \`\${sightingKey} \${sighting.since}\`;
+        find: '  const until = absenceTimer.since + delay;',
+        replace: `  const seen = \`\${absenceKey} \${absenceTimer.since}\`;
   const seenAt = wallTimes.get(seen) ?? now.wall;
   wallTimes.set(seen, seenAt);
   const until = now.monotonic + seenAt + delay - now.wall;`,
@@ -77,7 +81,7 @@ export const sightingDefects: readonly Defect[] = [
   {
     name: 'delay halved',
     why: 'a member is gone for good after the delay that a person has set, and no sooner',
-    edits: [{ file: clauses, find: 'sighting.since + delay;', replace: 'sighting.since + delay / 2;' }],
+    edits: [{ file: clauses, find: 'absenceTimer.since + delay;', replace: 'absenceTimer.since + delay / 2;' }],
     likely: '41',
   },
   {
@@ -97,18 +101,22 @@ export const sightingDefects: readonly Defect[] = [
     why: 'arc-writer-1 is no pod of arc',
     edits: [
       {
-        file: 'src/membership/identity.ts',
+        file: 'src/membership/model/identity.ts',
         find: "name.slice(start, start + 10).replace(/\\D.*$/, '')",
         replace: "name.startsWith(set) ? name.replace(/^.*\\D/, '') : ''",
       },
-      { file: 'src/membership/identity.ts', find: ' && memberIdOf(template, place, namespace) === name', replace: '' },
+      {
+        file: 'src/membership/model/identity.ts',
+        find: ' && memberIdOf(template, place, namespace) === name',
+        replace: '',
+      },
     ],
     likely: '12',
   },
   {
     name: 'ordinals of one digit only',
     why: 'arc-11 is the twelfth pod, not a name that nobody knows',
-    edits: [{ file: 'src/membership/identity.ts', find: 'start + 10', replace: 'start + 1' }],
+    edits: [{ file: 'src/membership/model/identity.ts', find: 'start + 10', replace: 'start + 1' }],
     likely: '12',
   },
   {
@@ -116,7 +124,7 @@ export const sightingDefects: readonly Defect[] = [
     why: 'the range begins where the set says, not at 0',
     edits: [
       {
-        file: 'src/membership/observation.ts',
+        file: 'src/membership/model/observation.ts',
         find: 'return ordinal >= set.start && ordinal < set.start + set.replicas;',
         replace: 'return ordinal < set.replicas;',
       },

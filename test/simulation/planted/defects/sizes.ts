@@ -1,8 +1,8 @@
 import type { Defect } from '../defect.ts';
 
-const file = 'src/membership/size/obstacles.ts';
-const departure = 'src/membership/size/departure.ts';
-const resizer = 'src/controller/resize/resizer.ts';
+const file = 'src/membership/plan/obstacles.ts';
+const departure = 'src/membership/plan/departure.ts';
+const scaler = 'src/controller/execute/scaler.ts';
 
 /** What stands before a step towards `spec.replicas`, each part dropped by itself. */
 export const sizes: readonly Defect[] = [
@@ -38,7 +38,7 @@ export const sizes: readonly Defect[] = [
     why: 'two tools that want two sizes never end',
     edits: [
       {
-        file: 'src/membership/size/record.ts',
+        file: 'src/membership/plan/record.ts',
         find: 'if (known?.wanted === wanted && set.replicas !== wanted && !isAsked) {',
         replace: 'if (false as boolean && known) {',
       },
@@ -50,7 +50,7 @@ export const sizes: readonly Defect[] = [
     why: 'a writer that slept cuts a cluster that has grown meanwhile, and its quorum with it',
     edits: [
       {
-        file: resizer,
+        file: scaler,
         find: 'const scale = { namespace, name, resourceVersion, replicas };',
         replace: 'const scale = { namespace, name, replicas };',
       },
@@ -62,7 +62,7 @@ export const sizes: readonly Defect[] = [
     why: 'a pipeline puts its own size back in one step, and the quorum is gone before anybody has heard of it',
     edits: [
       {
-        file: 'src/membership/size/course.ts',
+        file: 'src/membership/plan/course.ts',
         find: 'contested: contestOf(set, record, context)',
         replace: 'contested: undefined',
       },
@@ -74,9 +74,9 @@ export const sizes: readonly Defect[] = [
     why: 'a pod comes onto data on which it can never start, and ends again and again',
     edits: [
       {
-        file: resizer,
-        find: 'const obstacle = oldData && (await this.#obstacleIn(namespace, oldData));',
-        replace: 'const obstacle = undefined;',
+        file: scaler,
+        find: "const step = action.kind === 'Scale' ? action : action.preflight;",
+        replace: "const step = action.kind === 'Scale' ? undefined : action.preflight;",
       },
     ],
     likely: 'e8',

@@ -152,18 +152,18 @@ export const viewDefects: readonly Defect[] = [
     why: 'the clock of the store may be minutes off: its stamps are compared with each other only',
     edits: [
       {
-        file: 'src/membership/clauses/store-clauses.ts',
+        file: 'src/membership/checks/store-checks.ts',
         find: '{ facts, state, judgement, memory, traits }: Context)',
         replace: '{ facts, state, judgement, memory, traits, now }: Context)',
       },
       {
-        file: 'src/membership/clauses/store-clauses.ts',
-        find: '  const sign = signOfLife(id, leader, memory.heard, sightedAt, traits.heartbeatInterval);',
+        file: 'src/membership/checks/store-checks.ts',
+        find: '  const sign = signOfLife(id, leader, memory.heard, absentSince, traits.heartbeatInterval);',
         replace: `  const record = leader.view.records.get(id);
   const age = now.wall - Date.parse((record && 'lastHeard' in record && record.lastHeard) || '');
   const sign: ReturnType<typeof signOfLife> =
-    traits.heartbeatInterval === null || sightedAt === Infinity || age !== age
-      ? signOfLife(id, leader, memory.heard, sightedAt, traits.heartbeatInterval)
+    traits.heartbeatInterval === null || absentSince === Infinity || age !== age
+      ? signOfLife(id, leader, memory.heard, absentSince, traits.heartbeatInterval)
       : age > 2 * traits.heartbeatInterval
         ? { kind: 'notSeen' }
         : { kind: 'seen', askAgainAt: now.monotonic + 1000 };`,
@@ -176,7 +176,7 @@ export const viewDefects: readonly Defect[] = [
     why: 'a stamp that moves on is a process that runs, whatever became of its pod',
     edits: [
       {
-        file: 'src/membership/memory/sign-of-life.ts',
+        file: 'src/membership/state/sign-of-life.ts',
         find: 'record === undefined || record.lastHeard === older.lastHeard.get(id)',
         replace: 'record?.lastHeard !== undefined',
       },
@@ -188,7 +188,7 @@ export const viewDefects: readonly Defect[] = [
     why: 'within two heartbeats nobody can tell a silent process from one that has just been heard',
     edits: [
       {
-        file: 'src/membership/memory/sign-of-life.ts',
+        file: 'src/membership/state/sign-of-life.ts',
         find: 'const older = before(2 * heartbeatInterval);',
         replace: 'const older = before(0);',
       },

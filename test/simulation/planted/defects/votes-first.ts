@@ -1,6 +1,6 @@
 import type { Defect } from '../defect.ts';
 
-const departure = 'src/membership/size/departure.ts';
+const departure = 'src/membership/plan/departure.ts';
 
 /** A vote that goes before its pod: each is a history of what can come of it. */
 export const votesFirst: readonly Defect[] = [
@@ -21,7 +21,7 @@ export const votesFirst: readonly Defect[] = [
     why: 'the next of two voters comes back, too',
     edits: [
       {
-        file: 'src/membership/size/removed-members.ts',
+        file: 'src/membership/plan/removed-members.ts',
         find: 'removedMembers: { revision, comeBack: true }',
         replace: 'removedMembers: { revision, comeBack: false }',
       },
@@ -33,7 +33,7 @@ export const votesFirst: readonly Defect[] = [
     why: 'a live vote goes while another voter hangs',
     edits: [
       {
-        file: 'src/membership/size/vote.ts',
+        file: 'src/membership/plan/vote.ts',
         find: 'if (margin && margin.live.size - 1 >= quorum(margin.voters.length - 1 + margin.joining) + margin.rolling)',
         replace: 'if (margin)',
       },
@@ -45,7 +45,7 @@ export const votesFirst: readonly Defect[] = [
     why: 'the floor, and with it the guard, refuses the operator’s own step',
     edits: [
       {
-        file: 'src/membership/size/leaving.ts',
+        file: 'src/membership/state/leaving.ts',
         find: 'removal.planned && removal.pod === pod',
         replace: 'removal.planned && removal.pod === `${pod}?`',
       },

@@ -7,10 +7,10 @@ type Answers = Readonly<Record<string, PodAnswer>>;
 
 /** `leader reason`, the leader `-` if none is proven, and who would be asked to remove whom. */
 function conclusion(world: Cluster): { found: string; removal: string } {
-  const { status, effect } = world.freshPass();
+  const { status, removal } = world.freshPass();
   const about = (wanted: string) => status.conditions?.find(({ type }) => type === wanted)?.reason ?? '-';
   const found = `${status.leader ?? '-'} ${about('QuorumHealthy')}`;
-  return { found, removal: effect ? `${effect.id} by ${effect.leader.memberId}` : 'none' };
+  return { found, removal: removal ? `${removal.id} by ${removal.leader.memberId}` : 'none' };
 }
 
 const survivors = [0, 1, 2, 3].map((ordinal) => server(ordinal));

@@ -1,4 +1,4 @@
-import type { RemovalAnswer } from '../../../../src/membership/evidence.ts';
+import type { RemovalAnswer } from '../../../../src/membership/model/evidence.ts';
 import type { AdminNode } from '../../../../src/stores/driver.ts';
 import type { Ground } from './ground.ts';
 import { type Access, driver, Server } from './server.ts';

@@ -1,4 +1,4 @@
-import type { ReadResult, View } from '../../../../src/membership/evidence.ts';
+import type { ReadResult, View } from '../../../../src/membership/model/evidence.ts';
 import { createHttpClient } from '../../../../src/ports/http-undici.ts';
 import type { HttpAnswer, TlsOptions } from '../../../../src/ports/http.ts';
 import type { AdminNode } from '../../../../src/stores/driver.ts';

@@ -125,10 +125,10 @@ export class ArcdCluster extends Site {
       { timeout: DEADLINE },
       async () => {
         const views = await this.views(ids);
-        const opinions = new Set(views.map((view) => `${view.leader} ${view.term} ${view.cores}`));
+        const assessments = new Set(views.map((view) => `${view.leader} ${view.term} ${view.cores}`));
         const [one] = views;
         const isWhole = one !== undefined && one.leader !== '' && one.cores > 0 && one.cores % ids.length === 0;
-        return views.length === ids.length && opinions.size === 1 && isWhole && views;
+        return views.length === ids.length && assessments.size === 1 && isWhole && views;
       },
     );
     if (this.#coresPerNode === 0) this.#coresPerNode = cores / ids.length;

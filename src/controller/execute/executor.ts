@@ -1,0 +1,84 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { withRecord } from '../../membership/model/action.ts';
+import type { Confirmed } from '../../membership/model/action.ts';
+import { isAddressed } from '../admin/admin-access.ts';
+import type { AdminAccess } from '../admin/admin-access.ts';
+import type { Caches } from '../observe/caches.ts';
+import type { FreshLook } from '../observe/observer.ts';
+import type { PassLogs } from '../pass-logs.ts';
+import type { ReportableCluster } from '../report/status-store.ts';
+import { keyOf } from '../resource.ts';
+import { StartOver } from '../start-over.ts';
+import type { Fence } from './fence.ts';
+import type { LeadershipTransferrer } from './leadership-transferrer.ts';
+import type { LearnerManager } from './learner-manager.ts';
+import type { Remover } from './remover.ts';
+import type { Scaler } from './scaler.ts';
+
+export interface ExecutorOptions {
+  readonly fence: Fence;
+  readonly caches: Pick<Caches, 'pod'>;
+  readonly logs: PassLogs;
+  readonly remover: Remover;
+  readonly learners: LearnerManager;
+  readonly leadership: LeadershipTransferrer;
+  readonly scaler: Scaler;
+}
+
+/** The one path of every action: preflight, record, fence, request. */
+export class Executor {
+  readonly #options: ExecutorOptions;
+
+  constructor(options: ExecutorOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * `look` holds the uncached reads that confirmed `action`, and `status` was decided with it. Throws `StartOver` or
+   * `KubeError` when nothing was sent and the facts must be read again.
+   */
+  async execute(
+    action: Confirmed,
+    status: RaftClusterStatus,
+    look: FreshLook,
+    access: AdminAccess,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { fence, caches, logs, remover, learners, leadership, scaler } = this.#options;
+    if (!(await scaler.preflight(look, action))) return;
+    const cluster = await this.#record(action, status, look);
+    const log = logs.of(keyOf(cluster));
+    if (!fence.isOpen(action)) return this.#abandon(action, cluster, 'the facts grew too old');
+    if (action.kind === 'Scale') return scaler.scale({ action, cluster, log }, look);
+
+    const leader = caches.pod(cluster.namespace, action.leader.pod);
+    if (leader?.uid !== action.leader.podUid || !isAddressed(leader))
+      return this.#abandon(action, cluster, 'the leader is another pod');
+    const request = { cluster, log, access, leader, signal, mayStillSend: () => fence.isOpen(action) };
+    switch (action.kind) {
+      case 'RemoveMember':
+        return remover.remove({ ...request, action });
+      case 'AddLearner':
+      case 'PromoteLearner':
+        return learners.change({ ...request, action });
+      case 'TransferLeadership':
+        return leadership.transfer({ ...request, action });
+    }
+  }
+
+  async #record(action: Confirmed, status: RaftClusterStatus, { cluster }: FreshLook): Promise<ReportableCluster> {
+    const { fence, remover } = this.#options;
+    if (action.kind === 'TransferLeadership') return cluster;
+    // A write that fails may still have happened, or happen later.
+    if (action.kind === 'RemoveMember') remover.markUnsent(cluster, action);
+    return fence.begin(cluster, action, withRecord(status, action));
+  }
+
+  /** Nothing was sent, so the record must not delay the next attempt. */
+  async #abandon(action: Confirmed, cluster: ReportableCluster, why: string): Promise<never> {
+    const { remover, learners } = this.#options;
+    if (action.kind === 'AddLearner' || action.kind === 'PromoteLearner') learners.settle(cluster, action, true);
+    await remover.takeBack(cluster);
+    throw new StartOver(`RaftCluster ${keyOf(cluster)}: nothing was sent, ${why}`);
+  }
+}

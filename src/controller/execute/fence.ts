@@ -1,0 +1,117 @@
+import { isDeepStrictEqual } from 'node:util';
+
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { KubeClient } from '../../kube/kube-client.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import { fenceWindow } from '../../membership/state/record.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { ReadableCluster } from '../observe/facts.ts';
+import { projectCluster } from '../observe/projections.ts';
+import type { CachedCluster } from '../observe/projections.ts';
+import { raftClusters } from '../resource.ts';
+import type { ReportableCluster, StatusStore } from '../report/status-store.ts';
+import { StartOver } from '../start-over.ts';
+
+/** Milliseconds for the write of a record, and for the read after a conflict. */
+const recordTimeout = 1000;
+
+export interface FenceOptions {
+  readonly client: Pick<KubeClient, 'get'>;
+  readonly statuses: Pick<StatusStore, 'write' | 'learn'>;
+  readonly clock: Clock;
+  /** Whether this process leads and is not being stopped. */
+  readonly mayAct: () => boolean;
+}
+
+/** What rests on reads that must not grow old. */
+interface Fenced {
+  /** When the oldest of them began, monotonic milliseconds. */
+  readonly firstReadAt: number;
+}
+
+/** The last clause of the removal rule (§3, "Fence"): what stands between an order and its request. */
+export class Fence {
+  readonly #options: FenceOptions;
+
+  constructor(options: FenceOptions) {
+    this.#options = options;
+  }
+
+  /** Whether a request may be sent in this very turn. */
+  isOpen({ firstReadAt }: Fenced): boolean {
+    const { clock, mayAct } = this.#options;
+    return clock.now().monotonic - firstReadAt <= fenceWindow && mayAct();
+  }
+
+  /**
+   * Writes the record onto the state that was read; again if only things changed that do not matter. Answers the
+   * RaftCluster with the record in it. Throws `StartOver`, or `KubeError`: after some of its codes the record may have been
+   * written.
+   */
+  async begin(cluster: ReadableCluster, order: Fenced, status: RaftClusterStatus): Promise<ReportableCluster> {
+    const { statuses, clock } = this.#options;
+    const { namespace, name } = cluster;
+    let onto: ReportableCluster = cluster;
+    while (clock.now().monotonic - order.firstReadAt < fenceWindow - recordTimeout) {
+      try {
+        return withRecord(await statuses.write(onto, status, { timeout: recordTimeout }), status);
+      } catch (error) {
+        if (isGone(error)) throw new StartOver(`RaftCluster ${namespace}/${name} is gone`);
+        if (!(error instanceof KubeError) || error.code !== 'conflict') throw error;
+      }
+      onto = await this.#readAgain(cluster);
+    }
+    throw new KubeError('timeout', `RaftCluster ${namespace}/${name}: nothing was sent, the facts grew too old`);
+  }
+
+  /** Takes the record out of the status again (`NotSent`: no entry). */
+  async takeBack(cluster: ReportableCluster): Promise<void> {
+    const { removal: _, ...status } = cluster.status;
+    await this.#options.statuses.write(cluster, status, { timeout: recordTimeout });
+  }
+
+  async #readAgain(cluster: ReadableCluster): Promise<ReportableCluster> {
+    const { namespace, name } = cluster;
+    const object = await this.#options.client.get(raftClusters, { namespace, name }, { timeout: recordTimeout });
+    const now = projectCluster(object);
+    if (isSameFence(cluster, now)) return now;
+    // The watch may be late.
+    this.#options.statuses.learn(now);
+    throw new StartOver(`RaftCluster ${namespace}/${name} has changed since it was read`);
+  }
+}
+
+function isGone(error: unknown): boolean {
+  return error instanceof KubeError && error.code === 'notFound';
+}
+
+/** A CRD that is older than this operator may drop the field, and with it the fence. */
+function withRecord(written: ReportableCluster, decided: RaftClusterStatus): ReportableCluster {
+  const lost = (['removal', 'scaling'] as const).find(
+    (record) => !isDeepStrictEqual(written.status[record], decided[record]),
+  );
+  if (lost === undefined) return written;
+  const { namespace, name } = written;
+  throw new KubeError(
+    'internal',
+    `RaftCluster ${namespace}/${name}: status.${lost} was not kept: is the CRD of this version installed?`,
+  );
+}
+
+/** Whether all that a decision rests on is unchanged; annotations, labels and what the status only tells may differ. */
+function isSameFence(before: ReadableCluster, now: CachedCluster): now is ReportableCluster {
+  return (
+    !('invalid' in now.status) &&
+    before.uid === now.uid &&
+    before.metadata.generation === now.metadata.generation &&
+    before.metadata.deletionTimestamp === now.metadata.deletionTimestamp &&
+    isDeepStrictEqual(groundsIn(before.status), groundsIn(now.status))
+  );
+}
+
+/** The cache may have been late for long: another replica may know a later leader, or other sets, by now. */
+function groundsIn({ statefulSets = [], ...status }: RaftClusterStatus): readonly unknown[] {
+  const { removal, removals, scaling, leftovers, decommissioned, term, leaderPodUid, disks } = status;
+  const sets = statefulSets.map(({ name, uid, confirmedMemberId }) => [name, uid, confirmedMemberId]);
+  return [removal, removals, scaling, leftovers, decommissioned, term, leaderPodUid, disks, sets];
+}

@@ -1,0 +1,28 @@
+import type { TransferLeadership } from '../../membership/model/action.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { Memories } from '../memories.ts';
+import type { StoreExecution } from './execution.ts';
+
+/** Longer than an election takes, in milliseconds. */
+const transferTimeout = 3000;
+
+/** Transfers leadership away from the member whose pod stops next. */
+export class LeadershipTransferrer {
+  readonly #memories: Memories;
+  readonly #clock: Clock;
+
+  constructor(memories: Memories, clock: Clock) {
+    this.#memories = memories;
+    this.#clock = clock;
+  }
+
+  async transfer(execution: StoreExecution<TransferLeadership>): Promise<void> {
+    const { action, cluster, access, leader, mayStillSend, signal, log } = execution;
+    const { memberId: from } = action.leader;
+    const { to } = action;
+    const node = { ...access.removeNode(leader, signal), timeout: transferTimeout };
+    const response = await access.driver.handOver?.(node, to, mayStillSend);
+    if (response?.kind !== 'notSent') this.#memories.askHandOver(cluster, { from, at: this.#clock.now().monotonic });
+    log.info({ from, to, answer: response?.kind }, `Leadership was to move: ${response?.message}`);
+  }
+}

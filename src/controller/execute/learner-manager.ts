@@ -1,0 +1,44 @@
+import type { AddLearner, PromoteLearner } from '../../membership/model/action.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { Memories } from '../memories.ts';
+import type { CachedCluster } from '../observe/projections.ts';
+import type { StoreExecution } from './execution.ts';
+
+/** A store that has not responded after this many milliseconds has given up itself. */
+const requestTimeout = 3000;
+/** Milliseconds until a refused request is retried. The learner may lag, or another learner may exist. */
+const retryAfter = 5000;
+
+const loggedAs = { AddLearner: 'announcement', PromoteLearner: 'promotion' } as const;
+
+/** Adds and promotes learners, with one request for each record. */
+export class LearnerManager {
+  readonly #memories: Memories;
+  readonly #clock: Clock;
+
+  constructor(memories: Memories, clock: Clock) {
+    this.#memories = memories;
+    this.#clock = clock;
+  }
+
+  async change(execution: StoreExecution<AddLearner | PromoteLearner>): Promise<void> {
+    const { action, cluster, access, leader, mayStillSend, signal, log } = execution;
+    const { pod, to } = action;
+    const { admit, traits } = access.driver;
+    if (!admit) return this.settle(cluster, action, true);
+    const until = this.#clock.now().monotonic + requestTimeout + traits.longestAct;
+    this.settle(cluster, action, false, until);
+    const node = { ...access.removeNode(leader, signal), timeout: requestTimeout };
+    const { kind, message } = await admit(node, action, mayStillSend);
+    this.settle(cluster, action, kind !== 'unknown', until);
+    log.info({ pod, admission: loggedAs[action.kind], answer: kind }, `${pod} was to be admitted: ${message}`);
+    if (kind !== 'refused') return;
+    const refusal = { message: `The store answered: ${message}.`, to, until: this.#clock.now().monotonic + retryAfter };
+    this.#memories.refuseStep(cluster, { ...refusal, isLasting: false });
+  }
+
+  /** Remembers whether the recorded request is over, or else until when it may still take effect. */
+  settle(cluster: CachedCluster, { pod, record }: AddLearner | PromoteLearner, isOver: boolean, until = 0): void {
+    this.#memories.admit(cluster, pod, { startedAt: String(record.admission?.startedAt), until, isOver });
+  }
+}

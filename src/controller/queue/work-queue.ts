@@ -1,0 +1,200 @@
+import type { Clock, Timer } from '../../ports/clock.ts';
+import type { Metrics } from '../../ports/metrics.ts';
+import type { Random } from '../../ports/random.ts';
+
+/** How long a key that failed waits before it is tried again: doubling, jittered. Milliseconds. */
+const shortestBackoff = 250;
+const longestBackoff = 60_000;
+
+/** So many pressing keys are handed out in a row before another one has its turn. */
+const mostInRow = 3;
+
+/**
+ * So many keys are worked on side by side, not counting those that take longer than `quick` milliseconds: where the processor is
+ * what everybody waits for, more at once are no quicker, and take more memory for longer.
+ */
+const mostQuick = 16;
+const quick = 250;
+
+/** Within how long a turn comes that is near, and is over if nobody hangs. Milliseconds. */
+const [soon, brief] = [5000, 250];
+
+/** By which its metrics are known: controller-runtime names a queue after its controller. */
+export const queueLabels = { name: 'raftcluster', controller: 'raftcluster' } as const;
+
+/**
+ * Keys to be worked on: each at most once at a time and at most once in line. A key that is added while it is being
+ * worked on gets its turn afterwards. Of several moments at which a key is wanted the earliest counts. A key that is pressing
+ * does not wait behind thousands that are not.
+ */
+export class WorkQueue {
+  readonly #clock: Clock;
+  readonly #random: Random;
+  readonly #metrics: Metrics;
+  readonly #isPressing: (key: string) => boolean;
+  /** Keys in line and keys being worked on, each with the moment since when it is. */
+  readonly #pressing = new Map<string, number>();
+  readonly #waiting = new Map<string, number>();
+  readonly #working = new Map<string, number>();
+  /** Of those being worked on the ones that began a moment ago, each until it no longer is one. */
+  readonly #quick = new Map<string, Timer>();
+  /** Of these the ones that were pressing. */
+  readonly #ahead = new Set<string>();
+  /** Wanted once more while being worked on. */
+  readonly #again = new Set<string>();
+  readonly #timers = new Map<string, Timer>();
+  readonly #failures = new Map<string, number>();
+  readonly #takers: ((key: string | undefined) => void)[] = [];
+  #inRow = 0;
+  #closed = false;
+
+  constructor(clock: Clock, random: Random, metrics: Metrics, isPressing: (key: string) => boolean = () => false) {
+    this.#isPressing = isPressing;
+    this.#clock = clock;
+    this.#random = random;
+    this.#metrics = metrics;
+  }
+
+  /** Wanted now. A later moment that was agreed on is forgotten: whoever works on the key says the next. */
+  add(key: string): void {
+    if (this.#closed || this.#pressing.has(key)) return;
+    const since = this.#waiting.get(key);
+    if (since !== undefined) return this.#moveUp(key, since);
+    if (this.#working.has(key)) this.#again.add(key);
+    else this.#line(key);
+  }
+
+  /** Forgets the moment that was agreed on, unless the key is pressing. The caller will add it. */
+  putOff(key: string): void {
+    if (!this.#isPressing(key)) this.#unplan(key);
+  }
+
+  /** The next key; `undefined` when the queue is closed. Whoever takes one says `done` or `failed`. */
+  async take(): Promise<string | undefined> {
+    if (this.#closed) return undefined;
+    const taken = new Promise<string | undefined>((resolve) => this.#takers.push(resolve));
+    this.#hand();
+    return taken;
+  }
+
+  /** The key is wanted again at `wakeAt`, monotonic milliseconds, unless it was added meanwhile; Infinity: only then. */
+  done(key: string, wakeAt: number): void {
+    this.#failures.delete(key);
+    this.#release(key, wakeAt);
+  }
+
+  /** The key is tried again after its backoff, which grows with every failure in a row, unless it was added meanwhile. */
+  failed(key: string): void {
+    const failures = this.#failures.get(key) ?? 0;
+    this.#failures.set(key, failures + 1);
+    this.#metrics.count('workqueue_retries_total', queueLabels);
+    const backoff = Math.min(shortestBackoff * 2 ** failures, longestBackoff);
+    this.#release(key, this.#now() + backoff * (0.5 + this.#random.fraction() / 2));
+  }
+
+  /** How many wait in line. */
+  get depth(): number {
+    return this.#pressing.size + this.#waiting.size;
+  }
+
+  /** Whether its turn is near, or began a moment ago. */
+  isImminent(key: string): boolean {
+    const inLineSince = this.#pressing.get(key) ?? this.#waiting.get(key) ?? -Infinity;
+    const since = this.#working.get(key) ?? -Infinity;
+    return this.#now() < Math.max(inLineSince + soon, since + brief);
+  }
+
+  /** How long each key has been worked on that still is, milliseconds. */
+  ages(): readonly number[] {
+    const now = this.#now();
+    return Array.from(this.#working.values(), (since) => now - since);
+  }
+
+  /** Hands out nothing more. */
+  close(): void {
+    this.#closed = true;
+    for (const timer of this.#timers.values()) timer.cancel();
+    this.#timers.clear();
+    this.#pressing.clear();
+    this.#waiting.clear();
+    for (const taker of this.#takers.splice(0)) taker(undefined);
+  }
+
+  #release(key: string, wakeAt: number): void {
+    const since = this.#working.get(key);
+    this.#working.delete(key);
+    this.#makeRoom(key);
+    if (since !== undefined) this.#metrics.time('workqueue_work_duration_seconds', queueLabels, this.#now() - since);
+    const isWanted = this.#again.delete(key);
+    if (this.#closed) return;
+    if (isWanted) this.#line(key);
+    else this.#wait(key, wakeAt);
+  }
+
+  #unplan(key: string): void {
+    this.#timers.get(key)?.cancel();
+    this.#timers.delete(key);
+  }
+
+  #line(key: string): void {
+    this.#unplan(key);
+    (this.#isPressing(key) ? this.#pressing : this.#waiting).set(key, this.#now());
+    this.#metrics.count('workqueue_adds_total', queueLabels);
+    this.#hand();
+  }
+
+  #wait(key: string, at: number): void {
+    if (at === Infinity) return;
+    const timer = this.#clock.after(Math.max(at - this.#now(), 0), () => this.#line(key));
+    this.#timers.set(key, timer);
+  }
+
+  #moveUp(key: string, since: number): void {
+    if (!this.#isPressing(key)) return;
+    this.#waiting.delete(key);
+    this.#pressing.set(key, since);
+  }
+
+  #hand(): void {
+    while (this.#takers.length > 0 && this.#quick.size < mostQuick) {
+      const line = this.#nextLine();
+      if (!line) return;
+      this.#handFrom(line);
+    }
+  }
+
+  #handFrom(line: Map<string, number>): void {
+    const [[key, since] = ['', 0]] = line;
+    line.delete(key);
+    this.#inRow = line === this.#pressing ? this.#inRow + 1 : 0;
+    if (line === this.#pressing) this.#ahead.add(key);
+    this.#working.set(key, this.#now());
+    this.#quick.set(
+      key,
+      this.#clock.after(quick, () => this.#makeRoom(key)),
+    );
+    this.#metrics.time('workqueue_queue_duration_seconds', queueLabels, this.#now() - since);
+    this.#takers.shift()?.(key);
+  }
+
+  #makeRoom(key: string): void {
+    this.#quick.get(key)?.cancel();
+    this.#ahead.delete(key);
+    if (this.#quick.delete(key)) this.#hand();
+  }
+
+  /**
+   * Who is not pressing lets those end that are and began a moment ago: it would take the processor from them. It does not wait
+   * longer than `brief` for that.
+   */
+  #nextLine(): Map<string, number> | undefined {
+    const [since = Infinity] = this.#waiting.values();
+    const isTurn = this.#ahead.size === 0 || this.#now() >= since + brief;
+    if (this.#pressing.size > 0 && (this.#inRow < mostInRow || since === Infinity || !isTurn)) return this.#pressing;
+    return since < Infinity && isTurn ? this.#waiting : undefined;
+  }
+
+  #now(): number {
+    return this.#clock.now().monotonic;
+  }
+}

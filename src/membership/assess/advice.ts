@@ -1,0 +1,47 @@
+import { requestCommand } from '../../api/request.ts';
+import { longestLockout } from '../model/lockout.ts';
+import { placeOf } from '../model/identity.ts';
+import type { Judgement } from '../views/judgement.ts';
+import { inRange, isWanted } from '../model/observation.ts';
+import type { Facts, Place } from '../model/observation.ts';
+import type { Settings } from '../model/settings.ts';
+import { labelIn, nameOf } from '../model/names.ts';
+
+/** Of credentials that are of no use: when corrected ones are noticed, and how at once. */
+export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
+  return `The Secrets are read again within ${longestLockout(settings) / 1000} s; at once after: ${requestCommand(cluster, settings.namespace)}`;
+}
+
+/**
+ * What a person can do about a lost quorum (removal rule §5): how many voters must come back and, only if scaling up
+ * would bring back enough of them, the commands that do; otherwise whose pods are wanted and yet missing.
+ */
+export function quorumLostAdvice(facts: Facts, settings: Settings, judgement: Judgement): string {
+  const { voters, quorum, views, gone, configuration } = judgement;
+  const placeOfMember = (id: string) => placeOf(nameOf(id, configuration), settings);
+  const isMissing = (id: string) => !views.some(({ view }) => view.memberId === id);
+  const needed = quorum - voters.filter((id) => !isMissing(id)).length;
+  const unwanted = [...gone].flatMap((id) => stepFor(placeOfMember(id), facts) ?? []);
+  const must = `${needed} of them must come back`;
+  if (unwanted.length < needed) {
+    const wanted = voters
+      .filter((id) => isMissing(id) && isWanted(placeOfMember(id), facts))
+      .map((id) => labelIn(configuration, id))
+      .toSorted();
+    return wanted.length > 0 ? `${must}: look at the pods of ${wanted.join(', ')}.` : `${must}.`;
+  }
+  const sizes = Map.groupBy(unwanted, ({ set }) => set);
+  const commands = [...sizes].map(([set, steps]) => {
+    const replicas = Math.max(...steps.map((step) => step.replicas));
+    return `kubectl scale statefulset/${set} -n ${settings.namespace} --replicas=${replicas}`;
+  });
+  return `${must}. This brings back their pods: ${commands.join('; ')}`;
+}
+
+/** How large its set must be for the pod to return; `undefined`: no size would do, or it is wanted already. */
+function stepFor(place: Place | undefined, facts: Facts) {
+  const set = place && facts.sets.get(place.set);
+  if (!place || set === undefined || set === 'absent' || set.deleting) return undefined;
+  if (inRange(set, place.ordinal) || place.ordinal < set.start) return undefined;
+  return { set: set.name, replicas: place.ordinal - set.start + 1 };
+}

@@ -1,0 +1,63 @@
+import { labelOf } from '../../api/label.ts';
+import { firstRefusal } from '../checks/removal-checks.ts';
+import type { Member } from '../model/evidence.ts';
+import { knownMembers } from '../model/names.ts';
+import type { Context } from '../state/context.ts';
+import type { Trouble } from '../state/memory.ts';
+import { isFlying, isProven } from '../state/record-life.ts';
+import { byTurn, leftoverTargets, memberTargets } from '../state/target.ts';
+import type { Target } from '../state/target.ts';
+import { absenteesIn } from './absentees.ts';
+import type { Absentee } from './absentees.ts';
+import type { Assessment } from './assessment.ts';
+import { assessMember } from './member-assessment.ts';
+import { setRows } from './min-safe-replicas/set-rows.ts';
+import type { SetRow } from './min-safe-replicas/set-rows.ts';
+import { unsettledIn } from './unsettled.ts';
+
+/** The state of a cluster as the planner and the status see it. */
+export interface ClusterAssessment {
+  /** With a removal that this observation verified already among the finished ones. */
+  readonly context: Context;
+  /** The first member, in turn, that passes every removal check. */
+  readonly next: Target | undefined;
+  readonly assessments: readonly Assessment[];
+  readonly absentees: readonly Absentee[];
+  readonly setRows: readonly SetRow[];
+  readonly unsettled: Trouble | undefined;
+}
+
+export function assess(context: Context): ClusterAssessment {
+  const next = nextTarget(context);
+  const assessments = shownMembers(context).map((member) => assessMember(member, context, next));
+  const ended = withFinishedRemoval(context);
+  const absentees = absenteesIn(ended, new Set(assessments.map(({ target }) => target.name)));
+  const unsettled = unsettledIn(context, assessments, absentees);
+  return { context: ended, next, assessments, absentees, setRows: setRows(ended), unsettled };
+}
+
+function nextTarget(context: Context): Target | undefined {
+  return [...memberTargets(context), ...leftoverTargets(context)]
+    .toSorted(byTurn(context))
+    .find((target) => firstRefusal(target, context) === undefined);
+}
+
+/**
+ * The members shown: the configuration's; while none is known those last known; and the one whose removal is in flight, until
+ * it is proven to be none any more.
+ */
+function shownMembers({ judgement, facts, life }: Context): readonly Member[] {
+  const known = knownMembers(facts, judgement.configuration);
+  const missing = knownMembers(facts, []).filter(
+    ({ id }) => isFlying(id, life) && !isProven(life) && !known.some((member) => member.id === id),
+  );
+  return [...known, ...missing].toSorted((a, b) => (labelOf(a) < labelOf(b) ? -1 : 1));
+}
+
+function withFinishedRemoval(context: Context): Context {
+  const { life, facts } = context;
+  if (life.kind !== 'removed' && life.kind !== 'notRemoved') return context;
+  const { removal: _, removals = [], ...known } = facts.cluster.status;
+  const status = { ...known, removals: [...removals, life.finished] };
+  return { ...context, facts: { ...facts, cluster: { ...facts.cluster, status } } };
+}

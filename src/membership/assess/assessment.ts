@@ -1,0 +1,16 @@
+import type { Refusal } from '../checks/refusal.ts';
+import type { Member } from '../model/evidence.ts';
+import type { Target } from '../state/target.ts';
+
+/** The verdict on one member, with the facts that the status shows beside it. */
+export interface Assessment {
+  readonly target: Target;
+  readonly suffrage: Member['suffrage'];
+  readonly refusal: Refusal;
+  readonly goneForGood: boolean;
+  readonly live: boolean;
+  /** Since when verdict, reason and `live` are so. */
+  readonly since: string;
+  /** When its wait ends by itself. */
+  readonly removableAt: string | undefined;
+}

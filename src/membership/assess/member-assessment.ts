@@ -1,0 +1,72 @@
+import type { Reason } from '../../api/reasons.ts';
+import { formatTime } from '../../ports/wall-time.ts';
+import { firstRefusal, isGoneForGood } from '../checks/removal-checks.ts';
+import { refuse } from '../checks/refusal.ts';
+import type { Refusal } from '../checks/refusal.ts';
+import { memberTarget } from '../state/target.ts';
+import type { Target } from '../state/target.ts';
+import type { Context } from '../state/context.ts';
+import type { Member } from '../model/evidence.ts';
+import { isFlying } from '../state/record-life.ts';
+import { speakerOf } from '../model/names.ts';
+import { liveMembers } from './live.ts';
+import { lostDiskOf } from './lost-disk.ts';
+import { endOfWait } from './wait.ts';
+import type { Assessment } from './assessment.ts';
+
+/** `chosen`: whose removal is next, so that the others queue behind it. */
+export function assessMember(member: Member, context: Context, chosen: Target | undefined): Assessment {
+  const target = memberTarget(member, context.facts, context.settings);
+  const isNext = chosen !== undefined && chosen.id === target.id;
+  const others = { ...context, inFlight: context.inFlight || chosen !== undefined };
+  const found = inFlight(target, context) ?? firstRefusal(target, isNext ? context : others) ?? next;
+  const refusal = found.reason === 'InRange' && lostDiskOf(target, context) ? { ...found, reason: lostDisk } : found;
+  const { facts, now } = context;
+  const before = facts.cluster.status.members?.find(({ id }) => id === target.id);
+  const live = liveMembers(context).has(target.id);
+  const isSame = before?.verdict === refusal.verdict && before.reason === refusal.reason && before.live === live;
+  return {
+    target,
+    suffrage: member.suffrage,
+    refusal,
+    goneForGood: isGoneForGood(target, context),
+    live,
+    since: isSame ? before.since : formatTime(now.wall),
+    removableAt: endOfWait(refusal, now, before?.removableAt),
+  };
+}
+
+/** What becomes of a member that is to go, and until when it waits. */
+export function outlookOf({ refusal: { message }, removableAt }: Assessment): string {
+  return removableAt === undefined ? message : `${message} It goes on at ${removableAt}.`;
+}
+
+/** A member that stays because its pod is wanted, though that may never help. */
+const lostDisk: Reason = 'MayHaveLostDisk';
+
+/** Not refused at all. */
+const next = refuse('Removing', 'RemovingVoter', 'Everything that a removal needs holds; it is next.');
+
+/** While T's removal is in flight its verdict is `Removing`, whatever the clauses say. */
+function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
+  const { life, facts } = context;
+  if (life.kind !== 'inFlight' || !isFlying(id, life)) return undefined;
+  const { startedAt, planned = false, lostDisk: isWanted = false } = life.record;
+  const found = pod === undefined || planned || isWanted ? undefined : facts.pods.get(pod);
+  if (found !== undefined && found !== 'absent') {
+    const message = `A removal was sent at ${startedAt} and pod ${pod} is back: the removal may still take effect.`;
+    return refuse('Removing', 'RemovalUnconfirmed', message);
+  }
+  if (!life.overdue)
+    return refuse('Removing', 'RemovingVoter', `Its removal was begun at ${startedAt} and is being verified.`);
+  const message = `A removal was sent at ${startedAt}; whether it took effect cannot be proven yet: ${unproven(id, context)}`;
+  return refuse('Removing', 'RemovalUnconfirmed', message);
+}
+
+/** Why neither end of a removal is proven after all that time. */
+function unproven(id: string, { state, judgement }: Context): string {
+  if (state.problem) return state.problem.message;
+  if (state.disagreement) return state.disagreement.message;
+  if (judgement.configuration.some((member) => member.id === id)) return 'the leader is to be asked once more.';
+  return `the leader ${speakerOf(state.leader.view)} is behind the one that was asked, so it leads another cluster.`;
+}

@@ -1,0 +1,54 @@
+import type { Memory } from '../state/memory.ts';
+import type { Facts, PodDisk } from '../model/observation.ts';
+import { refuse } from './refusal.ts';
+import type { Refusal } from './refusal.ts';
+import type { Target } from '../state/target.ts';
+
+interface Scene {
+  readonly facts: Facts;
+  /** Since a loss was sighted this process has watched. */
+  readonly memory: Pick<Memory, 'absenceTimers'>;
+}
+
+/**
+ * Of a wanted T, whose pod exists: every volume on which it was last seen alive exists no more. A claim that is new or
+ * unbound, a node that is away and a pod that ends again and again prove nothing.
+ */
+export function diskGone({ formerDisk, pod }: Target, { facts }: Pick<Scene, 'facts'>): Refusal | undefined {
+  const left = formerDisk?.volumes.find(({ uid }) => !facts.disks?.gone.has(uid));
+  if (left === undefined) return undefined;
+  return kept(pod, `PersistentVolume ${left.name}, which holds its data, is not known to be gone`);
+}
+
+/**
+ * The pod has other storage than that, and it is empty but for what T's successor has written. A volume may be made anew for
+ * storage that was kept, or from a snapshot; and a member may have been taken in again under its old id while nobody looked.
+ */
+export function diskNew(target: Target, { facts, memory }: Scene): Refusal | undefined {
+  const { formerDisk, pod, absenceKey } = target;
+  if (!formerDisk) return undefined;
+  const disk = diskOf(target, facts);
+  if (typeof disk === 'string') return kept(pod, `whether its disk is empty is not known: ${disk}`);
+  const former = new Set(formerDisk.volumes.map(({ storage }) => storage));
+  const same = disk.volumes.find(({ storage }) => former.has(storage));
+  if (same) return kept(pod, `PersistentVolume ${same.name} is the storage on which it was last seen alive`);
+  if (disk.doubt === undefined || memory.absenceTimers.has(absenceKey)) return undefined;
+  return kept(pod, `its new disk may hold data: ${disk.doubt}`);
+}
+
+function kept(pod: string | undefined, why: string): Refusal {
+  return refuse('Keep', 'InRange', `Pod ${pod} is wanted, and ${why}.`);
+}
+
+/** What the pod, as it is now, has for a disk, or why nobody knows. */
+function diskOf({ pod: name }: Target, { pods, disks }: Facts): PodDisk | string {
+  const pod = pods.get(String(name));
+  const disk = disks?.pods.get(String(name));
+  if (disk && 'unknown' in disk) return disk.unknown;
+  return disk && typeof pod === 'object' && disk.podUid === pod.uid ? disk : 'it has not been looked at yet';
+}
+
+/** Whether its pod is wanted, and the disk that held its data is proven to be lost. */
+export function hasLostDisk(target: Target, scene: Scene): boolean {
+  return target.formerDisk !== undefined && !diskGone(target, scene) && !diskNew(target, scene);
+}

@@ -1,0 +1,111 @@
+import { ordinalIn } from '../views/answers.ts';
+import { memberIdOf, namedPlaces, placesOf, podInAddress } from '../model/identity.ts';
+import type { Facts, Place } from '../model/observation.ts';
+import { podName } from '../model/observation.ts';
+import { refuse } from './refusal.ts';
+import type { Context } from '../state/context.ts';
+import type { Refusal } from './refusal.ts';
+import type { Settings, MemberSet } from '../model/settings.ts';
+import type { Target } from '../state/target.ts';
+import { labelOf } from '../../api/label.ts';
+
+/** T's name maps to exactly one place, its address does not say otherwise, and the set's pods confirm how ids are formed. */
+export function identity(target: Target, context: Context): Refusal | undefined {
+  const { name, intent } = target;
+  const { settings } = context;
+  const places = intent === 'open' ? namedPlaces(name, settings) : placesOf(name, settings);
+  const place = places[0];
+  if (places.length > 1) return ambiguous(target, places);
+  if (intent === 'open') return meantByName(target, context);
+  const refusal = place ? (contradicted(target, place, settings) ?? misread(place, context)) : unmanaged(target);
+  return refusal && intent === 'honoured' ? decommissionSpent : refusal;
+}
+
+/** Of two members with one name a person has to say which. */
+function meantByName({ id, name }: Target, { settings, judgement: { configuration } }: Context): Refusal | undefined {
+  const others = configuration.filter((member) => member.name === name && member.id !== id);
+  if (others.length === 0 || settings.decommission.includes(id)) return undefined;
+  const ids = [id, ...others.map((other) => other.id)].toSorted().join(' and ');
+  const message = `${name} is the name of ${ids}: write the id of the one that is gone into spec.decommission.`;
+  return refuse('Blocked', 'IdentityAmbiguous', message);
+}
+
+function unmanaged(target: Target): Refusal {
+  const cure = 'name its set in spec.members, or the id in spec.decommission if it is gone for good';
+  return refuse('Unmanaged', 'Unmanaged', `${labelOf(target)} belongs to no StatefulSet of the spec: ${cure}.`);
+}
+
+/** An entry that was honoured is no intent any more. */
+export const decommissionSpent = refuse(
+  'Blocked',
+  'DecommissionSpent',
+  'spec.decommission named it once and was honoured; take the entry out, and put it back only if it is gone again.',
+);
+
+/** Not even a person's word helps: it would not say which of the pods has to be unwanted and gone. */
+function ambiguous(target: Target, places: readonly Place[]): Refusal {
+  const pods = places.map(({ set, ordinal }) => podName(set, ordinal)).join(' and ');
+  return refuse(
+    'Blocked',
+    'IdentityAmbiguous',
+    `${labelOf(target)} may be ${pods}: make the memberId templates differ.`,
+  );
+}
+
+function contradicted(target: Target, { set, ordinal }: Place, settings: Settings): Refusal | undefined {
+  const named = podInAddress(target, settings);
+  if (named === undefined || named === podName(set, ordinal)) return undefined;
+  const message = `${labelOf(target)} has the address ${target.address}, which is that of pod ${named}.`;
+  return refuse('Blocked', 'IdentityAmbiguous', message);
+}
+
+/** Whether the template is wrong for this set, or has never been seen to be right. */
+function misread(place: Place, { settings, judgement, trust }: Context): Refusal | undefined {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a place is always one in a set of the spec
+  const { template } = settings.targets.find(({ set }) => set === place.set) as MemberSet;
+  const stranger = judgement.strangers.find(({ pod }) => ordinalIn(place.set, pod) !== undefined);
+  if (stranger) {
+    return refuse('Blocked', 'IdentityMismatch', misnaming(stranger.pod, stranger.view.name, template));
+  }
+  if (trust.get(place.set)?.confirmedMemberId === template) return undefined;
+  const example = memberIdOf(template, place, settings.namespace);
+  const message = `No pod of ${place.set} has yet answered with an id like ${example}; if none ever will, use spec.decommission.`;
+  return refuse('Blocked', 'IdentityMismatch', message);
+}
+
+/** What is wrong, and the cure: no template gives an id that ends in the number of a process. */
+export function misnaming(pod: string, name: string, template: string): string {
+  const said = `Pod ${pod} calls itself ${name}; spec.members[].memberId "${template}" does not give that: correct it.`;
+  if (!name.startsWith(`${pod}-`) || !/^\d+$/.test(name.slice(pod.length + 1))) return said;
+  return `${said} If the number at the end changes with every start, no template can: set the store’s node id to the pod’s name (metadata.name, by the downward API).`;
+}
+
+/**
+ * No older RaftCluster names a StatefulSet of this one. The rule asks that of T's set; two clusters that share one set are
+ * one store, in which there must never be two removals in flight, so the younger waits with all of them. Explicit intent
+ * does not help: the older one can be told.
+ */
+export function unrivalled(_: Target, { facts, settings }: Context): Refusal | undefined {
+  const conflict = conflictIn(facts, settings);
+  return conflict === undefined ? undefined : refuse('Blocked', 'TargetConflict', conflict);
+}
+
+/** Which older RaftCluster names a set of this one, for people; of equal age the smaller name is the older. */
+export function conflictIn({ cluster, rivals }: Facts, { targets }: Settings): string | undefined {
+  if (rivals.length === 0) return undefined;
+  const [oldest] = rivals
+    .filter((rival) => isOlder(rival, cluster) && targets.some(({ set }) => rival.sets.includes(set)))
+    .toSorted((a, b) => (isOlder(a, b) ? -1 : 1));
+  if (!oldest) return undefined;
+  const shared = targets.filter(({ set }) => oldest.sets.includes(set)).map(({ set }) => set);
+  return `StatefulSet ${shared.join(', ')} belongs to the older RaftCluster ${oldest.name}: delete one of the two, or take the set out of one.`;
+}
+
+interface Named {
+  readonly name: string;
+  readonly createdAt: string;
+}
+
+function isOlder(a: Named, b: Named): boolean {
+  return a.createdAt < b.createdAt || (a.createdAt === b.createdAt && a.name < b.name);
+}

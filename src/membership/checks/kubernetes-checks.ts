@@ -1,0 +1,119 @@
+import { decommissionSpent } from './identity-checks.ts';
+import { inRange } from '../model/observation.ts';
+import type { SetFacts } from '../model/observation.ts';
+import { refuse } from './refusal.ts';
+import type { Context } from '../state/context.ts';
+import type { Refusal } from './refusal.ts';
+import type { Target } from '../state/target.ts';
+import { isHibernating } from '../views/no-leader.ts';
+import { isTakenByUs } from '../state/leaving.ts';
+
+/**
+ * The ordinal is not wanted: by a set that exists, is not being deleted, and is the accepted one. Or its pod is another one
+ * than that in which T was last seen alive, and the spec wants to know whether its disk is lost: the next clauses tell.
+ */
+export function outOfRange(
+  { id, place, intent, formerDisk }: Target,
+  { facts, settings, trust }: Pick<Context, 'facts' | 'settings' | 'trust'>,
+): Refusal | undefined {
+  if (!place) return undefined;
+  const set = facts.sets.get(place.set);
+  if (set === undefined) return refuse('Waiting', 'SetNotObserved', `StatefulSet ${place.set} has not been read yet.`);
+  if (set === 'absent') {
+    if (intent === 'open') return undefined;
+    const cure = `create it, or name ${id} in spec.decommission if it is gone for good`;
+    return refuse('Blocked', 'TargetMissing', `StatefulSet ${place.set} does not exist: ${cure}.`);
+  }
+  if (inRange(set, place.ordinal) && !formerDisk) {
+    const refused = intent === 'open' ? '; spec.decommission does not apply to a pod that is wanted' : '';
+    return refuse('Keep', 'InRange', `StatefulSet ${place.set} wants this pod (${rangeOf(set)})${refused}.`);
+  }
+  if (set.deleting) return refuse('Blocked', 'TargetMissing', `StatefulSet ${place.set} is being deleted.`);
+  const isOutside = !settings.targets.some((known) => known.set === place.set);
+  if ((intent === 'open' && isOutside) || trust.get(place.set)?.uid === set.uid) return undefined;
+  const message = `StatefulSet ${place.set} was re-created; it is trusted once all its pods (${set.replicas}) are live members.`;
+  return refuse('Blocked', 'TargetReplaced', message);
+}
+
+function rangeOf({ start, replicas }: SetFacts): string {
+  return replicas === 1 ? `ordinal ${start}` : `ordinals ${start} to ${start + replicas - 1}`;
+}
+
+/** The first pod of a store bootstraps a second cluster if it comes back empty and is no member. */
+export function unprotected({ place, intent, formerDisk }: Target, { settings }: Context): Refusal | undefined {
+  if (!place || intent === 'open') return undefined;
+  const target = settings.targets.find(({ set }) => set === place.set);
+  if (!target?.protectedOrdinals.has(place.ordinal)) return undefined;
+  if (intent === 'honoured') return decommissionSpent;
+  if (formerDisk) {
+    const cure = 'if its pod joins the others when it starts anew, set protectedOrdinals to [] in spec.members';
+    return refuse('Blocked', 'Protected', `Its disk is lost, but ordinal ${place.ordinal} is protected: ${cure}.`);
+  }
+  const message = `Ordinal ${place.ordinal} of ${place.set} is protected; use spec.decommission if it is gone for good.`;
+  return refuse('Blocked', 'Protected', message);
+}
+
+/** The StatefulSet controller has seen the newest spec, so that no pod of an older one is still to come. */
+export function observed({ place }: Target, { facts }: Pick<Context, 'facts'>): Refusal | undefined {
+  const set = place && facts.sets.get(place.set);
+  if (set === undefined || set === 'absent' || set.observedGeneration >= set.generation) return undefined;
+  return refuse(
+    'Waiting',
+    'SetNotObserved',
+    `The StatefulSet controller has not seen the newest spec of ${set.name} yet.`,
+  );
+}
+
+/**
+ * A 404 for that name. Any phase counts as present, Terminating too; so does a pod of which nothing is known. Of T whose disk
+ * is lost the pod is another one: it may be there.
+ */
+export function podGone(
+  { id, pod, intent, formerDisk }: Target,
+  { facts, judgement }: Pick<Context, 'facts' | 'judgement'>,
+): Refusal | undefined {
+  if (pod === undefined) return undefined;
+  const found = facts.pods.get(pod);
+  if (found === 'absent') return undefined;
+  if (found === undefined) return refuse('Waiting', 'PodPresent', `Whether pod ${pod} exists is not known yet.`);
+  if (intent === 'open' && answersAsAnother(id, pod, judgement)) return undefined;
+  if (formerDisk && !found.terminating) return undefined;
+  return found.terminating
+    ? refuse('Waiting', 'PodTerminating', `Pod ${pod} is being deleted but still exists.`)
+    : refuse('Waiting', 'PodPresent', `Pod ${pod} exists.`);
+}
+
+function answersAsAnother(id: string, pod: string, { newest }: Context['judgement']): boolean {
+  const result = newest.get(pod)?.result;
+  return result?.kind === 'view' && result.view.memberId !== id;
+}
+
+/** All sets at 0 is hibernation; one set at 0 beside others is a scale-down. */
+export function notHibernating(_: Target, { facts, settings }: Context): Refusal | undefined {
+  if (!isHibernating(facts, settings)) return undefined;
+  return refuse('Blocked', 'Hibernating', 'All StatefulSets of the cluster are scaled to 0.');
+}
+
+/** Whom a planned step took nobody else wanted to go: so long a wish may still be taken back. Milliseconds. */
+const takenDelay = 5000;
+
+/** Out of range and absent for at least `delay`, on at least two observations (`AbsenceTimer`). */
+export function settled(target: Target, context: Context): Refusal | undefined {
+  const { memory, settings, judgement, now } = context;
+  const absenceTimer = memory.absenceTimers.get(target.absenceKey);
+  if (!absenceTimer) return refuse('Waiting', 'Settling', 'Its absence has not been seen yet.');
+  const delay = isTaken(target, context) ? Math.min(settings.delay, takenDelay) : settings.delay;
+  const until = absenceTimer.since + delay;
+  if (now.monotonic >= until) return undefined;
+  const isAwaited = judgement.configuration.some(({ id, neverRan }) => id === target.id && neverRan === true);
+  const message = isAwaited
+    ? `Its pod has yet to come; it keeps its place for ${delay / 1000} s.`
+    : `${target.formerDisk ? 'Its disk is lost' : 'It is gone'}; it settles for ${delay / 1000} s before it counts as gone for good.`;
+  return refuse('Waiting', 'Settling', message, until);
+}
+
+/** Whether a planned step took its pod. */
+export function isTaken({ place }: Target, { facts, settings }: Context): boolean {
+  const set = place && facts.sets.get(place.set);
+  return typeof set === 'object' && isTakenByUs(set, place?.ordinal, settings.size, facts.cluster.status.scaling);
+}

@@ -1,0 +1,57 @@
+import { refuse } from './refusal.ts';
+import { isProven } from '../state/record-life.ts';
+import { hour, recentStart } from '../state/remembered.ts';
+import type { Context } from '../state/context.ts';
+import type { Refusal } from './refusal.ts';
+import type { Target } from '../state/target.ts';
+
+export function backoff({ id }: Target, { memory, now }: Context): Refusal | undefined {
+  const failure = memory.failures.get(id);
+  if (!failure || now.monotonic >= failure.backoffUntil) return undefined;
+  const times = failure.count === 1 ? 'once' : `${failure.count} times`;
+  const message = `A removal was sent ${times} and proven not to have happened; it is tried again later.`;
+  return refuse('Waiting', 'RemovalUnconfirmed', message, failure.backoffUntil);
+}
+
+/**
+ * By wall time, so that it outlives a restart. A dead voter does not wait for members without a vote [four readers used up the
+ * hour, and two dead voters stayed]; those count all.
+ */
+export function budget({ kind }: Target, { facts, settings, now }: Context): Refusal | undefined {
+  if (kind === 'leftover') return undefined;
+  const { removal, removals = [] } = facts.cluster.status;
+  const sent = removal?.phase === 'Removing' ? [...removals, removal] : removals;
+  const counted = kind === 'voter' ? sent.filter(({ suffrage }) => suffrage === undefined) : sent;
+  const recent = counted.flatMap((each) => recentStart(each, now.wall) ?? []);
+  const last = recent.toSorted((a, b) => b - a)[settings.maxPerHour - 1];
+  if (last === undefined) return undefined;
+  const frees = last + hour;
+  const whose = kind === 'voter' ? 'removals of voters' : 'removals';
+  const spent = `${recent.length} ${whose} were sent in the last hour; spec.removal.maxPerHour is ${settings.maxPerHour}.`;
+  return refuse('Waiting', 'BudgetSpent', spent, now.monotonic + frees - now.wall);
+}
+
+export function alone(_: Target, context: Context): Refusal | undefined {
+  return quietness(context);
+}
+
+/** Nothing is in flight, and nothing that a predecessor sent can be. */
+export function quietness({ inFlight, life, memory: { quietUntil, admission }, now }: Context): Refusal | undefined {
+  if (life.kind === 'inFlight' && isProven(life))
+    return refuse('Waiting', 'Queued', 'The removal before it is proven, but has no answer yet.', life.until);
+  if (inFlight) return refuse('Waiting', 'Queued', 'Another removal of this cluster is in flight.');
+  if (admission?.isOver === false)
+    return refuse('Waiting', 'Queued', 'A new member is given its place, or its vote.', admission.until);
+  if (now.monotonic >= quietUntil) return undefined;
+  return refuse(
+    'Waiting',
+    'Queued',
+    'A removal that was begun before this operator came may still take effect.',
+    quietUntil,
+  );
+}
+
+export function intent(_: Target, { settings }: Context): Refusal | undefined {
+  if (settings.automatic) return undefined;
+  return refuse('Blocked', 'ObserveOnly', 'It would be removed now; spec.removal.mode is Observe.');
+}

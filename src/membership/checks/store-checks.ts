@@ -1,0 +1,116 @@
+import { isTerminating } from '../views/judgement.ts';
+import { dataSafe } from './data-checks.ts';
+import { refuse } from './refusal.ts';
+import type { Context } from '../state/context.ts';
+import type { StoreTraits } from '../model/observation.ts';
+import type { Refusal } from './refusal.ts';
+import { signOfLife } from '../state/sign-of-life.ts';
+import type { Target } from '../state/target.ts';
+import { speakerOf } from '../model/names.ts';
+import { labelOf } from '../../api/label.ts';
+
+/** No node that answers calls itself T, and the store itself does not hear from it. */
+export function silent(target: Target, { facts, state, judgement, memory, traits }: Context): Refusal | undefined {
+  const { id, pod, absenceKey, formerDisk } = target;
+  const label = labelOf(target);
+  const self = facts.readings.find(({ result }) => result.kind === 'view' && result.view.memberId === id);
+  if (self) return refuse('Blocked', 'StillAlive', `Pod ${self.pod} answers as ${label}.`);
+  const { leader } = state;
+  if (!leader) return undefined; // Nobody to say so; clause `leader` tells why.
+  const absentSince = memory.absenceTimers.get(absenceKey)?.since ?? Infinity;
+  const sign = signOfLife(id, leader, memory.heard, absentSince, traits.heartbeatInterval);
+  switch (sign.kind) {
+    case 'notSeen':
+      return undefined;
+    case 'seen': {
+      const message = `The leader ${speakerOf(leader.view)} still hears from ${label}: its process runs somewhere.`;
+      return refuse('Blocked', 'StillAlive', message, sign.askAgainAt);
+    }
+    case 'notYetKnown':
+      return refuse(
+        'Waiting',
+        'Settling',
+        `It is gone; whether the store still hears from ${label} is not known yet.`,
+        sign.at,
+      );
+    case 'unsupported': {
+      if (isConfusable(target, judgement)) {
+        const cure = `write ${id} into spec.decommission if it is gone for good`;
+        return refuse(
+          'Blocked',
+          'StillAlive',
+          `Another member has the name of ${label}, so nobody knows which is dead: ${cure}.`,
+        );
+      }
+      if (pod !== undefined && facts.pods.get(pod) === 'absent') return undefined;
+      if (formerDisk) {
+        const message = `The leader ${speakerOf(leader.view)} does not tell whether it hears from ${label}.`;
+        return refuse('Blocked', 'StillAlive', message);
+      }
+      const message = `Neither its pod's name nor a sign of life of ${label} is known, so it cannot be called dead.`;
+      return refuse('Blocked', 'StillAlive', message);
+    }
+  }
+}
+
+/** Another member has its name, so that whose pod is gone is a guess, unless a person has said that this one is. */
+function isConfusable({ id, name, intent }: Target, { configuration }: Context['judgement']): boolean {
+  return intent !== 'open' && configuration.some((other) => other.name === name && other.id !== id);
+}
+
+/** Why the store would refuse any removal, and what a person does about it. */
+export const mayNotRemove = {
+  forbidden: ({ removalRight }: StoreTraits) =>
+    `The credentials are valid, but not allowed to remove members: give them ${removalRight}, or name others.`,
+  unsupported: ({
+    lacksRemoval = 'This version of the store has no endpoint to remove members: upgrade the store.',
+  }: StoreTraits) => lacksRemoval,
+} as const;
+
+/** A leader that q(n) live voters follow (judged in `cluster-state.ts`), that stays, and that would obey. */
+export function led(target: Target, context: Context): Refusal | undefined {
+  const { state, facts, traits } = context;
+  const { leader, problem } = state;
+  if (problem) return refuse('Blocked', problem.reason, problem.message);
+  if (leader && isTerminating(facts, leader.pod)) {
+    const message = `The leader ${speakerOf(leader.view)} is being stopped; its successor is awaited.`;
+    return refuse('Blocked', 'ViewsDisagree', message);
+  }
+  if (facts.mayRemove === 'forbidden') {
+    return refuse('Blocked', 'AdminForbidden', mayNotRemove.forbidden(traits));
+  }
+  if (facts.mayRemove === 'unsupported') {
+    return refuse('Blocked', 'StoreUnsupported', mayNotRemove.unsupported(traits));
+  }
+  return dataSafe(target, context);
+}
+
+/** The leader's configuration is committed and nobody contradicts. That q(n) live voters show it is part of being live. */
+export function agreement(_: Target, { state: { disagreement } }: Context): Refusal | undefined {
+  return disagreement && refuse('Blocked', disagreement.reason, disagreement.message);
+}
+
+export function quorumKept(target: Target, { judgement }: Context): Refusal | undefined {
+  const { id } = target;
+  const others = [...judgement.lasting].filter((live) => live !== id).length;
+  if (others >= judgement.quorum) return undefined;
+  const message = `Without ${labelOf(target)}, ${others} live voters that stay are left; ${judgement.quorum} are needed.`;
+  return refuse('Blocked', 'QuorumGuard', message);
+}
+
+/**
+ * Compares pods too: a decommissioned id may name the pod of the leader, which answers under another id. It could be
+ * removed through another leader only.
+ */
+export function notSelf(target: Target, { judgement: { leader: asked } }: Context): Refusal | undefined {
+  const { id, pod } = target;
+  if (asked?.view.memberId !== id && (pod === undefined || asked?.pod !== pod)) return undefined;
+  return refuse('Blocked', 'TargetIsLeader', `${labelOf(target)} is the leader, or names the pod that would be asked.`);
+}
+
+export function minVoters(target: Target, { judgement: { voters }, settings }: Context): Refusal | undefined {
+  const left = voters.length - 1;
+  if (target.kind !== 'voter' || left >= settings.minVoters) return undefined;
+  const message = `Without ${labelOf(target)}, ${left} voters are left; spec.removal.minVoters is ${settings.minVoters}.`;
+  return refuse('Blocked', 'MinVoters', message);
+}

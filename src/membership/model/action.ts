@@ -1,0 +1,113 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { FreshObservation } from './observation.ts';
+import type { RemovalRecord, SizeRecord } from './records.ts';
+import type { Grounds } from './grounds.ts';
+
+/** Every change that the operator can make to a store or a StatefulSet. A decision holds at most one. */
+export type Action = RemoveMember | AddLearner | PromoteLearner | TransferLeadership | Scale;
+
+export interface RemoveMember extends LeaderRequest {
+  readonly kind: 'RemoveMember';
+  readonly id: string;
+  /** The member's pod, which confirmation reads uncached. Undefined if its name is unknown. */
+  readonly pod: string | undefined;
+  readonly record: RemovalRecord;
+  readonly grounds: Grounds;
+}
+
+/** Adds the member of a pod as a learner, before the pod first starts. */
+export interface AddLearner extends LearnerChange {
+  readonly kind: 'AddLearner';
+  readonly peerUrl: string;
+}
+
+export interface PromoteLearner extends LearnerChange {
+  readonly kind: 'PromoteLearner';
+  readonly member: string;
+}
+
+/** Has no record: a repeated or late transfer costs no more than an election. */
+export interface TransferLeadership extends LeaderRequest {
+  readonly kind: 'TransferLeadership';
+  readonly to: string;
+}
+
+/** Changes the replicas of one StatefulSet by one. */
+export interface Scale extends Replicas {
+  readonly kind: 'Scale';
+  readonly from: number;
+  readonly record: SizeRecord;
+}
+
+export interface Replicas {
+  readonly set: string;
+  readonly to: number;
+  /** PVCs that a new pod could not start on. The step waits while any of them exists. */
+  readonly oldData?: OldClaims | undefined;
+}
+
+export interface OldClaims {
+  readonly claims: readonly string[];
+  /** What the user must do about them. */
+  readonly message: string;
+}
+
+interface LearnerChange extends LeaderRequest {
+  readonly pod: string;
+  /** The replicas of the StatefulSet, this pod included. */
+  readonly to: number;
+  readonly record: SizeRecord;
+}
+
+/** An action that is sent to the store's leader. */
+export interface LeaderRequest {
+  readonly leader: { readonly pod: string; readonly podUid: string; readonly memberId: string };
+  /** The scaling step that this action is part of. A dry run of it must pass first. */
+  readonly preflight?: Replicas | undefined;
+}
+
+declare const confirmed: unique symbol;
+
+/** An action that was decided on uncached reads. The executor accepts nothing else. */
+export type Confirmed<A extends Action = Action> = A & {
+  readonly [confirmed]: true;
+  /** When the oldest of those reads began, in monotonic milliseconds. The fence counts from here. */
+  readonly firstReadAt: number;
+};
+
+export function confirm(action: Action, { firstReadAt, readings }: FreshObservation): Confirmed {
+  const oldest = Math.min(firstReadAt, ...readings.map(({ askedAt }) => askedAt));
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the brand exists for the compiler only
+  return { ...action, firstReadAt: oldest } as Confirmed;
+}
+
+/** An action without its evidence: enough to confirm it. */
+export interface Intent {
+  /** Equal for two decisions that make the same change. */
+  readonly key: string;
+  /** A pod to read uncached although its StatefulSet may not want it. */
+  readonly pod?: string | undefined;
+}
+
+export function intentOf(action: Action): Intent {
+  switch (action.kind) {
+    case 'RemoveMember':
+      return intentToRemove(action);
+    case 'AddLearner':
+    case 'PromoteLearner':
+      return { key: `${action.kind} ${action.pod}` };
+    case 'TransferLeadership':
+      return { key: `${action.kind} ${action.leader.memberId} ${action.to}` };
+    case 'Scale':
+      return { key: `${action.kind} ${action.set} ${action.to}` };
+  }
+}
+
+export function intentToRemove({ id, pod }: Pick<RemoveMember, 'id' | 'pod'>): Intent {
+  return { key: `RemoveMember ${id}`, pod };
+}
+
+/** The status that must be stored before the action is executed. */
+export function withRecord(status: RaftClusterStatus, action: Exclude<Action, TransferLeadership>): RaftClusterStatus {
+  return action.kind === 'RemoveMember' ? { ...status, removal: action.record } : { ...status, scaling: action.record };
+}

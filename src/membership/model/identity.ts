@@ -1,0 +1,97 @@
+import { Recent } from '../../api/recent.ts';
+import type { Member } from './evidence.ts';
+import { podName } from './observation.ts';
+import type { Place } from './observation.ts';
+import type { MemberSet, Settings } from './settings.ts';
+
+const largestOrdinal = 2 ** 31 - 1;
+
+/** The name of the member that runs in the pod of `place`, as `template` gives it. */
+export function memberIdOf(template: string, { set, ordinal }: Place, namespace: string): string {
+  // What nearly every template is, and asked for many times over.
+  if (template === '{pod}') return podName(set, ordinal);
+  return withNames(template, set, namespace).replaceAll('{ordinal}', String(ordinal));
+}
+
+function withNames(template: string, set: string, namespace: string): string {
+  return template
+    .replaceAll('{pod}', `${set}-{ordinal}`)
+    .replaceAll('{statefulSet}', set)
+    .replaceAll('{namespace}', namespace);
+}
+
+/** The places of the spec's sets to which a member's name maps, by exact comparison with what the templates give. */
+export function placesOf(name: string, settings: Settings): readonly Place[] {
+  const known = placesKnown.get(settings, () => new Recent(mostNames));
+  return known.get(name, () =>
+    settings.targets.map((target) => readOwn(target, name, settings.namespace)).filter((place) => place !== undefined),
+  );
+}
+
+/** Every round asks the same few names, many times over. */
+const placesKnown = new Recent<Settings, Recent<string, readonly Place[]>>(500);
+const mostNames = 200;
+
+/** The place of this set whose member has that name. */
+function readOwn({ set, template }: MemberSet, name: string, namespace: string): Place | undefined {
+  const start = template === '{pod}' ? set.length + 1 : withNames(template, set, namespace).indexOf('{ordinal}');
+  const digits = name.slice(start, start + 10).replace(/\D.*$/, '');
+  // A digit of the template may follow those of the ordinal.
+  for (let { length } = digits; length > 0; length--) {
+    const place = { set, ordinal: Number(digits.slice(0, length)) };
+    if (place.ordinal <= largestOrdinal && memberIdOf(template, place, namespace) === name) return place;
+  }
+  return undefined;
+}
+
+/** The only place to which a member's name maps, if it is one. */
+export function placeOf(name: string, settings: Settings): Place | undefined {
+  const places = placesOf(name, settings);
+  return places.length === 1 ? places[0] : undefined;
+}
+
+/**
+ * The places that the name of a decommissioned member may mean: those of the spec's sets; if there is none, those that the templates
+ * give when they are read without regard to their own set, which may be outside the spec and need not exist.
+ */
+export function namedPlaces(name: string, settings: Settings): readonly Place[] {
+  const own = placesOf(name, settings);
+  if (own.length > 0) return own;
+  const anywhere = settings.targets.flatMap(({ template }) => readTemplate(template, name, settings.namespace) ?? []);
+  return [...new Map(anywhere.map((place) => [podName(place.set, place.ordinal), place])).values()];
+}
+
+/** What `template` must have been given to yield `text`. */
+function readTemplate(template: string, text: string, namespace: string): Place | undefined {
+  const found = new RegExp(patternOf(template, namespace)).exec(text)?.groups;
+  if (found?.['set'] === undefined) return undefined;
+  const place = { set: found['set'], ordinal: Number(found['ordinal']) };
+  const isExact = place.ordinal <= largestOrdinal && memberIdOf(template, place, namespace) === text;
+  return isExact ? place : undefined;
+}
+
+/** A placeholder that appears again must stand for the same text. */
+function patternOf(template: string, namespace: string): string {
+  const parts = template.replaceAll('{pod}', '{statefulSet}-{ordinal}').split(/(\{[a-zA-Z]+\})/);
+  const body = parts.map((part, index) => {
+    const isRepeated = parts.indexOf(part) < index;
+    switch (part) {
+      case '{statefulSet}':
+        return isRepeated ? '\\k<set>' : '(?<set>[a-z0-9][-a-z0-9]{0,51})';
+      case '{ordinal}':
+        return isRepeated ? '\\k<ordinal>' : '(?<ordinal>0|[1-9][0-9]{0,9})';
+      case '{namespace}':
+        return RegExp.escape(namespace);
+      default:
+        return RegExp.escape(part);
+    }
+  });
+  return `^${body.join('')}$`;
+}
+
+/** The pod of the spec's sets that a member's address names by its first DNS label, if it names one. */
+export function podInAddress(member: Pick<Member, 'address'>, settings: Settings): string | undefined {
+  const label = /^[^.:/[\]]+/.exec(member.address)?.[0] ?? '';
+  const set = /^(.+)-(?:0|[1-9]\d*)$/.exec(label)?.[1];
+  return set !== undefined && settings.targets.some((target) => target.set === set) ? label : undefined;
+}

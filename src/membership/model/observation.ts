@@ -1,0 +1,202 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { Reading } from './evidence.ts';
+import type { Settings } from './settings.ts';
+
+/**
+ * Everything that one decision rests on, as plain data. A cached one tells whether there is anything to do; only a fresh
+ * one, made of uncached reads, may lead to a removal: `decide` returns an order to remove for that type alone.
+ */
+export type Observation = CachedObservation | FreshObservation;
+
+export interface CachedObservation extends Facts {
+  readonly freshness: 'cached';
+}
+
+export interface FreshObservation extends Facts {
+  readonly freshness: 'fresh';
+  /** It rests on its own reads alone. */
+  readonly isCalm?: false;
+  /** When the first of its reads began, monotonic milliseconds: the fence counts from here. */
+  readonly firstReadAt: number;
+}
+
+export interface Facts {
+  readonly cluster: ClusterFacts;
+  /** The other RaftClusters of the namespace. */
+  readonly rivals: readonly Rival[];
+  /** Every set of `setsOfInterest`, by name. Without an entry nothing is known of it. */
+  readonly sets: ReadonlyMap<string, SetFacts | 'absent'>;
+  /** Every pod of the sets and of `podsOfInterest`, by name. `absent` is a 404 for that name; without an entry nothing is known. */
+  readonly pods: ReadonlyMap<string, PodFacts | 'absent'>;
+  /** The answers of one admin round, in the order in which they arrived. */
+  readonly readings: readonly Reading[];
+  /**
+   * All was well at the last look, and nothing has happened since: what the status tells of the leader counts as one of the
+   * reads of a commit proof.
+   */
+  readonly isCalm?: boolean;
+  /** What some pods have for disks, where the spec asks for lost ones to be noticed. */
+  readonly disks?: DiskFacts | undefined;
+  /** Whether the credentials may remove, as far as it was asked. */
+  readonly mayRemove: 'allowed' | 'forbidden' | 'unsupported' | 'unknown';
+}
+
+export interface DiskFacts {
+  /** By pod name; without an entry nothing is known. */
+  readonly pods: ReadonlyMap<string, PodDisk | UnknownDisk>;
+  /** UIDs of the volumes that were looked for and exist no more: a 404 for the name, or one for other storage has it. */
+  readonly gone: ReadonlySet<string>;
+}
+
+/** The PersistentVolumes of a pod, which outlive it. */
+export interface PodDisk {
+  readonly podUid: string;
+  readonly volumes: readonly Volume[];
+  /**
+   * Why they may hold data, for people; undefined: they were made empty for this pod, and no member can have lived on them for
+   * long that nobody has seen.
+   */
+  readonly doubt?: string | undefined;
+}
+
+export interface UnknownDisk {
+  /** Why nobody knows, for people. */
+  readonly unknown: string;
+  /** Until a person changes something: the operator may not look, say. */
+  readonly isLasting?: boolean;
+}
+
+export type Volume = RememberedDisk['volumes'][number];
+
+/** On what a member was last seen alive. */
+export type RememberedDisk = NonNullable<RaftClusterStatus['disks']>[number];
+
+export interface ClusterFacts {
+  readonly name: string;
+  readonly uid: string;
+  readonly generation: number;
+  /** Wall time, RFC 3339. */
+  readonly createdAt: string;
+  readonly deleting: boolean;
+  /** What somebody who asks for a look at once wants to see in the status afterwards. */
+  readonly requestedAt?: string | undefined;
+  readonly settings: Settings | InvalidSettings;
+  readonly status: RaftClusterStatus;
+}
+
+export interface InvalidSettings {
+  /** Names the field and the cure. */
+  readonly invalid: string;
+}
+
+export interface Rival {
+  readonly name: string;
+  readonly createdAt: string;
+  readonly sets: readonly string[];
+}
+
+export interface SetFacts {
+  readonly name: string;
+  readonly uid: string;
+  readonly generation: number;
+  readonly observedGeneration: number;
+  readonly deleting: boolean;
+  readonly replicas: number;
+  readonly start: number;
+  /** Pods that exist, condemned and Terminating ones included. */
+  readonly statusReplicas: number;
+  /** Pods that a rolling update may have down at once, while there are old ones to take. */
+  readonly rolling: number;
+  /** So many of its first pods a rolling update leaves as they are. */
+  readonly partition: number;
+  /** The revision that its newest template is; undefined: nobody has said yet. */
+  readonly revision: string | undefined;
+  /** Names of its volume claim templates: a pod's claim is called by one of them and the pod. */
+  readonly claims: readonly string[];
+  /** Which pods are its own, as a label selector in text. */
+  readonly selector: string;
+  /** Never a fact for a removal. */
+  readonly release?: Release | undefined;
+}
+
+/** A write of a set by a tool that does the same again with its next release. */
+export interface Release {
+  readonly manager: string;
+  /** Wall time, RFC 3339. */
+  readonly at: string;
+  /** The set has its size from it. */
+  readonly isOfSize: boolean;
+}
+
+export interface PodFacts {
+  readonly name: string;
+  readonly uid: string;
+  /** UID of the StatefulSet that controls it. */
+  readonly ownerUid: string | null;
+  readonly terminating: boolean;
+  readonly ip: string | null;
+  /** The revision of the template that it was made from. */
+  readonly revision: string | undefined;
+  /** A container of it has been started again and again, and ended soon each time. Never a fact for a removal. */
+  readonly endsSoon?: boolean;
+  /** The newest run of its only container; undefined: it has several, or none has begun. Never a fact for a removal. */
+  readonly run?: Run | undefined;
+}
+
+/** From the start of a container to its end. */
+export interface Run {
+  /** By its node's clock, milliseconds: to be compared with other runs of the pod only. */
+  readonly startedAt: number;
+  readonly hasEnded: boolean;
+}
+
+/** What the rule must know about a store, apart from its answers. Times in milliseconds. */
+export interface StoreTraits {
+  /** How often the stamps of its records move on (`lastHeard`); `null`: it has none. */
+  readonly heartbeatInterval: number | null;
+  /** The longest that a removal may still take effect after its request was given up. */
+  readonly longestAct: number;
+  /** Whether its other records may keep a member that is gone from the configuration, and another removal cleans them. */
+  readonly leavesRecords: boolean;
+  /** Whether a node that was removed can take part again on its old data. False: until that is deleted it ends by itself, or runs on without a vote. */
+  readonly rejoins: boolean;
+  /** A live member that is removed ends by itself, and does nothing more: its vote may go before its pod. */
+  readonly endsWhenRemoved?: boolean;
+  /** Who is to join can be given a place without a vote before its first start, and the vote once it runs. */
+  readonly admits?: boolean;
+  /** Only for a store whose removal can destroy data: whether this version is known to leave the data alone. */
+  readonly removalKeepsData?: (version: string) => boolean;
+  /** What credentials need to remove members, to complete "give them …". */
+  readonly removalRight: string;
+  /** Why it may have no endpoint to remove members, and the cure, as a sentence. Absent: its version is too old. */
+  readonly lacksRemoval?: string;
+  /**
+   * How a person gives the place of the member with this id to a new one, in whole sentences: for stores in which an id
+   * belongs to a disk and cannot return without it. Absent: whoever comes back with an empty disk is taken in again.
+   */
+  readonly lostDisk?: (id: string) => string;
+  /** The same of one whose pod has joined as another member beside it, and runs. */
+  readonly replaced?: (id: string) => string;
+  /** And how this pod, with an empty disk, becomes a member again once the old one is out. */
+  readonly joinsAnew?: (pod: string) => string;
+}
+
+/** A place that a StatefulSet may fill: W and o of the rule. */
+export interface Place {
+  readonly set: string;
+  readonly ordinal: number;
+}
+
+export function inRange(set: SetFacts, ordinal: number): boolean {
+  return ordinal >= set.start && ordinal < set.start + set.replicas;
+}
+
+/** Whether its StatefulSet wants the pod of this place. One that is being deleted wants none, whatever its spec says. */
+export function isWanted(place: Place | undefined, { sets }: Pick<Facts, 'sets'>): boolean {
+  const set = place && sets.get(place.set);
+  return place !== undefined && typeof set === 'object' && !set.deleting && inRange(set, place.ordinal);
+}
+
+export function podName(set: string, ordinal: number): string {
+  return `${set}-${ordinal}`;
+}

@@ -1,0 +1,10 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+
+/** The removal in flight. It is written before the request is sent. */
+export type RemovalRecord = NonNullable<RaftClusterStatus['removal']>;
+
+/** A removal whose outcome has been verified. */
+export type Finished = NonNullable<RaftClusterStatus['removals']>[number];
+
+/** The last scaling step. It tells the operator's own change of replicas from that of another actor. */
+export type SizeRecord = NonNullable<RaftClusterStatus['scaling']>;

@@ -1,0 +1,79 @@
+import { parseDuration } from '../../api/duration.ts';
+import type { RaftClusterSpec } from '../../api/raftcluster.ts';
+import { Recent } from '../../api/recent.ts';
+import { protectedOrdinals } from '../../api/spec.ts';
+
+/** The spec as the rule uses it: durations in milliseconds, defaults resolved. */
+export interface Settings {
+  readonly namespace: string;
+  /** In the order of the spec. */
+  readonly targets: readonly MemberSet[];
+  readonly decommission: readonly string[];
+  readonly suspend: boolean;
+  readonly automatic: boolean;
+  readonly delay: number;
+  /** Whether a member goes whose pod is wanted, once its disk is proven to be lost. */
+  readonly removesLostDisks: boolean;
+  readonly minVoters: number;
+  /** The size that one of them is to have; undefined: sizes are left to others. */
+  readonly size: Size | undefined;
+  /** Whether a scale-down that could cost the quorum is refused, as far as the spec tells. */
+  readonly isGuarded: boolean;
+  readonly maxPerHour: number;
+  readonly removeTimeout: number;
+  readonly pollInterval: number;
+}
+
+/** One StatefulSet whose pods are members. */
+export interface MemberSet {
+  readonly set: string;
+  /** How a pod's member id is formed. */
+  readonly template: string;
+  readonly protectedOrdinals: ReadonlySet<number>;
+}
+
+/** How many pods a StatefulSet of the spec is to have. */
+export interface Size {
+  readonly set: string;
+  readonly replicas: number;
+  /** Whether a pod whose member was removed stays out of the store; undefined: nobody has said. */
+  readonly removedMembersStayOut?: boolean | undefined;
+  /** The operator gives each new pod its place in the store. */
+  readonly addsMembers?: boolean | undefined;
+}
+
+/** Of one spec the same settings each time, so that what is worked out with them can be kept. */
+const known = new Recent<RaftClusterSpec, Settings>(500);
+
+export function settingsOf(namespace: string, spec: RaftClusterSpec): Settings {
+  const settings = known.get(spec, () => readSpec(namespace, spec));
+  return settings.namespace === namespace ? settings : readSpec(namespace, spec);
+}
+
+function readSpec(namespace: string, spec: RaftClusterSpec): Settings {
+  return {
+    namespace,
+    targets: spec.members.map((member, index) => ({
+      set: member.statefulSet,
+      template: member.memberId,
+      protectedOrdinals: new Set(protectedOrdinals(spec, index)),
+    })),
+    decommission: spec.decommission,
+    suspend: spec.suspend,
+    automatic: spec.removal.mode === 'Automatic',
+    delay: parseDuration(spec.removal.delay),
+    removesLostDisks: spec.removal.lostDisks === 'Remove',
+    minVoters: spec.removal.minVoters,
+    size: sizeIn(spec),
+    isGuarded: spec.scaleDownGuard === 'Enforce',
+    maxPerHour: spec.removal.maxPerHour,
+    removeTimeout: parseDuration(spec.admin.removeTimeout),
+    pollInterval: parseDuration(spec.admin.pollInterval),
+  };
+}
+
+function sizeIn({ replicas, scaling, members: [only] }: RaftClusterSpec): Size | undefined {
+  const set = scaling?.statefulSet ?? only?.statefulSet;
+  if (replicas === undefined || set === undefined) return undefined;
+  return { set, replicas, removedMembersStayOut: scaling?.removedMembersStayOut, addsMembers: scaling?.addMembers };
+}

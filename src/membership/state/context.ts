@@ -1,0 +1,25 @@
+import type { ClusterState } from '../views/cluster-state.ts';
+import type { Judgement } from '../views/judgement.ts';
+import type { Memory } from './memory.ts';
+import type { Moment } from '../model/moment.ts';
+import type { Facts, StoreTraits } from '../model/observation.ts';
+import type { RecordLife } from './record-life.ts';
+import type { Settings } from '../model/settings.ts';
+import type { Trust } from './trust.ts';
+
+/** Everything that a clause may look at, apart from the member in question. */
+export interface Context {
+  readonly facts: Facts;
+  readonly settings: Settings;
+  readonly judgement: Judgement;
+  readonly state: ClusterState;
+  readonly trust: ReadonlyMap<string, Trust>;
+  /** How the removal that status records stands. */
+  readonly life: RecordLife;
+  /** Whether a removal is in flight, or about to be begun by this pass. */
+  readonly inFlight: boolean;
+  /** As of this observation. */
+  readonly memory: Memory;
+  readonly now: Moment;
+  readonly traits: StoreTraits;
+}

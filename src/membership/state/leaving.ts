@@ -1,0 +1,54 @@
+import { podName } from '../model/observation.ts';
+import type { Facts, SetFacts } from '../model/observation.ts';
+import type { Settings, Size } from '../model/settings.ts';
+import type { Finished, SizeRecord } from '../model/records.ts';
+
+/**
+ * The last pod of a set whose member the operator took out before it: it goes next, and nobody waits for it to come back.
+ * That is so while a smaller size is wanted, and where pods come only with a place that the operator gives them.
+ */
+export function leavingPod(
+  facts: Pick<Facts, 'cluster' | 'sets'>,
+  settings: Pick<Settings, 'size'>,
+): string | undefined {
+  return takenVote(facts, settings)?.pod;
+}
+
+/** The removal of its member. */
+export function takenVote(
+  { cluster, sets }: Pick<Facts, 'cluster' | 'sets'>,
+  { size }: Pick<Settings, 'size'>,
+): Finished | undefined {
+  const set = size && sets.get(size.set);
+  if (!size || typeof set !== 'object' || (size.replicas >= set.replicas && size.addsMembers !== true))
+    return undefined;
+  const pod = podName(set.name, set.start + set.replicas - 1);
+  return cluster.status.removals?.findLast((removal) => removal.planned && removal.pod === pod);
+}
+
+/** The sets as they are to be once `spec.replicas` is reached, where that takes pods away. */
+export function setsAfterwards({ sets }: Pick<Facts, 'sets'>, { size }: Pick<Settings, 'size'>): Facts['sets'] {
+  const set = size && sets.get(size.set);
+  if (!size || typeof set !== 'object') return sets;
+  return new Map([...sets, [set.name, { ...set, replicas: Math.min(set.replicas, size.replicas) }]]);
+}
+
+/**
+ * Whether this is the pod that the last step took away, and a person still wants it gone. Nobody but the operator did that,
+ * so nobody can think better of it meanwhile.
+ */
+export function isTakenByUs(
+  set: SetFacts,
+  ordinal: number | undefined,
+  size: Size | undefined,
+  record?: SizeRecord,
+): boolean {
+  return (
+    record?.from === set.replicas + 1 &&
+    size?.set === set.name &&
+    record.uid === set.uid &&
+    record.replicas === set.replicas &&
+    size.replicas <= set.replicas &&
+    ordinal === set.start + set.replicas
+  );
+}

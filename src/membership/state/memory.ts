@@ -1,0 +1,88 @@
+import type { Flight } from './record-life.ts';
+import type { Heard } from './sign-of-life.ts';
+import type { AbsenceTimers } from './absence-timers.ts';
+import type { Intent } from '../model/action.ts';
+
+/**
+ * What the operator keeps between the decisions about one RaftCluster: in memory only, bound to its UID, all times
+ * monotonic milliseconds. Losing it (a restart, another leader) costs time, never safety.
+ */
+export interface Memory {
+  readonly uid: string;
+  /** Nothing is sent before: a removal that a predecessor sent may still take effect. */
+  readonly quietUntil: number;
+  readonly absenceTimers: AbsenceTimers;
+  readonly heard: Heard | undefined;
+  /** Nodes that claim leadership with a term that is not the highest: since when, by `claimKey`. */
+  readonly lesserClaims: ReadonlyMap<string, number>;
+  /** By member id. */
+  readonly failures: ReadonlyMap<string, Failure>;
+  readonly flight: Flight | undefined;
+  /** Why the last step towards the wanted size was refused, to how many pods it led, and until when it is not tried again. */
+  readonly refusedStep?:
+    | { readonly message: string; readonly to: number; readonly until: number; readonly isLasting?: boolean }
+    | undefined;
+  /** The last admission that was asked for, and when nothing of it can take effect any more; `isOver`: that is known already. */
+  readonly admission?: { readonly startedAt: string; readonly until: number; readonly isOver: boolean } | undefined;
+  /** Members that have a place without a vote and have never run: since when this process has seen that, by id. */
+  readonly awaited: ReadonlyMap<string, number>;
+  /** The pod whose vote went before it, and when the newest run of its only container began then, by its node's clock. */
+  readonly watched?: { readonly podUid: string; readonly startedAt: number | undefined } | undefined;
+  /** The last leader that was asked to hand over, and when. */
+  readonly handOver?: { readonly from: string; readonly at: number } | undefined;
+  /** Since when something has been looking wrong, which is looked at more often than the poll. */
+  readonly unsettled: Trouble | undefined;
+  /** Who is next, as far as the last decision could tell. Never a fact for a removal. */
+  readonly upcoming: Upcoming | undefined;
+}
+
+/** Whom cached reads will suggest at `at`, monotonic milliseconds, if nothing but time changes until then. */
+export interface Upcoming {
+  readonly intent: Intent;
+  readonly at: number;
+  /** The member whose removal is begun before; undefined: nobody's. */
+  readonly after: string | undefined;
+}
+
+/** What looks wrong, and since when exactly that. */
+export interface Trouble {
+  readonly what: string;
+  readonly since: number;
+}
+
+/** `quiet`: how long nothing may be sent, milliseconds (removal rule §4: a RaftCluster without status waits). */
+export function newMemory(uid: string, now: number, quiet: number): Memory {
+  return {
+    uid,
+    quietUntil: now + quiet,
+    absenceTimers: new Map(),
+    heard: undefined,
+    lesserClaims: new Map(),
+    failures: new Map(),
+    awaited: new Map(),
+    flight: undefined,
+    unsettled: undefined,
+    upcoming: undefined,
+  };
+}
+
+/** The removals of a member that were proven not to have happened, since the last that did. */
+export interface Failure {
+  readonly count: number;
+  readonly firstAt: number;
+  /** The member is no candidate before this moment. */
+  readonly backoffUntil: number;
+  /** `startedAt` of the last one, so that none is counted twice. */
+  readonly startedAt: string;
+}
+
+const shortestBackoff = 20_000;
+const longestBackoff = 300_000;
+
+/** A member's failures after one more removal was proven not to have happened. Exponential to five minutes. */
+export function failAgain(before: Failure | undefined, startedAt: string, now: number): Failure {
+  if (before?.startedAt === startedAt) return before;
+  const count = (before?.count ?? 0) + 1;
+  const backoff = Math.min(shortestBackoff * 2 ** (count - 1), longestBackoff);
+  return { count, firstAt: before?.firstAt ?? now, backoffUntil: now + backoff, startedAt };
+}

@@ -1,0 +1,204 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { StartOver } from '../../../src/controller/start-over.ts';
+import { KubeError } from '../../../src/kube/kube-error.ts';
+import { pod, raftCluster, statefulSet } from '../fakes/objects.ts';
+import { World } from '../fakes/world.ts';
+
+const startOver = expect.any(StartOver);
+
+const sizeOf = (world: World) => (world.kube.peek('statefulsets', 'arc')['spec'] as { replicas: number }).replicas;
+const condition = (world: World) => world.status().conditions?.find(({ type }) => type === 'Scaled');
+
+/** Runs `action` in the moment before the StatefulSet is scaled. */
+function beforeScale(world: World, action: () => Promise<void> | void): void {
+  world.kube.before = async ({ resource }) => {
+    if (resource === 'statefulsets/scale') await action();
+  };
+}
+
+test('a pod goes once the status says so, by the StatefulSet as it was read afresh', async () => {
+  const world = World.healthy({ replicas: 3 });
+  beforeScale(world, () => expect(world.status().scaling).toMatchObject({ from: 5, replicas: 4, wanted: 3 }));
+  await world.pass();
+  expect(sizeOf(world)).toBe(4);
+  const calls = world.kube.calls.map(({ verb, resource }) => `${verb} ${resource}`);
+  expect(calls.slice(-4)).toEqual([
+    'get raftclusters',
+    'get statefulsets',
+    'update raftclusters',
+    'update statefulsets/scale',
+  ]);
+  expect(world.reasons).toEqual(['Healthy', 'ScalingDown']);
+});
+
+test('nobody is scaled while no size is wanted', async () => {
+  const world = World.healthy();
+  await world.pass();
+  expect(world.kube.count('update', 'statefulsets/scale')).toBe(0);
+  expect(world.status()).not.toHaveProperty('scaling');
+});
+
+test('the whole way down: the vote of the pod goes soon after the pod, and then it is over', async () => {
+  const world = World.healthy({ replicas: 4 });
+  await world.pass();
+  world.scale(4);
+  expect(await world.pass()).toBe(5000);
+  await world.clock.advance(5000);
+  await world.pass();
+  expect(world.store.sent).toEqual(['arc-4']);
+  await world.pass();
+  await world.pass();
+  expect(condition(world)?.reason).toBe('SizeReached');
+  expect(world.reasons).toEqual(['Healthy', 'ScalingDown', 'Settling', 'RemovingVoter', 'Removed', 'SizeReached']);
+});
+
+describe('nothing is scaled when the caches say yes, but', () => {
+  test.each<[string, (world: World) => void]>([
+    ['the StatefulSet has another size', (world) => world.apply(statefulSet({ replicas: 6, generation: 2 }))],
+    [
+      'the wish is another',
+      (world) => world.apply(raftCluster({ spec: { replicas: 6 }, metadata: { generation: 2 } })),
+    ],
+  ])('%s: the pass starts over', async (_, change) => {
+    const world = World.healthy({ replicas: 3 });
+    world.blind = true;
+    change(world);
+    await expect(world.pass()).rejects.toEqual(startOver);
+    expect(world.kube.count('update', 'statefulsets/scale')).toBe(0);
+  });
+
+  test('somebody changes the StatefulSet in the last moment', async () => {
+    const world = World.healthy({ replicas: 3 });
+    beforeScale(world, () => void world.kube.put(statefulSet({ replicas: 7, generation: 2 })));
+    await expect(world.pass()).rejects.toEqual(startOver);
+    expect(sizeOf(world)).toBe(7);
+  });
+
+  test('the reads have grown old', async () => {
+    const world = World.healthy({ replicas: 3 });
+    world.kube.written = async () => world.clock.sleep(3001);
+    await expect(world.pass()).rejects.toEqual(startOver);
+    expect(sizeOf(world)).toBe(5);
+  });
+
+  test('another replica leads by then', async () => {
+    const world = World.healthy({ replicas: 3 });
+    world.kube.written = () => void (world.leading = false);
+    await expect(world.pass()).rejects.toEqual(startOver);
+    expect(sizeOf(world)).toBe(5);
+  });
+
+  test('the CRD is older, and has no place for the record', async () => {
+    const world = World.healthy({ replicas: 3 });
+    world.kube.prunes = 'scaling';
+    await expect(world.pass()).rejects.toMatchObject({
+      message: expect.stringMatching(/status\.scaling was not kept/),
+    });
+    expect(sizeOf(world)).toBe(5);
+  });
+});
+
+describe('a refusal of the API server', () => {
+  test.each([
+    ['of the permission', 'forbidden', 'cannot update resource "statefulsets/scale"', /install config\/rbac-scaling/],
+    ['by a policy', 'invalid', 'RaftCluster arc: the floor is 5', /Blocked.*: RaftCluster arc: the floor is 5/],
+  ] as const)('%s is told, and asked again after a while', async (_, code, message, expected) => {
+    const world = World.healthy({ replicas: 3 });
+    beforeScale(world, () => {
+      throw new KubeError(code, message);
+    });
+    await world.pass();
+    await world.pass();
+    expect(`${condition(world)?.reason}: ${condition(world)?.message}`).toMatch(expected);
+    expect(world.kube.count('update', 'statefulsets/scale')).toBe(1);
+    world.kube.before = undefined;
+    await world.clock.advance(10_000);
+    await world.pass();
+    expect(sizeOf(world)).toBe(4);
+  });
+
+  test('that says nothing is an error like any other', async () => {
+    const world = World.healthy({ replicas: 3 });
+    beforeScale(world, () => {
+      throw new KubeError('unavailable', 'gone');
+    });
+    await expect(world.pass()).rejects.toMatchObject({ code: 'unavailable' });
+    beforeScale(world, () => {
+      throw new TypeError('a mistake');
+    });
+    await expect(world.pass()).rejects.toEqual(expect.any(TypeError));
+  });
+});
+
+describe('a store that takes no removed member in again', () => {
+  const world = (): World => {
+    const made = World.healthy({ replicas: 6 });
+    made.store.traits.rejoins = false;
+    const set = statefulSet();
+    made.apply({ ...set, spec: { replicas: 5, volumeClaimTemplates: [{ metadata: { name: 'data' } }] } });
+    return made;
+  };
+
+  test('gets no pod that would find old data', async () => {
+    const etcd = world();
+    etcd.kube.put({ kind: 'PersistentVolumeClaim', metadata: { name: 'data-arc-5', resourceVersion: '1', uid: 'x' } });
+    await etcd.pass();
+    await etcd.pass();
+    expect(condition(etcd)?.message).toMatch(/arc-5 would find .* delete PersistentVolumeClaim data-arc-5\.$/);
+    expect(sizeOf(etcd)).toBe(5);
+    etcd.kube.remove('persistentvolumeclaims', 'data-arc-5');
+    await etcd.clock.advance(10_000);
+    await etcd.pass();
+    expect(sizeOf(etcd)).toBe(6);
+  });
+
+  test('says which permission it lacks to look for it', async () => {
+    const etcd = world();
+    etcd.kube.before = ({ resource }) => {
+      if (resource === 'persistentvolumeclaims') throw new KubeError('forbidden', 'cannot get resource "x"');
+    };
+    await etcd.pass();
+    await etcd.pass();
+    expect(condition(etcd)?.message).toMatch(/install config\/rbac-scaling/);
+    expect(sizeOf(etcd)).toBe(5);
+  });
+
+  test('waits while nobody knows whether there is any', async () => {
+    const etcd = world();
+    etcd.kube.before = ({ resource }) => {
+      if (resource === 'persistentvolumeclaims') throw new KubeError('unavailable', 'gone');
+    };
+    await expect(etcd.pass()).rejects.toMatchObject({ code: 'unavailable' });
+    expect(sizeOf(etcd)).toBe(5);
+  });
+});
+
+test('people hear of what kept a step back in the last moment', async () => {
+  const world = World.healthy({ replicas: 3 });
+  const asked = new Map<string, number>();
+  world.store.reading = (id) => {
+    asked.set(id, (asked.get(id) ?? 0) + 1);
+    const isLate = /[12]$/.test(id) && (asked.get(id) ?? 0) > 1;
+    return isLate ? { kind: 'failed', failure: 'timeout', message: 'none' } : undefined;
+  };
+  await world.pass();
+  expect(sizeOf(world)).toBe(5);
+  expect(world.status().liveVoters).toBe(3);
+});
+
+test('a step whose answer was lost is not taken twice', async () => {
+  const world = World.healthy({ replicas: 3 });
+  beforeScale(world, () => {
+    world.apply(statefulSet({ replicas: 4, generation: 2 }));
+    throw new KubeError('timeout', 'no answer');
+  });
+  await expect(world.pass()).rejects.toMatchObject({ code: 'timeout' });
+  world.kube.before = undefined;
+  await world.pass();
+  expect(world.status().scaling).toMatchObject({ from: 5, replicas: 4, finishedAt: expect.any(String) });
+  expect(sizeOf(world)).toBe(4);
+  world.apply(pod('arc-4', { deletionTimestamp: '2027-01-01T00:00:00Z' }));
+  await world.pass();
+  expect(sizeOf(world)).toBe(4);
+});

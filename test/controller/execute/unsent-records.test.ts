@@ -1,0 +1,32 @@
+import { expect, test } from '@jest/globals';
+
+import { UnsentRecords } from '../../../src/controller/execute/unsent-records.ts';
+
+const record = (startedAt: string, holder = 'me') => ({ holder, startedAt });
+
+test('knows the records of one RaftCluster, as long as that is the same one', () => {
+  const records = new UnsentRecords();
+  records.add('store/arc', 'first', record('then'));
+  expect(records.has('store/arc', 'first', record('then'))).toBe(true);
+  expect(records.has('store/arc', 'first', record('later'))).toBe(false);
+  expect(records.has('store/other', 'first', record('then'))).toBe(false);
+  expect(records.has('store/arc', 'second', record('then'))).toBe(false);
+  records.delete('store/arc', 'second', record('then'));
+  expect(records.has('store/arc', 'first', record('then'))).toBe(true);
+  records.delete('store/arc', 'first', record('then'));
+  expect(records.has('store/arc', 'first', record('then'))).toBe(false);
+});
+
+test('keeps the newest sixteen', () => {
+  const records = new UnsentRecords();
+  for (let second = 0; second <= 16; second++) records.add('store/arc', 'uid', record(String(second)));
+  expect(records.has('store/arc', 'uid', record('0'))).toBe(false);
+  for (let second = 1; second <= 16; second++)
+    expect(records.has('store/arc', 'uid', record(String(second)))).toBe(true);
+});
+
+test('takes none of another operator for its own, though both began in one millisecond', () => {
+  const records = new UnsentRecords();
+  records.add('store/arc', 'uid', record('then'));
+  expect(records.has('store/arc', 'uid', record('then', 'another'))).toBe(false);
+});

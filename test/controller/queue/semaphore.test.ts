@@ -1,0 +1,55 @@
+import { expect, test } from '@jest/globals';
+
+import { Semaphore } from '../../../src/controller/queue/semaphore.ts';
+import { ManualClock } from '../../kube/manual-clock.ts';
+
+/** A turnstile of two places, and work that ends when it is told to. */
+function crowd() {
+  const clock = new ManualClock();
+  const semaphore = new Semaphore(clock, 2, 3000);
+  const begun: string[] = [];
+  const enter = (name: string) => {
+    const { promise, resolve, reject } = Promise.withResolvers<string>();
+    const work = semaphore.run(async () => {
+      begun.push(name);
+      return promise;
+    });
+    return { work, resolve, reject };
+  };
+  return { clock, begun, enter };
+}
+
+test('lets in as many as there are places, and the others in the order in which they came', async () => {
+  const { begun, enter } = crowd();
+  const [first, second, third, fourth] = ['first', 'second', 'third', 'fourth'].map(enter);
+  expect(begun).toEqual(['first', 'second']);
+  second?.resolve('done');
+  await expect(second?.work).resolves.toBe('done');
+  expect(begun).toEqual(['first', 'second', 'third']);
+  first?.reject(new Error('failed'));
+  await expect(first?.work).rejects.toThrow('failed');
+  expect(begun).toEqual(['first', 'second', 'third', 'fourth']);
+  third?.resolve('');
+  fourth?.resolve('');
+  await Promise.all([third?.work, fourth?.work]);
+  enter('fifth');
+  enter('sixth');
+  enter('seventh');
+  expect(begun.slice(4)).toEqual(['fifth', 'sixth']);
+});
+
+test('who hangs holds up the others for a while only, and its place is given away once', async () => {
+  const { clock, begun, enter } = crowd();
+  const [hanging, other] = ['hanging', 'other', 'next', 'last'].map(enter);
+  other?.resolve('');
+  await other?.work;
+  expect(begun).toEqual(['hanging', 'other', 'next']);
+  await clock.advance(2999);
+  expect(begun).toHaveLength(3);
+  await clock.advance(1);
+  expect(begun).toEqual(['hanging', 'other', 'next', 'last']);
+  enter('later');
+  hanging?.resolve('');
+  await hanging?.work;
+  expect(begun).toEqual(['hanging', 'other', 'next', 'last', 'later']);
+});

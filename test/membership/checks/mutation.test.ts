@@ -1,0 +1,43 @@
+import { afterEach, describe, expect, test } from '@jest/globals';
+
+import { clauses } from '../../../src/membership/checks/removal-checks.ts';
+import type { Clause } from '../../../src/membership/checks/removal-checks.ts';
+import { removed } from './row.ts';
+import { rowsOf } from './rows.ts';
+
+/** The table itself, writable: a clause is deleted by taking it out. */
+const table = clauses as unknown as (readonly [string, Clause])[];
+const whole = [...table];
+
+afterEach(() => {
+  table.splice(0, table.length, ...whole);
+});
+
+/**
+ * Without one of these, something else still prevents the removal: another check, an absence timer that does not start, or
+ * the planner, which needs a committed configuration.
+ */
+const doublyGuarded: ReadonlySet<string> = new Set(['outOfRange', 'diskGone', 'diskNew', 'podGone', 'agreement']);
+
+const proofs = ['compared', 'vouched'] as const;
+
+describe.each(proofs.flatMap((proof) => clauses.map(([name]) => ({ name, proof }))))(
+  'without clause $name, $proof',
+  ({ name, proof }) => {
+    const rows = rowsOf(name, proof);
+
+    const outcomes = () => {
+      table.splice(0, table.length, ...whole.filter(([each]) => each !== name));
+      return rows.map(({ given, member }) => given().verdictOn(member));
+    };
+
+    test('at least one of its rows comes out otherwise', () => {
+      expect(outcomes()).not.toEqual(rows.map(({ expected }) => expected));
+    });
+
+    test('somebody who must stay would be removed, unless another wall stands behind it', () => {
+      const wrong = outcomes().some((outcome, index) => outcome === removed && rows[index]?.expected !== removed);
+      expect(wrong).toBe(!doublyGuarded.has(name));
+    });
+  },
+);

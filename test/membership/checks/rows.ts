@@ -1,0 +1,36 @@
+import { clauses } from '../../../src/membership/checks/removal-checks.ts';
+import { provenBy } from '../proof.ts';
+import type { Proof } from '../proof.ts';
+import { diskRows } from './disk-rows.ts';
+import { identityRows } from './identity-rows.ts';
+import { kubernetesRows } from './kubernetes-rows.ts';
+import { paceRows } from './pace-rows.ts';
+import { removed } from './row.ts';
+import type { Case, Cases, ClauseName } from './row.ts';
+import { storeRows } from './store-rows.ts';
+
+const table: Cases<ClauseName> = { ...identityRows, ...kubernetesRows, ...diskRows, ...storeRows, ...paceRows };
+
+// Types are not looked at when tests run, and rows that nobody asks for would be green.
+const listed: ReadonlySet<string> = new Set(clauses.map(([name]) => name));
+const strays = Object.keys(table).filter((name) => !listed.has(name));
+if (strays.length > 0)
+  throw new Error(`rows for ${strays.join(', ')}, which clauses.ts does not list: nothing runs them`);
+
+/** The rows of one clause: some in which it holds, and one for each way in which it fails. */
+export function rowsOf(clause: ClauseName, proof: Proof) {
+  if (!(clause in table)) throw new Error(`clauses.ts lists ${clause}, for which there are no rows`);
+  return table[clause].map(([name, expected, given, member = 'arc-4']: Case) => ({
+    name,
+    expected: typeof expected === 'string' ? expected : expected[proof],
+    given: () => provenBy(proof, given),
+    member,
+  }));
+}
+
+/** Everything that clauses say of a member that stays: `Waiting Settling`; of one clause, or of all. */
+export function refusals(...names: readonly ClauseName[]): ReadonlySet<string> {
+  const rows = (names.length > 0 ? names : clauses.map(([name]) => name)).flatMap((name) => table[name]);
+  const outcomes = rows.flatMap(([, expected]) => (typeof expected === 'string' ? expected : Object.values(expected)));
+  return new Set(outcomes.filter((outcome) => outcome !== removed));
+}

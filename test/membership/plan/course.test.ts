@@ -1,0 +1,293 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { cluster } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
+
+/** As many voters as the set has pods; the spec wants `replicas`. */
+function wanting(replicas: number, pods = 5): Cluster {
+  return cluster()
+    .set('arc', { replicas: pods, statusReplicas: pods, selector: 'app=arc' })
+    .voters(pods)
+    .spec({ replicas });
+}
+
+const condition = ({ status }: Cluster) => status.conditions?.find(({ type }) => type === 'Scaled');
+
+/** What one more pass says of the size. */
+function said(world: Cluster): string {
+  world.pass();
+  const { status, reason, message } = condition(world) ?? {};
+  return `${status} ${reason}: ${message}`;
+}
+
+/** Takes the step that is allowed now, as the operator does, and lets Kubernetes follow. */
+function walk(world: Cluster): string | undefined {
+  const { step } = world.pass();
+  if (!step) return undefined;
+  world.status = { ...world.status, scaling: step.record };
+  world.scale('arc', step.to).event('arc', { statusReplicas: step.to });
+  return `${step.from}→${step.to}`;
+}
+
+test('a size is left to others while the spec names none', () => {
+  const world = cluster().set('arc').voters(3);
+  const { step, status } = world.pass();
+  expect([step, condition(world), status.scaling, status.selector, status.replicas]).toEqual(Array(5).fill(undefined));
+});
+
+describe('on the way down', () => {
+  test('one pod goes, and the next once its vote is gone, after 5 s in place of the settling delay', () => {
+    const world = wanting(3);
+    expect(said(world)).toBe('False ScalingDown: StatefulSet arc goes from 5 to 3 pods, one at a time: to 4 now.');
+    expect(walk(world)).toBe('5→4');
+    expect(world.pass().removal).toBeUndefined();
+    expect(world.after(300).verdictOn('arc-4')).toBe('Waiting Settling');
+    expect(world.status.members?.at(-1)?.message).toMatch(/settles for 5 s/);
+    expect(world.after(10_100).verdictOn('arc-4')).toBe('Removing RemovingVoter, to be removed');
+    expect(world.status.scaling).toMatchObject({ from: 5, replicas: 4, wanted: 3, finishedAt: expect.any(String) });
+    expect(walk(world)).toBeUndefined();
+    expect(said(world)).toMatch(/^False ScalingWaits: .* It waits: arc-4 is still a member: /);
+    expect(said(world.notMember('arc-4'))).toMatch(/What the store still keeps of arc-4 is cleaned up first\.$/);
+    expect(walk(world.keepsNoRecords())).toBe('4→3');
+    world.notMember('arc-3');
+    expect(said(world)).toBe('True SizeReached: StatefulSet arc has 3 pods, each a live member.');
+    expect(world.status).toMatchObject({ replicas: 3, selector: 'app=arc' });
+  });
+
+  test('whom a person took away settles as ever', () => {
+    const world = wanting(3, 4);
+    world.pass();
+    world.scale('arc', 3);
+    world.pass();
+    expect(world.after(300).verdictOn('arc-3')).toBe('Waiting Settling');
+  });
+
+  test('whom our step took settles after all, if somebody had it back meanwhile', () => {
+    const world = wanting(4);
+    walk(world);
+    world.pass();
+    expect(said(world.scale('arc', 5))).toMatch(/^False ScalingOverruled/);
+    world.scale('arc', 4).pass();
+    world.after(300).pass();
+    expect(world.after(10_100).verdictOn('arc-4')).toBe('Waiting Settling');
+  });
+
+  test('a person who wants the pod back is waited for', () => {
+    const world = wanting(3);
+    walk(world);
+    world.spec({ replicas: 5 }).pass();
+    expect(world.after(300).verdictOn('arc-4')).toBe('Waiting Settling');
+  });
+
+  test('of two voters none is taken: the other could not take its vote', () => {
+    expect(said(wanting(1, 2))).toMatch(/^False ScalingBlocked: .* It cannot go on: Of two voters none can be spared/);
+  });
+
+  test('nobody goes who may not', () => {
+    const protects = wanting(3).set('arc', { protectedOrdinals: [4] });
+    expect(said(protects)).toMatch(/ScalingBlocked: .* arc-4 is protected/);
+    expect(said(wanting(3).spec({ removal: { minVoters: 5 } }))).toMatch(/ScalingBlocked: .*minVoters is 5/);
+    expect(said(wanting(3).spec({ removal: { minVoters: 6 } }))).toMatch(
+      /ScalingBlocked: .*There are 5 voters; .* is 6/,
+    );
+    expect(said(wanting(3).spec({ removal: { mode: 'Observe' } }))).toMatch(/ScalingBlocked: .*mode is Observe/);
+  });
+
+  test('nobody goes for a RaftCluster that is being deleted', () => {
+    const world = wanting(3).facts({ deleting: true });
+    expect(said(world)).toMatch(/ScalingBlocked: .* The RaftCluster is being deleted/);
+    expect(world.pass().step).toBeUndefined();
+  });
+
+  test('nobody goes whose vote would have to wait for the hourly budget', () => {
+    const startedAt = '2027-01-31T11:30:00Z';
+    const one = { member: 'x', startedAt, finishedAt: startedAt, result: 'Removed' as const, answer: '', evidence: '' };
+    const spent = wanting(3).spec({ removal: { maxPerHour: 1 } });
+    spent.status = { ...spent.status, removals: [one] };
+    expect(said(spent)).toMatch(/ScalingWaits: .* It waits: 1 removals of voters were sent in the last hour/);
+    expect(spent.pass().wakeAt).toBeLessThanOrEqual(spent.monotonic + 1_800_000);
+  });
+
+  test('nobody goes while too few voters are live', () => {
+    expect(said(wanting(3).hangs('arc-1', 'arc-2'))).toMatch(/ScalingWaits: .* Too few voters are live for one to go/);
+    expect(walk(wanting(3).hangs('arc-1'))).toBe('5→4');
+  });
+
+  test('a pod that is no member, or has no vote, goes at any time', () => {
+    expect(walk(wanting(3, 4).notMember('arc-3'))).toBe('4→3');
+    expect(walk(wanting(1, 2).member('arc-1', 'Nonvoter'))).toBe('2→1');
+  });
+});
+
+describe('on the way up', () => {
+  test('each pod is a live member before the next', () => {
+    const world = wanting(3, 1);
+    expect(walk(world)).toBe('1→2');
+    expect(walk(world)).toBeUndefined();
+    expect(said(world)).toMatch(/It waits: arc-1 is no live member yet\. clustering is off$/);
+    world.voters(2);
+    expect(walk(world)).toBe('2→3');
+    expect(said(world)).toMatch(/^False ScalingWaits: StatefulSet arc wants 3 pods\. arc-2 is no live member yet/);
+    expect(said(world.voters(3))).toMatch(/^True SizeReached/);
+  });
+
+  test('nobody joins where one more that does not come up would cost the quorum', () => {
+    const world = wanting(4, 3).member('elsewhere').member('other');
+    expect(said(world)).toMatch(/It waits: Too few voters are live for another one to join/);
+  });
+
+  test('a store that takes no removed member in again wants to know of old data', () => {
+    const world = wanting(4, 3).set('arc', { claims: ['data'] });
+    const { traits, holder } = world.environment;
+    world.environment = { holder, traits: { ...traits, rejoins: false } };
+    expect(world.pass().step?.oldData?.message).toMatch(/keep a copy/);
+    const { claims, message } = world.pass().step?.oldData ?? {};
+    expect([claims, message]).toEqual([
+      ['data-arc-3'],
+      expect.stringMatching(/keep a copy, then delete .*data-arc-3\./),
+    ]);
+    const removed = { member: 'x', startedAt: '2027-01-01T00:00:00Z', finishedAt: '2027-01-01T00:00:00Z' };
+    const removals = [{ ...removed, result: 'Removed' as const, answer: '200', evidence: 'absent', pod: 'arc-3' }];
+    world.status = { ...world.status, removals };
+    expect(world.pass().step?.oldData?.message).toMatch(/could not start on it: delete PersistentVolumeClaim/);
+  });
+
+  test('a wanted pod that is gone is waited for', () => {
+    expect(said(wanting(4, 3).pod('arc-2', 'absent').hangs('arc-2'))).toMatch(/arc-2 is no live member yet\.$/);
+  });
+});
+
+describe('no step is taken', () => {
+  test.each<[string, (world: Cluster) => Cluster, RegExp]>([
+    ['without a leader', (world) => world.leader(undefined), /leader/],
+    [
+      'while voters disagree',
+      (world) => world.answers('arc-1', { term: 6n }).answers('arc-2', { term: 6n }).answers('arc-3', { term: 6n }),
+      /./,
+    ],
+    [
+      'while nobody can know what an operator before this one has sent',
+      (world) => {
+        world.pass();
+        world.memory = { ...world.memory, quietUntil: world.monotonic + 1000 };
+        return world;
+      },
+      /It waits: /,
+    ],
+    ['while a set rolls', (world) => world.event('arc', { rolling: 1 }), /arc does not stand still yet/],
+    ['while a set shrinks', (world) => world.event('arc', { statusReplicas: 6 }), /arc does not stand still yet/],
+    ['before its controller has seen the newest spec', (world) => world.event('arc', { generation: 2 }), /stand still/],
+    ['for a set that is being deleted', (world) => world.event('arc', { deleting: true }), /is being deleted/],
+    [
+      'beside an older RaftCluster of the same set',
+      (world) => world.facts({ rivals: [{ name: 'aaa', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
+      /older RaftCluster aaa/,
+    ],
+  ])('%s', (_, change, expected) => {
+    const world = change(wanting(4));
+    expect(world.pass().step).toBeUndefined();
+    expect(condition(world)?.message).toMatch(expected);
+  });
+
+  test('for a set that does not exist', () => {
+    const world = wanting(4);
+    world.pass();
+    world.missing('arc').pass();
+    expect(condition(world)).toMatchObject({ status: 'Unknown', message: expect.stringMatching(/does not exist/) });
+    expect(world.status).toMatchObject({ replicas: 5, selector: 'app=arc', scaling: { replicas: 5 } });
+  });
+
+  test('while a member may have lost its disk', () => {
+    const world = wanting(4).pod('arc-2', { endsSoon: true }).hangs('arc-2');
+    const { traits, holder } = world.environment;
+    world.environment = { holder, traits: { ...traits, lostDisk: () => 'How it gets its vote back.' } };
+    expect(said(world)).toMatch(/arc-2 may have lost its disk/);
+  });
+
+  test('for a while after the API server refused one, and then again', () => {
+    const world = wanting(4);
+    world.pass();
+    const until = world.monotonic + 10_000;
+    world.memory = { ...world.memory, refusedStep: { message: 'The operator may not change sizes.', to: 4, until } };
+    const { step, wakeAt } = world.pass();
+    expect([step, wakeAt]).toEqual([undefined, until]);
+    expect(condition(world)).toMatchObject({
+      reason: 'ScalingBlocked',
+      message: expect.stringMatching(/may not change sizes/),
+    });
+    expect(walk(world.after(10_000))).toBe('5→4');
+    world.memory = { ...world.memory, refusedStep: { message: 'It would find old data.', to: 5, until: Infinity } };
+    expect(said(world)).not.toMatch(/old data/);
+  });
+});
+
+describe('a size that somebody else gives', () => {
+  const overruled = () => {
+    const world = wanting(3, 3);
+    world.pass();
+    return world.event('arc', { replicas: 5, statusReplicas: 5, generation: 2, observedGeneration: 2 }).voters(5);
+  };
+
+  test('is left as it is, and told', () => {
+    const world = overruled();
+    expect(world.pass().step).toBeUndefined();
+    expect(condition(world)?.message).toMatch(
+      /^Somebody else gave StatefulSet arc 5 replicas, while spec.replicas is 3; .* kubectl scale raft\/arc -n db --replicas=5/,
+    );
+    const types = world.status.conditions?.map(({ type, status, reason }) => `${type} ${status} ${reason}`);
+    expect(types).toContain('Stalled True ScalingOverruled');
+    expect(types).toContain('Ready True ScalingOverruled');
+  });
+
+  test('is taken for the start once the wish is another, or a person asks', () => {
+    expect(walk(overruled().spec({ replicas: 4 }))).toBe('5→4');
+    const asked = overruled();
+    asked.pass();
+    expect(walk(asked.asks('now'))).toBe('5→4');
+  });
+
+  test('is no such thing where it is the one that is wanted', () => {
+    const world = wanting(3);
+    world.pass();
+    world.event('arc', { replicas: 3, statusReplicas: 3, generation: 2, observedGeneration: 2 });
+    world.notMember('arc-3').notMember('arc-4');
+    expect(said(world)).toMatch(/^True SizeReached/);
+  });
+
+  test('is told from a step of ours that has not happened yet', () => {
+    const world = wanting(3);
+    const { step } = world.pass();
+    world.status = { ...world.status, ...(step && { scaling: step.record }) };
+    expect(walk(world)).toBe('5→4');
+  });
+});
+
+test('one pod is a size, too, and of a set that does not exist nobody is expected', () => {
+  expect(said(wanting(1, 1))).toBe('True SizeReached: StatefulSet arc has 1 pod, each a live member.');
+  const world = cluster().set('arc', { statusReplicas: 3 }).set('reader').voters(3).missing('reader');
+  expect(said(world.spec({ replicas: 3, scaling: { statefulSet: 'arc' } }))).toMatch(/^True SizeReached/);
+});
+
+test('a selector that no status can hold keeps nothing else out of it', () => {
+  expect(
+    wanting(3, 3)
+      .set('arc', { selector: 'x'.repeat(4097) })
+      .pass().status,
+  ).toMatchObject({ selector: '', voters: 3 });
+});
+
+test('nobody knows where a spec that is not valid leads', () => {
+  const world = wanting(3);
+  world.pass();
+  expect(said(world.facts({ invalid: 'spec.replicas: is no size' }))).toMatch(/^Unknown InvalidSpec/);
+});
+
+test('of several sets the spec says which', () => {
+  const world = cluster()
+    .set('writer', { replicas: 3, statusReplicas: 3 })
+    .set('reader', { replicas: 3, statusReplicas: 3 });
+  world.voters(3);
+  for (const ordinal of [0, 1, 2]) world.member(`reader-${ordinal}`, 'Nonvoter');
+  world.spec({ replicas: 1, scaling: { statefulSet: 'reader' } });
+  expect(world.pass().step).toMatchObject({ set: 'reader', from: 3, to: 2 });
+});

@@ -1,0 +1,240 @@
+import { describe, expect, test } from '@jest/globals';
+
+import type { Member } from '../../../src/membership/model/evidence.ts';
+import type { Cluster } from '../cluster.ts';
+import { lower, said, takeVote, wanting } from './expelling.ts';
+
+const urlOf = (pod: string) => `http://${pod}.etcd:2380`;
+
+/** `pods` voters of etcd whose start scripts add nobody; the spec wants `replicas`, and the operator adds the members. */
+function adding(replicas: number, pods = 3): Cluster {
+  const world = wanting(replicas, pods, { addMembers: true });
+  const { traits, holder } = world.environment;
+  world.environment = { holder, traits: { ...traits, admits: true } };
+  world.configuration = world.configuration.map((member) => ({ ...member, peerUrl: urlOf(member.name) }));
+  return world;
+}
+
+/** A place without a vote, for a pod that has yet to start. */
+function place(world: Cluster, name: string, more: Partial<Member> = {}): Cluster {
+  world.member(name, 'Nonvoter').hangs(name);
+  return change(world, name, { neverRan: true, peerUrl: urlOf(name), ...more });
+}
+
+function change(world: Cluster, name: string, more: Partial<Member>): Cluster {
+  world.configuration = world.configuration.map((member) => (member.name === name ? { ...member, ...more } : member));
+  return world;
+}
+
+/** It runs, and has the log. */
+const starts = (world: Cluster, name: string) => change(world.answers(name, {}), name, { neverRan: false });
+
+/** What the next pass would do. */
+function next(world: Cluster): string | undefined {
+  const { learner, step, removal } = world.pass();
+  if (learner) return `${learner.kind === 'AddLearner' ? 'announcement' : 'promotion'} of ${learner.pod}`;
+  if (removal) return `removal of ${Buffer.from(removal.id, 'hex').toString()}`;
+  return step && `${step.from}→${step.to}`;
+}
+
+/** Writes the record that the next pass wants, as the operator does before it asks. */
+function begin(world: Cluster): Cluster {
+  const { learner, step } = world.pass();
+  const scaling = learner?.record ?? step?.record;
+  if (scaling) world.status = { ...world.status, scaling };
+  return step ? world.scale('arc', step.to).event('arc', { statusReplicas: step.to }) : world;
+}
+
+test('a pod gets its place, comes, and gets its vote; then the next one does', () => {
+  const world = adding(5);
+  const { learner } = world.pass();
+  expect(learner).toMatchObject({
+    pod: 'arc-3',
+    peerUrl: urlOf('arc-3'),
+    leader: { pod: 'arc-0' },
+    preflight: { to: 4 },
+  });
+  expect(said(world)).toBe(
+    'False ScalingUp: StatefulSet arc is to have 5 pods, each with a vote: arc-3 gets its place now.',
+  );
+  expect(next(place(begin(world), 'arc-3'))).toBe('3→4');
+  expect(world.status.scaling?.admission).toBeUndefined();
+  expect(world.after(300).verdictOn('arc-3')).toBe('Waiting Settling');
+  expect(world.status.members?.at(-1)?.message).toMatch(/has yet to come; it keeps its place for 60 s/);
+  expect(next(begin(world))).toBeUndefined();
+  expect(said(world)).toMatch(/It waits: arc-3 \(.*\) has a place without a vote, and is to start\.$/);
+  expect(next(starts(world, 'arc-3'))).toBe('promotion of arc-3');
+  expect(said(world)).toMatch(/arc-3 gets its vote now\.$/);
+  begin(world).member('arc-3');
+  change(world, 'arc-3', { peerUrl: urlOf('arc-3') });
+  expect(next(world)).toBe('announcement of arc-4');
+});
+
+test('the last one gets its vote, too, before the size is reached', () => {
+  const world = starts(place(adding(4, 4).notMember('arc-3'), 'arc-3'), 'arc-3');
+  expect(next(world)).toBe('promotion of arc-3');
+  expect(said(begin(world).member('arc-3'))).toMatch(/^True SizeReached/);
+});
+
+describe('a leader whose history does not count yet', () => {
+  const older = (world: Cluster): Cluster => {
+    world.status = { ...world.status, term: '99' };
+    return world;
+  };
+
+  test('takes in the pods for want of which it does not', () => {
+    const world = older(adding(3, 3).notMember('arc-2'));
+    expect(next(world)).toBe('announcement of arc-2');
+    begin(world);
+    expect(next(starts(place(older(world), 'arc-2'), 'arc-2'))).toBe('promotion of arc-2');
+  });
+
+  test('gets none that was not wanted before, and loses none', () => {
+    expect(next(older(adding(5, 4)).hangs('arc-3'))).toBeUndefined();
+    expect(next(older(adding(2, 4)).hangs('arc-3'))).toBeUndefined();
+    const stuck = place(older(adding(4, 4).notMember('arc-3')), 'arc-3');
+    stuck.pass();
+    expect(next(stuck.after(601_000))).toBeUndefined();
+    expect(said(stuck)).toMatch(/term 99 was reached before/);
+  });
+});
+
+describe('nobody gets a vote', () => {
+  test('who does not answer itself', () => {
+    expect(next(place(adding(2, 1).scale('arc', 2), 'arc-1', { neverRan: false }))).toBeUndefined();
+  });
+
+  test('while one more that fails would cost the quorum', () => {
+    const world = starts(place(adding(4, 4).notMember('arc-3'), 'arc-3'), 'arc-3').hangs('arc-1');
+    expect(next(world)).toBeUndefined();
+    expect(said(world)).toMatch(/Too few voters are live for another one to join/);
+  });
+
+  test('where others add the members', () => {
+    expect(next(adding(4).spec({ scaling: {} }))).toBe('3→4');
+    const world = adding(4);
+    const { holder, traits } = world.environment;
+    world.environment = { holder, traits: { ...traits, admits: false } };
+    expect(next(world)).toBe('3→4');
+  });
+});
+
+describe('what was asked for may still take effect', () => {
+  test('so nothing else is sent until it is seen, or can no more', () => {
+    const world = begin(adding(4));
+    expect(next(world)).toBeUndefined();
+    expect(said(world)).toMatch(/It waits: A new member is given its place, or its vote\.$/);
+    expect(next(world.after(17_000))).toBeUndefined();
+    expect(next(world.after(2000))).toBe('announcement of arc-3');
+  });
+
+  test('even if the record of it vanishes, and while nobody leads', () => {
+    const world = begin(adding(4));
+    world.pass();
+    world.status = { ...world.status, scaling: undefined };
+    expect(next(world)).toBeUndefined();
+    expect(next(begin(adding(4)).leader(undefined))).toBeUndefined();
+  });
+
+  test('a vote is seen by its suffrage', () => {
+    const world = begin(starts(place(adding(4, 4).notMember('arc-3'), 'arc-3'), 'arc-3'));
+    expect(next(world)).toBeUndefined();
+    expect(world.status.scaling?.admission).toMatchObject({ pod: 'arc-3', member: world.id('arc-3') });
+    world.member('arc-3').pass();
+    expect(world.status.scaling?.admission).toBeUndefined();
+  });
+});
+
+describe('a pod that never starts', () => {
+  const stuck = () => {
+    const world = place(
+      adding(4, 4)
+        .notMember('arc-3')
+        .set('arc', { claims: ['data'] }),
+      'arc-3',
+    );
+    world.pass();
+    return world;
+  };
+
+  test('loses its place after ten minutes, and comes anew', () => {
+    const world = stuck();
+    expect(next(world.after(599_000))).toBeUndefined();
+    expect(next(world.after(2000))).toBe('removal of arc-3');
+    expect(said(world)).toMatch(/arc-3 did not start, and its place is taken back\.$/);
+    takeVote(world, 'arc-3');
+    expect(said(world)).toMatch(/arc-3 did not start; its pod comes anew: to 3 now\.$/);
+    lower(world);
+    const { learner } = world.pass();
+    expect(learner).toMatchObject({
+      preflight: { oldData: { message: expect.stringMatching(/: delete .* data-arc-3\.$/) } },
+    });
+  });
+
+  test('keeps it where the time that others wrote down seems long ago', () => {
+    const world = stuck();
+    const long = '2020-01-01T00:00:00Z';
+    world.status = { ...world.status, members: world.status.members?.map((member) => ({ ...member, since: long })) };
+    expect(next(world)).toBeUndefined();
+  });
+
+  test('keeps it while nobody can tell who is a member', () => {
+    const world = stuck().after(599_000).leader(undefined);
+    world.pass();
+    expect(next(world.after(2000).leader('arc-0'))).toBe('removal of arc-3');
+  });
+
+  test('keeps it while nothing may be removed', () => {
+    const late = { removal: { mode: 'Observe' } };
+    expect(next(stuck().after(601_000).spec(late))).toBeUndefined();
+    const startedAt = '2027-01-31T12:00:00Z';
+    const one = { member: 'x', startedAt, finishedAt: startedAt, result: 'Removed' as const, answer: '', evidence: '' };
+    const spent = stuck()
+      .after(601_000)
+      .spec({ removal: { maxPerHour: 1 } });
+    spent.status = { ...spent.status, removals: [one] };
+    expect(said(spent)).toMatch(/1 removals were sent in the last hour/);
+  });
+
+  test('but has run keeps it for good: it comes back on its disk', () => {
+    expect(next(change(stuck(), 'arc-3', { neverRan: false }).after(601_000))).toBeUndefined();
+  });
+});
+
+test('a pod whose old member was taken out gets a new place, wherever it is, and keeps it until it starts', () => {
+  const world = adding(3).notMember('arc-1').hangs('arc-1');
+  expect(world.pass().learner).toMatchObject({ kind: 'AddLearner', pod: 'arc-1', to: 3 });
+  expect(next(place(world, 'arc-1').after(601_000))).toBeUndefined();
+  expect(next(starts(world.after(601_000), 'arc-1'))).toBe('promotion of arc-1');
+});
+
+test('a pod that somebody else has made gets its place as well', () => {
+  const world = adding(4, 4).notMember('arc-3').hangs('arc-3');
+  const { learner } = world.pass();
+  expect(learner).toMatchObject({ kind: 'AddLearner', pod: 'arc-3', to: 4 });
+  expect(learner).not.toHaveProperty('step');
+  expect(next(adding(4, 4).notMember('arc-3').hangs('arc-1'))).toBeUndefined();
+});
+
+test('the first pod of a set has nobody whose address it could have', () => {
+  const world = adding(1).foreignSet('other', { replicas: 3 }).set('more', { replicas: 0 });
+  world.spec({ scaling: { addMembers: true, statefulSet: 'more' } });
+  expect(said(world)).toMatch(/ScalingBlocked: .*peer URL of more-0 does not follow/);
+});
+
+test('a place that is there already is not asked for again, whoever holds it', () => {
+  expect(next(adding(4).member('arc-3'))).toBeUndefined();
+});
+
+test.each([
+  ['another port for one of them', 'http://arc-2.etcd:2390'],
+  ['an address', 'http://10.0.0.7:2380'],
+  ['none that is known', undefined],
+])('nobody is added where a peer URL does not follow from the others: %s', (_, peerUrl) => {
+  const world = adding(4).member('elsewhere');
+  world.configuration = world.configuration.map(({ peerUrl: own, ...member }) => {
+    const url = member.name === 'arc-2' ? peerUrl : own;
+    return { ...member, ...(url !== undefined && { peerUrl: url }) };
+  });
+  expect(said(world)).toMatch(/ScalingBlocked: .*peer URL of arc-3 does not follow/);
+});

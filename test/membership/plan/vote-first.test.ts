@@ -1,0 +1,176 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { decodeRaftCluster } from '../../../src/api/decode.ts';
+import type { Cluster } from '../cluster.ts';
+import { lower, next, said, takeVote, wanting } from './expelling.ts';
+
+describe('the vote of a live member goes before its pod', () => {
+  test('then the set is lowered, and the next pod follows at once', () => {
+    const world = wanting(3);
+    expect(said(world)).toBe(
+      'False ScalingDown: StatefulSet arc goes from 5 to 3 pods, one at a time: the vote of arc-4 goes first.',
+    );
+    expect(next(world)).toBe('vote of arc-4');
+    takeVote(world, 'arc-4');
+    expect(world.status.removals).toMatchObject([{ result: 'Removed', planned: true, pod: 'arc-4' }]);
+    expect(next(world)).toBe('5→4');
+    expect(next(lower(world))).toBe('vote of arc-3');
+    lower(takeVote(world, 'arc-3'));
+    expect(said(world)).toBe('True SizeReached: StatefulSet arc has 3 pods, each a live member.');
+  });
+
+  test('while it is under way nobody calls the member gone, and nobody waits for its pod', () => {
+    const world = wanting(4);
+    world.send();
+    world.after(50).pass();
+    expect(world.verdictOn('arc-4')).toBe('Removing RemovingVoter');
+    expect(world.status.members?.at(-1)?.message).toMatch(/is being verified/);
+    expect(world.status.conditions).toContainEqual(expect.objectContaining({ type: 'MembersInSync', status: 'True' }));
+    world.notMember('arc-4').hangs('arc-4').after(100).pass();
+    expect(world.status.absentees).toMatchObject([{ pod: 'arc-4', why: 'Leaving' }]);
+    expect(world.status.conditions).toContainEqual(expect.objectContaining({ type: 'MembersInSync', status: 'True' }));
+    expect(world.status.statefulSets).toMatchObject([{ replicas: 5, minSafeReplicas: 3 }]);
+  });
+
+  test('a version that knows nothing of it reads the record as that of any removal', () => {
+    const world = wanting(4);
+    world.send();
+    const { planned, ...known } = world.status.removal ?? {};
+    expect([planned, known]).toEqual([true, expect.objectContaining({ phase: 'Removing', attempts: 1 })]);
+    const metadata = {
+      name: 'arc',
+      namespace: 'db',
+      uid: 'a',
+      resourceVersion: '1',
+      generation: 1,
+      creationTimestamp: 'x',
+    };
+    const status = { ...world.status, removal: { ...world.status.removal, tomorrow: 1 } };
+    expect(decodeRaftCluster({ metadata, spec: {}, status }).status).toMatchObject({ removal: known });
+  });
+
+  test('who was removed and still answers for a moment tells nothing of the others', () => {
+    const world = wanting(4);
+    world.send();
+    const { removals: _, ...status } = world.status;
+    world.status = status;
+    world.notMember('arc-4').answers('arc-4', { name: '' }).after(100).pass();
+    world.pass();
+    expect(world.status.members?.map(({ reason }) => reason)).toEqual(Array(4).fill('InRange'));
+  });
+
+  test('of two members with its name the one that lives goes', () => {
+    const world = wanting(4).member('older');
+    world.configuration = world.configuration.map((member) =>
+      member.id === 'older' ? { ...member, name: 'arc-4' } : member,
+    );
+    expect(next(world)).toBe('vote of arc-4');
+  });
+
+  test('a person who wants the pod back learns what it needs', () => {
+    const world = takeVote(wanting(4).set('arc', { claims: ['data'] }), 'arc-4');
+    expect(said(world.spec({ replicas: 5 }))).toMatch(
+      /arc-4 is no live member yet\. A member that ran here was removed .*: delete PersistentVolumeClaim data-arc-4, then the pod/,
+    );
+  });
+
+  test('a rolling update that its pod would hold up does not hold it up', () => {
+    const world = takeVote(wanting(4), 'arc-4').event('arc', { rolling: 1 });
+    expect(next(world)).toBe('5→4');
+  });
+
+  test('the vote of a member that is not live goes after its pod, as ever', () => {
+    expect(next(wanting(4).hangs('arc-4'))).toBe('5→4');
+  });
+
+  test('no member without a vote is in its way', () => {
+    expect(next(wanting(2, 2).member('arc-2', 'Nonvoter').set('arc', { replicas: 3, statusReplicas: 3 }))).toBe(
+      'vote of arc-2',
+    );
+  });
+});
+
+describe('it stays', () => {
+  const spent = () => {
+    const world = wanting(4, 5).spec({ removal: { maxPerHour: 1 } });
+    const at = new Date(world.wall).toISOString();
+    const removal = {
+      member: 'x',
+      startedAt: at,
+      finishedAt: at,
+      result: 'Removed' as const,
+      answer: '',
+      evidence: '',
+    };
+    world.status = { removals: [removal] };
+    return world;
+  };
+
+  const misplaced = () => {
+    const world = wanting(4);
+    world.configuration = world.configuration.map((member) =>
+      member.name === 'arc-4' ? { ...member, address: 'arc-3.arc.db.svc:9200' } : member,
+    );
+    return world;
+  };
+
+  test.each<[string, Cluster, RegExp]>([
+    [
+      'while too few others are live',
+      wanting(2, 3).hangs('arc-1'),
+      /ScalingWaits: .* Too few voters are live for arc-2/,
+    ],
+    [
+      'where the credentials may not remove',
+      wanting(4).facts({ mayRemove: 'forbidden' }),
+      /ScalingBlocked: .* not allowed to remove members/,
+    ],
+    ['where its address is that of another pod', misplaced(), /ScalingBlocked: .* which is that of pod arc-3/],
+    [
+      'while the RaftCluster is being deleted',
+      wanting(4).facts({ deleting: true }),
+      /ScalingBlocked: .* is being deleted/,
+    ],
+    ['while the leader is being stopped', wanting(4).terminating('arc-0'), /ScalingWaits: .* is being stopped/],
+    ['once too many went within an hour', spent(), /ScalingWaits: .*maxPerHour is 1/],
+    ['where it is protected', wanting(4).set('arc', { protectedOrdinals: [4] }), /is protected/],
+  ])('%s', (_, world, expected) => {
+    expect(said(world)).toMatch(expected);
+    expect(world.pass().removal).toBeUndefined();
+  });
+
+  test('for a while after it stayed', () => {
+    const world = wanting(4);
+    world.pass();
+    const failure = { count: 1, firstAt: 0, startedAt: '', backoffUntil: world.now().monotonic + 20_000 };
+    world.memory = { ...world.memory, failures: new Map([[world.id('arc-4'), failure]]) };
+    expect(said(world)).toMatch(/ScalingWaits: .* A removal was sent once and proven not to have happened/);
+    expect(world.pass().wakeAt).toBeLessThanOrEqual(failure.backoffUntil);
+    expect(next(world.after(20_000))).toBe('vote of arc-4');
+  });
+
+  test('once it stayed twice: then the pod goes first', () => {
+    const world = wanting(4);
+    const at = new Date(world.wall).toISOString();
+    const tried = {
+      member: world.id('arc-4'),
+      planned: true,
+      startedAt: at,
+      finishedAt: at,
+      answer: '503',
+      evidence: '',
+    };
+    world.status = { removals: [{ ...tried, result: 'NotRemoved' }] };
+    expect(next(world)).toBe('vote of arc-4');
+    world.status = {
+      ...world.status,
+      removals: [
+        { ...tried, result: 'NotRemoved' },
+        { ...tried, result: 'NotRemoved' },
+      ],
+    };
+    expect(next(world)).toBe('5→4');
+    world.after(3_600_000);
+    expect(next(world)).toBe('vote of arc-4');
+  });
+});
