@@ -97,10 +97,10 @@ spec:
                     self.scaling.statefulSet)'
                   message: must be a StatefulSet listed in spec.members
                   fieldPath: .scaling.statefulSet
-                - rule: "!has(self.scaling) || !has(self.scaling.addMembers) || !self.scaling.addMembers || self.store.type == 'Etcd'"
+                - rule: "!has(self.scaling) || !has(self.scaling.addMembers) || !self.scaling.addMembers || self.store.type in ['Etcd']"
                   message: 'is only supported for Etcd: members of other stores join automatically'
                   fieldPath: .scaling.addMembers
-                - rule: self.store.type == 'Etcd' || !has(self.removal.lostDisks)
+                - rule: self.store.type in ['Etcd'] || !has(self.removal.lostDisks)
                   message: 'is only supported for Etcd: members of other stores rejoin automatically with an empty volume'
                   fieldPath: .removal.lostDisks
               properties:
@@ -333,9 +333,9 @@ spec:
                           x-kubernetes-int-or-string: true
                     username:
                       description:
-                        Username for passwordSecretRef. Defaults to root for etcd, _system_rqlite (the admin user of the rqlite
-                        Helm chart) for rqlite, and the username key of the same Secret for Weaviate. Removing members
-                        requires the root role in etcd, and the status and remove permissions in rqlite.
+                        Username for passwordSecretRef. Defaults to the admin user of the store (Etcd root, Rqlite _system_rqlite),
+                        otherwise to the username key of the same Secret. docs/stores/README.md lists the permissions
+                        that the user needs.
                       type: string
                       maxLength: 256
                       pattern: ^[!-~]+$

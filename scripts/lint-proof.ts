@@ -89,6 +89,7 @@ const folders: readonly Planted[] = [
   ['src/telemetry/x.ts', imports('../page/y.ts'), IMPORTS],
   ['src/controller/x.ts', imports('../operator.ts'), IMPORTS],
   ['src/telemetry/x.ts', imports('../kube/y.ts'), IMPORTS],
+  ['src/telemetry/x.ts', imports('../api/y.ts'), IMPORTS],
 ];
 
 const allowed: readonly Planted[] = [
@@ -98,6 +99,8 @@ const allowed: readonly Planted[] = [
   ['src/ports/x.ts', 'export const x = [new Date(), setTimeout, Math.random()];', undefined],
   ['src/ports/x.ts', imports('undici'), undefined],
   ['src/stores/arc/x.ts', typeImports('../../membership/y.ts'), undefined],
+  ['src/stores/x.ts', imports('../api/stores.ts'), undefined],
+  ['src/telemetry/x.ts', imports('../api/stores.ts'), undefined],
   ['src/kube/x.ts', typeImports('@kubernetes/client-node'), undefined],
   ['src/kube/kube-config.ts', imports('@kubernetes/client-node'), undefined],
   ['src/controller/x.ts', imports('../stores/y.ts'), undefined],

@@ -45,13 +45,7 @@ async function main(): Promise<void> {
   const operator = new Operator({
     client: new KubeClient(connection, createHttpClient, clock, metrics),
     createHttpClient,
-    drivers: {
-      Arc: drivers.Arc(),
-      Etcd: drivers.Etcd(),
-      Rqlite: drivers.Rqlite(),
-      OpenBao: drivers.OpenBao(),
-      Weaviate: drivers.Weaviate(),
-    },
+    drivers,
     clock,
     random: createRandom(),
     log,

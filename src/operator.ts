@@ -1,5 +1,5 @@
+import { perStore } from './api/stores.ts';
 import { AdminAccessCache } from './controller/admin/admin-access-cache.ts';
-import type { Drivers } from './controller/admin/admin-access-cache.ts';
 import type { CachedCluster } from './controller/observe/projections.ts';
 import { clusterSamples } from './controller/report/cluster-samples.ts';
 import { Caches } from './controller/observe/caches.ts';
@@ -31,6 +31,7 @@ import type { CreateHttpClient } from './ports/http.ts';
 import type { Log } from './ports/log.ts';
 import type { Metrics, Sampled } from './ports/metrics.ts';
 import type { Random } from './ports/random.ts';
+import type { Drivers } from './stores/drivers.ts';
 import { Executor } from './controller/execute/executor.ts';
 
 export interface OperatorOptions {
@@ -101,13 +102,7 @@ export class Operator {
       isBusy: () => queue.depth > many,
     });
     const clients = new TlsClients(options.createHttpClient);
-    const measured = {
-      Arc: measuredDriver('Arc', drivers.Arc, clock, metrics),
-      Etcd: measuredDriver('Etcd', drivers.Etcd, clock, metrics),
-      Rqlite: measuredDriver('Rqlite', drivers.Rqlite, clock, metrics),
-      OpenBao: measuredDriver('OpenBao', drivers.OpenBao, clock, metrics),
-      Weaviate: measuredDriver('Weaviate', drivers.Weaviate, clock, metrics),
-    };
+    const measured = perStore((type) => measuredDriver(type, drivers[type], clock, metrics));
     const accesses = new AdminAccessCache(client, clock, clients, measured);
     const statuses = new StatusStore({
       writer: new StatusWriter(client, raftClusters),

@@ -9,10 +9,11 @@ import { removal } from './spec/removal.ts';
 import { replicas, scaling } from './spec/size.ts';
 import { scaleDownGuard } from './spec/scale-down-guard.ts';
 import { withRules } from './schema/rule.ts';
+import { storesWith, storeTypes, type StoreType } from './stores.ts';
 
 const store = z
   .object({
-    type: withRules(z.enum(['Arc', 'Etcd', 'Rqlite', 'OpenBao', 'Weaviate']), {
+    type: withRules(z.enum(storeTypes), {
       cel: 'self == oldSelf',
       message: 'is immutable: delete and recreate the RaftCluster, which does not affect any member',
     }).meta({
@@ -20,6 +21,15 @@ const store = z
     }),
   })
   .meta({ description: 'The Raft-based system that runs in the pods.' });
+
+const tokenOnly = storesWith(({ auth }) => !auth.password);
+const passwordOnly = storesWith(({ auth }) => !auth.token);
+const admitting = storesWith(({ capabilities }) => capabilities.admits);
+const volumeBound = storesWith(({ capabilities }) => capabilities.idBoundToVolume);
+
+function typeIn(types: readonly StoreType[]): string {
+  return `self.store.type in [${types.map((type) => `'${type}'`).join(', ')}]`;
+}
 
 /** What a person asks for. The CRD, the types and docs/reference/api.md come from this schema. */
 export const raftClusterSpec = withRules(
@@ -50,17 +60,17 @@ export const raftClusterSpec = withRules(
       }),
   }),
   {
-    cel: "!(self.store.type in ['Arc', 'OpenBao']) || !has(self.admin.passwordSecretRef)",
-    message: 'is not supported for Arc and OpenBao, which authenticate with tokens: use tokenSecretRef',
+    cel: `!(${typeIn(tokenOnly)}) || !has(self.admin.passwordSecretRef)`,
+    message: `is not supported for ${tokenOnly.join(' and ')}, which authenticate with tokens: use tokenSecretRef`,
     holds: ({ store: { type }, admin: { passwordSecretRef } }) =>
-      (type !== 'Arc' && type !== 'OpenBao') || passwordSecretRef === undefined,
+      !tokenOnly.includes(type) || passwordSecretRef === undefined,
     field: 'admin.passwordSecretRef',
   },
   {
-    cel: "!(self.store.type in ['Rqlite', 'Weaviate']) || !has(self.admin.tokenSecretRef)",
-    message: 'is not supported for Rqlite and Weaviate, which authenticate with passwords: use passwordSecretRef',
+    cel: `!(${typeIn(passwordOnly)}) || !has(self.admin.tokenSecretRef)`,
+    message: `is not supported for ${passwordOnly.join(' and ')}, which authenticate with passwords: use passwordSecretRef`,
     holds: ({ store: { type }, admin: { tokenSecretRef } }) =>
-      (type !== 'Rqlite' && type !== 'Weaviate') || tokenSecretRef === undefined,
+      !passwordOnly.includes(type) || tokenSecretRef === undefined,
     field: 'admin.tokenSecretRef',
   },
   {
@@ -78,15 +88,15 @@ export const raftClusterSpec = withRules(
     field: 'scaling.statefulSet',
   },
   {
-    cel: "!has(self.scaling) || !has(self.scaling.addMembers) || !self.scaling.addMembers || self.store.type == 'Etcd'",
-    message: 'is only supported for Etcd: members of other stores join automatically',
-    holds: ({ store: { type }, scaling: about }) => about?.addMembers !== true || type === 'Etcd',
+    cel: `!has(self.scaling) || !has(self.scaling.addMembers) || !self.scaling.addMembers || ${typeIn(admitting)}`,
+    message: `is only supported for ${admitting.join(' and ')}: members of other stores join automatically`,
+    holds: ({ store: { type }, scaling: about }) => about?.addMembers !== true || admitting.includes(type),
     field: 'scaling.addMembers',
   },
   {
-    cel: "self.store.type == 'Etcd' || !has(self.removal.lostDisks)",
-    message: 'is only supported for Etcd: members of other stores rejoin automatically with an empty volume',
-    holds: ({ store: { type }, removal: { lostDisks } }) => type === 'Etcd' || lostDisks === undefined,
+    cel: `${typeIn(volumeBound)} || !has(self.removal.lostDisks)`,
+    message: `is only supported for ${volumeBound.join(' and ')}: members of other stores rejoin automatically with an empty volume`,
+    holds: ({ store: { type }, removal: { lostDisks } }) => volumeBound.includes(type) || lostDisks === undefined,
     field: 'removal.lostDisks',
   },
 ).meta({

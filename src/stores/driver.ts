@@ -9,10 +9,6 @@ import type { Session } from './session.ts';
  */
 export interface StoreDriver {
   readonly traits: StoreTraits;
-  /** Where the store's admin API listens if nobody says otherwise. */
-  readonly port: number;
-  /** Whose password it is if nobody says otherwise; absent: its Secret says so, or the store has no users. */
-  readonly username?: string;
   /**
    * Asks one node for its view. `closely`: somebody may have to be removed, so that a sign of life is worth a request more.
    * Never throws: what goes wrong is a `ReadResult`.

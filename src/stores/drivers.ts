@@ -1,3 +1,4 @@
+import type { StoreType } from '../api/stores.ts';
 import { createArcDriver } from './arc/arc-driver.ts';
 import type { StoreDriver } from './driver.ts';
 import { createEtcdDriver } from './etcd/etcd-driver.ts';
@@ -5,11 +6,13 @@ import { createOpenBaoDriver } from './openbao/openbao-driver.ts';
 import { createRqliteDriver } from './rqlite/rqlite-driver.ts';
 import { createWeaviateDriver } from './weaviate/weaviate-driver.ts';
 
-/** Every store the operator speaks to, by `spec.store.type`. Another store is another folder and another line here. */
-export const drivers = {
-  Arc: createArcDriver,
-  Etcd: createEtcdDriver,
-  Rqlite: createRqliteDriver,
-  OpenBao: createOpenBaoDriver,
-  Weaviate: createWeaviateDriver,
-} as const satisfies Readonly<Record<string, () => StoreDriver>>;
+export type Drivers = Readonly<Record<StoreType, StoreDriver>>;
+
+/** The driver for each row of `api/stores.ts`. */
+export const drivers: Drivers = {
+  Arc: createArcDriver(),
+  Etcd: createEtcdDriver(),
+  Rqlite: createRqliteDriver(),
+  OpenBao: createOpenBaoDriver(),
+  Weaviate: createWeaviateDriver(),
+};

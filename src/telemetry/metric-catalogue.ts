@@ -1,3 +1,5 @@
+import { storeTypes } from '../api/stores.ts';
+
 /** The labels of one series of a metric. */
 export type Series = Readonly<Record<string, string>>;
 
@@ -14,9 +16,6 @@ export interface Metric {
 const controller = ['controller'];
 const queue = ['name', 'controller'];
 const cluster = ['namespace', 'name'];
-
-/** Each `spec.store.type`. */
-const stores = ['Arc', 'Etcd', 'Rqlite', 'OpenBao', 'Weaviate'];
 
 const ofController = { controller: 'raftcluster' };
 const ofQueue = { name: 'raftcluster', ...ofController };
@@ -86,7 +85,7 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
     ['store', 'operation', 'result'],
     'Requests to admin APIs of stores.',
     // Removals are rare: the first one must not be missed.
-    stores.flatMap((store) =>
+    storeTypes.flatMap((store) =>
       ['removed', 'rejected', 'unknown'].map((result) => ({ store, operation: 'remove', result })),
     ),
   ),

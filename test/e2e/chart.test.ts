@@ -4,7 +4,6 @@ import { parse } from 'yaml';
 
 import { valuesIn } from '../../scripts/generate-chart.ts';
 import { helpText } from '../../src/options.ts';
-import { drivers } from '../../src/stores/drivers.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
 import { buildControlPlane } from '../testbed/control-plane/build.ts';
 import { RunFolder } from '../testbed/run-folder.ts';
@@ -199,11 +198,6 @@ test('the image runs the Node.js that the tests run on', () => {
   };
   const [, version] = /^ARG BUILD=.*\/node:([\d.]+)-/m.exec(read(`${chart}/../../Dockerfile`)) ?? [];
   expect(new Set(Object.values(optionalDependencies))).toEqual(new Set([version]));
-});
-
-test('the network policy lets the operator out to the ports that the stores have by default', () => {
-  const { networkPolicy } = parse(read(`${chart}/values.yaml`)) as { networkPolicy: { storePorts: unknown } };
-  expect(networkPolicy.storePorts).toEqual(Object.values(drivers).map((create) => create().port));
 });
 
 test('the PodMonitor finds the operator’s pods, and their port by its name, and keeps the labels of RaftClusters', async () => {

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { durationField } from '../schema/duration-field.ts';
 import { secretKeyName, secretName, serverName, username } from '../schema/names.ts';
 import { withRules } from '../schema/rule.ts';
+import { listByStore, storesWith } from '../stores.ts';
 
 const caSecretRef = z.object({
   name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }),
@@ -36,7 +37,7 @@ const connection = z.object({
     .meta({
       description:
         'Port of the admin API on each pod. The operator connects to pod IPs, never through a Service. Defaults ' +
-        'by store: Arc 8000, Etcd 2379, Rqlite 4001, OpenBao 8200, Weaviate 7001.',
+        `by store: ${listByStore(({ port }) => port)}.`,
     }),
   scheme: z
     .enum(['HTTP', 'HTTPS'])
@@ -66,14 +67,14 @@ const connection = z.object({
   }),
   username: username.optional().meta({
     description:
-      'Username for passwordSecretRef. Defaults to root for etcd, _system_rqlite (the admin user of the rqlite ' +
-      'Helm chart) for rqlite, and the username key of the same Secret for Weaviate. Removing members requires ' +
-      'the root role in etcd, and the status and remove permissions in rqlite.',
+      'Username for passwordSecretRef. Defaults to the admin user of the store ' +
+      `(${listByStore(({ auth }) => auth.username)}), otherwise to the username key of the same Secret. ` +
+      'docs/stores/README.md lists the permissions that the user needs.',
   }),
   passwordSecretRef: passwordSecretRef.optional().meta({
     description:
-      'Password for stores that authenticate users (Etcd, Rqlite, Weaviate). The password is only sent to pods ' +
-      'of the StatefulSets in spec.members.',
+      `Password for stores that authenticate users (${storesWith(({ auth }) => auth.password).join(', ')}). ` +
+      'The password is only sent to pods of the StatefulSets in spec.members.',
   }),
   requestTimeout: durationField('Timeout for a read request to one pod.', '5s', { from: '1s', to: '30s' }),
   removeTimeout: durationField(

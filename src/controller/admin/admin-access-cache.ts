@@ -1,12 +1,13 @@
 import { parseDuration } from '../../api/duration.ts';
 import { requestedAt } from '../../api/request.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
+import { placeholderType, stores } from '../../api/stores.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { StoreTraits } from '../../membership/model/observation.ts';
 import { longestLockout } from '../../membership/model/lockout.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { StoreDriver } from '../../stores/driver.ts';
+import type { Drivers } from '../../stores/drivers.ts';
 import { certificateEnd } from '../../ports/certificate-end.ts';
 import { AdminAccess, isForEachPod } from './admin-access.ts';
 import { readCredentials } from './credentials.ts';
@@ -14,9 +15,6 @@ import type { Credentials } from './credentials.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
 import type { CachedCluster } from '../observe/projections.ts';
 import type { TlsClients } from './tls-clients.ts';
-
-/** One driver a store. */
-export type Drivers = Readonly<Record<RaftClusterSpec['store']['type'], StoreDriver>>;
 
 interface Entry {
   readonly uid: string;
@@ -88,9 +86,9 @@ export class AdminAccessCache {
     return access;
   }
 
-  /** What the rule must know about the store of a RaftCluster; of one whose spec is not valid, Arc's, which are never used. */
+  /** What the rule must know about the store of a RaftCluster; with an invalid spec any will do, as none is used. */
   traitsOf({ spec }: CachedCluster): StoreTraits {
-    return this.#drivers['invalid' in spec ? 'Arc' : spec.store.type].traits;
+    return this.#drivers['invalid' in spec ? placeholderType : spec.store.type].traits;
   }
 
   /** Takes note of a round: after a refusal the Secrets may hold something new, and a view shows that they serve. */
@@ -145,7 +143,15 @@ export class AdminAccessCache {
     };
     const clients = this.#clients.use(key, scheme === 'HTTPS' ? tls : undefined);
     const driver = this.#drivers[store.type];
-    return new AdminAccess({ driver, admin, credentials, clients, clock: this.#clock, before });
+    return new AdminAccess({
+      store: stores[store.type],
+      driver,
+      admin,
+      credentials,
+      clients,
+      clock: this.#clock,
+      before,
+    });
   }
 }
 

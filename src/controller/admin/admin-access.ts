@@ -1,5 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
+import type { Store } from '../../api/stores.ts';
 import type { Facts } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminNode, StoreDriver } from '../../stores/driver.ts';
@@ -25,6 +26,7 @@ export function isForEachPod(serverName: string): boolean {
 const pauseAfterUnknown = 60_000;
 
 interface AdminAccessOptions {
+  readonly store: Store;
   readonly driver: StoreDriver;
   readonly admin: RaftClusterSpec['admin'];
   readonly credentials: Credentials;
@@ -43,21 +45,21 @@ interface Way {
 /** How to speak to the pods of one RaftCluster, and what is known of the right to remove. */
 export class AdminAccess {
   readonly driver: StoreDriver;
-  readonly #admin: RaftClusterSpec['admin'];
+  readonly #admin: RaftClusterSpec['admin'] & { readonly port: number };
   readonly #credentials: Credentials;
   readonly #clients: AdminClients;
   readonly #sessions: Sessions | undefined;
   readonly #clock: Clock;
   #permission: { readonly podUid: string; readonly kind: Facts['mayRemove']; readonly at: number } | undefined;
 
-  constructor({ driver, admin, credentials, clients, clock, before }: AdminAccessOptions) {
+  constructor({ store, driver, admin, credentials, clients, clock, before }: AdminAccessOptions) {
     this.driver = driver;
-    this.#admin = admin;
+    this.#admin = { ...admin, port: admin.port ?? store.port };
     this.#credentials = credentials;
     this.#clients = clients;
     this.#clock = clock;
     const { username: named, password } = credentials.kind === 'read' ? credentials : {};
-    const username = admin.username ?? driver.username ?? named;
+    const username = admin.username ?? store.auth.username ?? named;
     if (username === undefined || password === undefined) return;
     const user = { username, password };
     const known = before === undefined ? undefined : before.#sessions;
@@ -99,7 +101,7 @@ export class AdminAccess {
 
   #node(pod: AddressedPod, { http, timeout, signal }: Way): AdminNode {
     const { ip } = pod;
-    const { scheme, port = this.driver.port } = this.#admin;
+    const { scheme, port } = this.#admin;
     const host = nameOf(pod, this.#admin, port);
     const token = this.#credentials.kind === 'read' ? this.#credentials.token : undefined;
     return {

@@ -1,11 +1,11 @@
-import type { ReadResult, RemovalAnswer } from '../../membership/model/evidence.ts';
+import { HttpError } from '../../ports/http-error.ts';
 import type { HttpRequest } from '../../ports/http.ts';
+import { createDriver } from '../create-driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
-import { classifyReadError } from '../read-failure.ts';
-import { isSendable, unsendable } from '../sendable-token.ts';
-import { classifyPermission, classifyPermissionError } from './classify-permission.ts';
+import { requestTo } from '../request.ts';
+import { classifyPermission } from './classify-permission.ts';
 import { classifyRead } from './classify-read.ts';
-import { classifyRemoval, classifyRemovalError } from './classify-removal.ts';
+import { classifyRemoval } from './classify-removal.ts';
 
 const clusterPath = '/api/v1/cluster';
 /** Before 26.06.2 Arc does not know the limit, and writes out all files: tens of megabytes in a large store. */
@@ -17,7 +17,7 @@ const largestRefusal = 65_536;
 
 /** Arc (Basekick-Labs/arc) from v26.05.1 on, the first release with `DELETE /api/v1/cluster/nodes/:id`. */
 export function createArcDriver(): StoreDriver {
-  return {
+  return createDriver('Arc', {
     traits: {
       // Arc's health_check_interval as it ships. `/cluster/health` shows another one, which would cost every read a second
       // request; a cluster that beats more slowly may seem silent, and the quorum never counts whom it removes.
@@ -26,52 +26,29 @@ export function createArcDriver(): StoreDriver {
       longestAct: 15_000,
       // The replicated node table, and each node's registry that it feeds.
       leavesRecords: true,
-      rejoins: true,
-      removalRight: 'admin permission in Arc',
     },
-    port: 8000,
-    read,
+    read: async (node) =>
+      classifyRead(await node.http.send(request(node, 'GET', clusterPath, largestView)), node.token),
     mayRemove,
-    remove,
-  };
-}
-
-async function read(node: AdminNode): Promise<ReadResult> {
-  if (!isSendable(node.token)) return { kind: 'failed', failure: 'unauthorized', message: unsendable };
-  try {
-    return classifyRead(await node.http.send(request(node, 'GET', clusterPath, largestView)), node.token);
-  } catch (error) {
-    return classifyReadError(error);
-  }
+    removal: (node, id) =>
+      isCarriedUnchanged(id) ? request(node, 'DELETE', `${clusterPath}/nodes/${id}`, largestRefusal) : undefined,
+    classifyRemoval: (answer, id, { token }) => classifyRemoval(answer, id, token),
+  });
 }
 
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
-  if (!isSendable(node.token)) return { kind: 'unauthorized' };
   try {
     return classifyPermission(await node.http.send(request(node, 'GET', oneFile, largestRefusal)), node.token);
   } catch (error) {
-    return classifyPermissionError(error);
-  }
-}
-
-async function remove(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<RemovalAnswer> {
-  if (!isCarriedUnchanged(memberId))
-    return { kind: 'rejected', message: 'not sent: Arc cannot remove an id that a URL does not carry unchanged' };
-  if (!isSendable(node.token)) return { kind: 'unauthorized' };
-  try {
-    const deletion = request(node, 'DELETE', `${clusterPath}/nodes/${memberId}`, largestRefusal);
-    const answer = await node.http.sendNow(deletion, mayStillSend);
-    if ('notSent' in answer) return { kind: 'notSent', why: answer.notSent };
-    return classifyRemoval(answer, memberId, node.token);
-  } catch (error) {
-    return classifyRemovalError(error);
+    // Too large for a refusal: it is the list of files, which only an admin gets.
+    if (error instanceof HttpError && error.code === 'tooLarge') return { kind: 'allowed' };
+    throw error;
   }
 }
 
 function request(node: AdminNode, method: 'GET' | 'DELETE', path: string, maxBytes: number): HttpRequest {
   const headers = node.token === undefined ? {} : { authorization: `Bearer ${node.token}` };
-  const { origin, timeout, signal } = node;
-  return { method, origin, path, headers, timeout, maxBytes, ...(signal && { signal }) };
+  return requestTo(node, { method, path, headers, maxBytes });
 }
 
 /**

@@ -1,7 +1,5 @@
-import { HttpError } from '../../ports/http-error.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import type { RemovalPermission } from '../driver.ts';
-import { describeFailure } from '../describe-failure.ts';
 import { describeRefusal } from './refusal.ts';
 
 /** What an answer to `GET /api/v1/cluster/files` says: apart from the DELETE, the one route that wants permission `admin`. */
@@ -16,10 +14,4 @@ export function classifyPermission(answer: HttpAnswer, token?: string): RemovalP
     default:
       return { kind: 'unknown', message: describeRefusal(answer, token) };
   }
-}
-
-/** No answer, or one that is too large to be a refusal: then it is the list of files, which only an admin gets. */
-export function classifyPermissionError(error: unknown): RemovalPermission {
-  if (error instanceof HttpError && error.code === 'tooLarge') return { kind: 'allowed' };
-  return { kind: 'unknown', message: describeFailure(error) };
 }

@@ -1,7 +1,6 @@
 import type { RemovalAnswer } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import { decodeOutcome } from './answers.ts';
-import { describeFailure } from '../describe-failure.ts';
 import { describeRefusal, lacksRoute } from './refusal.ts';
 
 /**
@@ -39,11 +38,6 @@ export function classifyRemoval(answer: HttpAnswer, memberId: string, token?: st
         ? { kind: 'removed' }
         : { kind: 'unknown', message };
   }
-}
-
-/** No answer. The connection was open, so any part of the request may have arrived, whatever the error's code. */
-export function classifyRemovalError(error: unknown): RemovalAnswer {
-  return { kind: 'unknown', message: describeFailure(error) };
 }
 
 /** Its checks before anything is done: an id beyond 256 bytes, or its own (that text goes on with a dash beyond ASCII). */

@@ -34,11 +34,6 @@ export function classifyRemoval(answer: HttpAnswer, memberId: string, node: Admi
   }
 }
 
-/** No answer. The connection was open, so any part of the request may have arrived, whatever the error's code. */
-export function classifyRemovalError(error: unknown): RemovalAnswer {
-  return { kind: 'unknown', message: describeFailure(error) };
-}
-
 const refusals: Readonly<Record<string, 'absent' | 'notLeader' | 'rejected'>> = {
   // It says the same to a request whose field is misspelt: that ours is not shows in every removal that succeeds.
   'etcdserver: member not found': 'absent',

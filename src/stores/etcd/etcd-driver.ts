@@ -1,5 +1,6 @@
-import type { ReadResult, RemovalAnswer } from '../../membership/model/evidence.ts';
-import { describeFailure } from '../describe-failure.ts';
+import type { ReadResult } from '../../membership/model/evidence.ts';
+import type { HttpAnswer, HttpRequest } from '../../ports/http.ts';
+import { createDriver, invalidId, sendOnce } from '../create-driver.ts';
 import type {
   AdminNode,
   AdmissionAnswer,
@@ -13,25 +14,20 @@ import { toRequest, type Call } from './call.ts';
 import { classifyAdmission } from './classify-admission.ts';
 import { classifyFailure } from './classify-read.ts';
 import { classifyPermission } from './classify-permission.ts';
-import { classifyRemoval, classifyRemovalError } from './classify-removal.ts';
+import { classifyRemoval } from './classify-removal.ts';
 import { readView } from './read-view.ts';
 import { describe } from './refusal.ts';
 import { Refused } from '../refused.ts';
 
 /** etcd from 3.5 on, by the JSON gateway on its client port. */
 export function createEtcdDriver(): StoreDriver {
-  return {
+  return createDriver('Etcd', {
     traits: {
       // Its sign of life is a connection, not a stamp.
       heartbeatInterval: null,
       // What a leader has proposed it commits within moments, or it loses its quorum, and then no read is confirmed.
       longestAct: 15_000,
       leavesRecords: false,
-      // It ends by itself, at once and each time it is started.
-      rejoins: false,
-      endsWhenRemoved: true,
-      admits: true,
-      removalRight: 'the role root in etcd',
       lostDisk: (id) =>
         `If so, take the old member out soon, \`etcdctl member remove ${id}\`, and let the pod start anew with an empty ` +
         'disk, and not with `--initial-cluster-state=new`: docs/runbooks/lost-disk.md. If not, its disk may hold the only ' +
@@ -43,14 +39,13 @@ export function createEtcdDriver(): StoreDriver {
         '--peer-urls=…`, and empty its disk, which may have kept the old id. With `--initial-cluster-state=new` it never ' +
         'joins (docs/runbooks/lost-disk.md).',
     },
-    port: 2379,
-    username: 'root',
     read,
     mayRemove,
-    remove,
+    removal,
+    classifyRemoval,
     handOver,
     admit,
-  };
+  });
 }
 
 async function read(node: AdminNode, closely = false): Promise<ReadResult> {
@@ -70,38 +65,26 @@ async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
     return { kind: 'allowed' };
   } catch (error) {
     if (error instanceof Refused) return classifyPermission(error.answer, node);
-    return { kind: 'unknown', message: describeFailure(error) };
+    throw error;
   }
 }
 
-async function remove(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<RemovalAnswer> {
-  const id = decimalOf(memberId);
-  if (id === undefined) return { kind: 'rejected', message: notSent };
+function removal(node: AdminNode, memberId: string): HttpRequest | undefined {
+  const ID = decimalOf(memberId);
   // etcd answers "not found" to a field that it does not know, as to a member that is gone.
-  const call = { path: '/v3/cluster/member/remove', body: { ID: id }, deadline: node.timeout, wantsLeader: true };
-  try {
-    const answer = await sendNow(node, call, mayStillSend);
-    if ('notSent' in answer) return { kind: 'notSent', why: answer.notSent };
-    return classifyRemoval(answer, memberId, node);
-  } catch (error) {
-    return classifyRemovalError(error);
-  }
+  return ID === undefined ? ID : change(node, { path: '/v3/cluster/member/remove', body: { ID }, wantsLeader: true });
 }
 
 /** It answers once the other leads. */
 async function handOver(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<HandOverAnswer> {
   const targetID = decimalOf(memberId);
-  if (targetID === undefined) return { kind: 'failed', message: notSent };
-  const call = { path: '/v3/maintenance/transfer-leadership', body: { targetID }, deadline: node.timeout };
-  try {
-    const answer = await sendNow(node, call, mayStillSend);
-    if ('notSent' in answer) return { kind: 'notSent', message: answer.notSent };
-    return answer.status === 200
-      ? { kind: 'done', message: '200' }
-      : { kind: 'failed', message: describe(answer, node) };
-  } catch (error) {
-    return { kind: 'failed', message: describeFailure(error) };
-  }
+  if (targetID === undefined) return { kind: 'failed', message: invalidId };
+  const request = change(node, { path: '/v3/maintenance/transfer-leadership', body: { targetID } });
+  const classify = (answer: HttpAnswer): HandOverAnswer =>
+    answer.status === 200 ? { kind: 'done', message: '200' } : { kind: 'failed', message: describe(answer, node) };
+  const outcome = await sendOnce(node, request, mayStillSend, classify);
+  if ('why' in outcome) return { kind: 'notSent', message: outcome.why };
+  return outcome.kind === 'unknown' ? { ...outcome, kind: 'failed' } : outcome;
 }
 
 /**
@@ -110,28 +93,22 @@ async function handOver(node: AdminNode, memberId: string, mayStillSend: () => b
  */
 async function admit(node: AdminNode, what: Admitted, mayStillSend: () => boolean): Promise<AdmissionAnswer> {
   const ID = 'member' in what ? decimalOf(what.member) : undefined;
-  if ('member' in what && ID === undefined) return { kind: 'notSent', message: notSent };
+  if ('member' in what && ID === undefined) return { kind: 'notSent', message: invalidId };
   const asked =
     'peerUrl' in what
       ? { path: '/v3/cluster/member/add', body: { peerURLs: [what.peerUrl], isLearner: true } }
       : { path: '/v3/cluster/member/promote', body: { ID } };
-  try {
-    const answer = await sendNow(node, { ...asked, deadline: node.timeout, wantsLeader: true }, mayStillSend);
-    if ('notSent' in answer) return { kind: 'notSent', message: answer.notSent };
-    return classifyAdmission(answer, node);
-  } catch (error) {
-    return { kind: 'unknown', message: describeFailure(error) };
-  }
+  const request = change(node, { ...asked, wantsLeader: true });
+  const outcome = await sendOnce(node, request, mayStillSend, (answer) => classifyAdmission(answer, node));
+  return 'why' in outcome ? { kind: 'notSent', message: outcome.why } : outcome;
 }
-
-const notSent = 'not sent: this is no id of an etcd member';
 
 /** An id as the gateway takes it; undefined: it is none. */
 function decimalOf(memberId: string): string | undefined {
   return /^[1-9a-f][0-9a-f]{0,15}$/.test(memberId) ? BigInt(`0x${memberId}`).toString() : undefined;
 }
 
-async function sendNow(node: AdminNode, call: Call, mayStillSend: () => boolean) {
-  const token = node.session ? node.session.token : node.token;
-  return node.http.sendNow(toRequest(node, call, token), mayStillSend);
+/** With the token of the last read: signing in again would use up the fence. */
+function change(node: AdminNode, call: Call): HttpRequest {
+  return toRequest(node, { ...call, deadline: node.timeout }, node.session ? node.session.token : node.token);
 }

@@ -6,6 +6,7 @@ import { ask } from './ask.ts';
 import { readPeers } from './peers.ts';
 import { meaningOf } from './refusal.ts';
 import { Refused } from '../refused.ts';
+import { requestTo } from '../request.ts';
 import { checkSender, isOneTerm, toView } from './view.ts';
 
 /** An election may come between two answers, and seldom another one. */
@@ -68,12 +69,12 @@ function isWithoutQuorum(error: unknown): boolean {
 
 /** A sign of life is worth having, but a view without one is a view. */
 async function readRecords(
-  { http, origin, timeout, signal }: AdminNode,
+  node: AdminNode,
   { header, members }: MembersAnswer,
 ): Promise<ReadonlyMap<string, MemberRecord>> {
   try {
-    const request = { method: 'GET', origin, path: '/metrics', timeout, maxBytes: largestMetrics } as const;
-    const { status, body } = await http.send({ ...request, ...(signal && { signal }) });
+    const request = requestTo(node, { method: 'GET', path: '/metrics', maxBytes: largestMetrics });
+    const { status, body } = await node.http.send(request);
     const ids = members.map(({ ID }) => ID);
     return status === 200 ? readPeers(new TextDecoder().decode(body), header.member_id, ids) : new Map();
   } catch {

@@ -3,6 +3,7 @@ import type { HttpRequest } from '../../ports/http.ts';
 import { decodeAnswer } from '../decode-answer.ts';
 import type { AdminNode } from '../driver.ts';
 import { Refused } from '../refused.ts';
+import { requestTo } from '../request.ts';
 
 export interface Question {
   readonly method?: 'GET' | 'POST';
@@ -14,26 +15,13 @@ export interface Question {
   readonly timeout?: number;
 }
 
-/** 64 members of 200 bytes, and what autopilot knows of each. */
-const largestAnswer = 1_048_576;
-
 export function toRequest(node: AdminNode, question: Question): HttpRequest {
-  const { origin, token, signal } = node;
   const { method = 'GET', path, body, mayBeForwarded = false, timeout = node.timeout } = question;
-  return {
-    method,
-    origin,
-    path: `/v1/${path}`,
-    headers: {
-      ...(token !== undefined && { 'x-vault-token': token }),
-      ...(!mayBeForwarded && { 'x-vault-no-request-forwarding': 'true' }),
-      ...(body !== undefined && { 'content-type': 'application/json' }),
-    },
-    ...(body !== undefined && { body: JSON.stringify(body) }),
-    timeout,
-    maxBytes: largestAnswer,
-    ...(signal && { signal }),
+  const headers = {
+    ...(node.token !== undefined && { 'x-vault-token': node.token }),
+    ...(!mayBeForwarded && { 'x-vault-no-request-forwarding': 'true' }),
   };
+  return requestTo(node, { method, path: `/v1/${path}`, headers, json: body, timeout });
 }
 
 /** The answer, and as which member the node answered if it tells. Throws `Refused`, `InvalidAnswer` or `HttpError`. */

@@ -1,6 +1,5 @@
 import type { RemovalAnswer } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
-import { describeFailure } from '../describe-failure.ts';
 import type { AdminNode } from '../driver.ts';
 import { describe, isOwn, reasonOf } from './refusal.ts';
 
@@ -34,11 +33,6 @@ export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalAns
     default:
       return unknown;
   }
-}
-
-/** No answer. The connection was open, so any part of the request may have arrived, whatever the error's code. */
-export function classifyRemovalError(error: unknown): RemovalAnswer {
-  return { kind: 'unknown', message: describeFailure(error) };
 }
 
 function refusalOf(reason: string, message: string): RemovalAnswer | undefined {

@@ -1,11 +1,11 @@
-import type { MemberRecord, ReadResult, RemovalAnswer, View } from '../../membership/model/evidence.ts';
-import { toBasicRequest } from '../basic-request.ts';
-import { describeFailure } from '../describe-failure.ts';
+import type { MemberRecord, ReadResult, View } from '../../membership/model/evidence.ts';
+import { createDriver } from '../create-driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
-import { classifyReadError, failed } from '../read-failure.ts';
+import { failed } from '../read-failure.ts';
+import { toBasicRequest } from '../request.ts';
 import { decodeReachability, decodeStore } from './answers.ts';
 import { classifyRefusedRead } from './classify-read.ts';
-import { classifyRemoval, classifyRemovalError } from './classify-removal.ts';
+import { classifyRemoval } from './classify-removal.ts';
 import { describe, isOwn } from './refusal.ts';
 import { toRecords, toView } from './view.ts';
 
@@ -17,38 +17,30 @@ const removalPath = '/remove?redirect';
 
 /** rqlite from 8.0 on. */
 export function createRqliteDriver(): StoreDriver {
-  return {
+  return createDriver('Rqlite', {
     traits: {
       // Its sign of life is a connection, not a stamp.
       heartbeatInterval: null,
       // A leader gives up within its lease, half a second, or commits. One that is frozen meanwhile may do so later.
       longestAct: 15_000,
       leavesRecords: false,
-      rejoins: true,
-      removalRight: 'the permission remove in rqlite',
     },
-    port: 4001,
-    // What rqlite's own chart makes for itself.
-    username: '_system_rqlite',
     read,
     mayRemove,
-    remove,
-  };
+    removal: (node, id) => toBasicRequest(node, 'DELETE', removalPath, { id }),
+    classifyRemoval: (answer, _, node) => classifyRemoval(answer, node),
+  });
 }
 
 async function read(node: AdminNode, closely = false): Promise<ReadResult> {
-  try {
-    const answer = await node.http.send(toBasicRequest(node, 'GET', statusPath));
-    if (answer.status !== 200) return classifyRefusedRead(answer, node);
-    const store = decodeStore(answer.body);
-    if (store === undefined) return failed('unreachable', 'it is starting: its store is not open yet');
-    const view = toView(store);
-    // Only whom the leader reaches counts.
-    const records = closely && view.role === 'Leader' ? await readRecords(node, view) : view.records;
-    return { kind: 'view', view: { ...view, records } };
-  } catch (error) {
-    return classifyReadError(error);
-  }
+  const answer = await node.http.send(toBasicRequest(node, 'GET', statusPath));
+  if (answer.status !== 200) return classifyRefusedRead(answer, node);
+  const store = decodeStore(answer.body);
+  if (store === undefined) return failed('unreachable', 'it is starting: its store is not open yet');
+  const view = toView(store);
+  // Only whom the leader reaches counts.
+  const records = closely && view.role === 'Leader' ? await readRecords(node, view) : view.records;
+  return { kind: 'view', view: { ...view, records } };
 }
 
 /** A sign of life is worth having, but a view without one is a view. */
@@ -63,28 +55,10 @@ async function readRecords(node: AdminNode, { memberId }: View): Promise<Readonl
 
 /** Whoever may remove learns that GET is the wrong method; all others are refused before that. */
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
-  try {
-    const answer = await node.http.send(toBasicRequest(node, 'GET', '/remove'));
-    if (isOwn(answer) && answer.status === 405) return { kind: 'allowed' };
-    if (answer.status !== 401) return { kind: 'unknown', message: describe(answer, node) };
-    // A wrong password is refused in the same way: whether this one is good shows where less is wanted.
-    const { status } = await node.http.send(toBasicRequest(node, 'GET', statusPath));
-    return { kind: status === 200 ? 'forbidden' : 'unauthorized' };
-  } catch (error) {
-    return { kind: 'unknown', message: describeFailure(error) };
-  }
-}
-
-async function remove(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<RemovalAnswer> {
-  // Go reads half a surrogate pair as another character, and so as another id.
-  if (memberId === '' || !memberId.isWellFormed())
-    return { kind: 'rejected', message: 'not sent: this is no id of an rqlite node' };
-  try {
-    const deletion = toBasicRequest(node, 'DELETE', removalPath, JSON.stringify({ id: memberId }));
-    const answer = await node.http.sendNow(deletion, mayStillSend);
-    if ('notSent' in answer) return { kind: 'notSent', why: answer.notSent };
-    return classifyRemoval(answer, node);
-  } catch (error) {
-    return classifyRemovalError(error);
-  }
+  const answer = await node.http.send(toBasicRequest(node, 'GET', '/remove'));
+  if (isOwn(answer) && answer.status === 405) return { kind: 'allowed' };
+  if (answer.status !== 401) return { kind: 'unknown', message: describe(answer, node) };
+  // A wrong password is refused in the same way: whether this one is good shows where less is wanted.
+  const { status } = await node.http.send(toBasicRequest(node, 'GET', statusPath));
+  return { kind: status === 200 ? 'forbidden' : 'unauthorized' };
 }

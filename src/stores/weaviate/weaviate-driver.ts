@@ -1,8 +1,8 @@
-import type { ReadResult, RemovalAnswer } from '../../membership/model/evidence.ts';
-import { toBasicRequest } from '../basic-request.ts';
-import { describeFailure } from '../describe-failure.ts';
+import type { ReadResult } from '../../membership/model/evidence.ts';
+import { createDriver } from '../create-driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
-import { classifyReadError, failed } from '../read-failure.ts';
+import { failed } from '../read-failure.ts';
+import { toBasicRequest } from '../request.ts';
 import { decodeStatistics, decodeVersion } from './answers.ts';
 import { classifyRefusedRead } from './classify-read.ts';
 import { classifyRemoval, isWithoutRoute } from './classify-removal.ts';
@@ -16,7 +16,7 @@ const removalPath = '/v1/cluster/remove';
 
 /** Weaviate with Raft, by the port on which its nodes speak to each other. */
 export function createWeaviateDriver(): StoreDriver {
-  return {
+  return createDriver('Weaviate', {
     traits: {
       // It gives no sign of life.
       heartbeatInterval: null,
@@ -24,29 +24,23 @@ export function createWeaviateDriver(): StoreDriver {
       // waits for a successor that has died: when that is back it does not lead, and refuses.
       longestAct: 15_000,
       leavesRecords: false,
-      rejoins: true,
       removalKeepsData: removalKeepsShards,
-      removalRight: 'the user of its cluster API',
       lacksRemoval:
         'While Weaviate reports to Sentry, it has no endpoint to remove members: switch SENTRY_ENABLED off for that.',
     },
-    port: 7001,
     read,
     mayRemove,
-    remove,
-  };
+    removal: (node, id) => toBasicRequest(node, 'POST', removalPath, { node: id }),
+    classifyRemoval: (answer, _, node) => classifyRemoval(answer, node),
+  });
 }
 
 async function read(node: AdminNode): Promise<ReadResult> {
-  try {
-    const answer = await node.http.send(toBasicRequest(node, 'GET', statisticsPath));
-    if (answer.status !== 200) return classifyRefusedRead(answer, node);
-    const statistics = decodeStatistics(answer.body);
-    if (statistics === undefined) return failed('unreachable', 'it is starting: its Raft is not running yet');
-    return { kind: 'view', view: { ...toView(statistics), ...(await readVersion(node)) } };
-  } catch (error) {
-    return classifyReadError(error);
-  }
+  const answer = await node.http.send(toBasicRequest(node, 'GET', statisticsPath));
+  if (answer.status !== 200) return classifyRefusedRead(answer, node);
+  const statistics = decodeStatistics(answer.body);
+  if (statistics === undefined) return failed('unreachable', 'it is starting: its Raft is not running yet');
+  return { kind: 'view', view: { ...toView(statistics), ...(await readVersion(node)) } };
 }
 
 /** A failure leaves the version unknown, which blocks removals; the Raft state is still worth reporting. */
@@ -61,27 +55,8 @@ async function readVersion(node: AdminNode): Promise<{ version?: string }> {
 
 /** Weaviate asks nobody who he is before it removes a member. Whether it can at all shows a removal of nobody. */
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
-  try {
-    const answer = await node.http.send(toBasicRequest(node, 'GET', removalPath));
-    if (answer.status === 400 && reasonOf(answer) === 'request body is empty') return { kind: 'allowed' };
-    if (isWithoutRoute(answer)) return { kind: 'unsupported' };
-    return answer.status === 401 ? { kind: 'unauthorized' } : { kind: 'unknown', message: describe(answer, node) };
-  } catch (error) {
-    return { kind: 'unknown', message: describeFailure(error) };
-  }
-}
-
-async function remove(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<RemovalAnswer> {
-  // Go reads half a surrogate pair as another character, and so as another id.
-  if (memberId === '' || !memberId.isWellFormed())
-    return { kind: 'rejected', message: 'not sent: this is no id of a Weaviate node' };
-  try {
-    const removal = toBasicRequest(node, 'POST', removalPath, JSON.stringify({ node: memberId }));
-    const answer = await node.http.sendNow(removal, mayStillSend);
-    if ('notSent' in answer) return { kind: 'notSent', why: answer.notSent };
-    return classifyRemoval(answer, node);
-  } catch (error) {
-    // The connection was open, so any part of the request may have arrived, whatever the error's code.
-    return { kind: 'unknown', message: describeFailure(error) };
-  }
+  const answer = await node.http.send(toBasicRequest(node, 'GET', removalPath));
+  if (answer.status === 400 && reasonOf(answer) === 'request body is empty') return { kind: 'allowed' };
+  if (isWithoutRoute(answer)) return { kind: 'unsupported' };
+  return answer.status === 401 ? { kind: 'unauthorized' } : { kind: 'unknown', message: describe(answer, node) };
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
+import { perStore } from '../../../src/api/stores.ts';
 import { AdminAccessCache } from '../../../src/controller/admin/admin-access-cache.ts';
 import { isReadable } from '../../../src/controller/observe/facts.ts';
 import type { ReadableCluster } from '../../../src/controller/observe/facts.ts';
@@ -36,13 +37,12 @@ function setUp() {
   const kube = new FakeKube();
   const http = new FakeHttp();
   const store = new FakeStore();
-  const accesses = new AdminAccessCache(kube, clock, new TlsClients(http.create), {
-    Arc: store,
-    Etcd: store,
-    Rqlite: store,
-    OpenBao: store,
-    Weaviate: store,
-  });
+  const accesses = new AdminAccessCache(
+    kube,
+    clock,
+    new TlsClients(http.create),
+    perStore(() => store),
+  );
   kube.put(secret('token', { token: 'first' }));
   const reads = () => kube.count('get', 'secrets');
   return { clock, kube, http, accesses, reads };
@@ -229,17 +229,14 @@ describe('a pod that wants to know its clients', () => {
   });
 
   test.each([
-    ['of a store without a user of its own it is the one in the Secret', undefined, {}, 'made-up'],
-    ['unless the spec names one', undefined, { username: 'named' }, 'named'],
-    ['of a store with one it is that one, whatever else the Secret holds', 'root', {}, 'root'],
-  ])('whose password it is: %s', async (_, own, admin, username) => {
-    const { clock, kube } = setUp();
+    ['of a store without a user of its own it is the one in the Secret', 'Weaviate', {}, 'made-up'],
+    ['unless the spec names one', 'Weaviate', { username: 'named' }, 'named'],
+    ['of a store with one it is that one, whatever else the Secret holds', 'Etcd', {}, 'root'],
+  ])('whose password it is: %s', async (_, type, admin, username) => {
+    const { kube, accesses } = setUp();
     kube.put(secret('basic', { username: 'made-up', password: 'canary' }));
-    const store = Object.assign(new FakeStore(), { username: own });
-    const drivers = { Arc: store, Etcd: store, Rqlite: store, OpenBao: store, Weaviate: store };
-    const accesses = new AdminAccessCache(kube, clock, new TlsClients(new FakeHttp().create), drivers);
     const spec = { passwordSecretRef: { name: 'basic' }, ...admin };
-    const access = await accesses.of(key, cluster(spec, {}, { store: { type: 'Weaviate' } }), signal);
+    const access = await accesses.of(key, cluster(spec, {}, { store: { type } }), signal);
     const { session } = access.readNode(addressed('10.0.0.1'), signal);
     expect(session).toMatchObject({ username, password: 'canary' });
   });
@@ -253,13 +250,12 @@ describe('a pod that wants to know its clients', () => {
     const http = new ScriptedHttp(httpAnswer(200, ''));
     const clients = new TlsClients(() => http);
     const store = new FakeStore();
-    const accesses = new AdminAccessCache(kube, clock, clients, {
-      Arc: store,
-      Etcd: store,
-      Rqlite: store,
-      OpenBao: store,
-      Weaviate: store,
-    });
+    const accesses = new AdminAccessCache(
+      kube,
+      clock,
+      clients,
+      perStore(() => store),
+    );
     const access = await accesses.of(key, cluster({ scheme, ...(serverName !== undefined && { serverName }) }), signal);
     const node = access.readNode(addressed('10.0.0.1'), signal);
     await node.http.send({ method: 'GET', origin: node.origin, path: '/', timeout: 1, maxBytes: 1 });

@@ -18,8 +18,6 @@ export class FakeStore implements StoreDriver {
     rejoins: true,
     removalRight: 'admin permission in Arc',
   };
-  readonly port = 8000;
-  readonly username = 'root';
   /** Whom a leader was asked to hand over to; it does if it `handsOver`. */
   readonly heirs: string[] = [];
   handsOver = true;

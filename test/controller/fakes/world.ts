@@ -1,3 +1,4 @@
+import { perStore } from '../../../src/api/stores.ts';
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
 import { AdminAccessCache } from '../../../src/controller/admin/admin-access-cache.ts';
 import { Caches } from '../../../src/controller/observe/caches.ts';
@@ -59,13 +60,12 @@ export class World {
   readonly memories = new Memories(this.clock);
   readonly metrics = new MetricRegistry();
   readonly driver = measuredDriver('Arc', this.store, this.clock, this.metrics);
-  readonly accesses = new AdminAccessCache(this.kube, this.clock, new TlsClients(this.http.create), {
-    Arc: this.driver,
-    Etcd: this.driver,
-    Rqlite: this.driver,
-    OpenBao: this.driver,
-    Weaviate: this.driver,
-  });
+  readonly accesses = new AdminAccessCache(
+    this.kube,
+    this.clock,
+    new TlsClients(this.http.create),
+    perStore(() => this.driver),
+  );
   readonly counts = new RemovalCounts();
   readonly statuses = new StatusStore({
     writer: new StatusWriter(this.kube, raftClusters),

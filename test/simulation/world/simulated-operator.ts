@@ -1,3 +1,4 @@
+import { perStore } from '../../../src/api/stores.ts';
 import { KubeClient } from '../../../src/kube/kube-client.ts';
 import { usualLeaseTimes } from '../../../src/kube/lease-elector.ts';
 import { Operator } from '../../../src/operator.ts';
@@ -26,13 +27,7 @@ export class SimulatedOperator {
     const operator = new Operator({
       client: new KubeClient(connection, createHttpClient, clock),
       createHttpClient,
-      drivers: {
-        Arc: through(drivers.Arc()),
-        Etcd: through(drivers.Etcd()),
-        Rqlite: through(drivers.Rqlite()),
-        OpenBao: through(drivers.OpenBao()),
-        Weaviate: through(drivers.Weaviate()),
-      },
+      drivers: perStore((type) => through(drivers[type])),
       clock,
       random,
       log: toldTo(trace, name),

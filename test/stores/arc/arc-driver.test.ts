@@ -1,4 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
+import { HttpError } from '../../../src/ports/http-error.ts';
 import type { HttpAnswer, NotSent } from '../../../src/ports/http.ts';
 import { createArcDriver } from '../../../src/stores/arc/arc-driver.ts';
 import type { AdminNode } from '../../../src/stores/driver.ts';
@@ -19,7 +20,7 @@ function nodeThat(answer: HttpAnswer | NotSent | Error, given: Partial<AdminNode
 }
 
 test('is registered under its store type, with the times that a removal rests on', () =>
-  expect(drivers.Arc().traits).toEqual({
+  expect(drivers.Arc.traits).toMatchObject({
     heartbeatInterval: 5_000,
     longestAct: 15_000,
     leavesRecords: true,
@@ -73,6 +74,9 @@ describe('mayRemove', () => {
     expect(await driver.mayRemove(node)).toEqual({ kind: 'forbidden' });
     expect(http.sent).toMatchObject([{ method: 'GET', path: '/api/v1/cluster/files?limit=1' }]);
   });
+
+  test('takes a response too large for a refusal as the list of files', async () =>
+    expect(await driver.mayRemove(nodeThat(new HttpError('tooLarge', 'why')).node)).toEqual({ kind: 'allowed' }));
 });
 
 describe('remove', () => {
@@ -118,12 +122,4 @@ describe('remove', () => {
     expect(await driver.remove(node, 'a', always)).toMatchObject({ kind: 'unknown' });
     expect(http.sent).toHaveLength(1);
   });
-});
-
-test.each(['', 'token\n', 'to\u0000ken', 'tökèn'])('a token that no header carries (%j) is not sent', async (bad) => {
-  const { http, node } = nodeThat(answered(200, clusterBody()), { token: bad });
-  expect(await driver.read(node)).toMatchObject({ kind: 'failed', failure: 'unauthorized' });
-  expect(await driver.mayRemove(node)).toEqual({ kind: 'unauthorized' });
-  expect(await driver.remove(node, 'a', () => true)).toEqual({ kind: 'unauthorized' });
-  expect(http.sent).toEqual([]);
 });

@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { HttpError } from '../../../src/ports/http-error.ts';
-import { classifyPermission, classifyPermissionError } from '../../../src/stores/arc/classify-permission.ts';
+import { classifyPermission } from '../../../src/stores/arc/classify-permission.ts';
 import type { RemovalPermission } from '../../../src/stores/driver.ts';
 import { answered } from '../scripted-http.ts';
 
@@ -13,12 +12,3 @@ test.each<[string, number, unknown, RemovalPermission['kind']]>([
   ['a redirect', 302, '', 'unknown'],
   ['a server error', 500, { error: 'boom' }, 'unknown'],
 ])('%s', (_, status, body, kind) => expect(classifyPermission(answered(status, body))).toMatchObject({ kind }));
-
-test('more than any refusal is the list of files', () => {
-  expect(classifyPermissionError(new HttpError('tooLarge', 'why'))).toEqual({ kind: 'allowed' });
-});
-
-test('no answer says nothing', () => {
-  expect(classifyPermissionError(new HttpError('timeout', 'why'))).toEqual({ kind: 'unknown', message: 'why' });
-  expect(JSON.stringify(classifyPermissionError(new TypeError('Bearer secret')))).not.toContain('secret');
-});

@@ -1,8 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
-import { HttpError, type HttpErrorCode } from '../../../src/ports/http-error.ts';
-import { classifyRemoval, classifyRemovalError } from '../../../src/stores/arc/classify-removal.ts';
+import { classifyRemoval } from '../../../src/stores/arc/classify-removal.ts';
 import { answered } from '../scripted-http.ts';
 
 const id = 'arc-reader-3';
@@ -106,21 +105,6 @@ test('says what the store said, in one short line', () => {
   });
   const { message } = { message: '', ...classifyRemoval(answered(500, refused('x'.repeat(10_000))), id) };
   expect(message.length).toBeLessThan(130);
-});
-
-describe('no answer is an unknown outcome, whatever the code', () => {
-  const codes: HttpErrorCode[] = [
-    ...(['unresolved', 'refused', 'tls', 'timeout', 'reset', 'tooLarge', 'protocol', 'aborted', 'closed'] as const),
-  ];
-  test.each(codes)('%s', (code) =>
-    expect(classifyRemovalError(new HttpError(code, 'why'))).toEqual({ kind: 'unknown', message: 'why' }),
-  );
-
-  test.each([new TypeError('Bearer secret'), 'Bearer secret', null])('%p is no reason to tell', (error) => {
-    const answer = classifyRemovalError(error);
-    expect(answer.kind).toBe('unknown');
-    expect(JSON.stringify(answer)).not.toContain('secret');
-  });
 });
 
 describe('properties', () => {

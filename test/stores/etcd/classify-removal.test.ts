@@ -1,8 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
-import { HttpError } from '../../../src/ports/http-error.ts';
-import { classifyRemoval, classifyRemovalError } from '../../../src/stores/etcd/classify-removal.ts';
+import { classifyRemoval } from '../../../src/stores/etcd/classify-removal.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
 import { recordings } from './recordings.ts';
@@ -77,9 +76,6 @@ describe('what only looks like it is an unknown outcome', () => {
   ])('%s', (_, status, body) =>
     expect(classifyRemoval(answered(status, body), 'ff', node)).toMatchObject({ kind: 'unknown' }),
   );
-
-  test('no answer, whatever the reason', () =>
-    expect(classifyRemovalError(new HttpError('refused', 'why'))).toEqual({ kind: 'unknown', message: 'why' }));
 });
 
 test('that there is no gateway is told', () =>

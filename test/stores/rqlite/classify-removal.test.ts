@@ -1,8 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
-import { HttpError } from '../../../src/ports/http-error.ts';
-import { classifyRemoval, classifyRemovalError } from '../../../src/stores/rqlite/classify-removal.ts';
+import { classifyRemoval } from '../../../src/stores/rqlite/classify-removal.ts';
 import { nodeOf } from '../node-with-user.ts';
 import { answered } from '../scripted-http.ts';
 import { own } from './own.ts';
@@ -90,9 +89,6 @@ describe('what only looks like it is an unknown outcome', () => {
     ['an empty 204', own(204)],
     ['another redirect', own(307)],
   ])('%s', (_, answer) => expect(classifyRemoval(answer, node)).toMatchObject({ kind: 'unknown' }));
-
-  test('no answer, whatever the reason', () =>
-    expect(classifyRemovalError(new HttpError('refused', 'why'))).toEqual({ kind: 'unknown', message: 'why' }));
 });
 
 test.each([404, 405])('%d says that there is nothing to remove with', (status) =>

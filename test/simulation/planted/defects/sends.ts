@@ -1,7 +1,7 @@
 import type { Defect } from '../defect.ts';
 
 const fence = 'src/controller/execute/fence.ts';
-const driver = 'src/stores/arc/arc-driver.ts';
+const driver = 'src/stores/create-driver.ts';
 
 /** What stands between an order and its request. */
 export const sendDefects: readonly Defect[] = [
@@ -72,9 +72,8 @@ export const sendDefects: readonly Defect[] = [
     edits: [
       {
         file: driver,
-        find: '    return classifyRemovalError(error);',
-        replace:
-          "    return classifyRemoval(await node.http.send(request(node, 'DELETE', `${clusterPath}/nodes/${memberId}`, largestRefusal)), memberId);",
+        find: '    return unknown(error);',
+        replace: '    return classify(await node.http.send(request));',
       },
     ],
     likely: '17a',
@@ -85,9 +84,8 @@ export const sendDefects: readonly Defect[] = [
     edits: [
       {
         file: driver,
-        find: '    return classifyRemoval(answer, memberId, node.token);',
-        replace:
-          '    return classifyRemoval(answer.status < 500 ? answer : await node.http.send(deletion), memberId, node.token);',
+        find: ' : classify(answer);',
+        replace: ' : classify(answer.status < 500 ? answer : await node.http.send(request));',
       },
     ],
     likely: '16',

@@ -1,0 +1,94 @@
+/**
+ * Every supported store, by `spec.store.type`. The CRD's enum, validation rules and descriptions, the metric labels and
+ * docs/stores/README.md are derived from this table. A new store needs a row here, a line in `stores/drivers.ts` and its folder.
+ */
+export const stores = {
+  Arc: {
+    name: 'Arc',
+    port: 8000,
+    auth: { token: true, password: false, removalRight: 'admin permission in Arc' },
+    capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+  },
+  Etcd: {
+    name: 'etcd',
+    port: 2379,
+    auth: { token: true, password: true, username: 'root', removalRight: 'the role root in etcd' },
+    capabilities: { rejoins: false, endsWhenRemoved: true, admits: true, idBoundToVolume: true },
+  },
+  Rqlite: {
+    name: 'rqlite',
+    port: 4001,
+    auth: { token: false, password: true, username: '_system_rqlite', removalRight: 'the permission remove in rqlite' },
+    capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+  },
+  OpenBao: {
+    name: 'OpenBao',
+    port: 8200,
+    auth: {
+      token: true,
+      password: false,
+      removalRight: 'the capability update on sys/storage/raft/remove-peer in OpenBao',
+    },
+    capabilities: { rejoins: false, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+  },
+  Weaviate: {
+    name: 'Weaviate',
+    port: 7001,
+    auth: { token: false, password: true, removalRight: 'the user of its cluster API' },
+    capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+  },
+} as const satisfies Readonly<Record<string, Store>>;
+
+export type StoreType = keyof typeof stores;
+
+export interface Store {
+  /** As the project spells it. */
+  readonly name: string;
+  /** The default port of the admin API. */
+  readonly port: number;
+  readonly auth: {
+    /** Whether `spec.admin.tokenSecretRef` applies. */
+    readonly token: boolean;
+    /** Whether `spec.admin.passwordSecretRef` applies. */
+    readonly password: boolean;
+    /** The user if neither the spec nor the password Secret names one. */
+    readonly username?: string;
+    /** What credentials need to remove members; completes "give them …". */
+    readonly removalRight: string;
+  };
+  readonly capabilities: StoreCapabilities;
+}
+
+/** How the store behaves, as far as it changes what the operator may do. */
+export interface StoreCapabilities {
+  /** A removed member can join again on its old data. Otherwise it exits, or runs without a vote, until that is deleted. */
+  readonly rejoins: boolean;
+  /** A live member exits when it is removed, so it can be removed before its pod stops. */
+  readonly endsWhenRemoved: boolean;
+  /** The operator can add a learner before its first start, and promote it once it runs. */
+  readonly admits: boolean;
+  /** A member's ID belongs to its volume: with an empty one the pod cannot return as the same member. */
+  readonly idBoundToVolume: boolean;
+}
+
+export const storeTypes = Object.keys(stores).filter((key): key is StoreType => key in stores);
+
+/** Stands in for the type of a spec that cannot be read. */
+export const placeholderType: StoreType = 'Arc';
+
+export function storesWith(test: (store: Store) => boolean): readonly StoreType[] {
+  return storeTypes.filter((type) => test(stores[type]));
+}
+
+/** `Arc 8000, Etcd 2379`, for descriptions. Stores without a value are left out. */
+export function listByStore(valueOf: (store: Store) => string | number | undefined): string {
+  return storesWith((store) => valueOf(store) !== undefined)
+    .map((type) => `${type} ${valueOf(stores[type])}`)
+    .join(', ');
+}
+
+/** One value for each store type. */
+export function perStore<T>(make: (type: StoreType) => T): Readonly<Record<StoreType, T>> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `fromEntries` forgets which keys it was given.
+  return Object.fromEntries(storeTypes.map((type) => [type, make(type)])) as Record<StoreType, T>;
+}

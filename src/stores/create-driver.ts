@@ -1,0 +1,63 @@
+import { stores, type StoreCapabilities, type StoreType } from '../api/stores.ts';
+import type { RemovalAnswer } from '../membership/model/evidence.ts';
+import type { HttpAnswer, HttpRequest } from '../ports/http.ts';
+import { describeFailure } from './describe-failure.ts';
+import type { AdminNode, StoreDriver } from './driver.ts';
+import { classifyReadError, failed } from './read-failure.ts';
+
+/** What differs between stores. Unlike a driver's, `read` and `mayRemove` may throw. */
+interface AdminApi extends Omit<StoreDriver, 'traits' | 'remove'> {
+  /** What the store's row in `api/stores.ts` does not say. */
+  readonly traits: Omit<StoreDriver['traits'], keyof StoreCapabilities | 'removalRight'>;
+  /** The request that removes a member; `undefined` if the API cannot carry this ID unchanged. */
+  readonly removal: (node: AdminNode, memberId: string) => HttpRequest | undefined;
+  readonly classifyRemoval: (answer: HttpAnswer, memberId: string, node: AdminNode) => RemovalAnswer;
+}
+
+export const invalidId = 'not sent: the store’s API cannot address this member ID';
+
+const invalidToken =
+  'the token contains a line break or another character that is not allowed in an HTTP header. Check its Secret';
+
+/** Adds what every driver guarantees: no method throws, and a removal is sent at most once. */
+export function createDriver(type: StoreType, api: AdminApi): StoreDriver {
+  const { removal, classifyRemoval, ...shared } = api;
+  const { capabilities, auth } = stores[type];
+  return {
+    ...shared,
+    traits: { ...api.traits, ...capabilities, removalRight: auth.removalRight },
+    read: async (node, closely) =>
+      isSendable(node) ? api.read(node, closely).catch(classifyReadError) : failed('unauthorized', invalidToken),
+    mayRemove: async (node) => (isSendable(node) ? api.mayRemove(node).catch(unknown) : { kind: 'unauthorized' }),
+    remove: async (node, memberId, mayStillSend) => {
+      // Go decodes a lone surrogate as U+FFFD, which would name another member.
+      const request = memberId !== '' && memberId.isWellFormed() ? removal(node, memberId) : undefined;
+      if (request === undefined) return { kind: 'rejected', message: invalidId };
+      if (!isSendable(node)) return { kind: 'unauthorized' };
+      return sendOnce(node, request, mayStillSend, (answer) => classifyRemoval(answer, memberId, node));
+    },
+  };
+}
+
+/** Sends a change over an open connection, without a retry. After any error, part of the request may have arrived. */
+export async function sendOnce<Outcome>(
+  node: AdminNode,
+  request: HttpRequest,
+  mayStillSend: () => boolean,
+  classify: (answer: HttpAnswer) => Outcome,
+): Promise<Outcome | Extract<RemovalAnswer, { kind: 'notSent' | 'unknown' }>> {
+  try {
+    const answer = await node.http.sendNow(request, mayStillSend);
+    return 'notSent' in answer ? { kind: 'notSent', why: answer.notSent } : classify(answer);
+  } catch (error) {
+    return unknown(error);
+  }
+}
+
+function unknown(error: unknown) {
+  return { kind: 'unknown', message: describeFailure(error) } as const;
+}
+
+function isSendable({ token }: AdminNode): boolean {
+  return token === undefined || /^[\x20-\x7e]+$/.test(token);
+}
