@@ -20,6 +20,8 @@ export interface Step {
   readonly shown?: RegExp;
   /** How many tests passed and failed, from its output; default: the step itself is one. */
   readonly count?: (output: string) => Count;
+  /** Makes machine-readable output readable, when the step fails. */
+  readonly readable?: (output: string) => string;
   /** It mostly waits, for others and for time to pass: it runs beside steps that compute, and goes first. */
   readonly waits?: boolean;
   /** It waits for real processes, although it computes as well: a busy machine may be to blame for its failure, too. */
@@ -48,10 +50,11 @@ export interface Result extends Count {
 export async function runStep(step: Step): Promise<Result> {
   const began = performance.now();
   const alive = setInterval(() => print('dim', '…', step.name, duration(performance.now() - began)), SIGN_OF_LIFE);
-  const { code, output, processor } = await run(step).finally(() => clearInterval(alive));
+  const { code, output: raw, processor } = await run(step).finally(() => clearInterval(alive));
   const elapsed = performance.now() - began;
-  const counted = countOf(step, code, output);
+  const counted = countOf(step, code, raw);
   const failed = code === 0 ? counted.failed : Math.max(counted.failed, 1);
+  const output = failed > 0 && step.readable ? step.readable(raw) : raw;
   if (failed > 0) console.log(output.trimEnd());
   const [style, mark] = failed > 0 ? (['red', '✗'] as const) : (['green', '✓'] as const);
   print(style, mark, step.name, `${summary(step, counted)}${duration(elapsed)}`);
