@@ -47,7 +47,7 @@ rbac:
   # -- Let the operator read Secrets, one by one, by the names that specs hold. Without it, grant `get` on the token Secrets
   # by Roles of your own.
   readSecrets: true
-  # -- Add `list` to what the operator watches: for API servers that refuse streaming watches (its log says so).
+  # -- Deprecated: the default role includes `list`.
   listFallback: false
   # -- Let the operator change the size of StatefulSets, for RaftClusters with `spec.replicas` (docs/guides/scaling.md).
   scaleStatefulSets: false

@@ -1,8 +1,4 @@
-# For API servers that refuse streaming watches (the operator says so in its log and in /readyz): adds `list` to what the
-# operator already watches. In an overlay:
-#
-#   resources: [../config/default]
-#   components: [../config/rbac-list-fallback]
+# Deprecated: the default role includes `list`. This component remains so that existing overlays still build.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

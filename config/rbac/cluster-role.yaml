@@ -1,5 +1,5 @@
-# The least that works. Everything is read by streaming watches, which need no `list`; an API server that refuses them
-# needs the component config/rbac-list-fallback as well.
+# The minimum permissions. `list` reveals nothing that `watch` does not. The operator uses it if the API server cannot
+# stream the initial state of a watch.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -7,19 +7,23 @@ metadata:
 rules:
   - apiGroups: [raftcluster.dev]
     resources: [raftclusters]
-    verbs: [get, watch]
+    verbs: [get, list, watch]
   - apiGroups: [raftcluster.dev]
     resources: [raftclusters/status]
     verbs: [update]
-  # Only read, never changed: the operator removes members of the store, not pods.
+  # Read-only. Scaling a StatefulSet needs config/rbac-scaling.
   - apiGroups: [apps]
     resources: [statefulsets]
-    verbs: [get, watch]
+    verbs: [get, list, watch]
   - apiGroups: ['']
     resources: [pods]
-    verbs: [get, watch]
-  # One by one, by the names that specs hold: neither listed nor watched. Where the operator must not be able to read any
-  # other Secret, take this rule out and grant it by a Role in the namespaces of the RaftClusters.
+    verbs: [get, list, watch]
+  # By name, to check the age of a PVC before the status suggests deleting it.
+  - apiGroups: ['']
+    resources: [persistentvolumeclaims]
+    verbs: [get]
+  # Read by the names in RaftCluster specs, never listed or watched. To restrict access to certain Secrets, remove this
+  # rule and grant `get` with a Role in each RaftCluster's namespace.
   - apiGroups: ['']
     resources: [secrets]
     verbs: [get]

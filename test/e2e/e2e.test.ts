@@ -207,7 +207,9 @@ test('the operator was denied nothing, and used every permission that config/rba
   const log = suite.bed.auditLog();
   const used = usedByOperator(log);
   expect(deniedToOperator(log)).toEqual([]);
-  expect(grantedToOperator().filter((permission) => !used.has(permission))).toEqual([]);
+  // Only an API server that cannot stream the initial state of a watch is asked for a list.
+  const unused = grantedToOperator().filter((permission) => !used.has(permission.replace(/^list /, 'watch ')));
+  expect(unused).toEqual([]);
 });
 
 // Last: an API server that has just started denies for a moment what it is about to grant.

@@ -12,17 +12,20 @@ metadata:
 rules:
   - apiGroups: [raftcluster.dev]
     resources: [raftclusters]
-    verbs: [get, watch]
+    verbs: [get, list, watch]
   - apiGroups: [raftcluster.dev]
     resources: [raftclusters/status]
     verbs: [update]
-  # Only read, never changed: the operator removes members of the store, not pods.
+  # Read-only. Scaling a StatefulSet needs rbac.scaleStatefulSets.
   - apiGroups: [apps]
     resources: [statefulsets]
-    verbs: [get, watch]
+    verbs: [get, list, watch]
   - apiGroups: ['']
     resources: [pods]
-    verbs: [get, watch]
+    verbs: [get, list, watch]
+  - apiGroups: ['']
+    resources: [persistentvolumeclaims]
+    verbs: [get]
   {{- if .Values.rbac.readSecrets }}
   - apiGroups: ['']
     resources: [secrets]

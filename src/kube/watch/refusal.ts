@@ -21,6 +21,6 @@ const otherReasons: ReadonlySet<KubeErrorCode> = new Set([
 /** What is to be said when the pages could not be read either: where they are not permitted, why they were needed at all. */
 export function unlessForbidden(error: unknown, refusal: KubeError): unknown {
   if (!(error instanceof KubeError) || error.code !== 'forbidden') return error;
-  const cure = 'to read it in pages instead needs permission to list (config/rbac-list-fallback)';
+  const cure = 'the fallback to a paged list is forbidden. Grant the operator the verb list, as config/rbac does';
   return new KubeError(refusal.code, `${refusal.message}; ${cure}`, { status: refusal.status, cause: error });
 }
