@@ -6,8 +6,10 @@ import { globSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { checks } from './steps/checks.ts';
-import { goTests, jestTests, saidAtTheEnd } from './steps/count.ts';
+import { jestTests, saidAtTheEnd } from './steps/count.ts';
+import { goFailures, goTests } from './steps/go-tests.ts';
 import { imageSteps } from './steps/image-steps.ts';
+import { firstScenario, onKubernetes } from './steps/kubernetes-versions.ts';
 import { smallestCases } from './steps/long.ts';
 import { runSteps } from './steps/run-steps.ts';
 import type { Step } from './steps/step.ts';
@@ -38,7 +40,7 @@ const binaries: Step = {
   name: 'binaries of the test bed',
   command: 'node',
   args: ['test/testbed/prepare.ts'],
-  shown: /^(building|built|downloading|waiting|tests with) /,
+  shown: /^(building|built|downloading|waiting|tests with|the real) /,
   waits: true,
 };
 const bundle: Step = { name: 'bundle', command: 'node', args: ['scripts/build.ts'], waits: true };
@@ -46,8 +48,8 @@ const bundle: Step = { name: 'bundle', command: 'node', args: ['scripts/build.ts
 /** With a control plane of its own: that is up and at work long before the last scenario is over. */
 const onTheBed = { after: [binaries.name, bundle.name], waits: true } as const;
 
-/** What each version of Kubernetes judges by its own rules is tried on the oldest, all else on the newest. */
-const oldest = { KUBERNETES: '1.34' };
+/** Validation and admission differ between versions, so these files run on the oldest Kubernetes and the rest on the newest. */
+const oldest = { KUBERNETES: 'oldest' };
 const judgedByVersion = new Set(['manifests', 'guard']);
 
 /** One step a file, the scenarios first: they take longest. */
@@ -64,6 +66,7 @@ const steps: readonly Step[] = [
   binaries,
   bundle,
   ...endToEnd,
+  { ...onKubernetes(oldest.KUBERNETES, folder, firstScenario), ...onTheBed },
   {
     name: 'documents: their commands on a fresh cluster',
     command: 'node',
@@ -146,9 +149,9 @@ const steps: readonly Step[] = [
   },
   {
     name: 'workflows of the forge',
-    command: 'sh',
-    args: ['-c', 'go tool actionlint -shellcheck= -pyflakes= ../workflows/*.yml'],
-    folder: '.github/actionlint',
+    command: 'node',
+    args: ['scripts/actionlint.ts'],
+    shown: /^(building|downloading) /,
   },
   {
     name: 'go vet arcd, and what is around etcd',
@@ -163,6 +166,7 @@ const steps: readonly Step[] = [
     args: ['test', '-race', '-json', './...'],
     ...arcd,
     count: goTests,
+    readable: goFailures,
     real: true,
   },
   {

@@ -2,29 +2,45 @@ import { join } from 'node:path';
 import { jestTests } from './count.ts';
 import type { Count, Step } from './step.ts';
 
-/** The manifests, the scale-down guard, and the first seven scenarios; how many tests that is at least. */
-const core = { names: '^(the API server |the scale-down guard |[1-7]: )', tests: 108 } as const;
+/** Some of the end-to-end tests, selected by name. */
+interface Selection {
+  readonly title: string;
+  readonly files: string;
+  readonly names: string;
+  /** How many tests the names must match at least. */
+  readonly tests: number;
+}
 
-/** The core on a control plane that serves and does what this version of Kubernetes did. */
-export function onKubernetes(version: string, resultsFolder: string): Step {
+const core: Selection = {
+  title: 'manifests, scale-down guard, scenarios 1 to 7',
+  files: '(manifests|guard|e2e)',
+  names: '^(the API server |the scale-down guard |[1-7]: )',
+  tests: 108,
+};
+
+/** Shows that the default role is enough for an API server that cannot stream the initial state of a watch. */
+export const firstScenario: Selection = { title: 'scenario 1', files: 'e2e', names: '^1: ', tests: 1 };
+
+/** Runs the selected tests on a version of Kubernetes, as `selectControlPlane` takes it. */
+export function onKubernetes(version: string, resultsFolder: string, selection = core): Step {
   const results = join(resultsFolder, `kubernetes-${version}.json`);
-  const files = ['--testPathPatterns', 'test/e2e/(manifests|guard|e2e)\\.test', '--testNamePattern', core.names];
+  const files = ['--testPathPatterns', `test/e2e/${selection.files}\\.test`, '--testNamePattern', selection.names];
   return {
-    name: `Kubernetes ${version}: manifests, scale-down guard, scenarios 1 to 7`,
+    name: `Kubernetes ${version}: ${selection.title}`,
     command: 'jest',
     args: ['--ci', '--selectProjects', 'e2e', '--runInBand', '--json', `--outputFile=${results}`, ...files],
     env: {
       NODE_OPTIONS: '--experimental-vm-modules --disable-warning=ExperimentalWarning',
       KUBERNETES: version,
-      // Of which `core.names` chooses.
+      // The names select among all scenarios.
       STORIES: 'all',
     },
-    count: () => counted(jestTests(results)()),
+    shown: /is skipped/,
+    count: () => counted(jestTests(results)(), selection),
   };
 }
 
-/** The other tests of these files are not asked for; names that match nothing any more are a failure. */
-function counted({ passed, failed }: Count): Count {
-  const missing = passed + failed < core.tests;
-  return { passed, failed: missing ? Math.max(failed, 1) : failed };
+/** Tests that were not selected are not counted as skipped. Names that no longer match are a failure. */
+function counted({ passed, failed }: Count, { tests }: Selection): Count {
+  return { passed, failed: passed + failed < tests ? Math.max(failed, 1) : failed };
 }

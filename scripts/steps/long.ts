@@ -21,13 +21,13 @@ export const parts: readonly Part[] = [
   {
     name: 'bed',
     covers:
-      'Arc’s, rqlite’s and OpenBao’s recorded answers, all end-to-end stories, Kubernetes 1.34 to 1.37, Helm 3, etcd 3.5 to 3.7, Weaviate, the simulation against real parts, a real cluster',
+      'Arc’s, rqlite’s and OpenBao’s recorded answers, all end-to-end stories, Kubernetes 1.31 to 1.37, Helm 3, etcd 3.5 to 3.7, Weaviate, the simulation against real parts, a real cluster',
     steps: [
       { name: 'Arc’s recorded answers', command: 'node', args: ['test/stores/arc/fixtures/compare.ts'] },
       { name: 'rqlite’s recorded answers', command: 'node', args: ['test/stores/rqlite/fixtures/compare.ts'] },
       { name: 'OpenBao’s recorded answers', command: 'node', args: ['test/stores/openbao/fixtures/compare.ts'] },
       { name: 'npm install from the git URL', command: 'node', args: ['test/release/git-install.check.ts'] },
-      counting('Kubernetes 1.34 to 1.37, Helm 3', 'scripts/e2e-versions.ts'),
+      counting('Kubernetes 1.31 to 1.37, Helm 3', 'scripts/e2e-versions.ts'),
       { name: 'end-to-end tests: all stories', command: 'make', args: ['e2e', 'ONLY=e2e/e2e.test'] },
       counting('etcd 3.5, 3.6 and 3.7: end-to-end stories', 'scripts/e2e-stores.ts', '3.5', '3.6', '3.7'),
       counting('rqlite: end-to-end stories', 'scripts/e2e-stores.ts', 'rqlite'),

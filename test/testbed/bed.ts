@@ -4,8 +4,8 @@ import { ARC_PORTS, ARCD_IMAGE } from './arc-cluster.ts';
 import { type AuditEntry, readAuditLog } from './audit-log.ts';
 import { buildArcd } from './build/arcd.ts';
 import type { ApiServerOptions } from './control-plane/api-server.ts';
-import { buildControlPlane } from './control-plane/build.ts';
 import type { ControllerManagerOptions } from './control-plane/controller-manager.ts';
+import { selectControlPlane } from './control-plane/select.ts';
 import { type ControlPlane, startControlPlane } from './control-plane/start.ts';
 import { KubeClient } from './kube-client.ts';
 import { KubeConnection } from './kube-connection.ts';
@@ -23,7 +23,9 @@ import { waitUntil } from './wait-until.ts';
 
 const DEFAULT_NODE = 'node-1';
 
-export interface BedOptions extends ApiServerOptions, Pick<ControllerManagerOptions, 'controllers'> {
+export interface BedOptions extends Omit<ApiServerOptions, 'emulatedVersion'>, Pick<ControllerManagerOptions, 'controllers'> {
+  /** The version of Kubernetes, as `selectControlPlane` takes it; default: `newest`. */
+  readonly kubernetes?: string;
   /** Hears a line about every step that takes long; default: standard error. */
   readonly say?: (line: string) => void;
   /** More image names, each with an executable of this machine. */
@@ -36,7 +38,7 @@ export interface BedOptions extends ApiServerOptions, Pick<ControllerManagerOpti
  */
 export async function startBed(options: BedOptions = {}): Promise<Bed> {
   const say = options.say ?? ((line: string) => console.error(line));
-  const binaries = await buildControlPlane(say);
+  const selection = await selectControlPlane(options.kubernetes ?? 'newest', say);
   const images = { [ARCD_IMAGE]: await buildArcd(say), ...options.images };
   // The folder last, and nothing awaited after it: from here on `Lifetime` removes it, whatever comes.
   const network = await Network.claim();
@@ -51,7 +53,7 @@ export async function startBed(options: BedOptions = {}): Promise<Bed> {
     const address = network.controlPlane;
     await requireFree(address, Object.values(ARC_PORTS));
     say('starting etcd, kube-apiserver and kube-controller-manager');
-    const plane = await startControlPlane({ ...options, binaries, run, processes, address });
+    const plane = await startControlPlane({ ...options, ...selection, run, processes, address });
     stops.unshift(() => plane.stop());
     const [admin, agents] = [clientOf(plane, 'admin'), clientOf(plane, 'node-agent')];
     stops.unshift(

@@ -9,11 +9,13 @@ import { buildKstatus } from './build/kstatus.ts';
 import { prometheusPrograms } from './build/prometheus.ts';
 import { buildWeaviate } from './build/weaviate.ts';
 import { buildControlPlane } from './control-plane/build.ts';
+import { selectControlPlane } from './control-plane/select.ts';
 
 if (process.argv[2] === 'weaviate') {
   console.log(await buildWeaviate(console.log));
 } else {
   console.log(await buildControlPlane(console.log));
+  console.log(await selectControlPlane('oldest', console.log));
   console.log(await buildArcd(console.log));
   console.log(await buildEtcd('3.7', console.log));
   console.log(await buildHelm(console.log));

@@ -1,17 +1,19 @@
-import { equal } from 'node:assert/strict';
+import { ok } from 'node:assert/strict';
 
 import type { Bed } from '../../testbed/bed.ts';
+import { emulatedVersions, supportedVersions } from '../../testbed/control-plane/versions.ts';
 
-/** `1.35`: what the control plane is to serve and do; else what its binaries are. `make e2e KUBERNETES=1.35`. */
-const asked = process.env['KUBERNETES'];
+/** `make e2e KUBERNETES=1.35`, or `oldest`. */
+const requested = process.env['KUBERNETES'] || 'newest';
 
 /** For `startBed`. */
-export const kubernetesVersion = asked === undefined || asked === '' ? {} : { emulatedVersion: asked };
+export const kubernetesVersion = { kubernetes: requested };
 
-/** The server is of the version that was asked for. */
+/** The server is, or emulates, the requested version. */
 export async function expectKubernetesVersion(bed: Bed): Promise<void> {
+  if (requested === 'newest') return;
   const { stdout } = await bed.kubectl(['get', '--raw', '/version']);
-  const { emulationMajor, emulationMinor, major, minor } = JSON.parse(stdout) as Readonly<Record<string, string>>;
-  const wanted = kubernetesVersion.emulatedVersion ?? `${major}.${minor}`;
-  equal(`${emulationMajor}.${emulationMinor}`, wanted, 'the version that the API server serves');
+  const { minor, emulationMinor = minor } = JSON.parse(stdout) as Readonly<Record<string, string>>;
+  const expected = requested === 'oldest' ? [supportedVersions[0], emulatedVersions[0]] : [requested];
+  ok(expected.includes(`1.${emulationMinor}`), `requested Kubernetes ${requested}, got ${stdout}`);
 }

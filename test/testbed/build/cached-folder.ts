@@ -38,6 +38,11 @@ export async function cachedFolder(name: string, say: Say, fill: Fill): Promise<
   return ready;
 }
 
+/** Whether the folder `name` is in the user's cache already. */
+export function isCached(name: string): boolean {
+  return existsSync(join(cacheRoot(), name));
+}
+
 async function fillAside(ready: string, fill: Fill, signal: AbortSignal): Promise<void> {
   if (existsSync(ready)) return;
   removeUnfinished(ready);

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cachedFolder } from './cached-folder.ts';
+import { cachedFolder, isCached } from './cached-folder.ts';
+import { fromCondaForge } from './conda-forge.ts';
 import { goBuild, goToolchain } from './go.ts';
 
 const MODULE = join(import.meta.dirname, '..', 'helm');
@@ -9,9 +10,12 @@ const MODULE = join(import.meta.dirname, '..', 'helm');
 /** The module file of each major version that people have. */
 const MODULE_FILES = { 4: 'go.mod', 3: '3.mod' } as const;
 
+/** The newest release of each that conda-forge has. */
+const PREBUILT = { 4: '4.2.0', 3: '3.19.0' } as const;
+
 export type HelmMajor = keyof typeof MODULE_FILES;
 
-/** The path of Helm, in the version that its module file names, built once: a few minutes on two cores the first time. */
+/** The path of Helm: an earlier build, else conda-forge's, else built in the version that its module file names. */
 export async function buildHelm(say: (line: string) => void, major: HelmMajor = 4): Promise<string> {
   const { minor, platform } = await goToolchain(MODULE);
   const file = MODULE_FILES[major];
@@ -26,7 +30,15 @@ export async function buildHelm(say: (line: string) => void, major: HelmMajor = 
       [minor, platform, ...flags, modules, readFileSync(join(MODULE, file.replace(/mod$/, 'sum')), 'utf8')].join('\0'),
     )
     .digest('hex');
-  const folder = await cachedFolder(`helm-${key.slice(0, 16)}`, say, (aside, signal) => {
+  const name = `helm-${key.slice(0, 16)}`;
+  if (!isCached(name)) {
+    const release = PREBUILT[major];
+    const prebuilt = { title: `Helm ${release}`, packages: [`kubernetes-helm=${release}`], programs: ['helm'] };
+    const download = await fromCondaForge(prebuilt, say);
+    if ('folder' in download) return join(download.folder, 'helm');
+    say(`building Helm, because ${download.missing}. With micromamba it is downloaded instead.`);
+  }
+  const folder = await cachedFolder(name, say, (aside, signal) => {
     say(`building Helm ${major} from source, once: about 3 minutes on two cores`);
     const args = [...flags, `-modfile=${file}`, '-o', join(aside, 'helm'), `${path}/cmd/helm`];
     return goBuild(MODULE, args, `Helm ${major}`, say, signal);

@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 
 import { hostArchitecture } from '../../../scripts/image/architecture.ts';
 import { downloadDebianPackages } from '../../../scripts/image/debian-packages.ts';
 import { cachedFolder } from './cached-folder.ts';
+import { onPath } from './on-path.ts';
 
 /** Paths of the programs. */
 export interface Prometheus {
@@ -50,13 +51,6 @@ function unpack(folder: string): void {
 function complaint(error: unknown): string {
   const { stderr, message } = error as { readonly stderr?: Buffer; readonly message: string };
   return /^E: .*/m.exec(String(stderr))?.[0] ?? message;
-}
-
-function onPath(program: string): string | undefined {
-  return (process.env['PATH'] ?? '')
-    .split(delimiter)
-    .map((folder) => join(folder, program))
-    .find((path) => existsSync(path));
 }
 
 /** `debian-12`: what the programs are linked for. */
