@@ -1,3 +1,9 @@
+import { group } from '../../src/api/raftcluster.ts';
+import { rollout } from './rollout.ts';
+
+/** With the value `true` on a suspended RaftCluster, its StatefulSets may be scaled to 0. */
+export const hibernationAnnotation = `${group}/allow-hibernation`;
+
 /** A name, and the CEL expression that gives its value. Later ones may use earlier ones as `variables.<name>`. */
 export interface Variable {
   readonly name: string;
@@ -8,7 +14,7 @@ export interface Variable {
  * What a request asks for and what the RaftCluster `params` knows of it. A Scale without `replicas` means zero (the field is
  * dropped), and has no `ordinals`: it changes none. A StatefulSet without it means one.
  */
-export const facts: readonly Variable[] = [
+const sizes: readonly Variable[] = [
   { name: 'isScale', expression: "request.kind.kind == 'Scale'" },
   { name: 'before', expression: replicasOf('oldObject') },
   { name: 'after', expression: replicasOf('object') },
@@ -54,7 +60,7 @@ export const facts: readonly Variable[] = [
   // lowered it would name other pods than the floor is about. So the start is lowered only together with more replicas.
   // The floor is about the upper end. At the lower one it says something where all may go, or where all are alike.
   {
-    name: 'isSafe',
+    name: 'isSafeSize',
     expression: [
       'variables.bottom == 0 ?',
       '  variables.top == 0 ||',
@@ -68,11 +74,30 @@ export const facts: readonly Variable[] = [
   },
 ];
 
-/** The same of a request to delete the StatefulSet, which has no `object`: none of its pods will be wanted. */
-export const factsOfDeletion: readonly Variable[] = facts.map(({ name, expression }) => ({
-  name,
-  expression: { after: '0', startAfter: 'variables.startBefore' }[name] ?? expression,
-}));
+/** For an update of a StatefulSet or its Scale. */
+export const facts: readonly Variable[] = [
+  ...sizes,
+  ...rollout,
+  // A suspended operator removes no member, so the same voters return with their pods. Suspension alone is not consent to
+  // an outage: it is also used for maintenance.
+  {
+    name: 'hibernates',
+    expression: [
+      'variables.after == 0 && has(params.spec.suspend) && params.spec.suspend && has(params.metadata.annotations) &&',
+      `  params.metadata.annotations[?'${hibernationAnnotation}'].orValue('').lowerAscii() == 'true'`,
+    ].join('\n'),
+  },
+  { name: 'isSafe', expression: 'variables.isSafeSize && variables.rolloutFits || variables.hibernates' },
+];
+
+/** For a request to delete the StatefulSet. It has no `object`, and counts as a scale-down to 0. */
+export const factsOfDeletion: readonly Variable[] = [
+  ...sizes.map(({ name, expression }) => ({
+    name,
+    expression: { after: '0', startAfter: 'variables.startBefore' }[name] ?? expression,
+  })),
+  { name: 'isSafe', expression: 'variables.isSafeSize' },
+];
 
 function replicasOf(object: string): string {
   return `int(has(${object}.spec.replicas) ? ${object}.spec.replicas : variables.isScale ? 0 : 1)`;
@@ -90,22 +115,22 @@ function unknown(): string {
   const why: readonly (readonly [holds: string, why: string])[] = [
     [
       '!has(params.status) || !has(params.status.observedGeneration) || params.status.observedGeneration < 0',
-      'the operator has not reported on it yet',
+      'the operator has not written a status yet',
     ],
     [
       'params.status.observedGeneration != params.metadata.generation',
-      'the operator has not reported on its newest spec yet',
+      'the operator has not reconciled the latest RaftCluster spec yet',
     ],
-    ['has(params.spec.suspend) && params.spec.suspend', 'spec.suspend is true, so the operator does not look'],
-    ['variables.rows.size() == 0', 'its status has no row for this StatefulSet'],
+    ['has(params.spec.suspend) && params.spec.suspend', 'the RaftCluster is suspended (spec.suspend)'],
+    ['variables.rows.size() == 0', 'status.statefulSets has no entry for this StatefulSet'],
     [
       'has(variables.rows[0].uid) && variables.rows[0].uid != oldObject.metadata.uid',
-      'this StatefulSet is not the one that its status is about',
+      'the status describes an earlier StatefulSet of this name',
     ],
-    ['variables.rows[0].replicas < variables.before', 'the operator has not reported on its newest pods yet'],
+    ['variables.rows[0].replicas < variables.before', 'the status does not include the latest scale-up yet'],
     [
       '!variables.isScale && (has(variables.rows[0].start) ? int(variables.rows[0].start) : 0) != variables.startBefore',
-      'the operator has not reported on its newest ordinals yet',
+      'the status does not include the latest ordinals.start yet',
     ],
   ];
   return `${why.map(([holds, text]) => `${holds} ? '${text}' :`).join('\n')}\n''`;

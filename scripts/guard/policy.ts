@@ -1,25 +1,26 @@
 import { group, kind, version } from '../../src/api/raftcluster.ts';
+import { creation } from './creation.ts';
 import { facts, factsOfDeletion } from './facts.ts';
 import type { Variable } from './facts.ts';
-import { sentence, sentenceOfDeletion } from './sentence.ts';
+import { deletionMessage, patchCommand, scalingMessage } from './messages.ts';
 
 /** Of namespaces in which the guard is at work. */
 export const guardedLabel = { [`${group}/scale-down-guard`]: 'enabled' };
 
-/** What somebody does to a StatefulSet that may cost its pods. */
-interface Deed {
-  readonly operation: 'UPDATE' | 'DELETE';
+/** A kind of request that can take pods from a StatefulSet. */
+interface Request {
+  readonly operation: 'CREATE' | 'UPDATE' | 'DELETE';
   readonly resources: readonly string[];
+  /** They define `isSafe`, `message`, and `summary` for the audit log. */
   readonly variables: readonly Variable[];
-  /** For when the sentence cannot be made. */
+  /** Shown if the variable `message` cannot be evaluated. */
   readonly message: string;
-  readonly conditions: readonly { readonly name: string; readonly expression: string }[];
 }
 
 interface Mode {
   /** Of policy and binding. */
   readonly name: string;
-  readonly deed: Deed;
+  readonly request: Request;
   /** The values of `spec.scaleDownGuard` that ask for it. */
   readonly scaleDownGuard: readonly ('Warn' | 'Enforce')[];
   readonly actions: readonly string[];
@@ -28,55 +29,61 @@ interface Mode {
    * in namespaces with the label: elsewhere the policy is not even asked.
    */
   readonly failurePolicy: 'Fail' | 'Ignore';
-  /** CEL: the end of the sentence. */
+  /** CEL: the end of the message. */
   readonly end?: string;
 }
 
-const scaling: Deed = {
+const scaling: Request = {
   operation: 'UPDATE',
   resources: ['statefulsets', 'statefulsets/scale'],
-  variables: [...facts, ...sentence],
-  message: 'This scale-down can cost a Raft cluster its quorum.',
-  conditions: [],
+  variables: [...facts, ...scalingMessage],
+  message: 'This scale-down risks the quorum of a RaftCluster.',
 };
 
-const deletion: Deed = {
+const deletion: Request = {
   operation: 'DELETE',
   resources: ['statefulsets'],
-  variables: [...factsOfDeletion, ...sentenceOfDeletion],
-  message: 'Deleting this StatefulSet can cost a Raft cluster its quorum.',
-  conditions: [
-    {
-      name: 'takes-pods',
-      expression: "!has(request.options.propagationPolicy) || request.options.propagationPolicy != 'Orphan'",
-    },
-  ],
+  variables: [...factsOfDeletion, ...deletionMessage],
+  message: 'Deleting this StatefulSet risks the quorum of a RaftCluster.',
 };
 
-const off = `' --type=merge -p \\'{"spec":{"scaleDownGuard":"Off"}}\\''`;
+const recreation: Request = {
+  operation: 'CREATE',
+  resources: ['statefulsets'],
+  variables: creation,
+  message: 'This StatefulSet leaves out voters of a RaftCluster, which risks its quorum.',
+};
 
 /** Why one for each mode: what a policy does when it fails is fixed by its binding, and `spec.scaleDownGuard` is not known there. */
-export const modes: readonly [enforce: Mode, warn: Mode, deletion: Mode] = [
+export const modes: readonly [enforce: Mode, warn: Mode, deletion: Mode, creation: Mode] = [
   {
     name: 'raftcluster-scale-down-enforce',
-    deed: scaling,
+    request: scaling,
     scaleDownGuard: ['Enforce'],
     actions: ['Deny', 'Audit'],
     failurePolicy: 'Fail',
-    end: `'; to do it all the same: kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ${off}`,
+    end: `' To override the guard, run ' + ${patchCommand({ spec: { scaleDownGuard: 'Off' } })} + '.'`,
   },
   {
     name: 'raftcluster-scale-down-warn',
-    deed: scaling,
+    request: scaling,
     scaleDownGuard: ['Warn'],
     actions: ['Warn', 'Audit'],
     failurePolicy: 'Ignore',
-    end: "'; spec.scaleDownGuard: Enforce would refuse it'",
+    end: "' With spec.scaleDownGuard: Enforce, this request would be refused.'",
   },
   // To refuse it would stop `helm uninstall`, `kubectl replace --force` and the end of a namespace.
   {
     name: 'raftcluster-deletion-warn',
-    deed: deletion,
+    request: deletion,
+    scaleDownGuard: ['Warn', 'Enforce'],
+    actions: ['Warn', 'Audit'],
+    failurePolicy: 'Ignore',
+  },
+  // A refusal would leave the cluster without a StatefulSet, and would stop a reinstallation with fewer replicas.
+  {
+    name: 'raftcluster-creation-warn',
+    request: recreation,
     scaleDownGuard: ['Warn', 'Enforce'],
     actions: ['Warn', 'Audit'],
     failurePolicy: 'Ignore',
@@ -104,8 +111,9 @@ export function guardObjects(mode: Mode): readonly object[] {
   ];
 }
 
-function policySpec({ deed, scaleDownGuard, failurePolicy, end }: Mode): object {
-  const { operation, resources, variables, message, conditions } = deed;
+function policySpec({ request, scaleDownGuard, failurePolicy, end }: Mode): object {
+  const { operation, resources, variables, message } = request;
+  const set = operation === 'CREATE' ? 'object' : 'oldObject';
   const asking = scaleDownGuard.map((value) => `'${value}'`).join(', ');
   return {
     failurePolicy,
@@ -121,30 +129,25 @@ function policySpec({ deed, scaleDownGuard, failurePolicy, end }: Mode): object 
         expression: `has(params.spec.scaleDownGuard) && params.spec.scaleDownGuard in [${asking}]`,
       },
       // A request to delete many names none.
-      { name: 'named', expression: 'params.spec.members.exists(m, m.statefulSet == oldObject.metadata.name)' },
+      { name: 'named', expression: `params.spec.members.exists(m, m.statefulSet == ${set}.metadata.name)` },
       {
         name: 'not-deleted',
-        expression: '!has(params.metadata.deletionTimestamp) && !has(oldObject.metadata.deletionTimestamp)',
+        expression: `!has(params.metadata.deletionTimestamp) && !has(${set}.metadata.deletionTimestamp)`,
       },
-      ...conditions,
     ],
     variables,
     validations: [
       {
         expression: 'variables.isSafe',
         message,
-        messageExpression: `variables.sentence${end === undefined ? '' : ` + ${end}`}`,
+        messageExpression: `variables.message${end === undefined ? '' : ` + ${end}`}`,
         reason: 'Forbidden',
       },
     ],
     auditAnnotations: [
       {
         key: 'scale-down',
-        valueExpression: [
-          "variables.isSafe ? '' :",
-          "  params.metadata.name + ': ' + oldObject.metadata.name + ' ' + variables.asked + ', floor ' +",
-          '  string(variables.floor)',
-        ].join('\n'),
+        valueExpression: `variables.isSafe ? '' : params.metadata.name + ': ' + ${set}.metadata.name + ' ' + variables.summary`,
       },
     ],
   };

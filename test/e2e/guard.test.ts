@@ -48,14 +48,14 @@ test(
     const release = await guarded.release();
     const tooDeep = await waitUntil('a status that Helm meets', { timeout: 30_000 }, async () => {
       const answer = await release.upgradeTo(2);
-      return answer.stderr.includes('the lowest safe value now is 3') && answer;
+      return answer.stderr.includes('the lowest safe replica count is now 3') && answer;
     });
     expect(tooDeep.code).not.toBe(0);
     expect(await release.state()).toBe('failed');
     expect(await release.upgradeTo(3)).toMatchObject({ code: 0 });
     expect(await release.state()).toBe('deployed');
     const uninstalled = await release.uninstall();
-    expect(uninstalled).toMatchObject({ code: 0, stderr: expect.stringContaining('deleting StatefulSet by-helm') });
+    expect(uninstalled).toMatchObject({ code: 0, stderr: expect.stringContaining('Deleting StatefulSet by-helm') });
   },
   patience,
 );
@@ -72,7 +72,7 @@ test(
     const refused = rows.findIndex(({ what }) => what === 'kubectl scale to 2');
     const autoscaler = guarded.autoscaler(refused);
     await autoscaler.start(2);
-    await autoscaler.says('FailedUpdateScale', 'the lowest safe value now is 3');
+    await autoscaler.says('FailedUpdateScale', 'the lowest safe replica count is now 3');
     await guarded.floorIs(refused, 2);
     await autoscaler.reaches(2);
   },

@@ -30,7 +30,9 @@ test('the summary names the failing Go test and its message, although passing te
 
 test('the summary names a Go test that never finished', () => {
   const output = [...passing('TestA'), ...events('TestHangs', undefined, 'panic: test timed out after 10m0s')];
-  expect(reasonIn(goFailures(output.join('\n')))).toBe('--- FAIL: TestHangs in arcd\npanic: test timed out after 10m0s');
+  expect(reasonIn(goFailures(output.join('\n')))).toBe(
+    '--- FAIL: TestHangs in arcd\npanic: test timed out after 10m0s',
+  );
 });
 
 test('the summary shows a compiler error', () => {

@@ -23,7 +23,8 @@ import { waitUntil } from './wait-until.ts';
 
 const DEFAULT_NODE = 'node-1';
 
-export interface BedOptions extends Omit<ApiServerOptions, 'emulatedVersion'>, Pick<ControllerManagerOptions, 'controllers'> {
+export interface BedOptions
+  extends Omit<ApiServerOptions, 'emulatedVersion'>, Pick<ControllerManagerOptions, 'controllers'> {
   /** The version of Kubernetes, as `selectControlPlane` takes it; default: `newest`. */
   readonly kubernetes?: string;
   /** Hears a line about every step that takes long; default: standard error. */

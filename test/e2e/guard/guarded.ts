@@ -56,7 +56,11 @@ export class Guarded {
   }
 
   static async start(situations: readonly Situation[]): Promise<Guarded> {
-    const bed = await startBed({ ...kubernetesVersion, controllers });
+    const bed = await startBed({
+      ...kubernetesVersion,
+      controllers,
+      featureGates: { MaxUnavailableStatefulSet: true },
+    });
     try {
       await expectKubernetesVersion(bed);
       await bed.namespace(namespaces.labelled, guardedLabel);
@@ -125,7 +129,7 @@ export class Guarded {
     const names = new Set(
       this.bed.auditLog().flatMap(({ annotations }) => {
         const marks = modes.flatMap(({ name: policy }) => annotations[`${policy}/scale-down`] ?? []);
-        return marks.flatMap((mark) => /^(\S+): \1 from /.exec(mark)?.[1] ?? []);
+        return marks.flatMap((mark) => /^(\S+): \1 (?:from|created) /.exec(mark)?.[1] ?? []);
       }),
     );
     return Array.from({ length: situations }, (_, index) => index).filter((index) => names.has(`row-${index}`));
@@ -198,7 +202,9 @@ export class Guarded {
 
   /** What was written last: when the API server's copy has it, it has all. */
   #seesAll(): Promise<void> {
-    return this.#waitFor('the policies to know every status', ({ says }) => says.includes('safe value now is 3'));
+    return this.#waitFor('the policies to know every status', ({ says }) =>
+      says.includes('safe replica count is now 3'),
+    );
   }
 
   async #waitFor(what: string, holds: (answer: Answer) => boolean): Promise<void> {
@@ -211,12 +217,13 @@ export class Guarded {
 }
 
 async function arrange(bed: Bed, name: string, situation: Situation): Promise<Manifest> {
-  const { labelled = true, deleted } = situation;
+  const { labelled = true, deleted, orphaned = false } = situation;
   const namespace = labelled ? namespaces.labelled : namespaces.plain;
   const set = statefulSet(namespace, name, situation);
   await bed.kube.apply([set]);
   await know(bed, namespace, name, situation);
   if (deleted) await bed.kube.delete({ ...(deleted === 'StatefulSet' ? statefulSets : raftClusters), namespace, name });
+  if (orphaned) await kubectl(bed, '-n', namespace, 'delete', `statefulset/${name}`, '--cascade=orphan');
   return set;
 }
 

@@ -1,6 +1,6 @@
 import type { Situation } from './situation.ts';
 import { jsonPatch, label, mergePatch, remove, removeMany, replace, restart, scale, scaleSubresource } from './ways.ts';
-import { serverSideApply, strategicPatch } from './ways.ts';
+import { create, serverSideApply, strategicPatch } from './ways.ts';
 import type { Way } from './ways.ts';
 
 /** What somebody asks for in a situation, and what becomes of it. */
@@ -15,11 +15,16 @@ export interface Row {
 
 /** Five voters, the floor is 3. */
 const ways: readonly Row[] = [
-  { what: 'kubectl scale to 2', asks: scale(2), answer: 'refused', says: 'arc from 5 to 2 can cost' },
+  { what: 'kubectl scale to 2', asks: scale(2), answer: 'refused', says: 'arc from 5 to 2 risks the quorum' },
   { what: 'kubectl scale to 0', asks: scale(0), answer: 'refused', says: 'from 5 to 0' },
   { what: 'the scale subresource to 2', asks: scaleSubresource(2), answer: 'refused', says: 'from 5 to 2' },
   { what: 'the scale subresource to 0', asks: scaleSubresource(0), answer: 'refused', says: 'from 5 to 0' },
-  { what: 'a merge patch to 2', asks: mergePatch({ replicas: 2 }), answer: 'refused', says: 'safe value now is 3' },
+  {
+    what: 'a merge patch to 2',
+    asks: mergePatch({ replicas: 2 }),
+    answer: 'refused',
+    says: 'safe replica count is now 3',
+  },
   { what: 'a merge patch to 0', asks: mergePatch({ replicas: 0 }), answer: 'refused', says: 'from 5 to 0' },
   { what: 'a strategic merge patch to 2', asks: strategicPatch({ replicas: 2 }), answer: 'refused' },
   { what: 'a JSON patch to 2', asks: jsonPatch(2), answer: 'refused', says: 'from 5 to 2' },
@@ -53,7 +58,13 @@ const modes: readonly Row[] = [
     asks: mergePatch({ replicas: 0 }),
     answer: 'allowed',
   },
-  { what: 'Warn: scale to 2', given: { mode: 'Warn' }, asks: scale(2), answer: 'warned', says: 'safe value now is 3' },
+  {
+    what: 'Warn: scale to 2',
+    given: { mode: 'Warn' },
+    asks: scale(2),
+    answer: 'warned',
+    says: 'safe replica count is now 3',
+  },
   { what: 'Warn: scale to 0', given: { mode: 'Warn' }, asks: scale(0), answer: 'warned', says: 'from 5 to 0' },
   { what: 'Warn: merge patch', given: { mode: 'Warn' }, asks: mergePatch({ replicas: 1 }), answer: 'warned' },
   {
@@ -61,7 +72,7 @@ const modes: readonly Row[] = [
     given: { mode: 'Warn', status: 'none' },
     asks: scale(4),
     answer: 'warned',
-    says: 'not known',
+    says: 'is unknown because',
   },
   { what: 'Warn: to the floor', given: { mode: 'Warn' }, asks: scale(3), answer: 'allowed' },
 ];
@@ -72,29 +83,29 @@ const statuses: readonly Row[] = [
     given: { status: 'none' },
     asks: scale(4),
     answer: 'refused',
-    says: 'has not reported on it yet',
+    says: 'has not written a status yet',
   },
-  { what: 'no row', given: { status: 'no row' }, asks: scale(4), answer: 'refused', says: 'no row for this' },
+  { what: 'no row', given: { status: 'no row' }, asks: scale(4), answer: 'refused', says: 'no entry for this' },
   {
     what: 'a floor as high as the set',
     given: { floor: 5 },
     asks: scale(4),
     answer: 'refused',
-    says: 'no live voter can',
+    says: 'cannot lose a voter now',
   },
   {
     what: 'an older spec',
     given: { status: 'of an older spec' },
     asks: scale(4),
     answer: 'refused',
-    says: 'newest spec',
+    says: 'latest RaftCluster spec',
   },
   {
     what: 'fewer pods than there are',
     given: { status: 'of fewer pods' },
     asks: scale(4),
     answer: 'refused',
-    says: 'newest pods',
+    says: 'latest scale-up',
   },
   { what: 'more pods than there are', given: { status: 'of more pods' }, asks: scale(3), answer: 'allowed' },
   { what: 'more pods, below its floor', given: { status: 'of more pods' }, asks: scale(2), answer: 'refused' },
@@ -103,7 +114,7 @@ const statuses: readonly Row[] = [
     given: { status: 'of another set' },
     asks: scale(4),
     answer: 'refused',
-    says: 'is not the one',
+    says: 'an earlier StatefulSet',
   },
   {
     what: 'a suspended RaftCluster',
@@ -135,7 +146,7 @@ const ordinals: readonly Row[] = [
     given: { live: 4 },
     asks: mergePatch({ start: 1 }),
     answer: 'refused',
-    says: 'whole set',
+    says: 'every pod is a live voter',
   },
   {
     what: 'start up of a set without voters',
@@ -150,7 +161,7 @@ const ordinals: readonly Row[] = [
     given: { start: 2 },
     asks: mergePatch({ start: 0 }),
     answer: 'refused',
-    says: 'unless replicas grows by as many',
+    says: 'unless replicas grows by the same number',
   },
   {
     what: 'start down by 2, with 2 replicas more',
@@ -169,15 +180,126 @@ const ordinals: readonly Row[] = [
     given: { start: 2, status: 'of other ordinals' },
     asks: mergePatch({ start: 4 }),
     answer: 'refused',
-    says: 'newest ordinals',
+    says: 'latest ordinals.start',
   },
   {
     what: 'replicas, before the operator has seen the ordinals',
     given: { start: 2, status: 'of other ordinals' },
     asks: mergePatch({ replicas: 4 }),
     answer: 'refused',
-    says: 'newest ordinals',
+    says: 'latest ordinals.start',
   },
+];
+
+const rolling = (rollingUpdate: object) => ({ type: 'RollingUpdate', rollingUpdate });
+const withTemplate = (replicas: number) => mergePatch({ replicas, template: true });
+
+/** One update scales down and starts a rollout. */
+const rollouts: readonly Row[] = [
+  {
+    what: '5 to 3 with a template',
+    asks: withTemplate(3),
+    answer: 'refused',
+    says: 'starts a rollout, which stops 1 of the remaining pods at a time. Change only the replicas first, with `kubectl scale statefulset/arc -n guarded --replicas=3`',
+  },
+  { what: 'Warn: 5 to 3 with a template', given: { mode: 'Warn' }, asks: withTemplate(3), answer: 'warned' },
+  { what: '5 to 4 with a template', asks: withTemplate(4), answer: 'allowed' },
+  { what: '5 to 2 with a template', asks: withTemplate(2), answer: 'refused', says: 'is now 3, without the rollout' },
+  { what: '5 to 6 with a template', given: { floor: 5 }, asks: withTemplate(6), answer: 'allowed' },
+  { what: 'a template without a status', given: { status: 'none' }, asks: withTemplate(5), answer: 'allowed' },
+  { what: 'kubectl replace with 3 and the same template', asks: replace(3), answer: 'allowed' },
+  { what: 'server-side apply of 3 and the same template', asks: serverSideApply(3), answer: 'allowed' },
+  {
+    what: '5 to 4 with a template while the voter below is down',
+    given: { down: [3] },
+    asks: withTemplate(4),
+    answer: 'refused',
+  },
+  {
+    what: '5 to 3 with a template, both voters down',
+    given: { down: [3, 4] },
+    asks: withTemplate(3),
+    answer: 'refused',
+  },
+  {
+    what: '5 to 3 with a template, both members removed by a hook',
+    given: { live: 3, voters: 3 },
+    asks: withTemplate(3),
+    answer: 'allowed',
+  },
+  {
+    what: '5 to 4 with a template, members unknown',
+    given: { status: 'no members' },
+    asks: withTemplate(4),
+    answer: 'refused',
+  },
+  { what: 'a template for a set that can go entirely', given: { floor: 0 }, asks: withTemplate(1), answer: 'allowed' },
+  {
+    what: 'start up by 2 with a template',
+    asks: mergePatch({ start: 2, template: true }),
+    answer: 'refused',
+    says: 'Change only ordinals.start and the replicas first.',
+  },
+  ...[
+    { to: 3, updateStrategy: { type: 'OnDelete' }, answer: 'allowed' as const },
+    { to: 3, updateStrategy: rolling({ partition: 3 }), answer: 'allowed' as const },
+    { to: 3, updateStrategy: rolling({ partition: 2 }), answer: 'refused' as const },
+    { to: 4, updateStrategy: rolling({ maxUnavailable: 2 }), answer: 'refused' as const },
+    { to: 4, updateStrategy: rolling({ maxUnavailable: '50%' }), answer: 'refused' as const },
+    { to: 4, updateStrategy: rolling({ maxUnavailable: '49%' }), answer: 'allowed' as const },
+    { to: 3, updateStrategy: rolling({ maxUnavailable: '1%' }), answer: 'refused' as const },
+  ].map(({ to, updateStrategy, answer }) => ({
+    what: `5 to ${to} with a template and ${JSON.stringify(updateStrategy)}`,
+    given: { updateStrategy },
+    asks: withTemplate(to),
+    answer,
+  })),
+  {
+    what: '5 to 3 with a lower partition',
+    given: { updateStrategy: rolling({ partition: 5 }) },
+    asks: mergePatch({ replicas: 3, updateStrategy: rolling({ partition: 0 }) }),
+    answer: 'refused',
+  },
+];
+
+const annotations = { 'raftcluster.dev/allow-hibernation': 'true' };
+const suspended = { spec: { suspend: true } };
+
+const hibernation: readonly Row[] = [
+  {
+    what: 'how to hibernate',
+    asks: scale(0),
+    answer: 'refused',
+    says: 'To hibernate the cluster, first run `kubectl patch',
+  },
+  { what: 'hibernation', given: { annotations, ...suspended }, asks: scale(0), answer: 'allowed' },
+  { what: 'hibernation by a patch', given: { annotations, ...suspended }, asks: withTemplate(0), answer: 'allowed' },
+  { what: 'hibernation to 1', given: { annotations, ...suspended }, asks: scale(1), answer: 'refused' },
+  { what: 'hibernation without suspend', given: { annotations }, asks: scale(0), answer: 'refused' },
+  { what: 'hibernation without the annotation', given: suspended, asks: scale(0), answer: 'refused' },
+  { what: 'kubectl delete before hibernation', given: { annotations, ...suspended }, asks: remove(), answer: 'warned' },
+];
+
+const orphaned = true;
+
+const recreations: readonly Row[] = [
+  {
+    what: 'recreated smaller',
+    given: { orphaned },
+    asks: create(2),
+    answer: 'warned',
+    says: 'Creating StatefulSet arc with replicas: 2 risks the quorum',
+  },
+  {
+    what: 'Warn: recreated smaller',
+    given: { orphaned, mode: 'Warn' },
+    asks: create(4),
+    answer: 'warned',
+    says: '-4. Change',
+  },
+  { what: 'Off: recreated smaller', given: { orphaned, mode: 'Off' }, asks: create(2), answer: 'allowed' },
+  { what: 'recreated with the same ordinals', given: { orphaned, start: 2 }, asks: create(5), answer: 'allowed' },
+  { what: 'created before any status', given: { orphaned, status: 'none' }, asks: create(1), answer: 'allowed' },
 ];
 
 const messages: readonly Row[] = [
@@ -186,28 +308,28 @@ const messages: readonly Row[] = [
     given: { replicas: 7, floor: 4 },
     asks: scale(3),
     answer: 'refused',
-    says: 'allows: 7, 4, 3; the operator does it, where it may change sizes: kubectl scale raft/arc -n guarded --replicas=3; to do it',
+    says: '(7, 4, 3), and wait after each until the dead voters are removed. With planned scaling enabled, `kubectl scale raft/arc -n guarded --replicas=3` does this for you. To override',
   },
   {
     what: '9 to 1',
     given: { replicas: 9, floor: 5 },
     asks: scale(1),
     answer: 'refused',
-    says: '9, 5, 3, 2, and never lower;',
+    says: '(9, 5, 3, 2 and no lower)',
   },
   {
     what: '9 to 1 with minVoters 3',
     given: { replicas: 9, floor: 5, spec: { removal: { minVoters: 3 } } },
     asks: scale(1),
     answer: 'refused',
-    says: 'allows: 9, 5, 3, and never lower;',
+    says: '(9, 5, 3 and no lower)',
   },
   {
     what: '2 to 1',
     given: { replicas: 2, floor: 2 },
     asks: scale(1),
     answer: 'refused',
-    says: 'of two voters neither can ever be spared',
+    says: 'a cluster of two voters needs both',
   },
   {
     what: 'how to override',
@@ -218,24 +340,34 @@ const messages: readonly Row[] = [
 ];
 
 const deletions: readonly Row[] = [
-  { what: 'kubectl delete', asks: remove(), answer: 'warned', says: 'StatefulSet arc takes all its pods (5)' },
-  { what: 'kubectl delete, foreground', asks: remove('foreground'), answer: 'warned', says: 'created again' },
-  { what: 'Warn: kubectl delete', given: { mode: 'Warn' }, asks: remove(), answer: 'warned', says: 'size now is 3' },
+  { what: 'kubectl delete', asks: remove(), answer: 'warned', says: 'StatefulSet arc stops all its pods (5)' },
+  {
+    what: 'kubectl delete, foreground',
+    asks: remove('foreground'),
+    answer: 'warned',
+    says: 'Recreate the StatefulSet',
+  },
+  { what: 'Warn: kubectl delete', given: { mode: 'Warn' }, asks: remove(), answer: 'warned', says: 'count is now 3' },
   { what: 'Off: kubectl delete', given: { mode: 'Off' }, asks: remove(), answer: 'allowed' },
-  { what: 'kubectl delete that leaves the pods', asks: remove('orphan'), answer: 'allowed' },
+  {
+    what: 'kubectl delete that leaves the pods',
+    asks: remove('orphan'),
+    answer: 'warned',
+    says: 'leaves its pods running. Recreating it with fewer than 3 replicas',
+  },
   {
     what: 'kubectl delete of a set whose volumes go with it',
     given: { dropsVolumes: true },
     asks: remove(),
     answer: 'warned',
-    says: 'their volumes go with them',
+    says: 'PVCs are deleted with the pods',
   },
   {
     what: 'kubectl delete without a status',
     given: { status: 'none' },
     asks: remove(),
     answer: 'warned',
-    says: 'has not reported on it yet',
+    says: 'has not written a status yet',
   },
   {
     what: 'kubectl delete of ordinals from 2',
@@ -244,7 +376,7 @@ const deletions: readonly Row[] = [
     answer: 'warned',
     says: 'too few live voters',
   },
-  { what: 'a request to delete many sets', asks: removeMany, answer: 'warned', says: 'deleting StatefulSet arc ' },
+  { what: 'a request to delete many sets', asks: removeMany, answer: 'warned', says: 'Deleting StatefulSet arc ' },
   { what: 'kubectl delete of a set without voters', given: { floor: 0, live: 0 }, asks: remove(), answer: 'allowed' },
   { what: 'kubectl delete of a set without pods', given: { replicas: 0 }, asks: remove(), answer: 'allowed' },
 ];
@@ -279,6 +411,9 @@ export const rows: readonly Row[] = [
   ...modes,
   ...statuses,
   ...ordinals,
+  ...rollouts,
+  ...hibernation,
+  ...recreations,
   ...messages,
   ...deletions,
   ...outside,

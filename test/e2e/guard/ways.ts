@@ -12,6 +12,9 @@ export type Way = (set: Manifest) => Request;
 interface Change {
   readonly replicas?: number;
   readonly start?: number;
+  /** A new value in the pod template, such as a list of peers. */
+  readonly template?: boolean;
+  readonly updateStrategy?: object;
 }
 
 export function scale(replicas: number): Way {
@@ -49,6 +52,11 @@ export function serverSideApply(replicas: number | undefined): Way {
   });
 }
 
+/** A dry run, so that the next test can create it again. */
+export function create(replicas: number): Way {
+  return (set) => ({ args: ['create', '--dry-run=server', '-f', '-'], input: changed(set, replicas) });
+}
+
 /** Tried only, so that the set is there for whoever asks next. */
 export function remove(cascade: 'background' | 'foreground' | 'orphan' = 'background'): Way {
   return (set) => kubectl(set, 'delete', `--cascade=${cascade}`, '--dry-run=server');
@@ -76,8 +84,12 @@ function patch(body: unknown): string {
   return `--patch=${JSON.stringify(body)}`;
 }
 
-function specOf({ replicas, start }: Change): object {
-  return { ...(replicas !== undefined && { replicas }), ...(start !== undefined && { ordinals: { start } }) };
+function specOf({ start, template = false, ...fields }: Change): object {
+  return {
+    ...fields,
+    ...(start !== undefined && { ordinals: { start } }),
+    ...(template && { template: { metadata: { annotations: { peers: 'new' } } } }),
+  };
 }
 
 function changed(set: Manifest, replicas: number | undefined): string {

@@ -58,9 +58,9 @@ export const sameMoment: Scenario = {
     await raft.becomes('the first', () => floorOf(raft, 'arc') === 2);
     await waitUntil('the second to be refused', { timeout: 10_000 }, async () => {
       const answer = await scene.suite.bed.kubectl(dryRun(scene.namespace));
-      return answer.stderr.includes('no live voter can be spared now');
+      return answer.stderr.includes('cannot lose a voter now');
     });
-    expect(await scaled(scene, 1)).toContain('the lowest safe value now is 2');
+    expect(await scaled(scene, 1)).toContain('the lowest safe replica count is now 2');
     await raft.settledAs({ voters: [...ids(2), 'arc-b-0'] }, arc, other);
     scene.expectDeletes([{ member: 'arc-b-1' }]);
   }),

@@ -15,14 +15,14 @@ export const appliedAgain: Scenario = {
   ...scenario('guard: what is applied again and again goes through when voters are back', async (scene) => {
     const { store, raft } = await scene.healthy(5, enforced);
     await guard(scene);
-    expect(await scaled(scene, 1)).toContain('the lowest safe value now is 3');
+    expect(await scaled(scene, 1)).toContain('the lowest safe replica count is now 3');
     const { agent } = scene.suite.bed;
     for (const pod of ['arc-1', 'arc-2']) await agent.killAndStayDown(store.pod(pod));
     await raft.becomes('no margin', () => floorOf(raft) === 5);
 
     const refusals: string[] = [];
     await waitUntil('the first refusal', patience, async () => refusals.push((await applied(scene, 4)) ?? '') > 0);
-    expect(refusals[0]).toContain('no live voter can be spared now; the lowest safe value now is 5');
+    expect(refusals[0]).toContain('the cluster cannot lose a voter now. The lowest safe replica count is now 5');
     for (const pod of ['arc-1', 'arc-2']) agent.release(store.pod(pod));
     await waitUntil('it to go through', patience, async () => (await applied(scene, 4)) === undefined);
 

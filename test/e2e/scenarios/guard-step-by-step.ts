@@ -17,7 +17,7 @@ export const sevenToTwo: Scenario = {
   ...scenario('guard: 7→2 by the commands of its page, and never to 1', async (scene) => {
     await stepByStep(scene, [7, 4, 3, 2]);
     expect(await scaled(scene, 1)).toContain(
-      'of two voters neither can ever be spared; the lowest safe value now is 2',
+      'a cluster of two voters needs both. The lowest safe replica count is now 2',
     );
   }),
   isSeenElsewhere: true,
@@ -29,7 +29,7 @@ async function stepByStep(scene: Scene, steps: readonly number[]): Promise<void>
   scene.timeNothing();
   await guard(scene);
   const { length: before } = raft.history;
-  expect(await scaled(scene, to)).toContain(`step by step, each when the floor allows: ${steps.join(', ')};`);
+  expect(await scaled(scene, to)).toContain(`Scale in steps (${steps.join(', ')}),`);
 
   store.ungraceful();
   for (const step of steps.slice(1)) await takeStep(scene, step);
