@@ -135,8 +135,8 @@ spec:
                     - statefulSet
                   x-kubernetes-validations:
                     - rule:
-                        self.all(a, type(a.memberId) != string || a.memberId.contains('{pod}') || a.memberId.contains('{statefulSet}') ||
-                        self.filter(b, b.memberId == a.memberId).size() == 1)
+                        self.all(a, a.memberId.contains('{pod}') || a.memberId.contains('{statefulSet}') || self.filter(b, b.memberId ==
+                        a.memberId).size() == 1)
                       message:
                         'two StatefulSets would have the same member IDs: add {pod} or {statefulSet} to memberId, or use different
                         templates'
@@ -151,11 +151,8 @@ spec:
                         maxLength: 52
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                         x-kubernetes-validations:
-                          - rule: type(self) == string
-                            message: 'must be in quotes: without them YAML reads a number'
-                          - rule: type(self) != string || (self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))
+                          - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                             message: "must be the name of a StatefulSet in this namespace: lower-case letters, digits and '-', such as arc-writer"
-                        x-kubernetes-int-or-string: true
                       memberId:
                         description:
                           'Template that maps a pod to its member. It is matched against the member ID in Arc, rqlite and Weaviate,
@@ -168,13 +165,10 @@ spec:
                         maxLength: 253
                         pattern: ^([-A-Za-z0-9._:@]|\{(pod|statefulSet|ordinal|namespace)\})+$
                         x-kubernetes-validations:
-                          - rule: type(self) == string
-                            message: 'must be in quotes: without them YAML reads a number'
-                          - rule: type(self) != string || (self.matches(r'^([-A-Za-z0-9._:@]|\{(pod|statefulSet|ordinal|namespace)\})+$'))
+                          - rule: self.matches(r'^([-A-Za-z0-9._:@]|\{(pod|statefulSet|ordinal|namespace)\})+$')
                             message: may only contain letters, digits, '-._:@' and the placeholders {pod}, {statefulSet}, {ordinal} and {namespace}
-                          - rule: type(self) != string || (self.contains('{pod}') || self.contains('{ordinal}'))
+                          - rule: self.contains('{pod}') || self.contains('{ordinal}')
                             message: must contain {pod} or {ordinal}, so that every pod gets a unique ID
-                        x-kubernetes-int-or-string: true
                       protectedOrdinals:
                         description:
                           Ordinals whose members are never removed. Defaults to [0] for the first StatefulSet, because the first pod
@@ -189,9 +183,8 @@ spec:
                           maximum: 2147483647
                           format: int32
                           x-kubernetes-int-or-string: true
-                          maxLength: 100
                           x-kubernetes-validations:
-                            - rule: type(self) == int
+                            - rule: type(self) in [int]
                               message: must be a whole number, without quotes
                 admin:
                   description: How to connect to the admin API of the pods.
@@ -223,9 +216,8 @@ spec:
                       maximum: 65535
                       format: int32
                       x-kubernetes-int-or-string: true
-                      maxLength: 100
                       x-kubernetes-validations:
-                        - rule: type(self) == int
+                        - rule: type(self) in [int]
                           message: must be a whole number, without quotes
                     scheme:
                       description: 'Protocol of the admin API. Use HTTPS if it serves TLS. Default: HTTP.'
@@ -248,11 +240,8 @@ spec:
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           x-kubernetes-validations:
-                            - rule: type(self) == string
-                              message: 'must be in quotes: without them YAML reads a number'
-                            - rule: type(self) != string || (self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))
+                            - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                               message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
-                          x-kubernetes-int-or-string: true
                         key:
                           description: 'Key in the Secret that holds the PEM-encoded CA certificates. Default: ca.crt.'
                           type: string
@@ -260,11 +249,8 @@ spec:
                           maxLength: 253
                           pattern: ^[-._a-zA-Z0-9]+$
                           x-kubernetes-validations:
-                            - rule: type(self) == string
-                              message: 'must be in quotes: without them YAML reads a number'
-                            - rule: type(self) != string || (self.matches(r'^[-._a-zA-Z0-9]+$'))
+                            - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
                               message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
-                          x-kubernetes-int-or-string: true
                     serverName:
                       description:
                         'DNS name to verify in the server certificates of the pods. If unset, each certificate must contain the IP
@@ -274,12 +260,8 @@ spec:
                       maxLength: 253
                       pattern: ^([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?(\.([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?)*$
                       x-kubernetes-validations:
-                        - rule: type(self) == string
-                          message: 'must be in quotes: without them YAML reads a number'
-                        - rule: type(self) != string ||
-                            (self.matches(r'^([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?(\.([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?)*$'))
+                        - rule: self.matches(r'^([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?(\.([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?)*$')
                           message: must be a DNS name in lower case, such as arc.example.com or {pod}.etcd.default.svc, without scheme or port
-                      x-kubernetes-int-or-string: true
                     clientCertificateSecretRef:
                       description:
                         'Client certificate for stores that require mutual TLS (etcd: --client-cert-auth). A renewed certificate is
@@ -295,11 +277,8 @@ spec:
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           x-kubernetes-validations:
-                            - rule: type(self) == string
-                              message: 'must be in quotes: without them YAML reads a number'
-                            - rule: type(self) != string || (self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))
+                            - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                               message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
-                          x-kubernetes-int-or-string: true
                     tokenSecretRef:
                       description:
                         Token for the admin API. Removing members requires admin permission in the store. The token is only sent to
@@ -314,11 +293,8 @@ spec:
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           x-kubernetes-validations:
-                            - rule: type(self) == string
-                              message: 'must be in quotes: without them YAML reads a number'
-                            - rule: type(self) != string || (self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))
+                            - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                               message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
-                          x-kubernetes-int-or-string: true
                         key:
                           description: 'Key in the Secret that holds the token. Default: token.'
                           type: string
@@ -326,11 +302,8 @@ spec:
                           maxLength: 253
                           pattern: ^[-._a-zA-Z0-9]+$
                           x-kubernetes-validations:
-                            - rule: type(self) == string
-                              message: 'must be in quotes: without them YAML reads a number'
-                            - rule: type(self) != string || (self.matches(r'^[-._a-zA-Z0-9]+$'))
+                            - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
                               message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
-                          x-kubernetes-int-or-string: true
                     username:
                       description:
                         Username for passwordSecretRef. Defaults to the admin user of the store (Etcd root, Rqlite _system_rqlite),
@@ -340,11 +313,8 @@ spec:
                       maxLength: 256
                       pattern: ^[!-~]+$
                       x-kubernetes-validations:
-                        - rule: type(self) == string
-                          message: 'must be in quotes: without them YAML reads a number'
-                        - rule: type(self) != string || (self.matches(r'^[!-~]+$'))
+                        - rule: self.matches(r'^[!-~]+$')
                           message: must be a username without spaces, such as root
-                      x-kubernetes-int-or-string: true
                     passwordSecretRef:
                       description:
                         Password for stores that authenticate users (Etcd, Rqlite, Weaviate). The password is only sent to pods of
@@ -359,11 +329,8 @@ spec:
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           x-kubernetes-validations:
-                            - rule: type(self) == string
-                              message: 'must be in quotes: without them YAML reads a number'
-                            - rule: type(self) != string || (self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))
+                            - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                               message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
-                          x-kubernetes-int-or-string: true
                         key:
                           description: 'Key in the Secret that holds the password. Default: password.'
                           type: string
@@ -371,11 +338,8 @@ spec:
                           maxLength: 253
                           pattern: ^[-._a-zA-Z0-9]+$
                           x-kubernetes-validations:
-                            - rule: type(self) == string
-                              message: 'must be in quotes: without them YAML reads a number'
-                            - rule: type(self) != string || (self.matches(r'^[-._a-zA-Z0-9]+$'))
+                            - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
                               message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
-                          x-kubernetes-int-or-string: true
                     requestTimeout:
                       description: 'Timeout for a read request to one pod. Range: 1s to 30s. Default: 5s.'
                       type: string
@@ -454,9 +418,8 @@ spec:
                       maximum: 15
                       format: int32
                       x-kubernetes-int-or-string: true
-                      maxLength: 100
                       x-kubernetes-validations:
-                        - rule: type(self) == int
+                        - rule: type(self) in [int]
                           message: must be a whole number, without quotes
                     maxPerHour:
                       description:
@@ -468,9 +431,8 @@ spec:
                       maximum: 16
                       format: int32
                       x-kubernetes-int-or-string: true
-                      maxLength: 100
                       x-kubernetes-validations:
-                        - rule: type(self) == int
+                        - rule: type(self) in [int]
                           message: must be a whole number, without quotes
                     lostDisks:
                       description:
@@ -492,9 +454,8 @@ spec:
                   maximum: 2147483647
                   format: int32
                   x-kubernetes-int-or-string: true
-                  maxLength: 100
                   x-kubernetes-validations:
-                    - rule: type(self) == int
+                    - rule: type(self) in [int]
                       message: must be a whole number, without quotes
                 scaling:
                   description: Options for scaling through spec.replicas.
@@ -506,11 +467,8 @@ spec:
                       maxLength: 52
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       x-kubernetes-validations:
-                        - rule: type(self) == string
-                          message: 'must be in quotes: without them YAML reads a number'
-                        - rule: type(self) != string || (self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))
+                        - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                           message: "must be the name of a StatefulSet in this namespace: lower-case letters, digits and '-', such as arc-writer"
-                      x-kubernetes-int-or-string: true
                     removedMembersStayOut:
                       description:
                         etcd only. Whether a pod stays out of the cluster when it restarts after its member was removed. Set false
@@ -537,11 +495,8 @@ spec:
                     maxLength: 256
                     pattern: ^[!-~]+$
                     x-kubernetes-validations:
-                      - rule: type(self) == string
-                        message: 'must be in quotes: without them YAML reads a number'
-                      - rule: type(self) != string || (self.matches(r'^[!-~]+$'))
+                      - rule: self.matches(r'^[!-~]+$')
                         message: must be a member ID exactly as the store reports it, without spaces
-                    x-kubernetes-int-or-string: true
                 scaleDownGuard:
                   description:
                     'How to handle a request that scales a StatefulSet in spec.members below its minSafeReplicas. Off allows

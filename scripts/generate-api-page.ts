@@ -1,9 +1,6 @@
 import type { customResourceDefinition } from '../src/api/crd.ts';
-import { mistyped } from '../src/api/schema/mistyped.ts';
+import { quotedInteger } from '../src/api/schema/quoted-integer.ts';
 import type { StructuralSchema } from '../src/api/schema/structural.ts';
-
-/** What the column of types says already. */
-const toldOfTypes: ReadonlySet<string> = new Set(Object.values(mistyped));
 
 /** docs/reference/api.md: one table row a field, from the same schema that the API server enforces. */
 export function apiPage(crd: ReturnType<typeof customResourceDefinition>): string {
@@ -55,7 +52,7 @@ function typeName(schema: StructuralSchema): string {
 
 /** The bounds that the meaning does not tell, and the messages of the rules. */
 function musts(schema: StructuralSchema): string {
-  const rules = (schema['x-kubernetes-validations'] ?? []).filter(({ message }) => !toldOfTypes.has(message));
+  const rules = (schema['x-kubernetes-validations'] ?? []).filter(({ message }) => message !== quotedInteger);
   return [
     schema.type === 'string' ? length('characters', schema.minLength, schema.maxLength) : [],
     length('entries', schema.minItems, schema.maxItems),

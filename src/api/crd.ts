@@ -1,5 +1,5 @@
 import { group, kind, plural, raftClusterSpec, raftClusterStatus, unwrittenStatus, version } from './raftcluster.ts';
-import { withMistypedTold } from './schema/mistyped.ts';
+import { withQuotedIntegersExplained } from './schema/quoted-integer.ts';
 import { structuralSchema } from './schema/structural.ts';
 
 const ready = (field: string) => `.status.conditions[?(@.type=="Ready")].${field}`;
@@ -67,7 +67,7 @@ function objectSchema() {
       apiVersion: { type: 'string', description: `${group}/${version}` },
       kind: { type: 'string', description: kind },
       metadata: { type: 'object' },
-      spec: withMistypedTold(structuralSchema(raftClusterSpec)),
+      spec: withQuotedIntegersExplained(structuralSchema(raftClusterSpec)),
       status: { ...structuralSchema(raftClusterStatus), default: unwrittenStatus },
     },
     'x-kubernetes-validations': [

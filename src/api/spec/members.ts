@@ -43,7 +43,7 @@ const target = z.object({
 
 export const members = withRules(asMap(z.array(target).min(1).max(limits.sets), 'statefulSet'), {
   cel:
-    "self.all(a, type(a.memberId) != string || a.memberId.contains('{pod}') || a.memberId.contains('{statefulSet}') || " +
+    "self.all(a, a.memberId.contains('{pod}') || a.memberId.contains('{statefulSet}') || " +
     'self.filter(b, b.memberId == a.memberId).size() == 1)',
   message:
     'two StatefulSets would have the same member IDs: add {pod} or {statefulSet} to memberId, or use different ' +

@@ -53,7 +53,7 @@ const members: readonly Refused[] = [
     what: 'a number for a set name',
     change: member({ statefulSet: 5 }),
     field: 'spec.members[0].statefulSet',
-    says: 'must be in quotes',
+    says: 'must be of type string',
   },
 ];
 
@@ -85,7 +85,7 @@ const memberIds: readonly Refused[] = [
       ],
     },
     field: 'spec.members',
-    says: 'put {pod} or {statefulSet} into memberId',
+    says: 'add {pod} or {statefulSet} to memberId',
   },
 ];
 
@@ -152,7 +152,7 @@ const adminFields: readonly Refused[] = [
     what: 'a password for Arc',
     change: { passwordSecretRef: { name: 'root' } },
     field: 'passwordSecretRef',
-    says: 'has no effect with Arc',
+    says: 'is not supported for Arc',
   },
   {
     what: 'a CA without name',
@@ -221,7 +221,7 @@ const adminFields: readonly Refused[] = [
     { what: 'a key of digits', change: { tokenSecretRef: { name: 'a', key: 1 } }, field: 'tokenSecretRef.key' },
     { what: 'a user named by digits', change: { username: 1234 }, field: 'username' },
     { what: 'a number for a server name', change: { scheme: 'HTTPS', serverName: 10 }, field: 'serverName' },
-  ].map((row) => ({ ...row, says: 'must be in quotes' })),
+  ].map((row) => ({ ...row, says: 'must be of type string' })),
   ...['14s', '121s', '2m1s'].map((removeTimeout) => ({
     what: `removeTimeout ${removeTimeout}`,
     change: { removeTimeout },
@@ -247,7 +247,7 @@ const removalFields: readonly Refused[] = [
   { what: 'a text for maxPerHour', change: { maxPerHour: '8' }, field: 'maxPerHour', says: 'without quotes' },
   { what: 'a number for a delay', change: { delay: 60 }, field: 'delay', says: 'such as 60s' },
   { what: 'lostDisks Yes', change: { lostDisks: 'Yes' }, field: 'lostDisks', says: '"Keep", "Remove"' },
-  { what: 'lost disks of Arc', change: { lostDisks: 'Keep' }, field: 'lostDisks', says: 'with Etcd only' },
+  { what: 'lost disks of Arc', change: { lostDisks: 'Keep' }, field: 'lostDisks', says: 'only supported for Etcd' },
   { what: 'maxPerHour 17', change: { maxPerHour: 17 }, field: 'maxPerHour', says: 'less than or equal to 16' },
 ].map(({ what, change, field, says }) => ({
   what,
@@ -258,8 +258,8 @@ const removalFields: readonly Refused[] = [
 
 const decommissions: readonly Refused[] = [
   { what: 'an id declared gone twice', ids: ['a', 'a'], at: '[1]', says: 'Duplicate value' },
-  { what: 'an empty id', ids: [''], at: '[0]', says: 'must be a member id' },
-  { what: 'an id of digits', ids: [8_211_156_064_320_000], at: '[0]', says: 'must be in quotes' },
+  { what: 'an empty id', ids: [''], at: '[0]', says: 'must be a member ID' },
+  { what: 'an id of digits', ids: [8_211_156_064_320_000], at: '[0]', says: 'must be of type string' },
   { what: 'an id with a space', ids: ['arc 0'], at: '[0]', says: 'without spaces' },
   { what: 'an id of 257 characters', ids: ['a'.repeat(257)], at: '[0]', says: 'may not be more than 256' },
   { what: '65 ids', ids: sets(65).map(({ statefulSet }) => statefulSet), at: '', says: 'at most 64 items' },
@@ -283,13 +283,13 @@ export const refused: readonly Refused[] = [
     what: 'a token for rqlite',
     change: { store: { type: 'Rqlite' }, admin: { tokenSecretRef: { name: 'token' } } },
     field: 'spec.admin.tokenSecretRef',
-    says: 'has no effect with Rqlite',
+    says: 'is not supported for Rqlite',
   },
   {
     what: 'a token for Weaviate',
     change: { store: { type: 'Weaviate' }, admin: { tokenSecretRef: { name: 'token' } } },
     field: 'spec.admin.tokenSecretRef',
-    says: 'which have users: use passwordSecretRef',
+    says: 'which authenticate with passwords: use passwordSecretRef',
   },
   { what: 'a guard of another kind', change: { scaleDownGuard: 'On' }, field: 'spec.scaleDownGuard', says: 'Enforce' },
   { what: 'a text for suspend', change: { suspend: 'yes' }, field: 'spec.suspend', says: 'must be of type boolean' },

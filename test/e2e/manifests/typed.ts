@@ -12,13 +12,13 @@ const boolean = 'must be of type string: "boolean"';
 
 export const typed: readonly Typed[] = [
   { typed: 'scaleDownGuard: Off', says: boolean },
-  { typed: 'username: yes', under: 'admin', says: 'must be of type integer,string: "boolean"' },
-  { typed: 'memberId: {pod}', under: 'members', says: 'must be of type integer,string: "object"' },
+  { typed: 'username: yes', under: 'admin', says: 'must be of type string: "boolean"' },
+  { typed: 'memberId: {pod}', under: 'members', says: 'must be of type string: "object"' },
   { typed: 'memberId: {pod}.arc', under: 'members', says: 'did not find expected key' },
   { typed: "suspend: 'no'", says: 'must be of type boolean: "string"' },
   { typed: 'decommission: arc-old-0', says: 'must be of type array: "string"' },
   { typed: 'tokenSecretRef: arc-token', under: 'admin', says: 'must be of type object: "string"' },
-  { typed: 'decommission: [12345678901234567890]', says: 'must be of type integer,string: "number"' },
+  { typed: 'decommission: [12345678901234567890]', says: 'must be of type string: "number"' },
   { typed: 'dealy: 30s', says: 'unknown field' },
 ];
 
