@@ -72,6 +72,8 @@ import { writersAlone } from './scenarios/47-leader-last.ts';
 import { planned } from './scenarios/47-planned.ts';
 import { elevenOrdinals } from './scenarios/eleven-ordinals.ts';
 import { inGenerationB } from './scenarios/generation-b.ts';
+import { hibernation } from './scenarios/guard-hibernation.ts';
+import { withRollout } from './scenarios/guard-rollout.ts';
 import { operatorDown, sameMoment } from './scenarios/guard-races.ts';
 import { appliedAgain, flapping } from './scenarios/guard-retries.ts';
 import { nineToThree, sevenToTwo } from './scenarios/guard-step-by-step.ts';
@@ -94,6 +96,7 @@ const siblings = [
   writersThroughKills,
   writersAlone,
   nineToThree,
+  withRollout,
   flapping,
   appliedAgain,
   onlySecondCluster,
@@ -123,6 +126,7 @@ const scenarios = [
   sevenToTwo,
   operatorDown,
   sameMoment,
+  hibernation,
   decommission,
   exLeaderShowsRemoval,
   tokenRotated,

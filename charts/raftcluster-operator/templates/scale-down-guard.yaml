@@ -60,13 +60,13 @@ spec:
           params.status.statefulSets.filter(row, row.name == oldObject.metadata.name)
     - name: unknown
       expression: |-
-        !has(params.status) || !has(params.status.observedGeneration) || params.status.observedGeneration < 0 ? 'the operator has not reported on it yet' :
-        params.status.observedGeneration != params.metadata.generation ? 'the operator has not reported on its newest spec yet' :
-        has(params.spec.suspend) && params.spec.suspend ? 'spec.suspend is true, so the operator does not look' :
-        variables.rows.size() == 0 ? 'its status has no row for this StatefulSet' :
-        has(variables.rows[0].uid) && variables.rows[0].uid != oldObject.metadata.uid ? 'this StatefulSet is not the one that its status is about' :
-        variables.rows[0].replicas < variables.before ? 'the operator has not reported on its newest pods yet' :
-        !variables.isScale && (has(variables.rows[0].start) ? int(variables.rows[0].start) : 0) != variables.startBefore ? 'the operator has not reported on its newest ordinals yet' :
+        !has(params.status) || !has(params.status.observedGeneration) || params.status.observedGeneration < 0 ? 'the operator has not written a status yet' :
+        params.status.observedGeneration != params.metadata.generation ? 'the operator has not reconciled the latest RaftCluster spec yet' :
+        has(params.spec.suspend) && params.spec.suspend ? 'the RaftCluster is suspended (spec.suspend)' :
+        variables.rows.size() == 0 ? 'status.statefulSets has no entry for this StatefulSet' :
+        has(variables.rows[0].uid) && variables.rows[0].uid != oldObject.metadata.uid ? 'the status describes an earlier StatefulSet of this name' :
+        variables.rows[0].replicas < variables.before ? 'the status does not include the latest scale-up yet' :
+        !variables.isScale && (has(variables.rows[0].start) ? int(variables.rows[0].start) : 0) != variables.startBefore ? 'the status does not include the latest ordinals.start yet' :
         ''
     - name: floor
       expression: |-
@@ -82,7 +82,7 @@ spec:
       expression: |-
         params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name).exists(m, has(m.protectedOrdinals)) ? params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name)[0].protectedOrdinals :
           params.spec.members[0].statefulSet == oldObject.metadata.name ? [0] : []
-    - name: isSafe
+    - name: isSafeSize
       expression: |-
         variables.bottom == 0 ?
           variables.top == 0 ||
@@ -92,22 +92,56 @@ spec:
           variables.isWhole &&
           variables.before - variables.top - variables.bottom >= variables.floor &&
           !variables.protected.exists(o, o >= variables.startBefore && o < variables.startBefore + variables.bottom)
-    - name: asked
+    - name: maxUnavailable
+      expression: string(object.spec.updateStrategy.?rollingUpdate.?maxUnavailable.orValue(1))
+    - name: restarted
+      expression: |-
+        variables.isScale ||
+          object.spec.template == oldObject.spec.template && object.spec.updateStrategy == oldObject.spec.updateStrategy ||
+          object.spec.updateStrategy.type == 'OnDelete' ? 0 :
+        object.spec.updateStrategy.type != 'RollingUpdate' ? variables.after :
+          [[0, variables.after - int(object.spec.updateStrategy.?rollingUpdate.?partition.orValue(0))].max(),
+           [1, variables.maxUnavailable.endsWith('%') ?
+             int(variables.maxUnavailable.replace('%', '')) * variables.after / 100 : int(variables.maxUnavailable)].max()].min()
+    - name: voters
+      expression: |-
+        !has(params.status.members) ? [] : params.status.members.filter(m, m.suffrage == 'Voter' &&
+          has(m.statefulSet) && m.statefulSet == oldObject.metadata.name && has(m.ordinal))
+    - name: dropped
+      expression: |-
+        variables.voters.filter(m,
+          m.ordinal < variables.startAfter || m.ordinal >= variables.startAfter + variables.after)
+    - name: rolloutFits
+      expression: |-
+        variables.top + variables.bottom == 0 || variables.restarted == 0 || variables.floor == 0 ||
+        variables.unknown == '' && variables.voters.size() == variables.rows[0].voters &&
+          (variables.dropped.size() == 0 || variables.dropped.filter(m, m.live).size() + variables.restarted <=
+           variables.voters.filter(m, m.live && m.ordinal >= variables.startBefore + variables.floor).size())
+    - name: hibernates
+      expression: |-
+        variables.after == 0 && has(params.spec.suspend) && params.spec.suspend && has(params.metadata.annotations) &&
+          params.metadata.annotations[?'raftcluster.dev/allow-hibernation'].orValue('').lowerAscii() == 'true'
+    - name: isSafe
+      expression: variables.isSafeSize && variables.rolloutFits || variables.hibernates
+    - name: change
       expression: |-
         variables.startBefore == variables.startAfter ?
           'from ' + string(variables.before) + ' to ' + string(variables.after) :
           'from ' + string(variables.before) + ' (ordinals from ' + string(variables.startBefore) + ') to ' +
           string(variables.after) + ' (ordinals from ' + string(variables.startAfter) + ')'
-    - name: why
+    - name: summary
+      expression: variables.change + ', floor ' + string(variables.floor)
+    - name: cause
       expression: |-
-        variables.unknown != '' ? 'how far is safe is not known, because ' + variables.unknown :
+        variables.unknown != '' ? 'the safe replica count is unknown because ' + variables.unknown :
         variables.bottom > 0 ?
-          'raising ordinals.start takes pods that only a whole set can spare, no more than to the floor and none protected' :
+          'ordinals.start can only be raised while every pod is a live voter, no protected ordinal is dropped and at ' +
+          'least minSafeReplicas pods remain' :
         variables.startAfter < variables.startBefore ?
-          'lowering ordinals.start leaves out the last pods unless replicas grows by as many' :
-        variables.floor < variables.before ? 'too few live voters would be left at once' :
-        has(params.status.voters) && params.status.voters == 2 ? 'of two voters neither can ever be spared' :
-        'no live voter can be spared now'
+          'lowering ordinals.start drops the highest ordinals unless replicas grows by the same number' :
+        variables.floor < variables.before ? 'too few live voters would remain' :
+        has(params.status.voters) && params.status.voters == 2 ? 'a cluster of two voters needs both' :
+        'the cluster cannot lose a voter now'
     - name: minVoters
       expression: '[2, has(params.spec.removal) ? int(params.spec.removal.minVoters) : 1].max()'
     - name: left
@@ -123,33 +157,49 @@ spec:
           [2, 4, 8, 16, 32].map(p, variables.floor - variables.left + 2 + (variables.left - 2) / p)
             .filter(r, r < variables.floor && r > variables.lowest) +
           (variables.lowest < variables.floor ? [variables.lowest] : [])
-    - name: isPlanned
+    - name: isPlannable
       expression: |-
         params.spec.members.size() == 1 || has(params.spec.scaling) && has(params.spec.scaling.statefulSet) &&
           params.spec.scaling.statefulSet == oldObject.metadata.name
-    - name: way
+    - name: stepAdvice
       expression: |-
         variables.steps.size() < 3 ?
-          (variables.floor < variables.before ? '' : '; kubectl describe raft ' + params.metadata.name + ' tells why') :
-          '; step by step, each when the floor allows: ' + variables.steps.map(r, string(r)).join(', ') +
-          (variables.lowest > variables.after ? ', and never lower' : '') +
-          (variables.isPlanned && variables.after > 0 ? '; the operator does it, where it may change sizes: kubectl scale raft/' +
-          params.metadata.name + ' -n ' + request.namespace + ' --replicas=' + string(variables.after) : '')
-    - name: sentence
+          (variables.floor < variables.before ? '' :
+           ' For details, run `kubectl describe raft ' + params.metadata.name + ' -n ' + request.namespace + '`.') :
+          ' Scale in steps (' + variables.steps.map(r, string(r)).join(', ') +
+          (variables.lowest > variables.after ? ' and no lower' : '') +
+          '), and wait after each until the dead voters are removed.' +
+          (variables.isPlannable && variables.after > 0 ?
+           ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
+           ' --replicas=' + string(variables.after) + '` does this for you.' : '')
+    - name: splitAdvice
       expression: |-
-        'scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.asked + ' can cost RaftCluster ' + params.metadata.name +
-        ' its quorum: ' + variables.why + '; the lowest safe value now is ' + string(variables.floor) + variables.way
+        variables.startBefore != variables.startAfter ? 'Change only ordinals.start and the replicas first.' :
+          'Change only the replicas first, with `kubectl scale statefulset/' + oldObject.metadata.name + ' -n ' +
+          request.namespace + ' --replicas=' + string(variables.after) + '`.'
+    - name: hibernationAdvice
+      expression: |-
+        variables.after > 0 ? '' : ' To hibernate the cluster, first run ' +
+          '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --type=merge -p \'{"metadata":{"annotations":{"raftcluster.dev/allow-hibernation":"true"}},"spec":{"suspend":true}}\'`' +
+          ', which stops removals and allows 0 replicas.' + (params.spec.members.size() == 1 ? '' :
+          ' If another of its StatefulSets is at 0 already, do so before spec.removal.delay expires.')
+    - name: message
+      expression: |-
+        'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the quorum of RaftCluster ' +
+        params.metadata.name + ': ' + (variables.isSafeSize ?
+          'the same update starts a rollout, which stops ' + string(variables.restarted) + ' of the remaining pods at a ' +
+          'time. ' + variables.splitAdvice + ' Repeat this update after the dead voters are removed.' :
+          variables.cause + '. The lowest safe replica count is now ' + string(variables.floor) +
+          (variables.restarted > 0 ? ', without the rollout that this update starts.' : '.') +
+          variables.stepAdvice + variables.hibernationAdvice)
   validations:
     - expression: variables.isSafe
-      message: This scale-down can cost a Raft cluster its quorum.
-      messageExpression: "variables.sentence + '; to do it all the same: kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --type=merge -p \\'{\"spec\":{\"scaleDownGuard\":\"Off\"}}\\''"
+      message: This scale-down risks the quorum of a RaftCluster.
+      messageExpression: variables.message + ' To override the guard, run ' + '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --type=merge -p \'{"spec":{"scaleDownGuard":"Off"}}\'`' + '.'
       reason: Forbidden
   auditAnnotations:
     - key: scale-down
-      valueExpression: |-
-        variables.isSafe ? '' :
-          params.metadata.name + ': ' + oldObject.metadata.name + ' ' + variables.asked + ', floor ' +
-          string(variables.floor)
+      valueExpression: "variables.isSafe ? '' : params.metadata.name + ': ' + oldObject.metadata.name + ' ' + variables.summary"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -225,13 +275,13 @@ spec:
           params.status.statefulSets.filter(row, row.name == oldObject.metadata.name)
     - name: unknown
       expression: |-
-        !has(params.status) || !has(params.status.observedGeneration) || params.status.observedGeneration < 0 ? 'the operator has not reported on it yet' :
-        params.status.observedGeneration != params.metadata.generation ? 'the operator has not reported on its newest spec yet' :
-        has(params.spec.suspend) && params.spec.suspend ? 'spec.suspend is true, so the operator does not look' :
-        variables.rows.size() == 0 ? 'its status has no row for this StatefulSet' :
-        has(variables.rows[0].uid) && variables.rows[0].uid != oldObject.metadata.uid ? 'this StatefulSet is not the one that its status is about' :
-        variables.rows[0].replicas < variables.before ? 'the operator has not reported on its newest pods yet' :
-        !variables.isScale && (has(variables.rows[0].start) ? int(variables.rows[0].start) : 0) != variables.startBefore ? 'the operator has not reported on its newest ordinals yet' :
+        !has(params.status) || !has(params.status.observedGeneration) || params.status.observedGeneration < 0 ? 'the operator has not written a status yet' :
+        params.status.observedGeneration != params.metadata.generation ? 'the operator has not reconciled the latest RaftCluster spec yet' :
+        has(params.spec.suspend) && params.spec.suspend ? 'the RaftCluster is suspended (spec.suspend)' :
+        variables.rows.size() == 0 ? 'status.statefulSets has no entry for this StatefulSet' :
+        has(variables.rows[0].uid) && variables.rows[0].uid != oldObject.metadata.uid ? 'the status describes an earlier StatefulSet of this name' :
+        variables.rows[0].replicas < variables.before ? 'the status does not include the latest scale-up yet' :
+        !variables.isScale && (has(variables.rows[0].start) ? int(variables.rows[0].start) : 0) != variables.startBefore ? 'the status does not include the latest ordinals.start yet' :
         ''
     - name: floor
       expression: |-
@@ -247,7 +297,7 @@ spec:
       expression: |-
         params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name).exists(m, has(m.protectedOrdinals)) ? params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name)[0].protectedOrdinals :
           params.spec.members[0].statefulSet == oldObject.metadata.name ? [0] : []
-    - name: isSafe
+    - name: isSafeSize
       expression: |-
         variables.bottom == 0 ?
           variables.top == 0 ||
@@ -257,22 +307,56 @@ spec:
           variables.isWhole &&
           variables.before - variables.top - variables.bottom >= variables.floor &&
           !variables.protected.exists(o, o >= variables.startBefore && o < variables.startBefore + variables.bottom)
-    - name: asked
+    - name: maxUnavailable
+      expression: string(object.spec.updateStrategy.?rollingUpdate.?maxUnavailable.orValue(1))
+    - name: restarted
+      expression: |-
+        variables.isScale ||
+          object.spec.template == oldObject.spec.template && object.spec.updateStrategy == oldObject.spec.updateStrategy ||
+          object.spec.updateStrategy.type == 'OnDelete' ? 0 :
+        object.spec.updateStrategy.type != 'RollingUpdate' ? variables.after :
+          [[0, variables.after - int(object.spec.updateStrategy.?rollingUpdate.?partition.orValue(0))].max(),
+           [1, variables.maxUnavailable.endsWith('%') ?
+             int(variables.maxUnavailable.replace('%', '')) * variables.after / 100 : int(variables.maxUnavailable)].max()].min()
+    - name: voters
+      expression: |-
+        !has(params.status.members) ? [] : params.status.members.filter(m, m.suffrage == 'Voter' &&
+          has(m.statefulSet) && m.statefulSet == oldObject.metadata.name && has(m.ordinal))
+    - name: dropped
+      expression: |-
+        variables.voters.filter(m,
+          m.ordinal < variables.startAfter || m.ordinal >= variables.startAfter + variables.after)
+    - name: rolloutFits
+      expression: |-
+        variables.top + variables.bottom == 0 || variables.restarted == 0 || variables.floor == 0 ||
+        variables.unknown == '' && variables.voters.size() == variables.rows[0].voters &&
+          (variables.dropped.size() == 0 || variables.dropped.filter(m, m.live).size() + variables.restarted <=
+           variables.voters.filter(m, m.live && m.ordinal >= variables.startBefore + variables.floor).size())
+    - name: hibernates
+      expression: |-
+        variables.after == 0 && has(params.spec.suspend) && params.spec.suspend && has(params.metadata.annotations) &&
+          params.metadata.annotations[?'raftcluster.dev/allow-hibernation'].orValue('').lowerAscii() == 'true'
+    - name: isSafe
+      expression: variables.isSafeSize && variables.rolloutFits || variables.hibernates
+    - name: change
       expression: |-
         variables.startBefore == variables.startAfter ?
           'from ' + string(variables.before) + ' to ' + string(variables.after) :
           'from ' + string(variables.before) + ' (ordinals from ' + string(variables.startBefore) + ') to ' +
           string(variables.after) + ' (ordinals from ' + string(variables.startAfter) + ')'
-    - name: why
+    - name: summary
+      expression: variables.change + ', floor ' + string(variables.floor)
+    - name: cause
       expression: |-
-        variables.unknown != '' ? 'how far is safe is not known, because ' + variables.unknown :
+        variables.unknown != '' ? 'the safe replica count is unknown because ' + variables.unknown :
         variables.bottom > 0 ?
-          'raising ordinals.start takes pods that only a whole set can spare, no more than to the floor and none protected' :
+          'ordinals.start can only be raised while every pod is a live voter, no protected ordinal is dropped and at ' +
+          'least minSafeReplicas pods remain' :
         variables.startAfter < variables.startBefore ?
-          'lowering ordinals.start leaves out the last pods unless replicas grows by as many' :
-        variables.floor < variables.before ? 'too few live voters would be left at once' :
-        has(params.status.voters) && params.status.voters == 2 ? 'of two voters neither can ever be spared' :
-        'no live voter can be spared now'
+          'lowering ordinals.start drops the highest ordinals unless replicas grows by the same number' :
+        variables.floor < variables.before ? 'too few live voters would remain' :
+        has(params.status.voters) && params.status.voters == 2 ? 'a cluster of two voters needs both' :
+        'the cluster cannot lose a voter now'
     - name: minVoters
       expression: '[2, has(params.spec.removal) ? int(params.spec.removal.minVoters) : 1].max()'
     - name: left
@@ -288,33 +372,49 @@ spec:
           [2, 4, 8, 16, 32].map(p, variables.floor - variables.left + 2 + (variables.left - 2) / p)
             .filter(r, r < variables.floor && r > variables.lowest) +
           (variables.lowest < variables.floor ? [variables.lowest] : [])
-    - name: isPlanned
+    - name: isPlannable
       expression: |-
         params.spec.members.size() == 1 || has(params.spec.scaling) && has(params.spec.scaling.statefulSet) &&
           params.spec.scaling.statefulSet == oldObject.metadata.name
-    - name: way
+    - name: stepAdvice
       expression: |-
         variables.steps.size() < 3 ?
-          (variables.floor < variables.before ? '' : '; kubectl describe raft ' + params.metadata.name + ' tells why') :
-          '; step by step, each when the floor allows: ' + variables.steps.map(r, string(r)).join(', ') +
-          (variables.lowest > variables.after ? ', and never lower' : '') +
-          (variables.isPlanned && variables.after > 0 ? '; the operator does it, where it may change sizes: kubectl scale raft/' +
-          params.metadata.name + ' -n ' + request.namespace + ' --replicas=' + string(variables.after) : '')
-    - name: sentence
+          (variables.floor < variables.before ? '' :
+           ' For details, run `kubectl describe raft ' + params.metadata.name + ' -n ' + request.namespace + '`.') :
+          ' Scale in steps (' + variables.steps.map(r, string(r)).join(', ') +
+          (variables.lowest > variables.after ? ' and no lower' : '') +
+          '), and wait after each until the dead voters are removed.' +
+          (variables.isPlannable && variables.after > 0 ?
+           ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
+           ' --replicas=' + string(variables.after) + '` does this for you.' : '')
+    - name: splitAdvice
       expression: |-
-        'scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.asked + ' can cost RaftCluster ' + params.metadata.name +
-        ' its quorum: ' + variables.why + '; the lowest safe value now is ' + string(variables.floor) + variables.way
+        variables.startBefore != variables.startAfter ? 'Change only ordinals.start and the replicas first.' :
+          'Change only the replicas first, with `kubectl scale statefulset/' + oldObject.metadata.name + ' -n ' +
+          request.namespace + ' --replicas=' + string(variables.after) + '`.'
+    - name: hibernationAdvice
+      expression: |-
+        variables.after > 0 ? '' : ' To hibernate the cluster, first run ' +
+          '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --type=merge -p \'{"metadata":{"annotations":{"raftcluster.dev/allow-hibernation":"true"}},"spec":{"suspend":true}}\'`' +
+          ', which stops removals and allows 0 replicas.' + (params.spec.members.size() == 1 ? '' :
+          ' If another of its StatefulSets is at 0 already, do so before spec.removal.delay expires.')
+    - name: message
+      expression: |-
+        'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the quorum of RaftCluster ' +
+        params.metadata.name + ': ' + (variables.isSafeSize ?
+          'the same update starts a rollout, which stops ' + string(variables.restarted) + ' of the remaining pods at a ' +
+          'time. ' + variables.splitAdvice + ' Repeat this update after the dead voters are removed.' :
+          variables.cause + '. The lowest safe replica count is now ' + string(variables.floor) +
+          (variables.restarted > 0 ? ', without the rollout that this update starts.' : '.') +
+          variables.stepAdvice + variables.hibernationAdvice)
   validations:
     - expression: variables.isSafe
-      message: This scale-down can cost a Raft cluster its quorum.
-      messageExpression: "variables.sentence + '; spec.scaleDownGuard: Enforce would refuse it'"
+      message: This scale-down risks the quorum of a RaftCluster.
+      messageExpression: "variables.message + ' With spec.scaleDownGuard: Enforce, this request would be refused.'"
       reason: Forbidden
   auditAnnotations:
     - key: scale-down
-      valueExpression: |-
-        variables.isSafe ? '' :
-          params.metadata.name + ': ' + oldObject.metadata.name + ' ' + variables.asked + ', floor ' +
-          string(variables.floor)
+      valueExpression: "variables.isSafe ? '' : params.metadata.name + ': ' + oldObject.metadata.name + ' ' + variables.summary"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -362,8 +462,6 @@ spec:
       expression: params.spec.members.exists(m, m.statefulSet == oldObject.metadata.name)
     - name: not-deleted
       expression: '!has(params.metadata.deletionTimestamp) && !has(oldObject.metadata.deletionTimestamp)'
-    - name: takes-pods
-      expression: "!has(request.options.propagationPolicy) || request.options.propagationPolicy != 'Orphan'"
   variables:
     - name: isScale
       expression: request.kind.kind == 'Scale'
@@ -389,13 +487,13 @@ spec:
           params.status.statefulSets.filter(row, row.name == oldObject.metadata.name)
     - name: unknown
       expression: |-
-        !has(params.status) || !has(params.status.observedGeneration) || params.status.observedGeneration < 0 ? 'the operator has not reported on it yet' :
-        params.status.observedGeneration != params.metadata.generation ? 'the operator has not reported on its newest spec yet' :
-        has(params.spec.suspend) && params.spec.suspend ? 'spec.suspend is true, so the operator does not look' :
-        variables.rows.size() == 0 ? 'its status has no row for this StatefulSet' :
-        has(variables.rows[0].uid) && variables.rows[0].uid != oldObject.metadata.uid ? 'this StatefulSet is not the one that its status is about' :
-        variables.rows[0].replicas < variables.before ? 'the operator has not reported on its newest pods yet' :
-        !variables.isScale && (has(variables.rows[0].start) ? int(variables.rows[0].start) : 0) != variables.startBefore ? 'the operator has not reported on its newest ordinals yet' :
+        !has(params.status) || !has(params.status.observedGeneration) || params.status.observedGeneration < 0 ? 'the operator has not written a status yet' :
+        params.status.observedGeneration != params.metadata.generation ? 'the operator has not reconciled the latest RaftCluster spec yet' :
+        has(params.spec.suspend) && params.spec.suspend ? 'the RaftCluster is suspended (spec.suspend)' :
+        variables.rows.size() == 0 ? 'status.statefulSets has no entry for this StatefulSet' :
+        has(variables.rows[0].uid) && variables.rows[0].uid != oldObject.metadata.uid ? 'the status describes an earlier StatefulSet of this name' :
+        variables.rows[0].replicas < variables.before ? 'the status does not include the latest scale-up yet' :
+        !variables.isScale && (has(variables.rows[0].start) ? int(variables.rows[0].start) : 0) != variables.startBefore ? 'the status does not include the latest ordinals.start yet' :
         ''
     - name: floor
       expression: |-
@@ -411,7 +509,7 @@ spec:
       expression: |-
         params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name).exists(m, has(m.protectedOrdinals)) ? params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name)[0].protectedOrdinals :
           params.spec.members[0].statefulSet == oldObject.metadata.name ? [0] : []
-    - name: isSafe
+    - name: isSafeSize
       expression: |-
         variables.bottom == 0 ?
           variables.top == 0 ||
@@ -421,40 +519,46 @@ spec:
           variables.isWhole &&
           variables.before - variables.top - variables.bottom >= variables.floor &&
           !variables.protected.exists(o, o >= variables.startBefore && o < variables.startBefore + variables.bottom)
-    - name: asked
+    - name: isSafe
+      expression: variables.isSafeSize
+    - name: change
       expression: |-
         variables.startBefore == variables.startAfter ?
           'from ' + string(variables.before) + ' to ' + string(variables.after) :
           'from ' + string(variables.before) + ' (ordinals from ' + string(variables.startBefore) + ') to ' +
           string(variables.after) + ' (ordinals from ' + string(variables.startAfter) + ')'
-    - name: why
+    - name: summary
+      expression: variables.change + ', floor ' + string(variables.floor)
+    - name: cause
       expression: |-
-        variables.unknown != '' ? 'how far is safe is not known, because ' + variables.unknown :
+        variables.unknown != '' ? 'the safe replica count is unknown because ' + variables.unknown :
         variables.bottom > 0 ?
-          'raising ordinals.start takes pods that only a whole set can spare, no more than to the floor and none protected' :
+          'ordinals.start can only be raised while every pod is a live voter, no protected ordinal is dropped and at ' +
+          'least minSafeReplicas pods remain' :
         variables.startAfter < variables.startBefore ?
-          'lowering ordinals.start leaves out the last pods unless replicas grows by as many' :
-        variables.floor < variables.before ? 'too few live voters would be left at once' :
-        has(params.status.voters) && params.status.voters == 2 ? 'of two voters neither can ever be spared' :
-        'no live voter can be spared now'
-    - name: sentence
+          'lowering ordinals.start drops the highest ordinals unless replicas grows by the same number' :
+        variables.floor < variables.before ? 'too few live voters would remain' :
+        has(params.status.voters) && params.status.voters == 2 ? 'a cluster of two voters needs both' :
+        'the cluster cannot lose a voter now'
+    - name: message
       expression: |-
-        'deleting StatefulSet ' + oldObject.metadata.name + ' takes all its pods (' + string(variables.before) +
-        ') and can cost RaftCluster ' + params.metadata.name + ' its quorum: ' + variables.why +
-        '; the lowest safe size now is ' + string(variables.floor) + (oldObject.spec.?persistentVolumeClaimRetentionPolicy
-          .?whenDeleted.orValue('') == 'Delete' ? '; their volumes go with them' :
-          '; only the same StatefulSet, created again, brings them back')
+        has(request.options.propagationPolicy) && request.options.propagationPolicy == 'Orphan' ?
+          'Deleting StatefulSet ' + oldObject.metadata.name + ' leaves its pods running. Recreating it with fewer than ' +
+          string(variables.floor) + ' replicas risks the quorum of RaftCluster ' + params.metadata.name +
+          ', and the guard does not refuse that. Recreate it with replicas: ' + string(variables.before) + '.' :
+          'Deleting StatefulSet ' + oldObject.metadata.name + ' stops all its pods (' + string(variables.before) +
+          ') and risks the quorum of RaftCluster ' + params.metadata.name + ': ' + variables.cause +
+          '. The lowest safe replica count is now ' + string(variables.floor) +
+          (oldObject.spec.?persistentVolumeClaimRetentionPolicy.?whenDeleted.orValue('') == 'Delete' ?
+           '. The PVCs are deleted with the pods.' : '. Recreate the StatefulSet to bring the pods back.')
   validations:
     - expression: variables.isSafe
-      message: Deleting this StatefulSet can cost a Raft cluster its quorum.
-      messageExpression: variables.sentence
+      message: Deleting this StatefulSet risks the quorum of a RaftCluster.
+      messageExpression: variables.message
       reason: Forbidden
   auditAnnotations:
     - key: scale-down
-      valueExpression: |-
-        variables.isSafe ? '' :
-          params.metadata.name + ': ' + oldObject.metadata.name + ' ' + variables.asked + ', floor ' +
-          string(variables.floor)
+      valueExpression: "variables.isSafe ? '' : params.metadata.name + ': ' + oldObject.metadata.name + ' ' + variables.summary"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -464,6 +568,80 @@ metadata:
     {{- include "labels" . | nindent 4 }}
 spec:
   policyName: raftcluster-deletion-warn
+  validationActions:
+    - Warn
+    - Audit
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: raftcluster-creation-warn
+  labels:
+    {{- include "labels" . | nindent 4 }}
+spec:
+  failurePolicy: Ignore
+  paramKind:
+    apiVersion: raftcluster.dev/v1alpha1
+    kind: RaftCluster
+  matchConstraints:
+    namespaceSelector:
+      matchLabels:
+        raftcluster.dev/scale-down-guard: enabled
+    resourceRules:
+      - apiGroups:
+          - apps
+        apiVersions:
+          - v1
+        operations:
+          - CREATE
+        resources:
+          - statefulsets
+  matchConditions:
+    - name: mode
+      expression: has(params.spec.scaleDownGuard) && params.spec.scaleDownGuard in ['Warn', 'Enforce']
+    - name: named
+      expression: params.spec.members.exists(m, m.statefulSet == object.metadata.name)
+    - name: not-deleted
+      expression: '!has(params.metadata.deletionTimestamp) && !has(object.metadata.deletionTimestamp)'
+  variables:
+    - name: start
+      expression: int(object.spec.?ordinals.?start.orValue(0))
+    - name: dropped
+      expression: |-
+        !has(params.status) || !has(params.status.members) ? [] :
+          params.status.members.filter(m, m.suffrage == 'Voter' &&
+            has(m.statefulSet) && m.statefulSet == object.metadata.name && has(m.ordinal) &&
+            (m.ordinal < variables.start || m.ordinal >= variables.start + object.spec.replicas))
+          .map(m, object.metadata.name + '-' + string(m.ordinal))
+    - name: isSafe
+      expression: variables.dropped.size() == 0
+    - name: summary
+      expression: "'created without ' + variables.dropped.join(', ')"
+    - name: message
+      expression: |-
+        'Creating StatefulSet ' + object.metadata.name + ' with replicas: ' + string(object.spec.replicas) +
+        ' risks the quorum of RaftCluster ' + params.metadata.name + ': it leaves out the voters ' +
+        variables.dropped.join(', ') + '. Change the StatefulSet to include those pods, then scale it down in steps.'
+  validations:
+    - expression: variables.isSafe
+      message: This StatefulSet leaves out voters of a RaftCluster, which risks its quorum.
+      messageExpression: variables.message
+      reason: Forbidden
+  auditAnnotations:
+    - key: scale-down
+      valueExpression: "variables.isSafe ? '' : params.metadata.name + ': ' + object.metadata.name + ' ' + variables.summary"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: raftcluster-creation-warn
+  labels:
+    {{- include "labels" . | nindent 4 }}
+spec:
+  policyName: raftcluster-creation-warn
   validationActions:
     - Warn
     - Audit

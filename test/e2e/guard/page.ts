@@ -1,7 +1,7 @@
 import { followPage } from '../harness/follow-page.ts';
 import type { SceneBed } from '../harness/scene-bed.ts';
 
-type Section = 'Enable the guard' | 'Scale down in steps' | 'Uninstall the guard';
+type Section = 'Enable the guard' | 'Scale down in steps' | 'Hibernate' | 'Resume' | 'Uninstall the guard';
 
 /** Runs the commands of a section as they stand there, but for the namespace and the size that the example has. */
 export async function follow(

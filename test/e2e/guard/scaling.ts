@@ -25,6 +25,14 @@ export async function scaled(scene: Scene, replicas: number, statefulSet = 'arc'
   return refusal(await scene.suite.bed.kubectl(args));
 }
 
+/** Runs the kubectl command that a refusal suggests; `pattern` captures it. */
+export async function runSuggested({ suite }: Scene, message: string | undefined, pattern: RegExp): Promise<void> {
+  const [, command] = pattern.exec(message ?? '') ?? [];
+  if (command === undefined) throw new Error(`expected a refusal with ${pattern.source}, got: ${message}`);
+  const [, ...args] = command.split(' ').map((word) => word.replace(/^'(.*)'$/, '$1'));
+  await suite.kubectl(args);
+}
+
 /** Throws what is no refusal of the guard. */
 export function refusal({ code, stderr }: { readonly code: number; readonly stderr: string }): string | undefined {
   if (code === 0) return undefined;

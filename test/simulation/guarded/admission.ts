@@ -1,14 +1,44 @@
+import { hibernationAnnotation } from '../../../scripts/guard/facts.ts';
 import type { ClusterObject, SetObject } from '../kubernetes/storage/objects-of.ts';
 
+/** An update of a StatefulSet. */
+export interface Update {
+  readonly replicas: number;
+  readonly changesTemplate: boolean;
+}
+
 /**
- * The scale-down guard (`scripts/guard`), for a change of `replicas` alone: whether the API server lets it through, by the
- * status of the RaftCluster as it was written last.
+ * A model of the scale-down guard (`scripts/guard`) for updates that keep `ordinals.start`: whether the API server admits
+ * one, by the status that the operator wrote last.
  */
-export function isAdmitted({ metadata, spec, status }: ClusterObject, set: SetObject, after: number): boolean {
-  const before = set.spec.replicas;
+export function isAdmitted({ metadata, spec, status }: ClusterObject, set: SetObject, update: Update): boolean {
+  const [before, after] = [set.spec.replicas, update.replicas];
   if (spec.scaleDownGuard !== 'Enforce' || metadata.deletionTimestamp !== undefined || after >= before) return true;
+  if (after === 0 && spec.suspend && metadata.annotations?.[hibernationAnnotation] === 'true') return true;
   const row = status?.statefulSets?.find(({ name }) => name === set.metadata.name);
   if (row === undefined || status?.observedGeneration !== metadata.generation || spec.suspend) return false;
   if ((row.uid !== undefined && row.uid !== set.metadata.uid) || row.replicas < before) return false;
-  return after >= Math.min(before, row.minSafeReplicas);
+  const floor = Math.min(before, row.minSafeReplicas);
+  if (after < floor) return false;
+
+  const restarted = restartedBy(set, update);
+  if (restarted === 0 || floor === 0) return true;
+  const voters = (status?.members ?? []).filter(
+    ({ suffrage, statefulSet }) => suffrage === 'Voter' && statefulSet === row.name,
+  );
+  const from = (replicas: number) =>
+    voters.filter(({ ordinal = -1 }) => ordinal >= (set.spec.ordinals?.start ?? 0) + replicas);
+  const liveFrom = (replicas: number) => from(replicas).filter(({ live }) => live).length;
+  return voters.length === row.voters && (from(after).length === 0 || liveFrom(after) + restarted <= liveFrom(floor));
+}
+
+/** How many of the remaining pods the rollout that an update starts may stop at once. */
+export function restartedBy({ spec: { updateStrategy } }: SetObject, { replicas, changesTemplate }: Update): number {
+  if (!changesTemplate || updateStrategy.type === 'OnDelete') return 0;
+  const { partition = 0, maxUnavailable = 1 } = updateStrategy.rollingUpdate ?? {};
+  const most =
+    typeof maxUnavailable === 'number'
+      ? maxUnavailable
+      : Math.floor((Number.parseInt(maxUnavailable, 10) * replicas) / 100);
+  return Math.min(Math.max(replicas - partition, 0), Math.max(most, 1));
 }

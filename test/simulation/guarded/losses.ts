@@ -1,8 +1,14 @@
 import { namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
 
-/** Whether voters that run, whose pods are wanted and not on their way out, are a majority of all. */
-export function keepsQuorum(world: World, replicasOf: (set: string) => number): boolean {
+/** Pods of one StatefulSet that a rollout stops at once. */
+export interface Rollout {
+  readonly set: string;
+  readonly pods: number;
+}
+
+/** Whether the running voters whose pods are desired and not terminating are a majority, even during `rollout`. */
+export function keepsQuorum(world: World, replicasOf: (set: string) => number, rollout?: Rollout): boolean {
   const { store, kubernetes, options } = world;
   const voters = store.committed.filter(({ suffrage }) => suffrage === 'Voter').map(({ id }) => id);
   const running = new Set(store.runningVoters);
@@ -13,7 +19,8 @@ export function keepsQuorum(world: World, replicasOf: (set: string) => number): 
     const isWanted = Number(ordinal) >= start && Number(ordinal) < start + replicasOf(set);
     return running.has(id) && isWanted && pod !== undefined && pod.metadata.deletionTimestamp === undefined;
   });
-  return 2 * staying.length > voters.length;
+  const rolled = staying.filter((id) => id.replace(/-\d+$/, '') === rollout?.set).slice(0, rollout?.pods);
+  return 2 * (staying.length - rolled.length) > voters.length;
 }
 
 /** Why nobody can vouch for a step at this moment: the races that docs/guides/scale-down-guard.md lists. */

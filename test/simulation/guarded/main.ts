@@ -24,7 +24,7 @@ if (!Number.isInteger(count) || count < 1 || !Number.isInteger(from))
   throw new RangeError('--seeds and --from are whole numbers');
 
 /** What must have happened in a thousand seeds, or the search is not what it says. */
-const expected = ['scale-down allowed', 'scale-down refused'];
+const expected = ['scale-down allowed', 'scale-down allowed with a rollout', 'scale-down refused'];
 
 if (values.show === undefined) await search();
 else await show(Number(values.show));

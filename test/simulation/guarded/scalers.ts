@@ -1,7 +1,7 @@
 import type { Seeded } from '../engine/seeded.ts';
 import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
-import { isAdmitted } from './admission.ts';
+import { isAdmitted, restartedBy } from './admission.ts';
 import { keepsQuorum } from './losses.ts';
 import type { Races } from './losses.ts';
 
@@ -18,20 +18,27 @@ export class Scalers {
   }
 
   /** One scale operation; whether it was let through. */
-  scale(name: string, replicas: number): boolean {
+  scale(name: string, replicas: number, changesTemplate = false): boolean {
     const { kubernetes, counts, trace } = this.#world;
     const set = kubernetes.objects.get('statefulsets', namespace, name);
     const raft = kubernetes.objects.get('raftclusters', cluster.namespace, cluster.name);
     if (!set || !raft || set.spec.replicas === replicas) return true;
     const before = set.spec.replicas;
-    const step = `${name} from ${before} to ${replicas}`;
-    if (!isAdmitted(raft, set, replicas)) {
+    const step = `${name} from ${before} to ${replicas}${changesTemplate ? ' with a new template' : ''}`;
+    const update = { replicas, changesTemplate };
+    if (!isAdmitted(raft, set, update)) {
       counts.add('scale-down refused');
       trace.tell('user', `is refused to scale ${step}`);
       return false;
     }
-    this.#judge(name, before, replicas, step);
+    this.#judge(name, before, replicas, restartedBy(set, update), step);
     kubernetes.users.scale(this.#world.set(name), replicas);
+    if (changesTemplate) {
+      // In the same instant, so no controller sees one change without the other.
+      kubernetes.users.restart(this.#world.set(name));
+      counts.add('scale-down allowed with a rollout');
+      this.#races.fault();
+    }
     this.#races.scaled(name);
     return true;
   }
@@ -41,7 +48,8 @@ export class Scalers {
     const { options } = this.#world;
     const name = random.pick(options.sets.map((set) => set.name));
     const size = this.#sizeOf(name);
-    const wish = random.pick(['deep', 'deep', 'one less', 'flap', 'more', 'both']);
+    const wish = random.pick(['deep', 'deep', 'one less', 'flap', 'more', 'both', 'chart']);
+    if (wish === 'chart') this.scale(name, Math.max(size - random.whole(1, 2), 0), true);
     if (wish === 'one less') this.scale(name, Math.max(size - 1, 0));
     if (wish === 'more') this.scale(name, Math.min(size + random.whole(1, 3), 9));
     if (wish === 'deep') this.#insist(name, random.whole(0, Math.max(size - 1, 0)), random);
@@ -66,13 +74,15 @@ export class Scalers {
   }
 
   /** G: what is let through costs no quorum, but for the races that are known. */
-  #judge(name: string, before: number, after: number, step: string): void {
+  #judge(name: string, before: number, after: number, restarted: number, step: string): void {
     if (after > before) return;
     const { counts } = this.#world;
     const sized = (replicas: number) => (set: string) => (set === name ? replicas : this.#sizeOf(set));
     const race = this.#races.at(name);
     counts.add(race === undefined ? 'scale-down allowed' : 'scale-down allowed during a race');
-    if (!keepsQuorum(this.#world, sized(before)) || keepsQuorum(this.#world, sized(after))) return;
+    const rollout = { set: name, pods: restarted };
+    // A rollout that loses the quorum by itself is not the guard's concern.
+    if (!keepsQuorum(this.#world, sized(before), rollout) || keepsQuorum(this.#world, sized(after), rollout)) return;
     if (race === undefined) this.#tell('G', `scaling ${step} was let through and costs the quorum`);
     else counts.add(`quorum lost by a race: ${race}`);
   }
