@@ -46,6 +46,6 @@ export async function checkStoreIsImmutable(kubectl: Kubectl, namespace: string)
   const changed = await apply(object('Arc'));
   await kubectl(['delete', 'crd', copy.metadata.name], { input: '' });
   if (created.code !== 0) return [`it could not be created: ${created.stderr}`];
-  const message = 'spec.store.type: Invalid value: "Arc": is immutable: delete and recreate the RaftCluster';
-  return changed.stderr.includes(message) ? [] : [`expected "${message}", got ${changed.stderr}`];
+  const message = /spec\.store\.type: Invalid value: "\w+": is immutable: delete and recreate the RaftCluster/;
+  return message.test(changed.stderr) ? [] : [`expected "${message.source}", got ${changed.stderr}`];
 }

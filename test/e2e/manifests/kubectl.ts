@@ -8,7 +8,7 @@ export type Kubectl = (
 
 /** Many manifests as one input. JSON, because kubectl reads YAML 1.1, where the text `yes` is a boolean. */
 export function documents(manifests: readonly unknown[]): string {
-  return manifests.map((manifest) => JSON.stringify(manifest)).join('\n---\n');
+  return manifests.map((manifest) => JSON.stringify(manifest)).join('\n');
 }
 
 /** What `-o yaml` printed. */
