@@ -8,6 +8,8 @@ export interface Session {
   readonly isDue: boolean;
   /** Takes note of what the node gave. */
   keep(token: string | undefined): void;
+  /** Keeps the current token for a while, because the node could not issue a new one. */
+  postpone(): void;
   /** Takes the last token that any other node of the cluster gave, for one that gives none but knows those of the others. */
   borrow(): void;
 }

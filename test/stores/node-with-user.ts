@@ -17,5 +17,6 @@ export const session: Session = {
   token: undefined,
   isDue: true,
   keep: () => {},
+  postpone: () => {},
   borrow: () => {},
 };

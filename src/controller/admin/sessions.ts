@@ -6,6 +6,8 @@ import type { Session } from '../../stores/session.ts';
  * case.
  */
 const renewAfter = 240_000;
+/** Milliseconds until a failed renewal is retried. Each attempt can cost the store a bcrypt hash. */
+const retryAfter = 5000;
 
 export interface User {
   readonly username: string;
@@ -61,6 +63,10 @@ export class Sessions {
         this.#latest = given ?? this.#latest;
         since = now();
         dueAt = since + renewAfter;
+      },
+      postpone: () => {
+        since = now();
+        dueAt = since + retryAfter;
       },
       borrow: () => {
         since = now();

@@ -48,5 +48,6 @@ async function signIn(node: AdminNode, session: Session): Promise<void> {
   } catch (error) {
     const isWrong = error instanceof Refused && error.answer.status === 400;
     if (isWrong || session.token === undefined) throw error;
+    session.postpone();
   }
 }

@@ -20,6 +20,18 @@ test('a token is used until it is about to end', async () => {
   expect([session.token, session.isDue]).toEqual(['one', true]);
 });
 
+test('a failed renewal is retried after five seconds', async () => {
+  const { clock, sessions } = setUp();
+  const session = sessions.of(pod);
+  session.keep('one');
+  await clock.advance(240_000);
+  session.postpone();
+  await clock.advance(4999);
+  expect([session.token, session.isDue]).toEqual(['one', false]);
+  await clock.advance(1);
+  expect(session.isDue).toBe(true);
+});
+
 test('a pod keeps its session, and its successor has another one', () => {
   const { sessions } = setUp();
   sessions.of(pod).keep('one');

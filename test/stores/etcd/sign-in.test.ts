@@ -32,6 +32,10 @@ class PlainSession implements Session {
     this.isDue = false;
   }
 
+  postpone(): void {
+    this.isDue = false;
+  }
+
   borrow(): void {
     this.keep('of-another');
   }
@@ -81,6 +85,14 @@ describe('a user with a password', () => {
   ])('keeps the token that is to be renewed while there is %s', async (_, answer) => {
     const session = new PlainSession('old.1', true);
     expect(await mayRemove(etcdWith(answer, 'old.1'), session)).toEqual({ kind: 'allowed' });
+  });
+
+  test('does not retry a failed renewal before every request', async () => {
+    const etcd = etcdWith(noLeader, 'old.1');
+    const session = new PlainSession('old.1', true);
+    await mayRemove(etcd, session);
+    await mayRemove(etcd, session);
+    expect(etcd.paths.filter((path) => path === signIn)).toHaveLength(1);
   });
 
   test('uses another member’s token with a learner, which gives none', async () =>
