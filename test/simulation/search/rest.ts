@@ -107,11 +107,12 @@ function mayStillVote(world: World, { spec }: ClusterObject): boolean {
   return learners.some(isPromoted) || votersOf(store.committed).length !== status.voters;
 }
 
-/** Whoever gave a set another size may have thought better of it a moment ago. */
-function isSizeSeen({ kubernetes, status: { statefulSets = [] } }: World): boolean {
-  return statefulSets.every(
-    ({ name, replicas }) => kubernetes.objects.get('statefulsets', namespace, name)?.spec.replicas === replicas,
-  );
+/** A StatefulSet may have been scaled back, or recreated with the same replicas, after the last status was written. */
+function isSizeSeen({ kubernetes, status: { statefulSets = [], scaling } }: World): boolean {
+  return statefulSets.every(({ name, replicas }) => {
+    const set = kubernetes.objects.get('statefulsets', namespace, name);
+    return set?.spec.replicas === replicas && (scaling?.statefulSet !== name || scaling.uid === set.metadata.uid);
+  });
 }
 
 function scaledIn({ status }: World) {

@@ -1,0 +1,11 @@
+import { expect, test } from '@jest/globals';
+
+import { runSeed } from './run-seed.ts';
+
+test.each([
+  ['an etcd member without a leader is not asked for a token before every request', 913_404_315],
+  ['a cluster whose StatefulSet was just recreated is not judged at rest', 913_405_277],
+])('%s', async (_, seed) => {
+  const { violations } = await runSeed(seed);
+  expect(violations).toEqual([]);
+});
