@@ -6,6 +6,7 @@ import { inRange, isWanted } from '../model/observation.ts';
 import type { Facts, Place } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { labelIn, nameOf } from '../model/names.ts';
+import { lastKnownVoters } from '../views/last-known.ts';
 
 /** Of credentials that are of no use: when corrected ones are noticed, and how at once. */
 export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
@@ -17,9 +18,11 @@ export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
  * would bring back enough of them, the commands that do; otherwise whose pods are wanted and yet missing.
  */
 export function quorumLostAdvice(facts: Facts, settings: Settings, judgement: Judgement): string {
-  const { voters, quorum, views, gone, configuration } = judgement;
+  const isShown = judgement.voters.length > 0;
+  const { voters, quorum, gone, configuration } = isShown ? judgement : lastKnownVoters(facts, settings);
   const placeOfMember = (id: string) => placeOf(nameOf(id, configuration), settings);
-  const isMissing = (id: string) => !views.some(({ view }) => view.memberId === id);
+  const isMissing = (id: string) =>
+    isShown ? !judgement.views.some(({ view }) => view.memberId === id) : gone.has(id);
   const needed = quorum - voters.filter((id) => !isMissing(id)).length;
   const unwanted = [...gone].flatMap((id) => stepFor(placeOfMember(id), facts) ?? []);
   const must = `${needed} of them must come back`;

@@ -4,6 +4,7 @@ import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { labelIn, nameOf } from '../model/names.ts';
 import { placeOf } from '../model/identity.ts';
+import { lastKnownVoters } from './last-known.ts';
 
 /** Something that keeps the cluster as a whole from being relied on. */
 export interface Problem {
@@ -29,7 +30,10 @@ export function leaderless(
   const withoutLeader = answering.filter(({ view }) => view.leaderId === null).map(({ view }) => view.memberId);
   const lost = new Set([...gone, ...withoutLeader]).size;
   if (lost < voters.length - quorum + 1 || voters.length === 0) {
-    return { ...whyUnknown(facts, settings, judgement), quorumHealthy: 'Unknown' };
+    const unknown = whyUnknown(facts, settings, judgement);
+    const isSilent = voters.length === 0 && unknown.reason === 'AdminUnreachable';
+    const known = isSilent ? lostByLastKnown(facts, settings) : undefined;
+    return known ? { ...known, quorumHealthy: 'False' } : { ...unknown, quorumHealthy: 'Unknown' };
   }
   const counts = `${answering.length} of ${voters.length} voters answer`;
   const missing = voters
@@ -40,6 +44,16 @@ export function leaderless(
       ? problem('QuorumLost', `${counts}, ${quorum} are needed. Missing: ${missing.toSorted().join(', ')}.`)
       : problem('NoLeader', `${counts}, but they have no leader.`);
   return { ...proven, quorumHealthy: 'False' };
+}
+
+/** Too few of the last known voters have a pod for a quorum to exist, whether or not the others are reachable. */
+function lostByLastKnown(facts: Facts, settings: Settings): Problem | undefined {
+  const { configuration, voters, quorum, gone } = lastKnownVoters(facts, settings);
+  const left = voters.length - gone.size;
+  if (gone.size === 0 || left >= quorum) return undefined;
+  const missing = [...gone].map((id) => labelIn(configuration, id)).toSorted();
+  const counts = `Only ${left} of the ${voters.length} last known voters have a pod, and quorum requires ${quorum}`;
+  return problem('QuorumLost', `${counts}. Missing: ${missing.join(', ')}.`);
 }
 
 /** Why nothing can be proven (removal rule §5, "Known against unknown"): the cause that a person should look at first. */
