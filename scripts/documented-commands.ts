@@ -30,9 +30,19 @@ const wrong = pages.flatMap((page) => {
     }),
   ];
 });
-wrong.push(...withoutPlayer());
+wrong.push(...withoutPlayer(), ...deadCitations());
 console.log(wrong.length === 0 ? `${pages.length} pages promise nothing that is not there` : wrong.join('\n'));
 process.exitCode = wrong.length === 0 ? 0 : 1;
+
+/** Messages, CRD descriptions, manifests and comments cite pages by their path. */
+function deadCitations(): readonly string[] {
+  return globSync(['{bench,charts,config,scripts,src,test}/**/*.{ts,yaml,tpl,txt}', 'Dockerfile', 'Makefile']).flatMap(
+    (file) =>
+      [...readFileSync(file, 'utf8').matchAll(/(?<![\w/])(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g)]
+        .filter(([, page = '', anchor]) => !existsSync(page) || (anchor !== undefined && !headings(page).has(anchor)))
+        .map(([citation]) => `${file}: there is no ${citation}`),
+  );
+}
 
 /** What stands in code spans and shell blocks. */
 function code(text: string): string {

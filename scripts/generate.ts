@@ -13,6 +13,9 @@ import { chartReadme, crdTemplate, defaultsTemplate } from './generate-chart.ts'
 import { guardManifest, guardTemplate } from './generate-guard.ts';
 import { metricsPage } from './generate-metrics-page.ts';
 import { reasonsPage } from './generate-reasons-page.ts';
+import { conceptsPage } from './pages/actions.ts';
+import { flagsPage } from './pages/flags.ts';
+import { stalledPage } from './pages/stalled.ts';
 
 const root = new URL('../', import.meta.url);
 
@@ -31,6 +34,11 @@ const files = {
   [`${chart}/dashboards/raftcluster-operator.json`]: dashboard,
   [`${chart}/README.md`]: async () =>
     formatted(`${chart}/README.md`, chartReadme(await text(`${chart}/README.md`), await text(`${chart}/values.yaml`))),
+  'docs/concepts.md': async () =>
+    formatted('docs/concepts.md', conceptsPage(await text('docs/concepts.md'), await text(`${chart}/values.yaml`))),
+  'docs/runbooks/stalled.md': async () =>
+    formatted('docs/runbooks/stalled.md', stalledPage(await text('docs/runbooks/stalled.md'))),
+  'docs/reference/flags.md': () => formatted('docs/reference/flags.md', flagsPage()),
   'docs/reference/api.md': () => formatted('docs/reference/api.md', apiPage(customResourceDefinition())),
   'docs/guides/monitoring.md': async () =>
     formatted('docs/guides/monitoring.md', monitoringPage(await text('docs/guides/monitoring.md'))),

@@ -1,7 +1,7 @@
 /**
- * Runs the commands of the documents as they stand there, as their reader would, on a fresh cluster with real Raft nodes:
- * the README from source, then both ways of installation, and between them the pages for an operator that runs.
- * `node test/documents/documents.check.ts`; players.ts names the few lines that are left out, and why.
+ * Runs the documented commands as written, on a fresh control plane: every installation method, the README and the quickstart
+ * on real etcd, and the other pages on the Arc test node. `node test/documents/documents.check.ts`; players.ts lists the few
+ * lines that are skipped, and why.
  */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
@@ -11,6 +11,8 @@ import { OperatorExecutable, operatorImage } from '../e2e/installation/operator-
 import { arcCluster, tokenSecret } from '../testbed/arc-cluster.ts';
 import { type Bed, startBed } from '../testbed/bed.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
+import { etcdCluster } from '../testbed/etcd-cluster.ts';
+import { EtcdNode } from '../testbed/etcd-node.ts';
 import type { KubeObject } from '../testbed/kube-object.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
 import { admitOperatorPods } from './operator-pods.ts';
@@ -20,11 +22,12 @@ import { Reader } from './reader.ts';
 
 const US = 'test/documents/documents.check.ts';
 const INSTALLATION = 'docs/installation.md';
-const TUTORIAL = 'docs/quickstart.md';
+const QUICKSTART = 'docs/quickstart.md';
 const SYSTEM = 'raftcluster-system';
 const STORE = 'demo';
 const token = 'a-token-of-at-least-thirty-two-characters';
-const FROM_SOURCE = 'From source, as a process';
+const ETCD = 'quickstart';
+const ARC = 'docs/stores/arc.md';
 const raftClusters = { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster' };
 
 interface RaftCluster extends KubeObject {
@@ -37,20 +40,25 @@ const executable = await OperatorExecutable.build();
 const images = { [operatorImage]: executable.path, [`registry.example.com/${operatorImage}`]: executable.path };
 const bed = await startBed({ say: () => undefined, images });
 try {
-  const visitor = await fromSource(bed);
-  await admitOperatorPods(bed);
-  await startStore(bed, STORE, 5);
+  await bed.namespace(ETCD);
+  await bed.kube.apply(etcdCluster({ namespace: ETCD, name: 'etcd', replicas: 5, initialSize: 3 }));
+  await startArc(bed, STORE, 5);
+  const newcomer = new Reader(bed, helm, ETCD);
   const reader = new Reader(bed, helm, STORE);
+  await fromSource(newcomer);
+  await admitOperatorPods(bed);
   await byKubectl(reader);
   await byHelm(reader);
+  await readmeAndQuickstart(newcomer);
   await inOneNamespace(reader);
 
   const mine = Object.keys(players).filter((page) => players[page] === US);
   for (const page of mine) {
-    const unread = (page === 'README.md' ? visitor : reader).unread(page);
-    assert.deepEqual(unread, [], `nobody runs these commands of ${page}`);
+    const skipped = new Set(newcomer.unread(page).map(({ text }) => text));
+    const unread = reader.unread(page).filter(({ text }) => skipped.has(text));
+    assert.deepEqual(unread, [], `no test runs these commands of ${page}`);
   }
-  console.log(`${visitor.lines + reader.lines} lines of commands on ${mine.length} pages work as they stand`);
+  console.log(`${newcomer.lines + reader.lines} lines of commands on ${mine.length} pages work as written`);
 } catch (error) {
   console.error(await whatRuns());
   throw error;
@@ -59,45 +67,61 @@ try {
   executable.remove();
 }
 
-/** The README, whose operator is a process of its reader’s. */
-async function fromSource({ kube }: Bed): Promise<Reader> {
-  const namespace = 'readme';
-  await startStore(bed, namespace, 3);
-  const visitor = new Reader(bed, helm, namespace);
-  await visitor.follow('README.md', FROM_SOURCE, 0);
-  await visitor.follow('README.md', FROM_SOURCE, 1);
-  const process = visitor.startEndless('README.md');
-  await visitor.follow('README.md', FROM_SOURCE, 2);
-  await visitor.follow('README.md', FROM_SOURCE, 3);
-  const status = await waitUntil('the operator to take the new mode', { timeout: 30_000 }, async () => {
-    const raft = await kube.get<RaftCluster>({ ...raftClusters, namespace, name: 'arc' });
-    return raft.status?.observedGeneration === 2 && raft.status;
-  });
-  assert.equal(status.liveVoters, 3);
+/** The operator as a local process, with the README's RaftCluster. */
+async function fromSource(reader: Reader): Promise<void> {
+  await reader.follow(INSTALLATION, 'From source');
+  const process = reader.startEndless(INSTALLATION);
+  await kubectl('rollout', 'status', '-n', ETCD, 'statefulset/etcd', '--timeout=120s');
+  await reader.follow('README.md', 'Run');
   await process.stop(10_000);
-  await kubectl('delete', 'namespace', namespace, SYSTEM, '--timeout=60s');
-  return visitor;
+  await kubectl('delete', '-n', ETCD, 'raft', 'etcd');
+  await kubectl('delete', 'namespace', SYSTEM, '--timeout=60s');
 }
 
 async function byKubectl(reader: Reader): Promise<void> {
   await Promise.all([reader.follow(INSTALLATION, 'With kubectl'), new Installation(bed, SYSTEM).identify()]);
-  const sections = [...new Set(blocksOf(TUTORIAL).map(({ section }) => section))];
-  for (const section of sections.slice(0, -1)) await reader.follow(TUTORIAL, section);
-  // The guide is for those who have a RaftCluster; the tutorial's last section deletes it.
-  await reader.follow('docs/user-guide.md');
-  await reader.follow(TUTORIAL, sections.at(-1));
+  const example = blocksOf(ARC).find(({ section }) => section === 'Example');
+  const applied = await bed.kubectl(['apply', '-n', STORE, '-f', '-'], { input: example?.text ?? '' });
+  assert.equal(applied.code, 0, applied.stderr);
+  reader.write('token.txt', `${token}\n`);
+  await reader.follow(ARC);
   await reader.follow('docs/reference/rbac.md');
   await reader.follow('docs/guides/status-page.md');
-  await anotherToken(reader);
   await reader.follow('docs/troubleshooting.md');
   await reader.follow(INSTALLATION, 'Uninstall', 0);
 }
 
-/** The page on Arc, whose reader has the token in a file; the tutorial has deleted the RaftCluster. */
-async function anotherToken(reader: Reader): Promise<void> {
-  reader.write('token.txt', `${token}\n`);
-  await reader.follow('docs/quickstart.md', '4. Say what belongs together');
-  await reader.follow('docs/stores/arc.md');
+/** After each step of the quickstart, the status shows what the page says it does. */
+async function readmeAndQuickstart(reader: Reader): Promise<void> {
+  await Promise.all([reader.follow('README.md', 'Install'), new Installation(bed, SYSTEM).identify()]);
+  const etcd = { ...raftClusters, namespace: ETCD, name: 'etcd' };
+  const step = async (section: string, expected: Pick<RaftClusterStatus, 'voters' | 'faultTolerance'>) => {
+    await reader.follow(QUICKSTART, section);
+    return waitUntil(`${JSON.stringify(expected)} after "${section}"`, { timeout: 30_000 }, async () => {
+      const { status } = await bed.kube.get<RaftCluster>(etcd);
+      return (
+        status !== undefined &&
+        status.voters === expected.voters &&
+        status.faultTolerance === expected.faultTolerance &&
+        status
+      );
+    });
+  };
+  const healthy = await step('1. Create a RaftCluster', { voters: 5, faultTolerance: 2 });
+  assert.equal(healthy.statefulSets?.[0]?.minSafeReplicas, 3);
+  await step('2. Scale down', { voters: 5, faultTolerance: 0 });
+  await step('3. Find the dead voters', { voters: 5, faultTolerance: 0 });
+  const { removals } = await step('4. Remove them', { voters: 3, faultTolerance: 1 });
+  assert.deepEqual(removals?.map(({ pod, result }) => `${pod} ${result}`).toSorted(), [
+    'etcd-3 Removed',
+    'etcd-4 Removed',
+  ]);
+  await step('5. Scale back up', { voters: 5, faultTolerance: 2 });
+  await reader.follow(QUICKSTART, '6. Clean up');
+  const last = bed.agent.pods.find(({ key }) => key === `${ETCD}/etcd-4`);
+  assert.ok(last, 'etcd-4 runs');
+  assert.equal((await new EtcdNode(last.address).voters()).length, 5);
+  await reader.follow(INSTALLATION, 'Uninstall', 1);
 }
 
 async function byHelm(reader: Reader): Promise<void> {
@@ -119,7 +143,7 @@ async function inOneNamespace(reader: Reader): Promise<void> {
   await operator.rolledOut();
 }
 
-async function startStore({ agent, kube }: Bed, namespace: string, replicas: number): Promise<void> {
+async function startArc({ agent, kube }: Bed, namespace: string, replicas: number): Promise<void> {
   await bed.namespace(namespace);
   agent.ungraceful(namespace);
   await kube.apply([

@@ -25,7 +25,6 @@ export const players: Readonly<Record<string, string>> = {
   'docs/guides/status-page.md': 'test/documents/documents.check.ts',
   'docs/troubleshooting.md': 'test/documents/documents.check.ts',
   'docs/quickstart.md': 'test/documents/documents.check.ts',
-  'docs/user-guide.md': 'test/documents/documents.check.ts',
 };
 
 /** Lines of documented commands that no test runs as they stand, and why. */

@@ -1,0 +1,75 @@
+import { parseDocument } from 'yaml';
+
+import { customResourceDefinition } from '../../src/api/crd.ts';
+import type { StructuralSchema } from '../../src/api/schema/structural.ts';
+import { type StoreCapabilities, stores } from '../../src/api/stores.ts';
+import type { Action } from '../../src/membership/model/action.ts';
+import { withTable } from './generated-table.ts';
+
+/** One situation in which the operator takes an action. */
+interface Use {
+  readonly what: string;
+  /** What a store must be capable of. Undefined: every store. */
+  readonly needs?: keyof Pick<StoreCapabilities, 'admits' | 'endsWhenRemoved' | 'idBoundToVolume'>;
+  /** The spec fields that enable it, each with its value if only one will do. */
+  readonly fields: readonly string[];
+  /** The chart value under `rbac` that grants its extra permission. */
+  readonly permission?: string;
+}
+
+const scaling = { fields: ['spec.replicas'], permission: 'scaleStatefulSets' } as const;
+const addingMembers = {
+  ...scaling,
+  needs: 'admits',
+  fields: [...scaling.fields, 'spec.scaling.addMembers: true'],
+} as const;
+
+/** A new kind of action does not compile until it is documented here. */
+const uses: Record<Action['kind'], readonly [Use, ...Use[]]> = {
+  RemoveMember: [
+    { what: 'Remove a member whose pod was scaled away, or its leftover record', fields: [] },
+    { what: 'Remove a decommissioned member', fields: ['spec.decommission'] },
+    {
+      what: 'Remove the member of a desired pod that lost its volume',
+      needs: 'idBoundToVolume',
+      fields: ['spec.removal.lostDisks: Remove'],
+      permission: 'readVolumes',
+    },
+    { what: 'Remove a live member before its pod is scaled away', needs: 'endsWhenRemoved', ...scaling },
+    { what: 'Remove a learner whose pod never started', ...addingMembers },
+  ],
+  Scale: [{ what: 'Scale a StatefulSet up or down by one pod', ...scaling }],
+  TransferLeadership: [
+    { what: 'Transfer leadership away from a departing member', needs: 'endsWhenRemoved', ...scaling },
+  ],
+  AddLearner: [{ what: 'Add a learner for a new pod', ...addingMembers }],
+  PromoteLearner: [{ what: 'Promote a learner to voter', ...addingMembers }],
+};
+
+/** docs/concepts.md with its table of actions. Throws if a field is not in the CRD, or a permission not in the chart. */
+export function conceptsPage(page: string, chartValues: string): string {
+  const values = parseDocument(chartValues);
+  const rows = Object.values(uses)
+    .flat()
+    .map(({ what, needs, fields, permission }) => {
+      if (permission !== undefined && !values.hasIn(['rbac', permission]))
+        throw new Error(`the chart has no rbac.${permission}`);
+      const unknown = fields.find((field) => !isInCrd(field));
+      if (unknown !== undefined) throw new Error(`the CRD has no ${unknown}`);
+      const enabledBy = fields.map((field) => `\`${field}\``).join(' and ') || 'Default';
+      return [what, storesThat(needs), enabledBy, permission === undefined ? 'None' : `\`rbac.${permission}\``];
+    });
+  return withTable(page, ['Action', 'Stores', 'Enabled by', '[Extra permission](reference/rbac.md)'], rows);
+}
+
+function storesThat(capability: Use['needs']): string {
+  if (capability === undefined) return 'All';
+  const capable = Object.values(stores).filter(({ capabilities }) => capabilities[capability]);
+  return capable.map(({ name }) => name).join(', ');
+}
+
+function isInCrd(field: string): boolean {
+  const [, ...path] = field.replace(/:.*/, '').split('.');
+  const spec = customResourceDefinition().spec.versions[0]?.schema.openAPIV3Schema.properties.spec;
+  return path.reduce<StructuralSchema | undefined>((schema, name) => schema?.properties?.[name], spec) !== undefined;
+}

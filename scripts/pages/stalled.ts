@@ -1,0 +1,11 @@
+import { reasonTexts } from '../../src/api/reasons.ts';
+import { stalledReasons } from '../../src/api/stalled-reasons.ts';
+import { withTable } from './generated-table.ts';
+
+/** docs/runbooks/stalled.md with its table of reasons. */
+export function stalledPage(page: string): string {
+  const stops: Readonly<Record<string, string>> = stalledReasons;
+  const cures = new Map(Object.entries(reasonTexts).map(([reason, { cure }]) => [reason, cure]));
+  const rows = Object.entries(stops).map(([reason, work]) => [`\`${reason}\``, work, cures.get(reason) ?? '']);
+  return withTable(page, ['Reason', 'Stops', 'Action'], rows);
+}

@@ -1,0 +1,16 @@
+import type { Reason } from './reasons.ts';
+
+/** Every reason of the Stalled condition, with the work that it stops. The Stalled runbook is generated from it. */
+export const stalledReasons = {
+  InvalidSpec: 'All actions',
+  TargetConflict: 'All actions',
+  AdminForbidden: 'Removals',
+  StoreUnsupported: 'Removals',
+  IdentityMismatch: 'Removals from that StatefulSet',
+  RemovalUnconfirmed: 'That removal, between retries',
+  ScalingBlocked: 'Planned scaling',
+  ScalingOverruled: 'Planned scaling',
+  DisksUnseen: 'Lost-disk replacement',
+} as const satisfies Partial<Record<Reason, string>>;
+
+export type StalledReason = keyof typeof stalledReasons;
