@@ -1,9 +1,9 @@
 apiVersion: v2
 name: raftcluster-operator
-description: Removes the dead voters of Raft clusters, and nothing else
+description: Removes dead voters from Raft clusters and scales them safely
 type: application
-# Both are the operator's own: a chart belongs to the commit that it is in.
+# The chart is versioned together with the operator.
 version: 0.1.0
 appVersion: 0.1.0
-# No kubeVersion: without a cluster `helm template` takes an old one for granted. What it was tested on: docs/installation.md.
+# No kubeVersion, because `helm template` assumes an old version when offline. Supported versions: docs/installation.md.
 keywords: [raft, quorum, statefulset, operator, arc]

@@ -1,6 +1,6 @@
-# For clusters with the Prometheus operator, beside config/default: kubectl apply -k config/alerts
+# Alerts for the Prometheus Operator. Apply in addition to config/default: kubectl apply -k config/alerts
 #
-# In an overlay: another namespace, and the labels by which your Prometheus chooses its rules (its spec.ruleSelector).
+# Use an overlay to change the namespace, or to add labels that match the spec.ruleSelector of your Prometheus.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: raftcluster-system

@@ -1,8 +1,8 @@
-# What a person should be told. docs/guides/monitoring.md lists them; test/alerts shows of each when it fires and when it does not.
+# Alerting rules, listed in docs/guides/monitoring.md. test/alerts checks when each one fires and when it does not.
 #
-# Only the replica that leads reports how RaftClusters are: its successor's series have another pod and begin a little later.
-# Hence `max by (namespace, name)`, and `keep_firing_for`: no alert ends because the operator changed its leader. What is
-# not known has no series: it never counts as lost, and RaftClusterStateUnknown tells of it.
+# Only the leader replica exports RaftCluster metrics. After a failover the series have a different pod label and a
+# short gap, so the rules use `max by (namespace, name)` and `keep_firing_for` to keep firing. Unknown values have no
+# series: they never count as lost quorum, and RaftClusterStateUnknown covers them.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -19,12 +19,14 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The store {{ $labels.namespace }}/{{ $labels.name }} takes no writes.
+            summary: RaftCluster {{ $labels.namespace }}/{{ $labels.name }} has no leader and cannot accept writes.
             description: >-
               {{ with printf "max(raftcluster_live_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query }}{{ . | first | value }}{{ end }}
-              of {{ with printf "max(raftcluster_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query }}{{ . | first | value }}{{ end }}
-              voters answer, and none of them leads. `kubectl get raft {{ $labels.name }} -n {{ $labels.namespace }} -o wide`
-              names those that are missing and, if scaling up brings them back, the command.
+              of
+              {{ with printf "max(raftcluster_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query }}{{ . | first | value }}{{ end }}
+              voters respond, and none of them is the leader. Run `kubectl get raft {{ $labels.name }} -n
+              {{ $labels.namespace }} -o wide` to see the missing voters and, if scaling up restores them, the command
+              to run.
             runbook: docs/runbooks/quorum-lost.md
 
         - alert: RaftClusterSplitBrain
@@ -35,13 +37,14 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $labels.namespace }}/{{ $labels.name }}: more than one node leads, or nodes of different clusters answer.'
+            summary: RaftCluster {{ $labels.namespace }}/{{ $labels.name }} has more than one leader, or nodes from different clusters.
             description: >-
-              Clients may write to the wrong cluster. The operator removes nothing. `kubectl get raft {{ $labels.name }} -n
-              {{ $labels.namespace }} -o wide` tells the term and the voters of each.
+              Clients may be writing to the wrong cluster. The operator does not remove members in this state. Run
+              `kubectl get raft {{ $labels.name }} -n {{ $labels.namespace }} -o wide` to see the term and voters of
+              each cluster.
             runbook: docs/runbooks/split-brain.md
 
-        # Hibernation is meant, and what is stalled has an alert of its own.
+        # Hibernation is intentional, and a stalled cluster has its own alert.
         - alert: RaftClusterStateUnknown
           expr: |
             max by (namespace, name) (raftcluster_suspended) == 0
@@ -53,14 +56,15 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: For 10 minutes nobody knows how {{ $labels.namespace }}/{{ $labels.name }} is.
+            summary: The state of RaftCluster {{ $labels.namespace }}/{{ $labels.name }} has been unknown for 10 minutes.
             description: >-
-              Too few voters could be asked to prove that it has a quorum, or that it has lost it
-              {{- with printf "raftcluster_ready{namespace='%s',name='%s'}" $labels.namespace $labels.name | query }}: {{ . | first | label "reason" }}{{ end }}.
-              No other alert about its voters can fire meanwhile, and nothing is removed.
+              The operator cannot query enough voters to tell whether the cluster has
+              quorum{{ with printf "raftcluster_ready{namespace='%s',name='%s'}" $labels.namespace $labels.name | query }}
+              ({{ . | first | label "reason" }}){{ end }}. Until it can, no other voter alert fires and no member is
+              removed. Run `kubectl get raft {{ $labels.name }} -n {{ $labels.namespace }} -o wide` to see the cause.
             runbook: docs/runbooks/state-unknown.md
 
-        # A single voter is a choice. Two are not: they tolerate no more than one does, and are lost twice as often.
+        # A single voter is a deliberate choice. Two voters tolerate no more failures than one, and fail twice as often.
         - alert: RaftClusterNoFaultTolerance
           expr: |
             min by (namespace, name) (raftcluster_fault_tolerance) == 0
@@ -71,11 +75,13 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The next voter that {{ $labels.namespace }}/{{ $labels.name }} loses is its quorum.
+            summary: RaftCluster {{ $labels.namespace }}/{{ $labels.name }} will lose quorum if one more voter fails.
             description: >-
-              For 10 minutes {{ with printf "max(raftcluster_live_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query }}{{ . | first | value }}{{ end }}
-              of {{ with printf "max(raftcluster_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query }}{{ . | first | value }}{{ end }}
-              voters have been live, no more than a quorum.
+              For 10 minutes,
+              {{ with printf "max(raftcluster_live_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query }}{{ . | first | value }}{{ end }}
+              of
+              {{ with printf "max(raftcluster_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query }}{{ . | first | value }}{{ end }}
+              voters have been live, which is the minimum for quorum. Restore or add a voter before you stop any pod.
             runbook: docs/runbooks/no-fault-tolerance.md
 
         - alert: RaftClusterVoterNotLive
@@ -88,13 +94,13 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $value }} of the voters of {{ $labels.namespace }}/{{ $labels.name }} do not follow the leader, though their pods exist.'
+            summary: RaftCluster {{ $labels.namespace }}/{{ $labels.name }} has voters that are not live although their pods exist.
             description: >-
-              So it has been for 30 minutes. Such a pod may be Ready: `kubectl describe raft {{ $labels.name }} -n
-              {{ $labels.namespace }}` says why its member is not live.
+              For 30 minutes, {{ $value }} of its voters have not followed the leader. Their pods may still be Ready.
+              Run `kubectl describe raft {{ $labels.name }} -n {{ $labels.namespace }}` to see the cause.
             runbook: docs/runbooks/voter-not-live.md
 
-        # Its pod has been started some times already. After a change of the leader acknowledged writes may be at risk.
+        # The pod has already restarted several times. A leader change can put acknowledged writes at risk.
         - alert: RaftClusterMayHaveLostDisk
           expr: |
             max by (namespace, name) (raftcluster_members{reason="MayHaveLostDisk"}) > 0
@@ -103,13 +109,14 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: A member of {{ $labels.namespace }}/{{ $labels.name }} may have lost its disk.
+            summary: A member of RaftCluster {{ $labels.namespace }}/{{ $labels.name }} may have lost its volume.
             description: >-
-              Its pod ends soon after each start. If its disk is lost, the member never returns, and writes may be lost after a
-              change of the leader: `kubectl describe raft {{ $labels.name }} -n {{ $labels.namespace }}` says how to find out.
+              The pod is crash-looping. If its volume is lost, the member cannot return, and writes can be lost after a
+              leader change. Run `kubectl describe raft {{ $labels.name }} -n {{ $labels.namespace }}` to see how to
+              confirm it.
             runbook: docs/runbooks/lost-disk.md
 
-        # A pod that starts joins within seconds, and is no member until then.
+        # A new pod normally joins within seconds, and is not a member until then.
         - alert: RaftClusterMemberMissing
           expr: |
             max by (namespace, name) (raftcluster_ready{reason="MemberMissing"}) == 0
@@ -118,14 +125,14 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: A pod of {{ $labels.namespace }}/{{ $labels.name }} is not in the store's configuration.
+            summary: A pod of RaftCluster {{ $labels.namespace }}/{{ $labels.name }} is not in the Raft configuration.
             description: >-
-              For 10 minutes it has had no vote, though its StatefulSet wants it and it may be Ready: the store has fewer members
-              than it seems to. `kubectl get raft {{ $labels.name }} -n {{ $labels.namespace }} -o wide`
-              names the pod and says why.
+              A desired pod has not been a member for 10 minutes. The pod may still be Ready, so the cluster has fewer
+              members than it appears to. Run `kubectl get raft {{ $labels.name }} -n {{ $labels.namespace }} -o wide`
+              to see the pod and the cause.
             runbook: docs/runbooks/member-missing.md
 
-        # The settling delay, and a quarter of an hour more. Without a quorum nothing can be removed, and another alert says so.
+        # The removal delay plus 15 minutes. Without quorum nothing can be removed, which another alert reports.
         - alert: RaftClusterDeadVoterNotRemoved
           expr: |
             max by (namespace, name) (raftcluster_oldest_dead_voter_age_seconds)
@@ -136,14 +143,14 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: A voter of {{ $labels.namespace }}/{{ $labels.name }} has no pod any more and is still in the configuration.
+            summary: RaftCluster {{ $labels.namespace }}/{{ $labels.name }} has a dead voter that has not been removed.
             description: >-
-              Its pod has been out of range and gone for {{ $value | humanizeDuration }}, the settling delay and more than 15
-              minutes. It counts for the quorum and cannot vote. `kubectl describe raft {{ $labels.name }} -n
-              {{ $labels.namespace }}` says what forbids its removal.
+              The pod was scaled away and deleted {{ $value | humanizeDuration }} ago, which is more than 15 minutes
+              past spec.removal.delay. Its voter still counts towards quorum but cannot vote. Run `kubectl describe raft
+              {{ $labels.name }} -n {{ $labels.namespace }}` to see what blocks the removal.
             runbook: docs/runbooks/dead-voter-stays.md
 
-        # While a removal that failed is sent again, its reason is another one for some seconds: hence the five minutes.
+        # The reason changes for a few seconds during each retry, hence the 5-minute window.
         - alert: RaftClusterRemovalUnconfirmed
           expr: |
             max by (namespace, name) (max_over_time(raftcluster_members{reason="RemovalUnconfirmed"}[5m]))
@@ -152,11 +159,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: A removal that was sent to {{ $labels.namespace }}/{{ $labels.name }} has no proven success.
+            summary: A member removal in RaftCluster {{ $labels.namespace }}/{{ $labels.name }} is unconfirmed.
             description: >-
-              So it has been for 10 minutes, of {{ $value }} of its members: neither end can be proven, or it is proven again
-              and again not to have happened. It may still take effect. `kubectl describe raft {{ $labels.name }} -n
-              {{ $labels.namespace }}` says what the store answered.
+              For 10 minutes, the removal of {{ $value }} of its members has been unverifiable or has failed repeatedly.
+              A request may still take effect. Run `kubectl describe raft {{ $labels.name }} -n {{ $labels.namespace }}`
+              to see the response of the store.
             runbook: docs/runbooks/removal-unconfirmed.md
 
         - alert: RaftClusterStalled
@@ -167,9 +174,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The operator cannot go on with {{ $labels.namespace }}/{{ $labels.name }}: {{ $labels.reason }}.'
+            summary: 'RaftCluster {{ $labels.namespace }}/{{ $labels.name }} is stalled: {{ $labels.reason }}.'
             description: >-
-              So it has been for 5 minutes, and it does not end by itself. Until it is corrected no voter is removed.
+              The Stalled condition has been True for 5 minutes and needs manual action. Removals of dead voters may be
+              stopped. They continue if the reason is ScalingBlocked, ScalingOverruled or DisksUnseen. Run `kubectl
+              describe raft {{ $labels.name }} -n {{ $labels.namespace }}` to see what to fix.
             runbook: docs/runbooks/stalled.md
 
         - alert: RaftClusterSuspended
@@ -179,14 +188,15 @@ spec:
           labels:
             severity: info
           annotations:
-            summary: '{{ $labels.namespace }}/{{ $labels.name }} has been suspended for a day.'
+            summary: RaftCluster {{ $labels.namespace }}/{{ $labels.name }} has been suspended for a day.
             description: >-
-              Nobody asks its voters, nothing is removed, and no other alert about it can fire. `spec.suspend` is true.
+              While `spec.suspend` is true, the operator does not poll or remove members, and no other alert fires for
+              this cluster. Set it to false to resume.
             runbook: docs/runbooks/suspended.md
 
     - name: raftcluster-operator
       rules:
-        # Also when it runs and no replica leads. A change of the leader takes 15 seconds.
+        # Also fires if replicas are running but none is the leader. A failover takes 15 seconds.
         - alert: RaftOperatorDown
           expr: |
             absent(leader_election_master_status{name="raftcluster-operator"} == 1)
@@ -194,13 +204,13 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: No raftcluster-operator leads.
+            summary: No raftcluster-operator replica is the leader.
             description: >-
-              For 5 minutes none has been running, or none holds the Lease, or Prometheus cannot scrape it. Dead voters stay, and
-              no alert about a RaftCluster can fire. The stores themselves are not touched by it.
+              For 5 minutes, no replica has been running, holding the Lease and reachable by Prometheus. Dead voters are
+              not removed and no RaftCluster alert can fire. The stores themselves are unaffected.
             runbook: docs/runbooks/operator-down.md
 
-        # Bookmarks come every minute; a watch that is silent for 150 seconds is opened anew.
+        # Bookmarks arrive every minute. The operator reopens a watch that is silent for 150 seconds.
         - alert: RaftOperatorDeaf
           expr: |
             max by (namespace, pod) (raftcluster_watch_staleness_seconds) > 300
@@ -208,13 +218,14 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The operator's pod {{ $labels.namespace }}/{{ $labels.pod }} hears nothing from the API server.
+            summary: Operator pod {{ $labels.namespace }}/{{ $labels.pod }} is not receiving updates from the API server.
             description: >-
-              One of its watches has been silent for {{ $value | humanizeDuration }}. It may not see that a StatefulSet was scaled
-              down. It removes nothing on what it remembers.
+              One of its watches has been silent for {{ $value | humanizeDuration }}, so it may miss a StatefulSet
+              scale-down. The operator never removes a member based on cached data. Check its connection to the API
+              server.
             runbook: docs/runbooks/operator-deaf.md
 
-        # A pass now and then fails on a conflict. One RaftCluster whose passes all fail is tried at least once a minute.
+        # Occasional conflicts are normal. A RaftCluster whose reconciles all fail is retried at least once a minute.
         - alert: RaftOperatorFailing
           expr: |
             sum by (namespace) (increase(controller_runtime_reconcile_errors_total{controller="raftcluster"}[15m])) > 10
@@ -222,8 +233,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Passes of the raftcluster-operator fail again and again.
+            summary: The raftcluster-operator is repeatedly failing to reconcile.
             description: >-
-              {{ $value | printf "%.0f" }} in the last 15 minutes. The status of a RaftCluster, and what alerts say of it, may be
-              old. The operator's log has a line for each.
+              {{ $value | printf "%.0f" }} reconciles failed in the last 15 minutes, so RaftCluster statuses and alerts
+              may be stale. Check the operator logs, which have an entry for each failure.
             runbook: docs/runbooks/operator-failing.md

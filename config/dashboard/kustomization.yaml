@@ -1,6 +1,6 @@
-# The dashboard for Grafana, as a ConfigMap that its sidecar for dashboards finds: kubectl apply -k config/dashboard
+# Grafana dashboard, as a ConfigMap for the Grafana dashboard sidecar: kubectl apply -k config/dashboard
 #
-# In an overlay: the namespace in which your sidecar looks. The JSON can also be imported by hand.
+# Use an overlay to set the namespace that your sidecar watches. You can also import the JSON manually.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: raftcluster-system

@@ -1,6 +1,6 @@
-# All of it, for every namespace: kubectl apply -k config/default
+# Cluster-wide installation: kubectl apply -k config/default
 #
-# An overlay names your image, and another namespace if you like:
+# Use an overlay to set your image and, optionally, the namespace:
 #
 #   resources: [../config/default]
 #   images: [{name: raftcluster-operator, newName: registry.example.com/raftcluster-operator, newTag: 0.1.0}]

@@ -1,5 +1,5 @@
-# Dead voters come when nodes are lost and room is short: then the operator goes before ordinary pods, which have 0, and
-# after those of Kubernetes itself, which have 2000000000.
+# Dead voters appear when nodes fail and capacity is short. This priority is above ordinary pods (0) and below
+# Kubernetes system pods (2000000000).
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata:

@@ -1,7 +1,7 @@
-# The scale-down guard, beside config/default or config/namespaced: kubectl apply -k config/guard
+# The scale-down guard. Apply in addition to config/default or config/namespaced: kubectl apply -k config/guard
 #
-# It judges scale-downs in namespaces with the label raftcluster.dev/scale-down-guard=enabled, for RaftClusters whose
-# spec.scaleDownGuard is Warn or Enforce: docs/guides/scale-down-guard.md.
+# The guard checks scale-downs in namespaces labelled raftcluster.dev/scale-down-guard=enabled, for RaftClusters whose
+# spec.scaleDownGuard is Warn or Enforce. See docs/guides/scale-down-guard.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

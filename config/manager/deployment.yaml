@@ -1,4 +1,4 @@
-# Two replicas, one of which acts: the other takes over when the Lease runs out. Nothing is stored, so nothing is mounted.
+# Two replicas: a leader, and a standby that takes over when the Lease expires. The operator is stateless.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -24,20 +24,20 @@ spec:
         kubectl.kubernetes.io/default-container: operator
     spec:
       serviceAccountName: raftcluster-operator
-      # The operator gives its Lease back and ends by itself within 9 s.
+      # The operator releases its Lease and exits within 9s.
       terminationGracePeriodSeconds: 10
       enableServiceLinks: false
       nodeSelector:
         kubernetes.io/os: linux
       securityContext:
-        # The image names the user, by number; a platform may put its own in place of it.
+        # The image sets a numeric user, which the platform may override.
         runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault
       affinity:
         podAntiAffinity:
-          # On two nodes, in two zones where there are any; on one node if there is only one. Pods of an older version do
-          # not count, or an update could end with both replicas on one node.
+          # Spread across nodes and zones where possible. Pods of an older revision are ignored, because otherwise a
+          # rollout could leave both replicas on one node.
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               podAffinityTerm:
@@ -57,10 +57,10 @@ spec:
                 matchLabelKeys: [pod-template-hash]
       containers:
         - name: operator
-          # No registry has it yet: docs/installation.md says how to name your own.
+          # This image is not published yet. See docs/installation.md to use your own.
           image: raftcluster-operator:0.1.0
           imagePullPolicy: IfNotPresent
-          # The image's entry point is the operator itself, with its flags for Node.js; these are the operator's.
+          # Operator flags. The entrypoint of the image already sets the Node.js flags.
           args:
             - --log-level=info
           env:
@@ -79,7 +79,7 @@ spec:
               port: health
             periodSeconds: 5
             timeoutSeconds: 3
-          # Only a process that has hung for a minute is killed; whatever else is wrong passes without a restart.
+          # Restart only a process that has hung for a minute. The operator recovers from other failures by itself.
           livenessProbe:
             httpGet:
               path: /livez
@@ -87,8 +87,8 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # The memory is enough for 10,000 RaftClusters (docs/performance.md). No CPU limit: throttled, it is slow to start, and may
-          # miss the seconds in which what it read afresh may be acted on.
+          # The memory limit is enough for 10,000 RaftClusters (docs/performance.md). There is no CPU limit: throttling
+          # slows startup, and can make uncached reads expire before the operator acts on them.
           resources:
             requests:
               cpu: 20m

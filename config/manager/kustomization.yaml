@@ -1,4 +1,4 @@
-# The operator alone: a part of config/default and config/namespaced, of no use without their permissions.
+# The operator Deployment without RBAC. Install it through config/default or config/namespaced.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

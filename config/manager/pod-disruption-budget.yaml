@@ -1,4 +1,4 @@
-# A drain takes one replica at a time. One that is not ready does nothing that a drain should wait for.
+# A drain evicts one replica at a time. An unready replica does not block it.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -1,8 +1,8 @@
-# For one namespace, the one that it is applied to, by whoever may do everything there and nothing elsewhere:
+# Single-namespace installation. Needs full access to that namespace and no cluster-wide permissions:
 #
 #   kubectl apply -n demo -k config/namespaced
 #
-# Who administers the cluster installs the CRD once: kubectl apply -k crds
+# A cluster administrator installs the CRD once: kubectl apply -k crds
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,4 +1,4 @@
-# Which replica acts. A Role of its own, as in config/rbac.
+# Leader election. A separate Role, as in config/rbac.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

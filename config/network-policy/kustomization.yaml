@@ -1,4 +1,4 @@
-# Beside config/default; for config/namespaced, in an overlay with its namespace.
+# Apply in addition to config/default. With config/namespaced, set the namespace in an overlay.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: raftcluster-system

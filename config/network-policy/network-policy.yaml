@@ -1,6 +1,6 @@
-# For clusters whose network allows nothing that is not named: kubectl apply -k config/network-policy
+# For clusters with a default-deny network policy: kubectl apply -k config/network-policy
 #
-# The operator is asked for its health and its metrics, and asks the API server and the admin API of every store. It resolves no names.
+# The operator serves health checks and metrics, and connects to the API server and to each store. It needs no DNS.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -11,23 +11,24 @@ spec:
       app.kubernetes.io/name: raftcluster-operator
   policyTypes: [Ingress, Egress]
   ingress:
-    # Probes come from the node, whose address no selector knows.
+    # Probes come from the node, which no selector can match.
     - ports:
         - protocol: TCP
           port: health
-    # Who scrapes the metrics: anybody, without a `from`.
+    # Metrics. Add a `from` to restrict who can scrape them.
     - ports:
         - protocol: TCP
           port: metrics
   egress:
-    # The API server, whose address no selector knows either: as a Service, and where it really listens (minikube: 8443,
-    # k3s: 6444, MicroK8s: 16443).
+    # The API server, which no selector can match: the Service port and the target port (minikube: 8443, k3s: 6444,
+    # MicroK8s: 16443).
     - ports:
         - protocol: TCP
           port: 443
         - protocol: TCP
           port: 6443
-    # spec.admin.port of your RaftClusters; these are those of Arc, etcd, rqlite, OpenBao and Weaviate. Their namespaces must let the operator in, too: config/samples/ingress.yaml.
+    # spec.admin.port of your RaftClusters. These are the defaults for Arc, etcd, rqlite, OpenBao and Weaviate. The
+    # store namespaces must also allow ingress from the operator: see config/samples/ingress.yaml.
     - to:
         - namespaceSelector: {}
       ports:

@@ -1,7 +1,6 @@
-# For clusters with the Prometheus operator, beside config/default: kubectl apply -k config/prometheus
+# PodMonitor for the Prometheus Operator. Apply in addition to config/default: kubectl apply -k config/prometheus
 #
-# In an overlay: another namespace, and the labels by which your Prometheus chooses what it scrapes (its
-# spec.podMonitorSelector).
+# Use an overlay to change the namespace, or to add labels that match the spec.podMonitorSelector of your Prometheus.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: raftcluster-system

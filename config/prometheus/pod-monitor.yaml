@@ -9,5 +9,5 @@ spec:
       app.kubernetes.io/component: operator
   podMetricsEndpoints:
     - port: metrics
-      # The labels namespace and name are those of the RaftCluster, not of the pod.
+      # The namespace and name labels refer to the RaftCluster, not to the operator pod.
       honorLabels: true

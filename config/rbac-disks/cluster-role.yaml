@@ -3,7 +3,7 @@ kind: ClusterRole
 metadata:
   name: raftcluster-operator-disks
 rules:
-  # Volumes belong to no namespace.
+  # PersistentVolumes are cluster-scoped.
   - apiGroups: ['']
     resources: [persistentvolumeclaims, persistentvolumes]
     verbs: [get]

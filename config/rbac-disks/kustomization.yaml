@@ -1,5 +1,5 @@
-# For RaftClusters with `spec.removal.lostDisks: Remove` (docs/guides/lost-disks.md): the operator may look at claims and volumes, of the
-# whole cluster, and change none. In an overlay:
+# Required for `spec.removal.lostDisks: Remove` (docs/guides/lost-disks.md). Grants read-only access to PVCs and
+# PersistentVolumes in the whole cluster. In an overlay:
 #
 #   resources: [../config/default]
 #   components: [../config/rbac-disks]

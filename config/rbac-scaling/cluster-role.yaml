@@ -6,7 +6,7 @@ rules:
   - apiGroups: [apps]
     resources: [statefulsets/scale]
     verbs: [update]
-  # Whether a new pod would find the data of a removed member (etcd).
+  # To check whether a new pod would reuse the data of a removed member (etcd).
   - apiGroups: ['']
     resources: [persistentvolumeclaims]
     verbs: [get]

@@ -1,5 +1,5 @@
-# For spec.replicas of RaftClusters (docs/guides/scaling.md): the operator may give StatefulSets another size, and change
-# nothing else of them. In an overlay:
+# Required for spec.replicas (docs/guides/scaling.md). Lets the operator change the replicas of StatefulSets, but no
+# other field. In an overlay:
 #
 #   resources: [../config/default]
 #   components: [../config/rbac-scaling]

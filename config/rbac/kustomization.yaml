@@ -1,4 +1,4 @@
-# What the operator needs before it can run: kubectl apply -k config/rbac
+# Namespace, ServiceAccount and RBAC for the operator: kubectl apply -k config/rbac
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,4 +1,4 @@
-# Which replica acts. The namespace is the operator's own, so every Lease in it is.
+# Leader election. The namespace is dedicated to the operator, so the Role covers all its Leases.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -1,4 +1,4 @@
-# The operator needs nothing that Pod Security forbids.
+# The operator complies with the restricted Pod Security Standard.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# For people, not for the operator: whoever may view or edit a namespace may do the same with its RaftClusters.
+# Aggregated roles for users: anyone who can view or edit a namespace can do the same with its RaftClusters.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -23,7 +23,7 @@ rules:
   - apiGroups: [raftcluster.dev]
     resources: [raftclusters]
     verbs: [create, update, patch, delete]
-  # kubectl scale.
+  # For kubectl scale.
   - apiGroups: [raftcluster.dev]
     resources: [raftclusters/scale]
     verbs: [update, patch]

@@ -1,10 +1,11 @@
-# Arc as its own chart installs it (helm/arc-enterprise): with the release name `demo`, and in the release's namespace.
-# The chart names everything <release>-arc-enterprise, or just as the release if that has "arc-enterprise" in its name:
+# Arc installed by the official chart (helm/arc-enterprise) with the release name `demo`. Apply it in the release
+# namespace. Resources are named after the release if its name contains "arc-enterprise", and <release>-arc-enterprise
+# otherwise:
 #
 #   kubectl get statefulset -l app.kubernetes.io/name=arc-enterprise
 #
-# Scaling a release with `helm upgrade` changes the seeds of all pods as well, so all of them restart while some go;
-# `kubectl scale` does not. Either is fine here.
+# Scaling with `helm upgrade` also changes the seeds, so all pods restart during the scale-down. `kubectl scale` does
+# not restart them. The operator handles both.
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:
@@ -13,18 +14,18 @@ spec:
   store:
     type: Arc
   members:
-    # The first set's first pod makes the cluster, so it is protected by default: the writers come first.
+    # List the writers first: pod 0 of the first StatefulSet bootstraps the cluster and is protected by default.
     - statefulSet: demo-arc-enterprise-writer
-    # Up to Arc 26.09.1 readers vote; from 26.09.2 on they are members without a vote. Both are taken out when they are gone.
+    # Readers are voters up to Arc 26.09.1 and non-voters from 26.09.2. The operator removes dead members of both kinds.
     - statefulSet: demo-arc-enterprise-reader
-    # Up to Arc 26.09.1 compactors join no cluster with this chart: status.absentees says so of its pods, and nothing is
-    # wrong. From 26.09.2 on they are members.
+    # Up to Arc 26.09.1, compactors from this chart do not join the cluster, so they are expected in status.absentees.
+    # From 26.09.2 they are members.
     - statefulSet: demo-arc-enterprise-compactor
   admin:
-    # The chart makes this Secret from `auth.bootstrapToken`, or takes yours.
+    # The chart creates this Secret from `auth.bootstrapToken`, unless you provide your own.
     tokenSecretRef:
       name: demo-arc-enterprise-bootstrap-token
       key: bootstrap-token
   removal:
-    # Change it to Automatic when `kubectl describe raft demo` shows the plan that you expect.
+    # Change to Automatic once `kubectl describe raft demo` shows the plan that you expect.
     mode: Observe

@@ -1,12 +1,13 @@
-# Arc by manifests of your own, as its folder deploy/kubernetes has them. What matters is how its nodes call themselves:
-# with
+# Arc installed from plain manifests, such as those in deploy/kubernetes of the Arc repository. memberId must match the
+# node IDs. With
 #
 #   env:
 #     - name: ARC_CLUSTER_NODE_ID
 #       valueFrom: {fieldRef: {fieldPath: metadata.name}}
 #
-# that is the pod's name, and nothing has to be said here. Arc that is not told an id calls itself by host name and process
-# id: `memberId: '{pod}-1'`, as long as no shell starts it. A template that does not fit removes nothing, and says so.
+# the ID is the pod name, which is the default. Without that variable, Arc uses the hostname and process ID: set
+# `memberId: '{pod}-1'`, provided that no shell starts Arc. If the template does not match, the operator reports it and
+# removes nothing.
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:
@@ -17,12 +18,12 @@ spec:
   members:
     - statefulSet: arc-writers
     - statefulSet: arc-query
-      # Only if ARC_CLUSTER_NODE_ID is something else, such as query-$(POD_INDEX).
+      # Only needed if ARC_CLUSTER_NODE_ID is not the pod name, for example query-$(POD_INDEX).
       memberId: 'query-{ordinal}'
   admin:
-    # The port of the admin API on the pods, not that of a Service.
+    # The admin API port of the pods, not of a Service.
     port: 8000
-    # Leave it out only if Arc runs with auth.enabled=false: then everybody who reaches the port may remove members.
+    # Omit this only if Arc runs with auth.enabled=false, in which case anyone who reaches the port can remove members.
     tokenSecretRef:
       name: arc-bootstrap-token
       key: bootstrap-token

@@ -1,9 +1,9 @@
-# etcd as Bitnami's chart installs it, with the release name `etcd`: the StatefulSet and the Secret with the password of
-# root are called as the release if that has "etcd" in its name, else <release>-etcd:
+# etcd installed by the Bitnami chart with the release name `etcd`. The StatefulSet and the Secret with the root
+# password are named after the release if its name contains "etcd", and <release>-etcd otherwise:
 #
 #   kubectl get statefulset -l app.kubernetes.io/name=etcd
 #
-# Leave persistentVolumeClaimRetentionPolicy.whenScaled at Retain (docs/stores/etcd.md says why).
+# Keep persistentVolumeClaimRetentionPolicy.whenScaled at Retain (see docs/stores/etcd.md).
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:
@@ -14,17 +14,18 @@ spec:
   members:
     - statefulSet: etcd
   admin:
-    # The chart switches authentication on unless auth.rbac.create is false: then leave this out. With
-    # auth.rbac.existingSecret it is the Secret and the key that you named there.
+    # Omit this if auth.rbac.create is false, which disables authentication. With auth.rbac.existingSecret, use the
+    # Secret and key that you set there.
     passwordSecretRef:
       name: etcd
       key: etcd-root-password
-    # With auth.client.secureTransport also these; the Secret is that of auth.client.existingSecret, the key its caFilename:
+    # With auth.client.secureTransport, add these. Use the Secret from auth.client.existingSecret and its caFilename as
+    # key:
     #   scheme: HTTPS
     #   caSecretRef: { name: etcd-client-certs, key: ca.crt }
     #   serverName: '{pod}.etcd-headless.default.svc.cluster.local'
-    # And with auth.client.enableAuthentication a certificate for the operator, in a Secret of the type kubernetes.io/tls:
+    # With auth.client.enableAuthentication, also add a client certificate in a kubernetes.io/tls Secret:
     #   clientCertificateSecretRef: { name: etcd-operator-tls }
   removal:
-    # Change it to Automatic when `kubectl describe raft etcd-bitnami` shows the plan that you expect.
+    # Change to Automatic once `kubectl describe raft etcd-bitnami` shows the plan that you expect.
     mode: Observe

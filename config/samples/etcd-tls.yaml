@@ -1,4 +1,4 @@
-# etcd that serves nobody without a certificate (--client-cert-auth) and a password (`etcdctl auth enable`).
+# etcd that requires a client certificate (--client-cert-auth) and a password (`etcdctl auth enable`).
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:
@@ -10,16 +10,16 @@ spec:
     - statefulSet: etcd-secure
   admin:
     scheme: HTTPS
-    # The authority that signed the certificates of the pods, as cert-manager writes it beside the one for the operator.
+    # The CA of the server certificates. cert-manager writes it to the same Secret as the client certificate.
     caSecretRef:
       name: etcd-operator-tls
       key: ca.crt
-    # Pods are asked by address: this name is expected in their certificates instead.
+    # The operator connects by pod IP, and verifies this name in the server certificate instead.
     serverName: '{pod}.etcd-secure.default.svc.cluster.local'
-    # What the operator shows: tls.crt and tls.key, without a common name if there is a password, too.
+    # Client certificate (tls.crt and tls.key). If you also use a password, it must not have a common name.
     clientCertificateSecretRef:
       name: etcd-operator-tls
-    # Of the user root, unless `username` names another one with the role root.
+    # Password of the root user. Set `username` to use another user with the root role.
     passwordSecretRef:
       name: etcd-root
       key: password

@@ -1,6 +1,6 @@
-# For a namespace whose network policies let in nobody who is not named: the operator is let in to the admin API. It goes
-# with config/network-policy, which lets it out. Put in your pods' labels, your port (etcd: 2379, rqlite: 4001, OpenBao: 8200,
-# Weaviate: 7001), and the operator's namespace.
+# For a store namespace with default-deny ingress: allows the operator to reach the admin API. Use it together with
+# config/network-policy, which allows the egress. Set your pod labels, your port (etcd: 2379, rqlite: 4001, OpenBao:
+# 8200, Weaviate: 7001) and the operator namespace.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

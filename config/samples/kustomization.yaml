@@ -1,4 +1,4 @@
-# Try them without effect: kubectl apply --dry-run=server -k config/samples
+# Validate the samples without applying them: kubectl apply --dry-run=server -k config/samples
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,5 +1,6 @@
-# OpenBao as its own chart (openbao/openbao) installs it with server.ha.enabled and server.ha.raft.enabled, with the release
-# name `openbao`: the StatefulSet is called as the release if that has "openbao" in its name, else <release>-openbao.
+# OpenBao installed by the official chart (openbao/openbao) with server.ha.enabled, server.ha.raft.enabled and the
+# release name `openbao`. The StatefulSet is named after the release if its name contains "openbao", and
+# <release>-openbao otherwise.
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:
@@ -10,14 +11,14 @@ spec:
   members:
     - statefulSet: openbao
   admin:
-    # A token of your own for the operator: docs/stores/openbao.md says with which policy.
+    # A dedicated token for the operator. See docs/stores/openbao.md for its policy.
     tokenSecretRef:
       name: openbao-operator
       key: token
-    # Unless global.tlsDisable is true, also these:
+    # Unless global.tlsDisable is true, add these:
     #   scheme: HTTPS
     #   caSecretRef: { name: openbao-ca, key: ca.crt }
     #   serverName: '{pod}.openbao-internal'
   removal:
-    # Change it to Automatic when `kubectl describe raft openbao` shows the plan that you expect.
+    # Change to Automatic once `kubectl describe raft openbao` shows the plan that you expect.
     mode: Observe

@@ -1,5 +1,5 @@
-# rqlite as its own chart (rqlite/rqlite) installs it, with the release name `rqlite`: the StatefulSet and its Secrets are
-# called as the release if that has "rqlite" in its name, else <release>-rqlite:
+# rqlite installed by the official chart (rqlite/rqlite) with the release name `rqlite`. The StatefulSet and Secrets are
+# named after the release if its name contains "rqlite", and <release>-rqlite otherwise:
 #
 #   kubectl get statefulset -l app.kubernetes.io/component=voter
 apiVersion: raftcluster.dev/v1alpha1
@@ -11,18 +11,18 @@ spec:
     type: Rqlite
   members:
     - statefulSet: rqlite
-    # With readonly.replicaCount also those nodes: they leave when they are stopped, but not when they are killed.
+    # With readonly.replicaCount, add the read-only nodes. They leave the cluster on shutdown, but not when killed.
     #   - statefulSet: rqlite-readonly
   admin:
-    # Of the user _system_rqlite, whom the chart makes once config.users names any other. Without users leave this out.
+    # Password of _system_rqlite, which the chart creates if config.users is set. Omit this if there are no users.
     passwordSecretRef:
       name: rqlite-internal
       key: rqlitePassword
-    # With config.tls.client.enabled also these; the Secret is that of config.tls.client.caSecretName, and the name one that is
+    # With config.tls.client.enabled, add these. Use the Secret from config.tls.client.caSecretName, and a name that is
     # in the certificate:
     #   scheme: HTTPS
     #   caSecretRef: { name: rqlite-ca, key: ca.crt }
     #   serverName: rqlite.default.svc.cluster.local
   removal:
-    # Change it to Automatic when `kubectl describe raft rqlite` shows the plan that you expect.
+    # Change to Automatic once `kubectl describe raft rqlite` shows the plan that you expect.
     mode: Observe

@@ -1,5 +1,5 @@
-# All that has to be said: which store, and which StatefulSet. Everything else has a default; `kubectl explain raftcluster
-# --recursive` shows them. Observe publishes the plan in status and removes nothing: a good way to begin.
+# Only the store type and the StatefulSet are required. `kubectl explain raftcluster --recursive` lists the other
+# fields. Start in Observe mode, which reports the plan in the status and removes nothing.
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:

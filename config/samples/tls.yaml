@@ -1,5 +1,5 @@
-# An admin API with TLS. Pods are asked by address, so either their certificates name their addresses, or all of them
-# name one DNS name, which stands in serverName.
+# An admin API with TLS. The operator connects by pod IP, so each certificate must contain either the IP of its pod or
+# the DNS name in serverName.
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:
@@ -12,7 +12,7 @@ spec:
   admin:
     port: 8443
     scheme: HTTPS
-    # A Secret of this namespace with the certificate authority in PEM, such as cert-manager writes it.
+    # A Secret in this namespace with the PEM-encoded CA certificate, as written by cert-manager.
     caSecretRef:
       name: arc-tls
       key: ca.crt

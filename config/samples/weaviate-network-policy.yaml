@@ -1,5 +1,6 @@
-# Weaviate removes and adds members for whoever reaches port 7001, without a password. With this only its own pods and the
-# operator do, in a network that enforces policies; its clients reach it as before. For its own chart's labels and ports.
+# Anyone who can reach port 7001 may be able to add and remove Weaviate members without a password. This policy limits
+# that port to the Weaviate pods and the operator, if your network enforces policies. Client access is unchanged. Labels
+# and ports match the official chart.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -10,7 +11,7 @@ spec:
       app: weaviate
   policyTypes: [Ingress]
   ingress:
-    # Its clients (HTTP, gRPC), and who scrapes its metrics.
+    # Clients (HTTP, gRPC) and metrics scrapers.
     - ports:
         - protocol: TCP
           port: 8080
@@ -18,7 +19,7 @@ spec:
           port: 50051
         - protocol: TCP
           port: 2112
-    # Its own pods, on every port.
+    # Other Weaviate pods, on all ports.
     - from:
         - podSelector:
             matchLabels:

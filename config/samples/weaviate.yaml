@@ -1,4 +1,5 @@
-# Weaviate as its own chart (weaviate/weaviate) installs it; StatefulSet and Secret have these names in every release.
+# Weaviate installed by the official chart (weaviate/weaviate). The StatefulSet and Secret names do not depend on the
+# release.
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:
@@ -9,11 +10,11 @@ spec:
   members:
     - statefulSet: weaviate
   admin:
-    # The user and the password that the chart makes up for what the pods say to each other.
+    # The username and password that the chart generates for traffic between the pods.
     passwordSecretRef:
       name: weaviate-cluster-api-basic-auth
     # Only if you changed env.CLUSTER_DATA_BIND_PORT:
     #   port: 7001
   removal:
-    # Change it to Automatic when `kubectl describe raft weaviate` shows the plan that you expect.
+    # Change to Automatic once `kubectl describe raft weaviate` shows the plan that you expect.
     mode: Observe

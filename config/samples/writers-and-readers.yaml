@@ -1,4 +1,4 @@
-# One Raft cluster in the pods of two StatefulSets, with every field that one may want to change.
+# One Raft cluster across two StatefulSets, showing the commonly changed fields.
 apiVersion: raftcluster.dev/v1alpha1
 kind: RaftCluster
 metadata:
@@ -8,28 +8,28 @@ spec:
     type: Arc
   members:
     - statefulSet: arc-writer
-      # What the pods call themselves: here the name of the pod, which is the default.
+      # Template for the member ID. The default is the pod name.
       memberId: '{pod}'
-      # Never removed. The default for the first set, since arc-writer-0 bootstraps a new cluster if it comes back empty.
+      # Never removed. The default for the first StatefulSet, because an empty arc-writer-0 bootstraps a new cluster.
       protectedOrdinals: [0]
     - statefulSet: arc-reader
   admin:
     port: 8000
-    # A Secret of this namespace. The token needs admin permission in the store.
+    # A Secret in this namespace. The token needs admin permission in the store.
     tokenSecretRef:
       name: arc-bootstrap-token
       key: bootstrap-token
     requestTimeout: 5s
     removeTimeout: 20s
-    # How often every member is asked when nothing happens.
+    # How often the operator polls every member when idle.
     pollInterval: 60s
   removal:
     mode: Automatic
-    # How long a pod must have been unwanted and gone before its member may be removed.
+    # How long a pod must be scaled away and deleted before its member can be removed.
     delay: 5m
     minVoters: 3
     maxPerHour: 8
-  # Ids of members that Kubernetes cannot judge and that you know to be gone for good:
+  # Members that you know are permanently gone, where the operator cannot tell from Kubernetes:
   #   decommission: [arc-old-0]
-  # While you change the cluster by hand:
+  # Pause the operator while you change the cluster manually:
   #   suspend: true

@@ -22,36 +22,36 @@ const doubtful = { from: 1, how: 'doubtful' } as const;
 const whoseName = '{{namespace}}/{{name}}';
 
 const now: Row = {
-  title: 'Now',
+  title: 'Overview',
   height: 4,
   panels: [
-    count('RaftClusters', 'All that the operator knows.', of('suspended')),
+    count('RaftClusters', 'All RaftClusters that the operator manages.', of('suspended')),
     count(
       'Ready',
-      'A leader is proven, a quorum is live, and no member is there that should be gone.',
+      'RaftClusters with a verified leader, a quorum of live voters and no dead members.',
       `${of('ready')} == 1`,
     ),
     count(
-      'Do not work',
-      'They take no writes, or two of them claim to be one. Docs: runbooks quorum-lost, split-brain.',
+      'Unavailable',
+      'RaftClusters without a leader, or with a split brain. Runbooks: quorum-lost, split-brain.',
       `${of('ready', { where: ',reason=~"QuorumLost|NoLeader|SplitBrain"' })} == 0`,
       critical,
     ),
     count(
-      'Could lose none',
-      'More than one voter, and the next one that goes is the quorum. Docs: runbook no-fault-tolerance.',
+      'No fault tolerance',
+      'RaftClusters with more than one voter that lose quorum if one more fails. Runbook: no-fault-tolerance.',
       `${of('fault_tolerance', { how: 'min' })} == 0 and on (namespace, name) ${of('voters')} > 1`,
       doubtful,
     ),
     count(
       'Unknown or suspended',
-      'Of these nobody knows whether they work. Docs: runbooks state-unknown, suspended.',
+      'RaftClusters whose health is not known. Runbooks: state-unknown, suspended.',
       `${of('suspended')} unless on (namespace, name) ${of('fault_tolerance')}`,
       doubtful,
     ),
     {
-      title: 'Operators that lead',
-      description: 'While none leads, all numbers of RaftClusters are missing. Docs: runbook operator-down.',
+      title: 'Operator leaders',
+      description: 'Without a leader replica, all RaftCluster metrics are missing. Runbook: operator-down.',
       kind: 'number',
       unit: 'none',
       queries: [{ expr: 'sum(leader_election_master_status{name="raftcluster-operator"}) or vector(0)', legend: '' }],
@@ -63,13 +63,13 @@ const now: Row = {
 };
 
 const each: Row = {
-  title: 'Each RaftCluster',
+  title: 'Per RaftCluster',
   height: 5,
   panels: [
     {
-      title: 'How each of them is',
+      title: 'Status',
       description:
-        'As `kubectl get raft` shows them. Tolerance: how many more voters may be lost; negative: no quorum.',
+        'As in `kubectl get raft`. Tolerance is how many more voters can fail. A negative value means quorum is lost.',
       kind: 'table',
       unit: 'none',
       queries: [
@@ -90,7 +90,7 @@ const voters: Row = {
   panels: [
     {
       title: 'Voters',
-      description: 'In the configuration of the store, dead ones included: it falls when a removal is proven.',
+      description: 'Voters in the Raft configuration, including dead ones. Drops when a removal is verified.',
       kind: 'steps',
       unit: 'none',
       queries: [{ expr: of('voters'), legend: whoseName }],
@@ -99,8 +99,8 @@ const voters: Row = {
       whole: true,
     },
     {
-      title: 'Dead voters',
-      description: 'Voters that are not live. While nobody can prove who lives there is nothing here.',
+      title: 'Voters not live',
+      description: 'Voters that are not live for any reason, including restarts. No data while liveness is unknown.',
       kind: 'steps',
       unit: 'none',
       queries: [{ expr: of('dead_voters'), legend: whoseName }],
@@ -110,7 +110,7 @@ const voters: Row = {
     },
     {
       title: 'Fault tolerance',
-      description: 'How many more voters may be lost. At 0 the next one is the quorum; below 0 the quorum is lost.',
+      description: 'How many more voters can fail. At 0, the next failure breaks quorum. Below 0, quorum is lost.',
       kind: 'steps',
       unit: 'none',
       queries: [{ expr: of('fault_tolerance', { how: 'min' }), legend: whoseName }],
@@ -119,9 +119,8 @@ const voters: Row = {
       bad: { upTo: -1, how: 'critical' },
     },
     {
-      title: 'Why they are not Ready',
-      description:
-        'RaftClusters that are not Ready, by reason; empty while all are. docs/reference/reasons.md has the cure of each.',
+      title: 'Not Ready by reason',
+      description: 'RaftClusters that are not Ready, by reason. Empty if all are Ready. See docs/reference/reasons.md.',
       kind: 'stacked',
       unit: 'none',
       queries: [{ expr: `count by (reason) (${of('ready', { by: ', reason' })} == 0)`, legend: '{{reason}}' }],
@@ -137,8 +136,8 @@ const removals: Row = {
   height: 8,
   panels: [
     {
-      title: 'What is thought of the members',
-      description: 'Members by verdict and reason, but for those whose pods are simply wanted; empty while all are.',
+      title: 'Members by verdict',
+      description: 'Members by verdict and reason, excluding InRange (the pod is desired). Empty if all are InRange.',
       kind: 'stacked',
       unit: 'none',
       queries: [
@@ -152,21 +151,20 @@ const removals: Row = {
       whole: true,
     },
     {
-      title: 'Longest missing voter',
-      description:
-        'How long its pod has been out of range and gone. It should fall back to 0 soon after the settling delay.',
+      title: 'Age of oldest dead voter',
+      description: 'Time since its pod was scaled away and deleted. Should return to 0 soon after spec.removal.delay.',
       kind: 'lines',
       unit: 's',
       queries: [
         { expr: of('oldest_dead_voter_age_seconds'), legend: whoseName },
-        { expr: `max(${of('removal_delay_seconds')})`, legend: 'longest settling delay' },
+        { expr: `max(${of('removal_delay_seconds')})`, legend: 'longest removal delay' },
       ],
       width: 8,
       min: 0,
     },
     {
-      title: 'Removals of the last hour',
-      description: 'By what was proven of them; `spec.removal.maxPerHour` limits them. NotRemoved is tried again.',
+      title: 'Removals in the last hour',
+      description: 'By verified result, limited by `spec.removal.maxPerHour`. NotRemoved is retried.',
       kind: 'steps',
       unit: 'none',
       queries: [

@@ -6,12 +6,13 @@ const slowest = (metric: string, by: string): string =>
   `histogram_quantile(0.99, sum by (le${by}) (rate(${metric}_bucket[$__rate_interval])))`;
 
 const election: Row = {
-  title: 'The operator: does it see, does it act',
+  title: 'Operator: activity',
   height: 7,
   panels: [
     {
-      title: 'Who leads',
-      description: 'One replica is at 1, the others stand by at 0. Only the one that leads reports RaftClusters.',
+      title: 'Leader election',
+      description:
+        'The leader replica is at 1 and standby replicas are at 0. Only the leader exports RaftCluster metrics.',
       kind: 'steps',
       unit: 'none',
       queries: [
@@ -22,9 +23,10 @@ const election: Row = {
       whole: true,
     },
     {
-      title: 'Silence of the watches',
+      title: 'Watch staleness',
       description:
-        'Of the one that was silent for longest. A bookmark comes every minute; from five minutes on the operator is deaf: runbook operator-deaf.',
+        'Time since the stalest watch received data. Bookmarks arrive every minute. Above 5 minutes, see runbook ' +
+        'operator-deaf.',
       kind: 'lines',
       unit: 's',
       queries: [{ expr: 'max by (pod) (raftcluster_watch_staleness_seconds)', legend: '{{pod}}' }],
@@ -33,8 +35,8 @@ const election: Row = {
       bad: { from: 300, how: 'critical' },
     },
     {
-      title: 'Passes',
-      description: 'Looks at RaftClusters, by how they ended. requeue_after: to be looked at again at a set time.',
+      title: 'Reconciles',
+      description: 'Reconciles by result. requeue_after means that another reconcile is scheduled.',
       kind: 'stacked',
       unit: 'ops',
       queries: [
@@ -47,12 +49,12 @@ const election: Row = {
 };
 
 const requests: Row = {
-  title: 'The operator: what it asks',
+  title: 'Operator: requests',
   height: 7,
   panels: [
     {
-      title: 'Requests to stores',
-      description: 'To admin APIs, by what was asked and how it ended. remove: a removal was sent.',
+      title: 'Store requests',
+      description: 'Admin API requests by operation and result. The remove operation is a member removal.',
       kind: 'stacked',
       unit: 'ops',
       queries: [
@@ -65,8 +67,8 @@ const requests: Row = {
       min: 0,
     },
     {
-      title: 'Slowest requests to stores',
-      description: 'What 99 of 100 were faster than. Those that time out take as long as spec.admin.requestTimeout.',
+      title: 'Store request latency (p99)',
+      description: '99th percentile by operation. Requests that time out take spec.admin.requestTimeout.',
       kind: 'lines',
       unit: 's',
       queries: [
@@ -76,9 +78,9 @@ const requests: Row = {
       min: 0,
     },
     {
-      title: 'Requests to the API server',
+      title: 'API server requests',
       description:
-        'By status code; 404: a pod that was asked for is gone. Where nothing happens there are none but for the Lease.',
+        'By method and status code. A 404 means that a pod is gone. An idle operator only sends Lease requests.',
       kind: 'stacked',
       unit: 'ops',
       queries: [
@@ -94,24 +96,24 @@ const requests: Row = {
 };
 
 const work: Row = {
-  title: 'The operator: how it is',
+  title: 'Operator: health',
   height: 7,
   panels: [
     {
-      title: 'Slowest passes, and waiting for one',
-      description: 'What 99 of 100 were faster than. A pass that sends a removal is looked at again, not waited for.',
+      title: 'Reconcile latency (p99)',
+      description: '99th percentile of reconcile time and queue wait. A removal is verified by a later reconcile.',
       kind: 'lines',
       unit: 's',
       queries: [
-        { expr: slowest(`${passes}_time_seconds`, ''), legend: 'a pass' },
-        { expr: slowest('workqueue_queue_duration_seconds', ''), legend: 'waiting for one' },
+        { expr: slowest(`${passes}_time_seconds`, ''), legend: 'reconcile' },
+        { expr: slowest('workqueue_queue_duration_seconds', ''), legend: 'queue wait' },
       ],
       width: 8,
       min: 0,
     },
     {
-      title: 'Event loop',
-      description: 'How late it was at most, of the last 30 seconds. From a second on the operator cannot keep up.',
+      title: 'Event loop lag',
+      description: 'Maximum over the last 30 seconds. Above one second, the operator cannot keep up.',
       kind: 'lines',
       unit: 's',
       queries: [{ expr: 'max by (pod) (nodejs_eventloop_lag_seconds)', legend: '{{pod}}' }],
@@ -121,7 +123,7 @@ const work: Row = {
     },
     {
       title: 'Memory',
-      description: 'Resident. The manifests allow 512 MiB.',
+      description: 'Resident memory. The default limit is 512 MiB.',
       kind: 'lines',
       unit: 'bytes',
       queries: [

@@ -31,7 +31,7 @@ spec:
         {{- end }}
     spec:
       serviceAccountName: raftcluster-operator
-      # The operator gives its Lease back and ends by itself within 9 s.
+      # The operator releases its Lease and exits within 9s.
       terminationGracePeriodSeconds: 10
       enableServiceLinks: false
       {{- with .Values.priorityClass }}
@@ -55,7 +55,7 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
       securityContext:
-        # The image names the user, by number; a platform may put its own in place of it.
+        # The image sets a numeric user, which the platform may override.
         runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault
@@ -98,7 +98,7 @@ spec:
             {{- end }}
             {{- end }}
             {{- if .Values.ui.enabled }}
-            # Inside the pod only: `kubectl port-forward` reaches it, and with that RBAC says who may look.
+            # Loopback only. Use `kubectl port-forward`, so that RBAC controls who can see the page.
             - --ui-address=127.0.0.1:8082
             {{- end }}
           env:
@@ -114,7 +114,7 @@ spec:
               port: health
             periodSeconds: 5
             timeoutSeconds: 3
-          # Only a process that has hung for a minute is killed; whatever else is wrong passes without a restart.
+          # Restart only a process that has hung for a minute. The operator recovers from other failures by itself.
           livenessProbe:
             httpGet:
               path: /livez

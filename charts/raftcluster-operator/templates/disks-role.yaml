@@ -8,7 +8,7 @@ metadata:
   labels:
     {{- include "labels" . | nindent 4 }}
 rules:
-  # Volumes belong to no namespace.
+  # PersistentVolumes are cluster-scoped.
   - apiGroups: ['']
     resources: [{{ if not .Values.namespaced }}persistentvolumeclaims, {{ end }}persistentvolumes]
     verbs: [get]

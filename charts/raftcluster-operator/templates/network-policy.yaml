@@ -13,11 +13,11 @@ spec:
       app.kubernetes.io/name: raftcluster-operator
   policyTypes: [Ingress, Egress]
   ingress:
-    # Probes come from the node, whose address no selector knows.
+    # Probes come from the node, which no selector can match.
     - ports:
         - protocol: TCP
           port: health
-    # Who scrapes the metrics.
+    # Metrics.
     - ports:
         - protocol: TCP
           port: metrics
@@ -26,7 +26,7 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
   egress:
-    # The API server, whose address no selector knows either: as a Service, and where it really listens.
+    # The API server, which no selector can match: the Service port and the target port.
     - ports:
         {{- range .Values.networkPolicy.apiServerPorts }}
         - protocol: TCP

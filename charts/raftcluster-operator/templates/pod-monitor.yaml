@@ -16,7 +16,7 @@ spec:
       {{- include "selector" . | nindent 6 }}
   podMetricsEndpoints:
     - port: metrics
-      # The labels namespace and name are those of the RaftCluster, not of the pod.
+      # The namespace and name labels refer to the RaftCluster, not to the operator pod.
       honorLabels: true
 {{- end }}
 {{- end }}

@@ -18,9 +18,9 @@ export const operatorStories = [
     silentAt: ['4m30s', '9m30s'],
     firesAt: ['10m', '25m'],
     says: {
-      summary: 'No raftcluster-operator leads.',
+      summary: 'No raftcluster-operator replica is the leader.',
       description:
-        'For 5 minutes none has been running, or none holds the Lease, or Prometheus cannot scrape it. Dead voters stay, and no alert about a RaftCluster can fire. The stores themselves are not touched by it.',
+        'For 5 minutes, no replica has been running, holding the Lease and reachable by Prometheus. Dead voters are not removed and no RaftCluster alert can fire. The stores themselves are unaffected.',
       runbook: 'docs/runbooks/operator-down.md',
     },
   }),
@@ -51,9 +51,9 @@ export const operatorStories = [
     silentAt: ['5m', '7m'],
     firesAt: ['7m30s', '25m'],
     says: {
-      summary: "The operator's pod raftcluster-system/operator-a hears nothing from the API server.",
+      summary: 'Operator pod raftcluster-system/operator-a is not receiving updates from the API server.',
       description:
-        'One of its watches has been silent for 7m 30s. It may not see that a StatefulSet was scaled down. It removes nothing on what it remembers.',
+        'One of its watches has been silent for 7m 30s, so it may miss a StatefulSet scale-down. The operator never removes a member based on cached data. Check its connection to the API server.',
       runbook: 'docs/runbooks/operator-deaf.md',
     },
   }),
@@ -84,9 +84,9 @@ export const operatorStories = [
     silentAt: ['5m', '15m', '19m'],
     firesAt: ['22m', '30m', '50m'],
     says: {
-      summary: 'Passes of the raftcluster-operator fail again and again.',
+      summary: 'The raftcluster-operator is repeatedly failing to reconcile.',
       description:
-        "30 in the last 15 minutes. The status of a RaftCluster, and what alerts say of it, may be old. The operator's log has a line for each.",
+        '30 reconciles failed in the last 15 minutes, so RaftCluster statuses and alerts may be stale. Check the operator logs, which have an entry for each failure.',
       runbook: 'docs/runbooks/operator-failing.md',
     },
   }),

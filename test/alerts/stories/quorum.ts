@@ -15,9 +15,9 @@ export const quorumStories = [
     silentAt: ['30s'],
     firesAt: ['1m', '20m'],
     says: {
-      summary: 'The store db/arc takes no writes.',
+      summary: 'RaftCluster db/arc has no leader and cannot accept writes.',
       description:
-        '1 of 3 voters answer, and none of them leads. `kubectl get raft arc -n db -o wide` names those that are missing and, if scaling up brings them back, the command.',
+        '1 of 3 voters respond, and none of them is the leader. Run `kubectl get raft arc -n db -o wide` to see the missing voters and, if scaling up restores them, the command to run.',
       runbook: 'docs/runbooks/quorum-lost.md',
     },
   }),
@@ -68,9 +68,9 @@ export const quorumStories = [
     silentAt: ['30s'],
     firesAt: ['1m', '20m'],
     says: {
-      summary: 'db/arc: more than one node leads, or nodes of different clusters answer.',
+      summary: 'RaftCluster db/arc has more than one leader, or nodes from different clusters.',
       description:
-        'Clients may write to the wrong cluster. The operator removes nothing. `kubectl get raft arc -n db -o wide` tells the term and the voters of each.',
+        'Clients may be writing to the wrong cluster. The operator does not remove members in this state. Run `kubectl get raft arc -n db -o wide` to see the term and voters of each cluster.',
       runbook: 'docs/runbooks/split-brain.md',
     },
   }),

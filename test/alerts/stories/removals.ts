@@ -12,9 +12,9 @@ export const removalStories = [
     silentAt: ['9m30s'],
     firesAt: ['10m', '25m'],
     says: {
-      summary: 'A removal that was sent to db/arc has no proven success.',
+      summary: 'A member removal in RaftCluster db/arc is unconfirmed.',
       description:
-        'So it has been for 10 minutes, of 2 of its members: neither end can be proven, or it is proven again and again not to have happened. It may still take effect. `kubectl describe raft arc -n db` says what the store answered.',
+        'For 10 minutes, the removal of 2 of its members has been unverifiable or has failed repeatedly. A request may still take effect. Run `kubectl describe raft arc -n db` to see the response of the store.',
       runbook: 'docs/runbooks/removal-unconfirmed.md',
     },
   }),
@@ -48,9 +48,9 @@ export const removalStories = [
     silentAt: ['4m30s'],
     firesAt: ['5m', '25m'],
     says: {
-      summary: 'The operator cannot go on with db/arc: InvalidSpec.',
+      summary: 'RaftCluster db/arc is stalled: InvalidSpec.',
       description:
-        'So it has been for 5 minutes, and it does not end by itself. Until it is corrected no voter is removed.',
+        'The Stalled condition has been True for 5 minutes and needs manual action. Removals of dead voters may be stopped. They continue if the reason is ScalingBlocked, ScalingOverruled or DisksUnseen. Run `kubectl describe raft arc -n db` to see what to fix.',
       runbook: 'docs/runbooks/stalled.md',
     },
   }),

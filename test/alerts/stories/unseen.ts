@@ -15,9 +15,9 @@ export const unseenStories = [
     silentAt: ['9m30s'],
     firesAt: ['10m', '25m'],
     says: {
-      summary: 'For 10 minutes nobody knows how db/arc is.',
+      summary: 'The state of RaftCluster db/arc has been unknown for 10 minutes.',
       description:
-        'Too few voters could be asked to prove that it has a quorum, or that it has lost it: AdminUnreachable. No other alert about its voters can fire meanwhile, and nothing is removed.',
+        'The operator cannot query enough voters to tell whether the cluster has quorum (AdminUnreachable). Until it can, no other voter alert fires and no member is removed. Run `kubectl get raft arc -n db -o wide` to see the cause.',
       runbook: 'docs/runbooks/state-unknown.md',
     },
   }),
@@ -64,9 +64,9 @@ export const unseenStories = [
     silentAt: ['23h59m'],
     firesAt: ['24h', '24h5m'],
     says: {
-      summary: 'db/arc has been suspended for a day.',
+      summary: 'RaftCluster db/arc has been suspended for a day.',
       description:
-        'Nobody asks its voters, nothing is removed, and no other alert about it can fire. `spec.suspend` is true.',
+        'While `spec.suspend` is true, the operator does not poll or remove members, and no other alert fires for this cluster. Set it to false to resume.',
       runbook: 'docs/runbooks/suspended.md',
     },
   }),

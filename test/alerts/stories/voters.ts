@@ -29,8 +29,9 @@ export const voterStories = [
     silentAt: ['9m30s'],
     firesAt: ['10m', '25m'],
     says: {
-      summary: 'The next voter that db/arc loses is its quorum.',
-      description: 'For 10 minutes 2 of 3 voters have been live, no more than a quorum.',
+      summary: 'RaftCluster db/arc will lose quorum if one more voter fails.',
+      description:
+        'For 10 minutes, 2 of 3 voters have been live, which is the minimum for quorum. Restore or add a voter before you stop any pod.',
       runbook: 'docs/runbooks/no-fault-tolerance.md',
     },
   }),
@@ -81,9 +82,9 @@ export const voterStories = [
     silentAt: ['29m30s'],
     firesAt: ['30m', '44m'],
     says: {
-      summary: '1 of the voters of db/arc do not follow the leader, though their pods exist.',
+      summary: 'RaftCluster db/arc has voters that are not live although their pods exist.',
       description:
-        'So it has been for 30 minutes. Such a pod may be Ready: `kubectl describe raft arc -n db` says why its member is not live.',
+        'For 30 minutes, 1 of its voters have not followed the leader. Their pods may still be Ready. Run `kubectl describe raft arc -n db` to see the cause.',
       runbook: 'docs/runbooks/voter-not-live.md',
     },
   }),
@@ -126,9 +127,9 @@ export const voterStories = [
     silentAt: ['2m30s'],
     firesAt: ['3m', '25m'],
     says: {
-      summary: 'A member of db/arc may have lost its disk.',
+      summary: 'A member of RaftCluster db/arc may have lost its volume.',
       description:
-        'Its pod ends soon after each start. If its disk is lost, the member never returns, and writes may be lost after a change of the leader: `kubectl describe raft arc -n db` says how to find out.',
+        'The pod is crash-looping. If its volume is lost, the member cannot return, and writes can be lost after a leader change. Run `kubectl describe raft arc -n db` to see how to confirm it.',
       runbook: 'docs/runbooks/lost-disk.md',
     },
   }),
@@ -154,9 +155,9 @@ export const voterStories = [
     silentAt: ['9m30s'],
     firesAt: ['10m', '25m'],
     says: {
-      summary: "A pod of db/arc is not in the store's configuration.",
+      summary: 'A pod of RaftCluster db/arc is not in the Raft configuration.',
       description:
-        'For 10 minutes it has had no vote, though its StatefulSet wants it and it may be Ready: the store has fewer members than it seems to. `kubectl get raft arc -n db -o wide` names the pod and says why.',
+        'A desired pod has not been a member for 10 minutes. The pod may still be Ready, so the cluster has fewer members than it appears to. Run `kubectl get raft arc -n db -o wide` to see the pod and the cause.',
       runbook: 'docs/runbooks/member-missing.md',
     },
   }),
@@ -186,9 +187,9 @@ export const voterStories = [
     silentAt: ['16m', '17m'],
     firesAt: ['17m30s', '40m'],
     says: {
-      summary: 'A voter of db/arc has no pod any more and is still in the configuration.',
+      summary: 'RaftCluster db/arc has a dead voter that has not been removed.',
       description:
-        'Its pod has been out of range and gone for 17m 30s, the settling delay and more than 15 minutes. It counts for the quorum and cannot vote. `kubectl describe raft arc -n db` says what forbids its removal.',
+        'The pod was scaled away and deleted 17m 30s ago, which is more than 15 minutes past spec.removal.delay. Its voter still counts towards quorum but cannot vote. Run `kubectl describe raft arc -n db` to see what blocks the removal.',
       runbook: 'docs/runbooks/dead-voter-stays.md',
     },
   }),

@@ -1,6 +1,6 @@
 {{- if include "installed" . }}
-# helm test: the operator's own image asks, with the operator's own permissions, whether the cluster has what it needs, and
-# ends. It takes no part in the election and looks after nothing.
+# helm test runs the operator image with --check and the ServiceAccount of the operator, to verify the CRD and
+# permissions. The pod does not join leader election or manage any RaftCluster.
 apiVersion: v1
 kind: Pod
 metadata:
