@@ -5,7 +5,7 @@ const oldest = 24;
 if (Number.parseInt(process.versions.node, 10) >= oldest) {
   void import('./main.ts');
 } else {
-  const found = `this is ${process.version}, ${process.execPath}`;
-  process.stderr.write(`raftcluster-operator: Node.js ${oldest} or newer is needed; ${found}\n`);
+  const found = `found ${process.version} at ${process.execPath}`;
+  process.stderr.write(`raftcluster-operator: Node.js ${oldest} or newer is required, ${found}\n`);
   process.exitCode = 1;
 }

@@ -240,7 +240,7 @@ export class EventRecorder {
     const { kind, namespace, name } = regarding;
     this.#lose(series);
     const about = { kind, namespace, name, reason };
-    this.#options.log.warn({ ...about, code, error: message }, 'An event was not recorded');
+    this.#options.log.warn({ ...about, code, error: message }, 'Failed to record an event');
   }
 
   #lose(series: Series): void {

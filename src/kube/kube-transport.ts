@@ -139,7 +139,7 @@ export class KubeTransport {
   async #findCredentials(request: KubeRequest, fresh: boolean): Promise<Authorization> {
     const late = Promise.withResolvers<never>();
     const end = (code: 'aborted' | 'timeout'): void =>
-      late.reject(new KubeError(code, `${request.what}: no credentials in time`));
+      late.reject(new KubeError(code, `${request.what}: timed out loading credentials`));
     const abort = (): void => end('aborted');
     const timer = this.#clock.after(request.timeout, () => end('timeout'));
     request.signal?.addEventListener('abort', abort, { once: true });
@@ -148,7 +148,9 @@ export class KubeTransport {
       return await Promise.race([this.#connection.authorize(fresh), late.promise]);
     } catch (cause) {
       if (cause instanceof KubeError) throw cause;
-      const message = `${request.what}: no credentials: check the kubeconfig's user and certificates, or the service account's files`;
+      const message =
+        `${request.what}: cannot load credentials: check the user and certificates in the kubeconfig, or the ` +
+        'service account files';
       throw new KubeError('unauthorized', message, { cause });
     } finally {
       timer.cancel();

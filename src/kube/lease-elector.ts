@@ -78,7 +78,7 @@ export class LeaseElector {
       const pause = this.#options.times.retryPeriod * (1 + this.#options.random.fraction() / 5);
       await this.#options.clock.sleep(pause, signal).catch(() => {});
     }
-    this.#stop('the process stops');
+    this.#stop('the process is shutting down');
     await this.#release();
   }
 
@@ -106,7 +106,7 @@ export class LeaseElector {
     } catch (thrown) {
       const error = KubeError.from(thrown, `Lease ${name}`);
       const level = error.code === 'conflict' || error.code === 'alreadyExists' || signal.aborted ? 'debug' : 'warn';
-      log[level]({ lease: name, code: error.code, error: error.message }, 'The Lease could not be read or written');
+      log[level]({ lease: name, code: error.code, error: error.message }, 'Failed to read or update the Lease');
       return undefined;
     }
   }
@@ -188,7 +188,7 @@ export class LeaseElector {
     const { log, name, onStoppedLeading } = this.#options;
     this.#leadsUntil = undefined;
     this.#expiry?.cancel();
-    log.info({ lease: name, identity: this.identity, why }, 'No longer leading');
+    log.info({ lease: name, identity: this.identity, why }, 'Stopped leading');
     onStoppedLeading();
   }
 
@@ -205,7 +205,7 @@ export class LeaseElector {
     } catch (error) {
       log.warn(
         { lease: name, error: KubeError.from(error, name).message },
-        'The Lease was not given back: it ends by itself',
+        'Failed to release the Lease, leaving it to expire',
       );
     }
   }

@@ -72,7 +72,7 @@ export class Replica<T extends Identified> {
       this.adopt(event.resourceVersion);
     } else {
       // Ordinary bookmarks come after the initial events: this server knows only the watch without them.
-      throw new KubeError('invalid', 'The server sends no initial state with a watch');
+      throw new KubeError('invalid', 'The API server does not support streaming lists');
     }
   }
 
@@ -103,7 +103,7 @@ export class Replica<T extends Identified> {
     const { monotonic } = this.#options.clock.now();
     this.#olderSince ??= monotonic;
     if (monotonic - this.#olderSince < longestLag) {
-      throw new KubeError('unavailable', 'The server sent a state older than the known one');
+      throw new KubeError('unavailable', 'The API server sent a state older than the cached one');
     }
   }
 

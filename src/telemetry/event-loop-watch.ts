@@ -26,7 +26,7 @@ export class EventLoopWatch {
   stalled(): readonly string[] {
     const stalls = this.#lateness.filter((late) => late >= stall).length;
     if (stalls <= remembered / 2) return [];
-    return [`the event loop stalled: ${stalls} of its last ${remembered} turns came at least ${stall / 1000} s late`];
+    return [`the event loop stalled: ${stalls} of the last ${remembered} checks ran at least ${stall / 1000}s late`];
   }
 
   samples(): Sampled {

@@ -35,7 +35,7 @@ export class ReadOnlyServer {
   constructor(answer: (path: string, asked: Asked) => Answer | Promise<Answer>, onFault: (error: unknown) => void) {
     const toAnswer = async ({ method, url = '', headers }: IncomingMessage): Promise<Answer> => {
       if (method !== 'GET' && method !== 'HEAD')
-        return { status: 405, text: 'only GET and HEAD\n', headers: { ...plainText, allow: 'GET, HEAD' } };
+        return { status: 405, text: 'only GET and HEAD are allowed\n', headers: { ...plainText, allow: 'GET, HEAD' } };
       const [path = '', query = ''] = url.split('?', 2);
       return answer(path, { query, host: headers.host ?? '' });
     };

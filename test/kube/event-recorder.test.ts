@@ -157,7 +157,7 @@ test('tries again what may pass, and counts what does not', async () => {
   recorder.record(event({ note: 'another' }));
   await clock.advance(60_000);
   expect({ created: created.length, lost: recorder.lost }).toEqual({ created: 1, lost: 2 });
-  const lost = { level: 'warn', message: 'An event was not recorded' };
+  const lost = { level: 'warn', message: 'Failed to record an event' };
   expect(log.lines).toEqual([
     { ...lost, fields: expect.objectContaining({ reason: 'VoterRemoved' }) },
     { ...lost, fields: expect.objectContaining({ reason: 'VoterRemoved' }) },

@@ -37,7 +37,7 @@ test('one that was frozen for long is well when it goes on, and says how late it
 test('one that stalls again and again is not: more than every second turn, by a second or more', async () => {
   expect((await stalling(15, 2000)).watch.stalled()).toEqual([]);
   const { clock, watch } = await stalling(16, 2000);
-  expect(watch.stalled()).toEqual(['the event loop stalled: 16 of its last 30 turns came at least 1 s late']);
+  expect(watch.stalled()).toEqual(['the event loop stalled: 16 of the last 30 checks ran at least 1s late']);
   await clock.advance(14_000);
   expect(watch.stalled()).not.toEqual([]);
   await clock.advance(1000);

@@ -19,7 +19,7 @@ export function toWatchEvent(value: unknown, what: string): WatchEvent {
   const type = field(value, 'type');
   const object = field(value, 'object');
   if (type === 'ERROR') throw KubeError.fromStatusObject(object, what);
-  if (!isVersioned(object)) throw new KubeError('network', `${what}: an event without an object`);
+  if (!isVersioned(object)) throw new KubeError('network', `${what}: received an event without an object`);
   const { resourceVersion, annotations } = object.metadata;
   switch (type) {
     case 'ADDED':
@@ -34,6 +34,6 @@ export function toWatchEvent(value: unknown, what: string): WatchEvent {
         endsInitialEvents: annotations?.[initialEventsEnd] === 'true',
       };
     default:
-      throw new KubeError('network', `${what}: an event of an unknown type`);
+      throw new KubeError('network', `${what}: received an event of an unknown type`);
   }
 }

@@ -23,7 +23,7 @@ export async function byNpm(bed: Bed, source: string): Promise<void> {
   // Meanwhile the bed's node has to live on, which is in this process.
   await run('npm', ['install', '--prefer-offline', '--silent', `--prefix=${folder}`, source], { cwd: folder });
   const command = join(folder, 'node_modules/.bin/raftcluster-operator');
-  assert.match(refusal(command), /^raftcluster-operator: Node.js 24 or newer is needed/);
+  assert.match(refusal(command), /^raftcluster-operator: Node.js 24 or newer is required/);
 
   const store = await GuardedStore.start(bed, 'by-npm', 4);
   const operator = new Installation(bed, store.namespace);

@@ -22,7 +22,7 @@ test('of 150,000 pods each is told, at the start and when the server was restore
   }
   replica.adopt('10');
   replica.restart();
-  expect(() => replica.adopt('1')).toThrow('older than the known one');
+  expect(() => replica.adopt('1')).toThrow('older than the cached one');
   await clock.advance(60_000);
   replica.adopt('1');
   expect(told).toEqual({ added: pods, updated: 0, deleted: pods, faults: 0 });
