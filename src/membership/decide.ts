@@ -47,16 +47,16 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
   if (settings.suspend) return verifyWhileSuspended(context);
 
   const cluster = assess(context);
-  const { action, course } = plan(cluster, environment.holder);
-  const status = renderStatus(context, cluster, course);
+  const { action, scaling } = plan(cluster, environment.holder);
+  const status = renderStatus(context, cluster, scaling);
 
   const { assessments, unsettled, next } = cluster;
-  const memory = { ...context.memory, unsettled, watched: course?.watched, upcoming: upcomingAfter(next, context) };
+  const memory = { ...context.memory, unsettled, watched: scaling?.watched, upcoming: upcomingAfter(next, context) };
   return {
     status,
     action: action && observation.freshness === 'fresh' ? confirm(action, observation) : action,
     memory,
-    wakeAt: wakeAt({ ...context, memory }, assessments, course?.until),
+    wakeAt: wakeAt({ ...context, memory }, assessments, scaling?.until),
   };
 }
 

@@ -1,9 +1,9 @@
 import { podName } from '../model/observation.ts';
-import type { Scene } from './obstacles.ts';
+import type { ScalingContext } from './scaling-context.ts';
 import type { OldClaims } from '../model/action.ts';
 
 /** Of the pod that comes next. Nothing is lost with the data of a member that the operator has removed itself. */
-export function oldClaims({ set, context: { facts, traits } }: Scene): OldClaims | undefined {
+export function oldClaims({ set, context: { facts, traits } }: ScalingContext): OldClaims | undefined {
   if (traits.rejoins || set.claims.length === 0) return undefined;
   const pod = podName(set.name, set.start + set.replicas);
   const claims = set.claims.map((template) => `${template}-${pod}`);

@@ -1,11 +1,11 @@
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import type { Context } from '../state/context.ts';
-import type { Moment } from '../model/moment.ts';
 import type { SetFacts } from '../model/observation.ts';
 import type { Size } from '../model/settings.ts';
 import { withRelease } from './contested.ts';
 import type { Scale } from '../model/action.ts';
 import type { SizeRecord } from '../model/records.ts';
+import type { ScalingContext } from './scaling-context.ts';
 
 /** The record as it is after an observation. */
 export interface Continued {
@@ -48,9 +48,19 @@ function ours(record: SizeRecord): Continued {
   return { record, isForeign: false };
 }
 
-export function stepFrom(known: SizeRecord, to: number, now: Moment): Scale {
-  const { statefulSet, uid, wanted, replicas: from } = known;
-  const startedAt = formatMilliTime(now.wall);
+/** The action that scales the StatefulSet to `to`, with the record that is stored before it. */
+export function stepTo(to: number, { set, record: known, context }: ScalingContext): Scale {
+  const { statefulSet, uid, wanted } = known;
+  const { replicas: from } = set;
+  const startedAt = formatMilliTime(context.now.wall);
   const record = { statefulSet, uid, wanted, from, replicas: to, startedAt, ...learntIn(known) };
   return { kind: 'Scale', set: statefulSet, from, to, record };
+}
+
+/** The record that is stored before a learner is added or promoted. */
+export function withLearnerChange(
+  learner: { readonly pod: string; readonly member?: string },
+  { context, record }: ScalingContext,
+): SizeRecord {
+  return { ...record, admission: { ...learner, startedAt: formatMilliTime(context.now.wall) } };
 }

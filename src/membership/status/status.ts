@@ -14,7 +14,7 @@ import { disksAfter } from '../assess/disks.ts';
 import { remembered } from '../state/remembered.ts';
 import { liveMembers } from '../assess/live.ts';
 import { rowOf } from './rows.ts';
-import type { Course } from '../plan/course.ts';
+import type { ScalingPlan } from '../plan/scaling.ts';
 import { isMeantBy, knownMembers, nameOf } from '../model/names.ts';
 import type { Finished } from '../model/records.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
@@ -23,7 +23,7 @@ import type { ClusterAssessment } from '../assess/assess.ts';
 export function renderStatus(
   context: Context,
   { assessments, absentees, setRows }: ClusterAssessment,
-  course: Course | undefined,
+  scaling: ScalingPlan | undefined,
 ): RaftClusterStatus {
   const { cluster } = context.facts;
   return {
@@ -37,10 +37,10 @@ export function renderStatus(
       .slice(0, limits.absentees)
       .map(({ pod, why, message }) => ({ pod, why, message: clipped(message) })),
     decommissioned: decommissionedAfter(context),
-    ...sizeAfter(context, course),
+    ...sizeAfter(context, scaling),
     ...disksAfter(context),
     ...recordsAfter(context),
-    conditions: concludeConditions({ context, assessments, absentees, setRows, course }),
+    conditions: concludeConditions({ context, assessments, absentees, setRows, scaling }),
   };
 }
 
@@ -124,16 +124,16 @@ function withoutHeir(removal: Finished, { configuration }: Judgement, settings: 
 /** What autoscalers read, and what the next step goes by; nothing where nobody wants a size. */
 function sizeAfter(
   { facts, settings: { size } }: Context,
-  course: Course | undefined,
+  scaling: ScalingPlan | undefined,
 ): Partial<Pick<RaftClusterStatus, 'replicas' | 'selector' | 'scaling'>> {
   const set = size && facts.sets.get(size.set);
-  if (!course) return {};
+  if (!scaling) return {};
   const { replicas, selector } = facts.cluster.status;
   return {
     ...(typeof set === 'object'
       ? { replicas: set.statusReplicas, selector: set.selector.length > limits.selector ? '' : set.selector }
       : { ...(replicas !== undefined && { replicas }), ...(selector !== undefined && { selector }) }),
-    ...(course.record && { scaling: course.record }),
+    ...(scaling.record && { scaling: scaling.record }),
   };
 }
 

@@ -1,33 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { Member } from '../../../src/membership/model/evidence.ts';
 import type { Cluster } from '../cluster.ts';
-import { lower, said, takeVote, wanting } from './expelling.ts';
-
-const urlOf = (pod: string) => `http://${pod}.etcd:2380`;
-
-/** `pods` voters of etcd whose start scripts add nobody; the spec wants `replicas`, and the operator adds the members. */
-function adding(replicas: number, pods = 3): Cluster {
-  const world = wanting(replicas, pods, { addMembers: true });
-  const { traits, holder } = world.environment;
-  world.environment = { holder, traits: { ...traits, admits: true } };
-  world.configuration = world.configuration.map((member) => ({ ...member, peerUrl: urlOf(member.name) }));
-  return world;
-}
-
-/** A place without a vote, for a pod that has yet to start. */
-function place(world: Cluster, name: string, more: Partial<Member> = {}): Cluster {
-  world.member(name, 'Nonvoter').hangs(name);
-  return change(world, name, { neverRan: true, peerUrl: urlOf(name), ...more });
-}
-
-function change(world: Cluster, name: string, more: Partial<Member>): Cluster {
-  world.configuration = world.configuration.map((member) => (member.name === name ? { ...member, ...more } : member));
-  return world;
-}
-
-/** It runs, and has the log. */
-const starts = (world: Cluster, name: string) => change(world.answers(name, {}), name, { neverRan: false });
+import { lower, said, takeVote } from './expelling.ts';
+import { adding, change, place, starts, urlOf } from './learner-worlds.ts';
 
 /** What the next pass would do. */
 function next(world: Cluster): string | undefined {

@@ -8,7 +8,7 @@ import { quorumHealth, membersSync, scaleDownSafety } from './health.ts';
 import { blindness, blockage, reconciliation, stall } from './progress.ts';
 import { readiness } from './readiness.ts';
 import type { Context } from '../../state/context.ts';
-import type { Course } from '../../plan/course.ts';
+import type { ScalingPlan } from '../../plan/scaling.ts';
 import type { Finding } from '../../model/finding.ts';
 
 export function concludeConditions(findings: Findings): Condition[] {
@@ -16,9 +16,9 @@ export function concludeConditions(findings: Findings): Condition[] {
   const health = quorumHealth(findings);
   const sync = membersSync(findings);
   const failing = stall(context);
-  const going = failing ? undefined : (reconciliation(findings) ?? resizing(findings.course));
+  const going = failing ? undefined : (reconciliation(findings) ?? resizing(findings.scaling));
   // Of a size that cannot be reached a person has to hear, but the cluster is well.
-  const isStuck = going !== undefined && going.reason === findings.course?.finding.reason && findings.course.isStuck;
+  const isStuck = going !== undefined && going.reason === findings.scaling?.finding.reason && findings.scaling.isStuck;
   const [reconciling, stalled] = isStuck
     ? [undefined, going]
     : [going, failing ?? (going ? undefined : blindness(context))];
@@ -28,8 +28,8 @@ export function concludeConditions(findings: Findings): Condition[] {
     MembersInSync: sync,
     ScaleDownSafe: scaleDownSafety(findings),
     RemovalBlocked: blockage(findings),
-    Scaled: findings.course?.finding,
-    SizeContested: findings.course?.contested,
+    Scaled: findings.scaling?.finding,
+    SizeContested: findings.scaling?.contested,
     Reconciling: reconciling,
     Stalled: stalled,
     Suspended: undefined,
@@ -44,8 +44,8 @@ export function concludeConditions(findings: Findings): Condition[] {
     .filter((condition) => condition !== undefined);
 }
 
-function resizing(course: Course | undefined): Finding | undefined {
-  return course && course.finding.status !== 'True' ? { ...course.finding, status: 'True' } : undefined;
+function resizing(scaling: ScalingPlan | undefined): Finding | undefined {
+  return scaling && scaling.finding.status !== 'True' ? { ...scaling.finding, status: 'True' } : undefined;
 }
 
 /** `conditions` with one of them set to what was found now; undefined: it does not apply. */

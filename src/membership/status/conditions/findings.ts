@@ -1,7 +1,7 @@
 import type { Context } from '../../state/context.ts';
 import type { Absentee } from '../../assess/absentees.ts';
 import type { SetRow } from '../../assess/min-safe-replicas/set-rows.ts';
-import type { Course } from '../../plan/course.ts';
+import type { ScalingPlan } from '../../plan/scaling.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 
 /** What a pass found, for the conditions to sum up. */
@@ -11,5 +11,5 @@ export interface Findings {
   readonly absentees: readonly Absentee[];
   readonly setRows: readonly SetRow[];
   /** Undefined: the spec wants no size. */
-  readonly course: Course | undefined;
+  readonly scaling: ScalingPlan | undefined;
 }

@@ -1,6 +1,7 @@
 import type { Defect } from '../defect.ts';
 
-const newcomer = 'src/membership/plan/newcomer.ts';
+const promoteLearner = 'src/membership/plan/actions/promote-learner.ts';
+const removeLearner = 'src/membership/plan/actions/remove-learner.ts';
 
 /** How a new pod gets its vote: each is a history of what can come of it. */
 export const admissions: readonly Defect[] = [
@@ -9,9 +10,9 @@ export const admissions: readonly Defect[] = [
     why: 'etcd gives a vote to a learner that is dead, and a single voter has no quorum any more',
     edits: [
       {
-        file: newcomer,
-        find: 'judgement.live.has(learner.target.id) ? promoted',
-        replace: 'judgement.live !== undefined ? promoted',
+        file: promoteLearner,
+        find: "['learnerLive', learnerLive],",
+        replace: '',
       },
     ],
     likely: '47l',
@@ -31,7 +32,7 @@ export const admissions: readonly Defect[] = [
   {
     name: 'admission: a place is never taken back',
     why: 'nobody else gets one, and the cure of a lost disk needs it',
-    edits: [{ file: newcomer, find: 'now.monotonic >= until', replace: 'now.monotonic >= Infinity' }],
+    edits: [{ file: removeLearner, find: 'now.monotonic >= until', replace: 'now.monotonic >= Infinity' }],
     likely: '47k',
   },
   {
@@ -39,9 +40,9 @@ export const admissions: readonly Defect[] = [
     why: 'the next operator takes it back from a pod that is just starting, and that can never join then',
     edits: [
       {
-        file: newcomer,
+        file: removeLearner,
         find: 'now.monotonic >= until',
-        replace: 'now.wall >= Date.parse(learner.since) + startPatience',
+        replace: 'now.wall >= Date.parse(step.member.since) + startPatience',
       },
     ],
     likely: '47y',
@@ -51,9 +52,9 @@ export const admissions: readonly Defect[] = [
     why: 'should the new one fail, there is no quorum',
     edits: [
       {
-        file: 'src/membership/plan/obstacles.ts',
-        find: 'quiet, nobodyLeaves, setsAtRest, disksKept, quorumAfterwards]',
-        replace: 'quiet, nobodyLeaves, setsAtRest, disksKept]',
+        file: promoteLearner,
+        find: "['quorumAfterJoin', quorumAfterJoin],",
+        replace: '',
       },
     ],
     likely: '47n',

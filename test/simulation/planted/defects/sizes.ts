@@ -1,38 +1,16 @@
 import type { Defect } from '../defect.ts';
 
-const file = 'src/membership/plan/obstacles.ts';
-const departure = 'src/membership/plan/departure.ts';
+const scaleDown = 'src/membership/plan/actions/scale-down.ts';
+const scaleUp = 'src/membership/plan/actions/scale-up.ts';
+const clusterChecks = 'src/membership/plan/cluster-checks.ts';
 const scaler = 'src/controller/execute/scaler.ts';
 
 /** What stands before a step towards `spec.replicas`, each part dropped by itself. */
 export const sizes: readonly Defect[] = [
-  {
-    name: 'step rule noneToSpare dropped',
-    why: 'one of two voters is taken, and nobody can remove it',
-    edits: [
-      {
-        file: departure,
-        find: 'return byPod(allLive(change, scene) ?? noneToSpare(member, why));',
-        replace: 'return byPod(allLive(change, scene) ?? (noneToSpare(member, why) && undefined));',
-      },
-    ],
-    likely: '47c',
-  },
-  dropped('floorKept', '[floorKept, floorTold', '[floorTold', 'a pod goes while another voter hangs', '47e'),
-  dropped(
-    'nobodyLeaves',
-    'led, quiet, nobodyLeaves, setsAtRest',
-    'led, quiet, setsAtRest',
-    'two votes are missing at once',
-    '47',
-  ),
-  dropped(
-    'allLive',
-    '[allLive, quorumAfterwards]',
-    '[quorumAfterwards]',
-    'pods come faster than they become members',
-    '47b',
-  ),
+  dropped('notOneOfTwo', scaleDown, 'one of two voters is stopped, and the other cannot remove it', '47c'),
+  dropped('minSafeReplicas', scaleDown, 'a pod is deleted while another voter hangs', '47e'),
+  dropped('noPendingRemoval', clusterChecks, 'two votes are missing at once', '47'),
+  dropped('allLive', scaleUp, 'pods are created faster than they become members', '47b'),
   {
     name: 'sizes of others fought over',
     why: 'two tools that want two sizes never end',
@@ -62,7 +40,7 @@ export const sizes: readonly Defect[] = [
     why: 'a pipeline puts its own size back in one step, and the quorum is gone before anybody has heard of it',
     edits: [
       {
-        file: 'src/membership/plan/course.ts',
+        file: 'src/membership/plan/scaling.ts',
         find: 'contested: contestOf(set, record, context)',
         replace: 'contested: undefined',
       },
@@ -83,6 +61,7 @@ export const sizes: readonly Defect[] = [
   },
 ];
 
-function dropped(rule: string, find: string, replace: string, why: string, likely: string): Defect {
-  return { name: `step rule ${rule} dropped`, why, edits: [{ file, find, replace }], likely };
+function dropped(check: string, file: string, why: string, likely: string): Defect {
+  const edit = { file, find: `['${check}', ${check}],`, replace: '' };
+  return { name: `scaling check ${check} dropped`, why, edits: [edit], likely };
 }

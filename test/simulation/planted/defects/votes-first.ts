@@ -1,6 +1,6 @@
 import type { Defect } from '../defect.ts';
 
-const departure = 'src/membership/plan/departure.ts';
+const stepDown = 'src/membership/plan/step-down.ts';
 
 /** A vote that goes before its pod: each is a history of what can come of it. */
 export const votesFirst: readonly Defect[] = [
@@ -9,9 +9,9 @@ export const votesFirst: readonly Defect[] = [
     why: 'of two voters one is left, and the other one is listed anew and never starts',
     edits: [
       {
-        file: departure,
-        find: 'if (stays === undefined && isOneOfTwo)',
-        replace: 'if (!isOneOfTwo && stays === false)',
+        file: stepDown,
+        find: "['knownToStayOut', knownToStayOut],",
+        replace: '',
       },
     ],
     likely: '47h',
@@ -33,7 +33,7 @@ export const votesFirst: readonly Defect[] = [
     why: 'a live vote goes while another voter hangs',
     edits: [
       {
-        file: 'src/membership/plan/vote.ts',
+        file: 'src/membership/plan/actions/remove-live-member.ts',
         find: 'if (margin && margin.live.size - 1 >= quorum(margin.voters.length - 1 + margin.joining) + margin.rolling)',
         replace: 'if (margin)',
       },
@@ -55,7 +55,7 @@ export const votesFirst: readonly Defect[] = [
   {
     name: 'vote first: in every store',
     why: 'a member of Arc that is removed while it lives goes on compacting',
-    edits: [{ file: departure, find: '!context.traits.endsWhenRemoved || !live', replace: '!live' }],
+    edits: [{ file: stepDown, find: "['exitsWhenRemoved', exitsWhenRemoved],", replace: '' }],
     likely: '47',
   },
   {
@@ -63,7 +63,7 @@ export const votesFirst: readonly Defect[] = [
     why: 'nobody proves what became of it',
     edits: [
       {
-        file: departure,
+        file: stepDown,
         find: 'leader?.view.memberId === member.target.id',
         replace: 'leader?.view.memberId === `${member.target.id}?`',
       },

@@ -1,7 +1,7 @@
-import type { Member } from '../model/evidence.ts';
-import { placeOf } from '../model/identity.ts';
-import { podName } from '../model/observation.ts';
-import type { Settings } from '../model/settings.ts';
+import type { Member } from './evidence.ts';
+import { placeOf } from './identity.ts';
+import { podName } from './observation.ts';
+import type { Settings } from './settings.ts';
 
 /** Under which the others will reach the member of a pod, as it follows from those of its set; undefined: it does not. */
 export function peerUrlOf(

@@ -1,0 +1,54 @@
+import type { Refusal } from '../../checks/refusal.ts';
+import { recipient } from '../../views/leadership.ts';
+import type { CountedView } from '../../views/leadership.ts';
+import { blocked, firstFailure } from '../check.ts';
+import type { CheckTable, Outcome, Step } from '../check.ts';
+import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../cluster-checks.ts';
+import { oldClaims } from '../old-claims.ts';
+import { peerUrlOf } from '../../model/peer-url.ts';
+import { withLearnerChange } from '../record.ts';
+import type { ScalingContext } from '../scaling-context.ts';
+import { scaleUpChecks } from './scale-up.ts';
+
+export interface LearnerStep extends Step {
+  readonly pod: string;
+}
+
+/** For a pod that the StatefulSet has already. A leader whose history is not trusted yet may need this pod to become so. */
+export const addLearnerChecks = [
+  ...permissionChecks,
+  ...stabilityChecks,
+  ['quorumAfterJoin', quorumAfterJoin],
+  ['peerUrlKnown', peerUrlKnown],
+] as const satisfies CheckTable<LearnerStep>;
+
+/** For the pod that the next step up creates. */
+export const addNextLearnerChecks = [
+  ...scaleUpChecks,
+  ['peerUrlKnown', peerUrlKnown],
+] as const satisfies CheckTable<LearnerStep>;
+
+/** Adds a pod's member as a learner before the pod first starts, so that the pod finds itself in the member list. */
+export function planAddLearner(step: LearnerStep, leader: CountedView, scaling: ScalingContext): Outcome {
+  const { pod, to } = step;
+  const { set } = scaling;
+  const isNext = to > set.replicas;
+  const refusal = firstFailure(isNext ? addNextLearnerChecks : addLearnerChecks, step, scaling);
+  if (refusal) return refusal;
+  const peerUrl = peerUrlIn(pod, scaling);
+  const preflight = isNext && { preflight: { set: set.name, to, oldData: oldClaims(scaling) } };
+  const request = { pod, to, leader: recipient(leader), record: withLearnerChange({ pod }, scaling), ...preflight };
+  return {
+    action: peerUrl === undefined ? undefined : { kind: 'AddLearner', ...request, peerUrl },
+    message: `${pod} gets its place now.`,
+  };
+}
+
+function peerUrlKnown({ pod }: LearnerStep, scaling: ScalingContext): Refusal | undefined {
+  if (peerUrlIn(pod, scaling) !== undefined) return undefined;
+  return blocked(`The peer URL of ${pod} does not follow from those of the others: add its member yourself.`);
+}
+
+function peerUrlIn(pod: string, { set, context: { judgement, settings } }: ScalingContext): string | undefined {
+  return peerUrlOf(pod, set.name, judgement.configuration, settings);
+}

@@ -1,0 +1,42 @@
+import { labelOf } from '../../../api/label.ts';
+import type { Refusal } from '../../checks/refusal.ts';
+import { recipient } from '../../views/leadership.ts';
+import type { CountedView } from '../../views/leadership.ts';
+import { firstFailure, waiting } from '../check.ts';
+import type { CheckTable, MemberStep, Outcome } from '../check.ts';
+import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../cluster-checks.ts';
+import { withLearnerChange } from '../record.ts';
+import type { ScalingContext } from '../scaling-context.ts';
+import type { LearnerStep } from './add-learner.ts';
+
+export const promoteLearnerChecks = [
+  ['learnerLive', learnerLive],
+  ...permissionChecks,
+  ...stabilityChecks,
+  ['quorumAfterJoin', quorumAfterJoin],
+] as const satisfies CheckTable<MemberStep>;
+
+export function planPromoteLearner(
+  step: MemberStep & LearnerStep,
+  leader: CountedView,
+  scaling: ScalingContext,
+): Outcome {
+  const refusal = firstFailure(promoteLearnerChecks, step, scaling);
+  if (refusal) return refusal;
+  const { pod, to } = step;
+  const { id: member } = step.member.target;
+  const record = withLearnerChange({ pod, member }, scaling);
+  return {
+    action: { kind: 'PromoteLearner', pod, to, leader: recipient(leader), record, member },
+    message: `${pod} gets its vote now.`,
+  };
+}
+
+/** The learner itself responds. etcd promotes any learner that was caught up a moment ago, dead or alive. */
+function learnerLive(step: MemberStep, { context: { judgement } }: ScalingContext): Refusal | undefined {
+  return judgement.live.has(step.member.target.id) ? undefined : awaitingStart(step);
+}
+
+export function awaitingStart({ member }: MemberStep, until?: number): Refusal {
+  return waiting(`${labelOf(member.target)} has a place without a vote, and is to start.`, until);
+}

@@ -1,0 +1,52 @@
+import { labelOf } from '../../../api/label.ts';
+import { safeMargin } from '../../assess/min-safe-replicas/set-rows.ts';
+import { identity } from '../../checks/identity-checks.ts';
+import { backoff } from '../../checks/pace-checks.ts';
+import type { Refusal } from '../../checks/refusal.ts';
+import type { Clause } from '../../checks/removal-checks.ts';
+import { led } from '../../checks/store-checks.ts';
+import { quorum } from '../../views/quorum.ts';
+import { firstFailure, fromRemoval, waiting } from '../check.ts';
+import type { Check, CheckTable, MemberStep, Outcome } from '../check.ts';
+import { lastPodOf } from '../scaling-context.ts';
+import type { ScalingContext } from '../scaling-context.ts';
+import { stepDownChecks } from '../step-down-checks.ts';
+import { planRemoval } from '../remove-member.ts';
+
+/** The removal checks that do not ask for the pod to be gone. They apply to every removal. */
+export const removableChecks = [
+  ['identity', ofMember(identity)],
+  ['leaderAccepts', ofMember(led)],
+  ['backoff', ofMember(backoff)],
+] as const satisfies CheckTable<MemberStep>;
+
+export const removeLiveMemberChecks = [
+  ...stepDownChecks,
+  ...removableChecks,
+  ['quorumWithoutMember', quorumWithoutMember],
+] as const satisfies CheckTable<MemberStep>;
+
+/** Removes the member of the last pod while that pod still runs. */
+export function planRemoveLiveMember(step: MemberStep, scaling: ScalingContext): Outcome {
+  const refusal = firstFailure(removeLiveMemberChecks, step, scaling);
+  if (refusal) return refusal;
+  const { set, context, holder } = scaling;
+  const removal = planRemoval(step.member.target, context, holder);
+  return {
+    action: removal && { ...removal, preflight: { set: set.name, to: step.to } },
+    message: `the vote of ${lastPodOf(set)} goes first.`,
+  };
+}
+
+export function ofMember(check: Clause): Check<MemberStep> {
+  return ({ member }, { context }) => fromRemoval(check(member.target, context));
+}
+
+/** The other live voters are a quorum of those that remain, counting pods that are about to join or restart. */
+function quorumWithoutMember({ member }: MemberStep, { context }: ScalingContext): Refusal | undefined {
+  if (member.suffrage !== 'Voter') return undefined;
+  const margin = safeMargin(context);
+  if (margin && margin.live.size - 1 >= quorum(margin.voters.length - 1 + margin.joining) + margin.rolling)
+    return undefined;
+  return waiting(`Too few voters are live for ${labelOf(member.target)} to go.`);
+}

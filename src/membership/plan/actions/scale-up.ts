@@ -1,0 +1,25 @@
+import { firstFailure } from '../check.ts';
+import type { CheckTable, Outcome } from '../check.ts';
+import { allLive, leaderVerified, permissionChecks, quorumAfterJoin, stabilityChecks } from '../cluster-checks.ts';
+import { oldClaims } from '../old-claims.ts';
+import { stepTo } from '../record.ts';
+import type { ScalingContext } from '../scaling-context.ts';
+
+export const scaleUpChecks = [
+  ...permissionChecks,
+  ['leaderVerified', leaderVerified],
+  ...stabilityChecks,
+  ['allLive', allLive],
+  ['quorumAfterJoin', quorumAfterJoin],
+] as const satisfies CheckTable;
+
+/** Adds one pod, which joins as a new member. */
+export function planScaleUp(scaling: ScalingContext): Outcome {
+  const to = scaling.set.replicas + 1;
+  return (
+    firstFailure(scaleUpChecks, { to }, scaling) ?? {
+      action: { ...stepTo(to, scaling), oldData: oldClaims(scaling) },
+      message: `to ${to} now.`,
+    }
+  );
+}

@@ -1,0 +1,63 @@
+import { labelOf } from '../../../api/label.ts';
+import type { Refusal } from '../../checks/refusal.ts';
+import { recipient } from '../../views/leadership.ts';
+import type { CountedView } from '../../views/leadership.ts';
+import { blocked, firstFailure, waiting } from '../check.ts';
+import type { CheckTable, MemberStep, Outcome } from '../check.ts';
+import { lastPodOf } from '../scaling-context.ts';
+import type { ScalingContext } from '../scaling-context.ts';
+import { removeLiveMemberChecks } from './remove-live-member.ts';
+
+/** An election is over by then. Milliseconds. */
+const electionTime = 5000;
+/** After this long, a failed transfer is tried again. Milliseconds. */
+const retryAfter = 300_000;
+
+/** Leadership moves only if the removal that follows would be allowed. */
+export const transferLeadershipChecks = [
+  ...removeLiveMemberChecks,
+  ['noTransferInFlight', noTransferInFlight],
+] as const satisfies CheckTable<MemberStep>;
+
+/** Moves leadership away from the last pod, so that its member can be removed. */
+export function planTransferLeadership(step: MemberStep, leader: CountedView, scaling: ScalingContext): Outcome {
+  const refusal = firstFailure(transferLeadershipChecks, step, scaling);
+  if (refusal) return refusal;
+  const to = successorOf(step, scaling);
+  const preflight = { set: scaling.set.name, to: step.to };
+  return {
+    action: to === undefined ? undefined : { kind: 'TransferLeadership', leader: recipient(leader), to, preflight },
+    message: `${lastPodOf(scaling.set)} leads, and hands over first.`,
+  };
+}
+
+/** The member is not the leader, or another voter can take over and no recent transfer has failed. */
+export function leadershipMovable(step: MemberStep, scaling: ScalingContext): Refusal | undefined {
+  const { judgement, now } = scaling.context;
+  const age = now.monotonic - requestedAt(step, scaling);
+  if (judgement.leader?.view.memberId !== step.member.target.id || age < electionTime) return undefined;
+  if (age >= retryAfter && successorOf(step, scaling) !== undefined) return undefined;
+  return blocked('it leads, and nobody else came to lead.');
+}
+
+function noTransferInFlight(step: MemberStep, scaling: ScalingContext): Refusal | undefined {
+  const until = requestedAt(step, scaling) + electionTime;
+  if (scaling.context.now.monotonic >= until) return undefined;
+  return waiting(`${labelOf(step.member.target)} leads, and hands over first.`, until);
+}
+
+/** When this member was last asked to transfer leadership, in monotonic milliseconds. */
+function requestedAt({ member }: MemberStep, { context: { memory } }: ScalingContext): number {
+  return memory.handOver?.from === member.target.id ? memory.handOver.at : -Infinity;
+}
+
+/** The live voter with the lowest ordinal whose pod is not terminating. */
+function successorOf({ member }: MemberStep, { assessments, context }: ScalingContext): string | undefined {
+  const { lasting } = context.judgement;
+  const [successor] = assessments
+    .flatMap(({ target: { id, place } }) =>
+      place && id !== member.target.id && lasting.has(id) ? { id, ...place } : [],
+    )
+    .toSorted((a, b) => a.ordinal - b.ordinal);
+  return successor?.id;
+}

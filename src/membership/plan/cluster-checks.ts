@@ -1,0 +1,129 @@
+import { labelOf } from '../../api/label.ts';
+import { outlookOf } from '../assess/member-assessment.ts';
+import { knownSet } from '../assess/min-safe-replicas/margin.ts';
+import { rollingIn } from '../assess/min-safe-replicas/rolling.ts';
+import { isShrinking } from '../assess/min-safe-replicas/scale-down.ts';
+import { isToReturn } from '../assess/not-live.ts';
+import { hasLostDisk } from '../checks/disk-checks.ts';
+import { conflictIn } from '../checks/identity-checks.ts';
+import { quietness } from '../checks/pace-checks.ts';
+import type { Refusal } from '../checks/refusal.ts';
+import { podName } from '../model/observation.ts';
+import { leavingPod } from '../state/leaving.ts';
+import type { Target } from '../state/target.ts';
+import { quorum } from '../views/quorum.ts';
+import { blocked, fromRemoval, waiting } from './check.ts';
+import type { CheckTable, Step } from './check.ts';
+import { lastPodOf, nextPodOf } from './scaling-context.ts';
+import type { ScalingContext } from './scaling-context.ts';
+
+/** The operator is allowed to act. Every action begins with these. */
+export const permissionChecks = [
+  ['notDeleting', notDeleting],
+  ['automatic', automatic],
+  ['notRefused', notRefused],
+  ['soleOwner', soleOwner],
+] as const satisfies CheckTable;
+
+/** Nothing else is changing the cluster. */
+export const stabilityChecks = [
+  ['nothingInFlight', nothingInFlight],
+  ['noPendingRemoval', noPendingRemoval],
+  ['setsStable', setsStable],
+  ['noLostDisk', noLostDisk],
+] as const satisfies CheckTable;
+
+function notDeleting(_: Step, { context: { facts } }: ScalingContext): Refusal | undefined {
+  return facts.cluster.deleting ? blocked('The RaftCluster is being deleted.') : undefined;
+}
+
+function automatic(_: Step, { context: { settings } }: ScalingContext): Refusal | undefined {
+  return settings.automatic ? undefined : blocked('spec.removal.mode is Observe.');
+}
+
+/** The API server or the store did not refuse this step a moment ago. */
+function notRefused({ to }: Step, { context: { memory, now } }: ScalingContext): Refusal | undefined {
+  const { refusedStep: refused } = memory;
+  if (refused?.to !== to || refused.until <= now.monotonic) return undefined;
+  return (refused.isLasting === false ? waiting : blocked)(refused.message, refused.until);
+}
+
+/** Two RaftClusters with different sizes for one StatefulSet would scale it back and forth forever. */
+function soleOwner(_: Step, { context: { facts, settings } }: ScalingContext): Refusal | undefined {
+  const message = conflictIn(facts, settings);
+  return message === undefined ? undefined : blocked(message);
+}
+
+export function leaderVerified(_: Step, { context: { state } }: ScalingContext): Refusal | undefined {
+  const problem = state.problem ?? state.disagreement;
+  return problem && waiting(problem.message);
+}
+
+export function nothingInFlight(_: Step, { context }: ScalingContext): Refusal | undefined {
+  return fromRemoval(quietness(context));
+}
+
+/** One change at a time: a member that is to be removed counts until it is gone. */
+export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal | undefined {
+  const { assessments, next, set, context } = scaling;
+  const { facts, settings, judgement } = context;
+  if (next?.kind === 'leftover') return waiting(`What the store still keeps of ${next.id} is cleaned up first.`);
+  // The learner that was added for the pod of this step has no pod yet, and is not leaving.
+  const coming = to > set.replicas && settings.size?.addsMembers === true ? nextPodOf(set) : undefined;
+  const learners = judgement.configuration.filter(
+    ({ neverRan, suffrage }) => neverRan === true && suffrage !== 'Voter',
+  );
+  const isComing = ({ id, pod }: Target) => pod === coming && learners.some((learner) => learner.id === id);
+  const leaving = assessments.find(
+    ({ target, refusal: { verdict } }) =>
+      (verdict === 'Waiting' || verdict === 'Removing') &&
+      !isToReturn(target, { facts, settings }) &&
+      !isComing(target),
+  );
+  return leaving && waiting(`${labelOf(leaving.target)} is still a member: ${outlookOf(leaving)}`);
+}
+
+/** No StatefulSet of the spec is shrinking or rolling, and its controller has observed its spec. */
+function setsStable(_: Step, { context: { facts, settings, trust } }: ScalingContext): Refusal | undefined {
+  for (const target of settings.targets) {
+    const set = knownSet(target, facts);
+    if (!set || set.deleting) return waiting(`StatefulSet ${target.set} does not exist, or is being deleted.`);
+    const isSeen = set.observedGeneration >= set.generation && trust.get(set.name)?.uid === set.uid;
+    // A pod whose member was removed cannot start, so it would hold up a rolling update until it is deleted.
+    const isRolling = rollingIn(set, facts.pods) > 0 && lastPodOf(set) !== leavingPod(facts, settings);
+    if (!isSeen || isShrinking(set, facts.pods) || isRolling)
+      return waiting(`StatefulSet ${set.name} does not stand still yet.`);
+  }
+  return undefined;
+}
+
+/** A member that may return with an empty disk must not get the deciding vote in any change. */
+function noLostDisk(_: Step, { assessments, context }: ScalingContext): Refusal | undefined {
+  const lost = assessments.find(
+    ({ target, refusal: { reason } }) => reason === 'MayHaveLostDisk' || hasLostDisk(target, context),
+  );
+  return lost && waiting(`${labelOf(lost.target)} may have lost its disk: ${lost.refusal.message}`);
+}
+
+/** Every desired pod is a live member. */
+export function allLive(_: Step, { context, assessments, absentees }: ScalingContext): Refusal | undefined {
+  const { facts, settings } = context;
+  const live = new Set(assessments.filter((member) => member.live).map(({ target }) => target.pod));
+  for (const target of settings.targets) {
+    const set = knownSet(target, facts);
+    for (let ordinal = set?.start ?? 0; set && ordinal < set.start + set.replicas; ordinal++) {
+      const pod = podName(set.name, ordinal);
+      if (live.has(pod)) continue;
+      const why = absentees.find((absentee) => absentee.pod === pod)?.message;
+      return waiting(`${pod} is no live member yet.${why === undefined ? '' : ` ${why}`}`);
+    }
+  }
+  return undefined;
+}
+
+/** Quorum holds even if the new voter never starts. A single voter cannot meet that, so it is exempt. */
+export function quorumAfterJoin(_: Step, { context: { judgement } }: ScalingContext): Refusal | undefined {
+  const { voters, liveVoters } = judgement;
+  if (voters.length === 1 || liveVoters.length >= quorum(voters.length + 1)) return undefined;
+  return waiting('Too few voters are live for another one to join.');
+}

@@ -1,0 +1,42 @@
+import { inRange, podName } from '../model/observation.ts';
+import { leavingPod } from '../state/leaving.ts';
+import { planAddLearner } from './actions/add-learner.ts';
+import { planPromoteLearner } from './actions/promote-learner.ts';
+import { planRemoveLearner } from './actions/remove-learner.ts';
+import type { Outcome } from './check.ts';
+import { nextPodOf } from './scaling-context.ts';
+import type { ScalingContext } from './scaling-context.ts';
+
+/**
+ * With `spec.scaling.addMembers`, what a pod needs next in order to become a voter. `recreate`: the last pod has lost its
+ * member, so it is deleted and created again. Undefined: no pod needs anything before the next step.
+ */
+export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | undefined {
+  const { context, set, assessments, desired } = scaling;
+  const { settings, facts, traits, state, judgement } = context;
+  const { admitting: leader } = state;
+  const isEnabled = settings.size?.addsMembers === true && traits.admits === true;
+  if (!isEnabled || desired < set.replicas || !leader) return undefined;
+  const to = set.replicas;
+  const members = assessments.flatMap((member) => {
+    const { place } = member.target;
+    const isDesired = place?.set === set.name && inRange(set, place.ordinal);
+    return isDesired ? { to, member, pod: podName(place.set, place.ordinal) } : [];
+  });
+
+  const learner = members.find(({ member }) => member.suffrage !== 'Voter');
+  if (learner) {
+    const { id } = learner.member.target;
+    const neverStarted = judgement.configuration.some((each) => each.id === id && each.neverRan === true);
+    if (neverStarted && !judgement.live.has(id)) return planRemoveLearner(learner, scaling);
+    return planPromoteLearner(learner, leader, scaling);
+  }
+  for (let ordinal = set.start; ordinal < set.start + set.replicas; ordinal++) {
+    const pod = podName(set.name, ordinal);
+    if (members.some((member) => member.pod === pod)) continue;
+    return pod === leavingPod(facts, settings) ? 'recreate' : planAddLearner({ pod, to }, leader, scaling);
+  }
+  const pod = nextPodOf(set);
+  const isNext = desired > set.replicas && assessments.every(({ target }) => target.pod !== pod);
+  return isNext ? planAddLearner({ pod, to: to + 1 }, leader, scaling) : undefined;
+}

@@ -1,0 +1,137 @@
+import type { Cluster } from '../cluster.ts';
+import { sharded } from '../sharded.ts';
+import { takeVote, toOne, wanting } from './expelling.ts';
+import { adding, change, place } from './learner-worlds.ts';
+
+/** One way to fail a check. `given` starts from a cluster of five pods that passes the whole table; `to` is its step. */
+export type Row = readonly [given: (world: Cluster, to: number) => Cluster, expected: RegExp];
+
+function remembering(world: Cluster, memory: Partial<Cluster['memory']>): Cluster {
+  world.memory = { ...world.memory, ...memory };
+  return world;
+}
+
+function withStatus(world: Cluster, status: Cluster['status']): Cluster {
+  world.status = { ...world.status, ...status };
+  return world;
+}
+
+function finished(world: Cluster, member: string, result: 'Removed' | 'NotRemoved') {
+  const at = new Date(world.wall).toISOString();
+  return { member, planned: true, startedAt: at, finishedAt: at, result, answer: '503', evidence: '' };
+}
+
+/** Adds dead voters that no StatefulSet owns, until the live ones are a bare quorum. */
+function withBareQuorum(world: Cluster): Cluster {
+  const { length } = world.configuration.filter(({ suffrage }) => suffrage === 'Voter');
+  for (let count = 1; count < length; count++) world.member(`elsewhere${count}`);
+  return world;
+}
+
+function transferRequested(world: Cluster, ago: number): Cluster {
+  return remembering(world.leader('arc-4'), { handOver: { from: world.id('arc-4'), at: world.monotonic - ago } });
+}
+
+function justRemoved(): Cluster {
+  const world = wanting(1, 2, toOne);
+  world.send();
+  return world.notMember('arc-1').hangs('arc-1').after(1000);
+}
+
+/** By check name. `expected` is matched against `ACTION REASON: MESSAGE`, where ACTION is `none` if there is none. */
+export const rows = {
+  notDeleting: [(world) => world.facts({ deleting: true }), /^none ScalingBlocked: .*RaftCluster is being deleted/],
+  automatic: [(world) => world.spec({ removal: { mode: 'Observe' } }), /^none ScalingBlocked: .*mode is Observe/],
+  notRefused: [
+    (world, to) =>
+      remembering(world, { refusedStep: { message: 'No permission.', to, until: world.monotonic + 5000 } }),
+    /^none ScalingBlocked: .*No permission/,
+  ],
+  soleOwner: [
+    (world) => world.facts({ rivals: [{ name: 'aaa', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
+    /^none ScalingBlocked: .*RaftCluster aaa/,
+  ],
+  leaderVerified: [(world) => withStatus(world, { term: '99' }).hangs('arc-1'), /^none ScalingWaits: .*term 99/],
+  nothingInFlight: [
+    (world) => remembering(world, { quietUntil: world.monotonic + 1000 }),
+    /^none ScalingWaits: .*may still take effect/,
+  ],
+  noPendingRemoval: [(world) => world.member('arc-7'), /^none ScalingWaits: .*arc-7 \(\w+\) is still a member/],
+  setsStable: [(world) => world.event('arc', { generation: 2 }), /^none ScalingWaits: .*does not stand still/],
+  noLostDisk: [
+    (world) => world.pod('arc-2', { endsSoon: true }).hangs('arc-2'),
+    /^none ScalingWaits: .*may have lost its disk/,
+  ],
+  allLive: [(world) => world.hangs('arc-1'), /^none ScalingWaits: .*arc-1 is no live member/],
+  quorumAfterJoin: [withBareQuorum, /^none ScalingWaits: .*Too few voters are live for another one/],
+
+  minVotersMet: [(world) => world.spec({ removal: { minVoters: 6 } }), /^none ScalingBlocked: .*There are 5 voters/],
+  unprotected: [(world) => world.set('arc', { protectedOrdinals: [4] }), /^none ScalingBlocked: .*is protected/],
+  minVotersKept: [(world) => world.spec({ removal: { minVoters: 5 } }), /^none ScalingBlocked: .*4 voters are left/],
+  dataKept: [(world) => sharded(world, ...Array<string>(5).fill('2.0')), /^none ScalingBlocked: .*could destroy/],
+  leaderCanStop: [(world) => world.leader('arc-4').hangs('arc-1'), /^none ScalingWaits: .*arc-1 is no live member/],
+  budget: [
+    (world) => withStatus(world.spec({ removal: { maxPerHour: 1 } }), { removals: [finished(world, 'x', 'Removed')] }),
+    /^none ScalingWaits: .*maxPerHour is 1/,
+  ],
+
+  notOneOfTwo: [() => wanting(1, 2), /^none ScalingBlocked: .*one of two voters/],
+  minSafeReplicas: [(world) => world.hangs('arc-1', 'arc-2'), /^none ScalingWaits: .*Too few voters are live for one/],
+  minSafePublished: [justRemoved, /^none ScalingWaits: .*published first/],
+  restartObserved: [
+    () => takeVote(wanting(1, 3).pod('arc-2', { run: { startedAt: 1, hasEnded: false } }), 'arc-2'),
+    /^none ScalingWaits: .*when it has started again/,
+  ],
+
+  identity: [
+    (world) => change(world, 'arc-4', { address: 'arc-3.arc.db.svc:9200' }),
+    /^none ScalingBlocked: .*pod arc-3/,
+  ],
+  leaderAccepts: [(world) => world.facts({ mayRemove: 'forbidden' }), /^none ScalingBlocked: .*remove members/],
+  backoff: [
+    (world) => {
+      const failure = { count: 1, firstAt: world.monotonic, startedAt: '', backoffUntil: world.monotonic + 20_000 };
+      return remembering(world, { failures: new Map([[world.id('arc-4'), failure]]) });
+    },
+    /^none ScalingWaits: .* once /,
+  ],
+  quorumWithoutMember: [
+    (world) => world.terminating('arc-1').terminating('arc-2'),
+    /^none ScalingWaits: .*Too few voters are live for arc-4/,
+  ],
+  noTransferInFlight: [(world) => transferRequested(world, 0), /^none ScalingWaits: .*hands over first/],
+
+  exitsWhenRemoved: [
+    (world) => {
+      world.environment = { ...world.environment, traits: { ...world.environment.traits, endsWhenRemoved: false } };
+      return world;
+    },
+    /^Scale /,
+  ],
+  memberLive: [(world) => world.hangs('arc-4'), /^Scale /],
+  notReadded: [(world) => world.spec({ scaling: { removedMembersStayOut: false } }), /^Scale /],
+  knownToStayOut: [() => wanting(1, 2), /^none ScalingBlocked: .*removedMembersStayOut/],
+  notRejectedTwice: [
+    (world) => {
+      const failed = finished(world, world.id('arc-4'), 'NotRemoved');
+      return withStatus(world, { removals: [failed, failed] });
+    },
+    /^Scale /,
+  ],
+  leadershipMovable: [(world) => transferRequested(world, 6000), /^Scale /],
+
+  peerUrlKnown: [
+    (world) => change(world, 'arc-2', { peerUrl: 'http://10.0.0.7:2380' }),
+    /^none ScalingBlocked: .*peer URL/,
+  ],
+  learnerLive: [(world) => world.hangs('arc-4'), /^none ScalingWaits: .*is to start/],
+  lastPod: [
+    () => {
+      const world = place(adding(5, 5), 'arc-1');
+      world.pass();
+      return world.after(601_000);
+    },
+    /^none ScalingWaits: .*is to start/,
+  ],
+  startOverdue: [(world) => remembering(world, { awaited: new Map() }), /^none ScalingWaits: .*is to start/],
+} as const satisfies Readonly<Record<string, Row>>;

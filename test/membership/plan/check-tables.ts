@@ -1,0 +1,130 @@
+import { addLearnerChecks, addNextLearnerChecks } from '../../../src/membership/plan/actions/add-learner.ts';
+import type { LearnerStep } from '../../../src/membership/plan/actions/add-learner.ts';
+import { promoteLearnerChecks } from '../../../src/membership/plan/actions/promote-learner.ts';
+import { removeLearnerChecks } from '../../../src/membership/plan/actions/remove-learner.ts';
+import { removeLiveMemberChecks } from '../../../src/membership/plan/actions/remove-live-member.ts';
+import { scaleDownChecks } from '../../../src/membership/plan/actions/scale-down.ts';
+import { scaleUpChecks } from '../../../src/membership/plan/actions/scale-up.ts';
+import { transferLeadershipChecks } from '../../../src/membership/plan/actions/transfer-leadership.ts';
+import type { CheckTable, MemberStep } from '../../../src/membership/plan/check.ts';
+import { sizeReachedChecks } from '../../../src/membership/plan/scaling.ts';
+import { memberFirstChecks } from '../../../src/membership/plan/step-down.ts';
+import type { Cluster } from '../cluster.ts';
+import type { rows } from './check-rows.ts';
+import { wanting } from './expelling.ts';
+import { adding, place, starts } from './learner-worlds.ts';
+
+type Name = keyof typeof rows;
+
+export interface TableCase {
+  readonly title: string;
+  readonly table: CheckTable<MemberStep & LearnerStep>;
+  /** Written out here, so that deleting or moving an entry of the table fails a test. */
+  readonly names: readonly Name[];
+  /** A cluster that passes every check, and the outcome then. */
+  readonly passing: () => Cluster;
+  readonly outcome: RegExp;
+  /** By how many replicas its step changes the StatefulSet. */
+  readonly by: -1 | 0 | 1;
+  /** Entries without which the outcome is the same, because another check refuses in the same words. */
+  readonly redundant?: readonly Name[];
+}
+
+const permission = ['notDeleting', 'automatic', 'notRefused', 'soleOwner'] as const;
+const stability = ['nothingInFlight', 'noPendingRemoval', 'setsStable', 'noLostDisk'] as const;
+const stepUp = [...permission, 'leaderVerified', ...stability, 'allLive', 'quorumAfterJoin'] as const;
+const limits = ['minVotersMet', 'unprotected', 'minVotersKept', 'dataKept', 'leaderCanStop', 'budget'] as const;
+const stepDown = [...permission, 'leaderVerified', ...stability, ...limits] as const;
+const removable = ['identity', 'leaderAccepts', 'backoff'] as const;
+
+function withOverdueLearner(): Cluster {
+  const world = place(adding(5, 5), 'arc-4');
+  world.pass();
+  return world.after(601_000);
+}
+
+export const tables: readonly TableCase[] = [
+  {
+    title: 'scale up',
+    table: scaleUpChecks,
+    names: stepUp,
+    passing: () => wanting(6),
+    outcome: /^Scale ScalingUp/,
+    by: 1,
+  },
+  {
+    title: 'scale down',
+    table: scaleDownChecks,
+    names: [...stepDown, 'notOneOfTwo', 'minSafeReplicas', 'minSafePublished', 'restartObserved'],
+    passing: () => wanting(4, 5, { removedMembersStayOut: false }),
+    outcome: /^Scale ScalingDown/,
+    by: -1,
+  },
+  {
+    title: 'member before pod',
+    table: memberFirstChecks,
+    names: ['exitsWhenRemoved', 'memberLive', 'notReadded', 'knownToStayOut', 'notRejectedTwice', 'leadershipMovable'],
+    passing: () => wanting(4),
+    outcome: /^RemoveMember ScalingDown/,
+    by: -1,
+  },
+  {
+    title: 'remove a live member',
+    table: removeLiveMemberChecks,
+    names: [...stepDown, ...removable, 'quorumWithoutMember'],
+    passing: () => wanting(4),
+    outcome: /^RemoveMember ScalingDown/,
+    by: -1,
+    redundant: ['leaderVerified', 'dataKept', 'leaderCanStop'],
+  },
+  {
+    title: 'transfer leadership',
+    table: transferLeadershipChecks,
+    names: [...stepDown, ...removable, 'quorumWithoutMember', 'noTransferInFlight'],
+    passing: () => wanting(4).leader('arc-4'),
+    outcome: /^TransferLeadership ScalingDown/,
+    by: -1,
+    redundant: ['leaderVerified', 'dataKept'],
+  },
+  {
+    title: 'add a learner',
+    table: addLearnerChecks,
+    names: [...permission, ...stability, 'quorumAfterJoin', 'peerUrlKnown'],
+    passing: () => adding(5, 5).notMember('arc-4').hangs('arc-4'),
+    outcome: /^AddLearner ScalingUp/,
+    by: 0,
+  },
+  {
+    title: 'add a learner for the next pod',
+    table: addNextLearnerChecks,
+    names: [...stepUp, 'peerUrlKnown'],
+    passing: () => adding(6, 5),
+    outcome: /^AddLearner ScalingUp/,
+    by: 1,
+  },
+  {
+    title: 'promote a learner',
+    table: promoteLearnerChecks,
+    names: ['learnerLive', ...permission, ...stability, 'quorumAfterJoin'],
+    passing: () => starts(place(adding(5, 5), 'arc-4'), 'arc-4'),
+    outcome: /^PromoteLearner ScalingUp/,
+    by: 0,
+  },
+  {
+    title: 'remove a learner',
+    table: removeLearnerChecks,
+    names: ['lastPod', 'startOverdue', ...permission, 'leaderVerified', 'nothingInFlight', ...removable, 'budget'],
+    passing: withOverdueLearner,
+    outcome: /^RemoveMember ScalingUp/,
+    by: 0,
+    redundant: ['leaderVerified'],
+  },
+  {
+    title: 'size reached',
+    table: sizeReachedChecks,
+    names: ['leaderVerified', 'noPendingRemoval', 'allLive'],
+    passing: () => wanting(5),
+    outcome: /^none SizeReached/,
+    by: 0,
+  },
+];

@@ -1,0 +1,83 @@
+import { afterEach, describe, expect, test } from '@jest/globals';
+
+import { assess } from '../../../src/membership/assess/assess.ts';
+import { lastPodOf, nextPodOf } from '../../../src/membership/plan/scaling-context.ts';
+import type { Cluster } from '../cluster.ts';
+import { rows } from './check-rows.ts';
+import type { Row } from './check-rows.ts';
+import { tables } from './check-tables.ts';
+import type { TableCase } from './check-tables.ts';
+import { scaled } from './expelling.ts';
+
+test('every row belongs to a table', () => {
+  expect(new Set(tables.flatMap(({ names }) => names))).toEqual(new Set(Object.keys(rows)));
+});
+
+describe.each(tables)('$title', (subject) => {
+  const { table, names, passing, outcome, by, redundant = [] } = subject;
+  /** The table itself, writable, so that a check can be deleted. */
+  const entries = table as (typeof table)[number][];
+  const whole = [...table];
+
+  afterEach(() => {
+    entries.splice(0, entries.length, ...whole);
+  });
+
+  test('has these checks, in this order', () => {
+    expect(table.map(([name]) => name)).toEqual(names);
+  });
+
+  test('goes ahead when every check passes', () => {
+    expect(outcomeIn(passing())).toMatch(outcome);
+  });
+
+  describe.each(names)('%s', (name) => {
+    const [given, expected]: Row = rows[name];
+    const failing = () => given(passing(), 5 + by);
+
+    test('passes and fails when called directly', () => {
+      expect(call(subject, name, passing())).toBeUndefined();
+      expect(call(subject, name, failing())).toBeDefined();
+    });
+
+    test('decides the outcome', () => {
+      expect(outcomeIn(failing())).toMatch(expected);
+    });
+
+    test('cannot be deleted unnoticed, unless it is listed as redundant', () => {
+      const world = failing();
+      entries.splice(0, entries.length, ...whole.filter(([each]) => each !== name));
+      expect(expected.test(outcomeIn(world))).toBe(redundant.includes(name));
+    });
+  });
+});
+
+function outcomeIn(world: Cluster): string {
+  const { action } = world.pass();
+  return `${action?.kind ?? 'none'} ${scaled(world)?.reason}: ${scaled(world)?.message}`;
+}
+
+/** Runs one check alone. Its member is the learner, or else the last one that has a pod. */
+function call({ table, by }: TableCase, name: string, world: Cluster) {
+  const cluster = assess(world.context());
+  const { facts, settings } = cluster.context;
+  const [set, [target], { size }] = [facts.sets.get('arc'), settings.targets, settings];
+  const members = cluster.assessments.filter(({ refusal }) => refusal.reason !== 'Settling');
+  const check = table.find(([each]) => each === name)?.[1];
+  if (typeof set !== 'object' || !target || !size || !check) throw new Error(`cannot call ${name}`);
+  const member =
+    members.find(({ suffrage }) => suffrage !== 'Voter') ??
+    members.find(({ target: { pod } }) => pod === lastPodOf(set)) ??
+    members[0];
+  if (!member) throw new Error('there is no member');
+  const found = { statefulSet: set.name, uid: set.uid, wanted: size.replicas, replicas: set.replicas, startedAt: '' };
+  const scaling = {
+    ...cluster,
+    set,
+    target,
+    desired: size.replicas,
+    record: world.status.scaling ?? found,
+    holder: '',
+  };
+  return check({ to: set.replicas + by, member, pod: by > 0 ? nextPodOf(set) : lastPodOf(set) }, scaling);
+}

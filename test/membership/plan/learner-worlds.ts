@@ -1,0 +1,28 @@
+import type { Member } from '../../../src/membership/model/evidence.ts';
+import type { Cluster } from '../cluster.ts';
+import { wanting } from './expelling.ts';
+
+export const urlOf = (pod: string) => `http://${pod}.etcd:2380`;
+
+/** `pods` etcd voters with `spec.scaling.addMembers`, and `replicas` in the spec. */
+export function adding(replicas: number, pods = 3): Cluster {
+  const world = wanting(replicas, pods, { addMembers: true });
+  const { traits, holder } = world.environment;
+  world.environment = { holder, traits: { ...traits, admits: true } };
+  world.configuration = world.configuration.map((member) => ({ ...member, peerUrl: urlOf(member.name) }));
+  return world;
+}
+
+/** Adds a learner whose pod has not started yet. */
+export function place(world: Cluster, name: string, more: Partial<Member> = {}): Cluster {
+  world.member(name, 'Nonvoter').hangs(name);
+  return change(world, name, { neverRan: true, peerUrl: urlOf(name), ...more });
+}
+
+export function change(world: Cluster, name: string, more: Partial<Member>): Cluster {
+  world.configuration = world.configuration.map((member) => (member.name === name ? { ...member, ...more } : member));
+  return world;
+}
+
+/** The learner runs and has caught up. */
+export const starts = (world: Cluster, name: string) => change(world.answers(name, {}), name, { neverRan: false });
