@@ -105,6 +105,8 @@ function rememberFailures(
       (member) => member.id === id && hasLostDisk(memberTarget(member, facts, settings), { facts, memory: before }),
     );
   const isToStay = (id: string): boolean => {
+    // A learner that never starts is removed although its pod is desired.
+    if (before.awaited.has(id)) return false;
     const place = placeOf(nameOf(id, configuration), settings);
     return isWanted(place, { sets: setsAfterwards(facts, settings) }) && !hasLost(id);
   };
