@@ -1,4 +1,4 @@
-import type { Variable } from './facts.ts';
+import type { Variable } from './variable.ts';
 
 /**
  * A StatefulSet that is deleted and recreated smaller drops voters without any update. The status still lists them, but

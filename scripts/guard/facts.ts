@@ -1,14 +1,9 @@
 import { group } from '../../src/api/raftcluster.ts';
 import { rollout } from './rollout.ts';
+import type { Variable } from './variable.ts';
 
 /** With the value `true` on a suspended RaftCluster, its StatefulSets may be scaled to 0. */
 export const hibernationAnnotation = `${group}/allow-hibernation`;
-
-/** A name, and the CEL expression that gives its value. Later ones may use earlier ones as `variables.<name>`. */
-export interface Variable {
-  readonly name: string;
-  readonly expression: string;
-}
 
 /**
  * What a request asks for and what the RaftCluster `params` knows of it. A Scale without `replicas` means zero (the field is

@@ -1,5 +1,5 @@
 import { hibernationAnnotation } from './facts.ts';
-import type { Variable } from './facts.ts';
+import type { Variable } from './variable.ts';
 
 /** CEL: a `kubectl patch` of the RaftCluster, in backticks. */
 export function patchCommand(patch: object): string {

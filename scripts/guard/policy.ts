@@ -1,8 +1,8 @@
 import { group, kind, version } from '../../src/api/raftcluster.ts';
 import { creation } from './creation.ts';
 import { facts, factsOfDeletion } from './facts.ts';
-import type { Variable } from './facts.ts';
 import { deletionMessage, patchCommand, scalingMessage } from './messages.ts';
+import type { Variable } from './variable.ts';
 
 /** Of namespaces in which the guard is at work. */
 export const guardedLabel = { [`${group}/scale-down-guard`]: 'enabled' };

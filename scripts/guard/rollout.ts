@@ -1,4 +1,4 @@
-import type { Variable } from './facts.ts';
+import type { Variable } from './variable.ts';
 
 /**
  * Whether a scale-down leaves room for the rollout that the same request starts. `minSafeReplicas` only counts rollouts

@@ -4,7 +4,7 @@ import type { StoreEvent } from '../kube/watch/object-store.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
 import { Debouncer } from './queue/debouncer.ts';
-import { FloorRaiser } from './floor-raiser.ts';
+import { MinSafeScheduler } from './queue/min-safe-scheduler.ts';
 import { setsOf, turnOf } from './observe/caches.ts';
 import type { Caches } from './observe/caches.ts';
 import type { Memories } from './memories.ts';
@@ -50,7 +50,7 @@ interface Waking {
 export class Controller {
   readonly #options: ControllerOptions;
   readonly #queue: WorkQueue;
-  readonly #floors: FloorRaiser;
+  readonly #minSafe: MinSafeScheduler;
   readonly #debouncer: Debouncer;
   /** Keys whose pass is under way, and has been concerned by no event since it began. */
   readonly #undisturbed = new Set<string>();
@@ -62,7 +62,7 @@ export class Controller {
     this.#options = options;
     this.#queue = queue;
     this.#debouncer = new Debouncer(clock, queue);
-    this.#floors = new FloorRaiser({
+    this.#minSafe = new MinSafeScheduler({
       clock,
       raise: async (key, doubted, signal) =>
         reconciler.raise(key, doubted, { signal, isPassNear: queue.isImminent(key) }),
@@ -75,7 +75,7 @@ export class Controller {
     const close = (): void => this.#queue.close();
     signal.addEventListener('abort', close, { once: true });
     if (signal.aborted) close();
-    this.#floors.start(signal);
+    this.#minSafe.start(signal);
     this.#isComplete = true;
     this.all();
     await Promise.all(Array.from({ length: workers }, async () => this.#work(signal)));
@@ -110,7 +110,7 @@ export class Controller {
     const { before, after } = turnOf(event);
     this.#options.caches.indexCluster(event);
     // Another status may have been written over floors that were raised.
-    if (!this.#hasFreshFloors(event.object)) this.#floors.ring(keyOf(event.object));
+    if (!this.#hasFreshFloors(event.object)) this.#minSafe.notify(keyOf(event.object));
     if (before && after && isSameWish(before, after) && (isSameRecord(before, after) || this.#isOwn(after))) return;
     const sets = [before, after].flatMap((cluster) => (cluster ? setsOf(cluster) : []));
     this.#wake(event.object.namespace, sets, { others: [keyOf(event.object)] });
@@ -164,7 +164,7 @@ export class Controller {
 
   #ring(namespace: string, sets: readonly string[], pod?: string): void {
     for (const set of sets)
-      for (const cluster of this.#options.caches.clustersOf(namespace, set)) this.#floors.ring(keyOf(cluster), pod);
+      for (const cluster of this.#options.caches.clustersOf(namespace, set)) this.#minSafe.notify(keyOf(cluster), pod);
   }
 
   async #work(signal: AbortSignal): Promise<void> {
@@ -179,7 +179,7 @@ export class Controller {
       try {
         const { wakeAt } = await reconciler.reconcile(key, signal);
         this.#queue.done(key, wakeAt);
-        this.#floors.concluded(key, start);
+        this.#minSafe.concluded(key, start);
         if (wakeAt === Infinity) ended('success');
         else ended(wakeAt > clock.now().monotonic ? 'requeue_after' : 'requeue');
       } catch (error) {

@@ -4,7 +4,7 @@ import { projectPod } from '../../src/controller/observe/projections.ts';
 import { StartOver } from '../../src/controller/start-over.ts';
 import { KubeError } from '../../src/kube/kube-error.ts';
 import { pod, raftCluster, statefulSet } from './fakes/objects.ts';
-import { flock, running } from './fakes/running.ts';
+import { debounce, running } from './fakes/running.ts';
 import { World } from './fakes/world.ts';
 
 function twoClusters(): World {
@@ -25,11 +25,11 @@ test('wakes the RaftClusters that a StatefulSet or a pod concerns, and no others
   const set = world.caches.set('store', 'arc');
   if (!set) throw new Error('no set');
   controller.onSet({ type: 'updated', previous: set, object: set });
-  expect(await next(flock)).toEqual(['store/arc']);
+  expect(await next(debounce)).toEqual(['store/arc']);
   controller.onPod({ type: 'deleted', object: projectPod(pod('arc-4')) });
-  expect(await next(flock)).toEqual(['store/arc']);
+  expect(await next(debounce)).toEqual(['store/arc']);
   controller.onPod({ type: 'added', object: projectPod(pod('arc-7', { owned: false })) });
-  expect(await next(flock)).toEqual([]);
+  expect(await next(debounce)).toEqual([]);
 });
 
 test('wakes the former owner of a pod, too', async () => {
@@ -40,7 +40,7 @@ test('wakes the former owner of a pod, too', async () => {
     previous: projectPod(pod('arc-4')),
     object: projectPod(pod('arc-4', { owned: false })),
   });
-  expect(await next(flock)).toEqual(['store/arc']);
+  expect(await next(debounce)).toEqual(['store/arc']);
 });
 
 test('an update of a pod that changes nothing that decisions rest on wakes nobody', async () => {
@@ -48,9 +48,9 @@ test('an update of a pod that changes nothing that decisions rest on wakes nobod
   await next();
   const object = projectPod(pod('arc-4'));
   controller.onPod({ type: 'updated', previous: object, object: { ...object, resourceVersion: '9' } });
-  expect(await next(flock)).toEqual([]);
+  expect(await next(debounce)).toEqual([]);
   controller.onPod({ type: 'updated', previous: object, object: { ...object, terminating: true } });
-  expect(await next(flock)).toEqual(['store/arc']);
+  expect(await next(debounce)).toEqual(['store/arc']);
 });
 
 test('many events about one scale-down are one look, but whoever is gone is looked at once', async () => {
@@ -63,8 +63,8 @@ test('many events about one scale-down are one look, but whoever is gone is look
   if (!set) throw new Error('no set');
   controller.onSet({ type: 'updated', previous: set, object: set });
   controller.onPod({ type: 'updated', previous: object, object: { ...object, terminating: true } });
-  expect(await next(flock - 1)).toEqual([]);
-  expect(await next(flock)).toEqual(['store/arc']);
+  expect(await next(debounce - 1)).toEqual([]);
+  expect(await next(debounce)).toEqual(['store/arc']);
   world.scale(4);
   for (const event of world.sets.set({ ...set, replicas: 4, resourceVersion: '999' })) controller.onSet(event);
   expect(await next()).toEqual(['store/arc']);

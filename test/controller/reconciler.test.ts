@@ -42,7 +42,7 @@ describe('while nothing changes', () => {
     expect(world.events).toHaveLength(events);
   });
 
-  test('the poll comes with the flock of its second also after a pass that wrote a status', async () => {
+  test('the poll comes with the batch of its second also after a pass that wrote a status', async () => {
     const world = World.healthy();
     world.kube.before = async () => world.clock.sleep(20);
     const wait = await world.pass();

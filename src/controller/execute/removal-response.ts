@@ -1,8 +1,8 @@
 import type { RemovalAnswer } from '../../membership/model/evidence.ts';
 
 /** What a removal brought, in words for a status and a log. */
-export function describeAnswer(answer: RemovalAnswer): string {
-  switch (answer.kind) {
+export function describeResponse(response: RemovalAnswer): string {
+  switch (response.kind) {
     case 'removed':
       return 'removed';
     case 'absent':
@@ -18,11 +18,11 @@ export function describeAnswer(answer: RemovalAnswer): string {
     case 'unsupported':
       return 'this version of the store has no endpoint to remove members';
     case 'rejected':
-      return `rejected: ${answer.message}`;
+      return `rejected: ${response.message}`;
     case 'unknown':
-      return `outcome unknown: ${answer.message}`;
+      return `outcome unknown: ${response.message}`;
     case 'notSent':
-      return answer.why === 'tooLate'
+      return response.why === 'tooLate'
         ? 'not sent: the facts grew too old, or this replica may not act any more'
         : 'not sent: no connection to the leader was open and idle';
   }

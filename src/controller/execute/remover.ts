@@ -4,7 +4,7 @@ import type { AdminAccessCache } from '../admin/admin-access-cache.ts';
 import type { Fence } from './fence.ts';
 import type { Memories } from '../memories.ts';
 import type { PassLogs } from '../pass-logs.ts';
-import { describeAnswer } from './removal-response.ts';
+import { describeResponse } from './removal-response.ts';
 import { keyOf } from '../resource.ts';
 import type { ReportableCluster } from '../report/status-store.ts';
 import { UnsentRecords } from './unsent-records.ts';
@@ -25,7 +25,7 @@ export interface RemoverOptions {
 export class Remover {
   readonly #options: RemoverOptions;
   readonly #unsent = new UnsentRecords();
-  /** Requests without an answer, by RaftCluster. */
+  /** Requests without a response, by RaftCluster. */
   readonly #underWay = new Map<string, AbortController>();
 
   constructor(options: RemoverOptions) {
@@ -88,21 +88,21 @@ export class Remover {
   /** What the store answered is kept for people, unless we stopped listening; only that nothing was sent ends the record. */
   #onResponse(
     { cluster, action, access, log }: StoreExecution<RemoveMember>,
-    answer: RemovalAnswer,
+    response: RemovalAnswer,
     signal: AbortSignal,
   ): void {
     const { memories, accesses, again } = this.#options;
     const key = keyOf(cluster);
     const { member, startedAt } = action.record;
-    const text = describeAnswer(answer);
-    const level = answer.kind === 'rejected' ? 'error' : 'info';
-    log[level]({ member, startedAt, answer: answer.kind }, `Removal answered: ${text}`);
+    const text = describeResponse(response);
+    const level = response.kind === 'rejected' ? 'error' : 'info';
+    log[level]({ member, startedAt, answer: response.kind }, `Removal answered: ${text}`);
     this.#underWay.delete(key);
-    const isGivenUp = answer.kind === 'unknown' && signal.aborted;
-    if (!isGivenUp) memories.revise(cluster, startedAt, { answer: text, isOver: answer.kind !== 'unknown' });
-    if (answer.kind === 'notSent') this.#unsent.add(key, cluster.uid, action.record);
-    if (answer.kind === 'unauthorized' || answer.kind === 'forbidden') accesses.doubt(key);
-    if (answer.kind === 'unsupported') access.learn(action.leader.podUid, 'unsupported');
+    const isGivenUp = response.kind === 'unknown' && signal.aborted;
+    if (!isGivenUp) memories.revise(cluster, startedAt, { answer: text, isOver: response.kind !== 'unknown' });
+    if (response.kind === 'notSent') this.#unsent.add(key, cluster.uid, action.record);
+    if (response.kind === 'unauthorized' || response.kind === 'forbidden') accesses.doubt(key);
+    if (response.kind === 'unsupported') access.learn(action.leader.podUid, 'unsupported');
     again(key);
   }
 }

@@ -4,7 +4,7 @@ import type { Random } from '../../ports/random.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
 import type { CachedCluster } from '../observe/projections.ts';
 
-/** Suspended, with no removal whose end has yet to be proven: nobody is asked. */
+/** Suspended, with no removal left to verify: the store is not polled. */
 export function isResting({ spec, status }: ReadableCluster): boolean {
   return spec.suspend && !status.removal;
 }
@@ -14,26 +14,22 @@ export function pollIntervalOf({ spec }: ReadableCluster): number {
   return parseDuration(spec.admin.pollInterval);
 }
 
-/** Whether it is time for what was foreseen: the removal before it, if there is one, has its answer. */
+/** Whether the upcoming removal is due, and the one before it, if any, has its response. */
 export function isDue({ at, after }: Upcoming, { status }: ReadableCluster, { flight }: Memory, now: number): boolean {
   return at <= now && status.removal?.member === after && (after === undefined || flight?.isOver === true);
 }
 
-/**
- * Polls come in flocks of about so many. One that comes alone finds nothing of the operator in the processor's caches, and takes up
- * to three times as long.
- */
-const flock = 16;
-/** Milliseconds between two flocks at most. */
-const longestBeat = 1000;
-/** A flock that has grown to so many is full. */
-const largestFlock = 20;
-/** So many of it begin at once, and the next so many milliseconds before them: behind more a removal would wait. */
-const [together, apart] = [8, 50];
-/** In so many flocks a place is looked for. */
-const mostTried = 200;
+/** Polls run in batches of about this size. A lone poll finds the CPU caches cold and takes up to three times as long. */
+const batchSize = 16;
+/** The longest interval between two batches, in milliseconds. */
+const maxBatchInterval = 1000;
+const maxBatchSize = 20;
+/** A batch starts in groups of this size, this many milliseconds groupInterval, so that a removal never waits behind a whole batch. */
+const [groupSize, groupInterval] = [8, 50];
+/** How many batches are searched for a free slot. */
+const maxSearched = 200;
 
-interface Waking {
+interface Timing {
   readonly now: number;
   readonly wakeAt: number;
   readonly random: Random;
@@ -43,41 +39,41 @@ interface Waking {
 
 /** When RaftClusters are polled. */
 export class PollSchedule {
-  /** How many come with a flock, by its moment. */
+  /** The size of each batch, by its start time. */
   readonly #planned = new Map<number, number>();
   #mostPlanned = 100;
 
   /**
-   * Polls come up to a tenth early, with the last flock that has room; what is due sooner comes when it is due. After a start,
-   * when thousands were looked at in a few seconds, a tenth is not enough: who finds no place then comes at any moment, once.
+   * A poll joins the last batch with room, up to a tenth of the interval early. Anything due sooner runs on time. After a start,
+   * thousands are due within seconds: those that find no room are spread over the whole interval, once.
    */
-  next({ spec }: CachedCluster, { now, wakeAt, random, clusters }: Waking): number {
+  next({ spec }: CachedCluster, { now, wakeAt, random, clusters }: Timing): number {
     if ('invalid' in spec || wakeAt === Infinity) return wakeAt;
     const pollInterval = parseDuration(spec.admin.pollInterval);
     const tenth = pollInterval / 10;
     if (wakeAt - now <= 9 * tenth) return wakeAt;
-    const beat = Math.min(Math.ceil((flock * pollInterval) / clusters), longestBeat);
+    const batchInterval = Math.min(Math.ceil((batchSize * pollInterval) / clusters), maxBatchInterval);
     const at =
-      this.#findRoom(wakeAt, wakeAt - tenth, beat) ??
-      this.#findRoom(wakeAt - (wakeAt - now) * random.fraction(), now + beat, beat) ??
-      wakeAt - (wakeAt % beat);
-    return this.#join(at, beat, now);
+      this.#findRoom(wakeAt, wakeAt - tenth, batchInterval) ??
+      this.#findRoom(wakeAt - (wakeAt - now) * random.fraction(), now + batchInterval, batchInterval) ??
+      wakeAt - (wakeAt % batchInterval);
+    return this.#join(at, batchInterval, now);
   }
 
-  /** The last flock until `latest` that has room, if there is one after `earliest`. */
-  #findRoom(latest: number, earliest: number, beat: number): number | undefined {
-    let at = latest - (latest % beat);
-    for (let tried = 0; tried < mostTried && at >= earliest; tried++, at -= beat)
-      if ((this.#planned.get(at) ?? 0) < largestFlock) return at;
+  /** The last batch with room between `earliest` and `latest`. */
+  #findRoom(latest: number, earliest: number, batchInterval: number): number | undefined {
+    let at = latest - (latest % batchInterval);
+    for (let tried = 0; tried < maxSearched && at >= earliest; tried++, at -= batchInterval)
+      if ((this.#planned.get(at) ?? 0) < maxBatchSize) return at;
     return undefined;
   }
 
-  #join(at: number, beat: number, now: number): number {
+  #join(at: number, batchInterval: number, now: number): number {
     const before = this.#planned.get(at) ?? 0;
     this.#planned.set(at, before + 1);
     if (this.#planned.size > this.#mostPlanned) this.#forget(now);
-    const group = Math.floor((before % largestFlock) / together);
-    return at - group * Math.min(apart, Math.floor(beat / 3));
+    const group = Math.floor((before % maxBatchSize) / groupSize);
+    return at - group * Math.min(groupInterval, Math.floor(batchInterval / 3));
   }
 
   #forget(now: number): void {

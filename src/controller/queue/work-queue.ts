@@ -6,14 +6,14 @@ import type { Random } from '../../ports/random.ts';
 const shortestBackoff = 250;
 const longestBackoff = 60_000;
 
-/** So many pressing keys are handed out in a row before another one has its turn. */
-const mostInRow = 3;
+/** So many urgent keys are handed out in a row before another one has its turn. */
+const maxUrgentInRow = 3;
 
 /**
  * So many keys are worked on side by side, not counting those that take longer than `quick` milliseconds: where the processor is
  * what everybody waits for, more at once are no quicker, and take more memory for longer.
  */
-const mostQuick = 16;
+const maxQuick = 16;
 const quick = 250;
 
 /** Within how long a turn comes that is near, and is over if nobody hangs. Milliseconds. */
@@ -24,32 +24,32 @@ export const queueLabels = { name: 'raftcluster', controller: 'raftcluster' } as
 
 /**
  * Keys to be worked on: each at most once at a time and at most once in line. A key that is added while it is being
- * worked on gets its turn afterwards. Of several moments at which a key is wanted the earliest counts. A key that is pressing
+ * worked on gets its turn afterwards. Of several moments at which a key is wanted the earliest counts. A key that is urgent
  * does not wait behind thousands that are not.
  */
 export class WorkQueue {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #metrics: Metrics;
-  readonly #isPressing: (key: string) => boolean;
+  readonly #isUrgent: (key: string) => boolean;
   /** Keys in line and keys being worked on, each with the moment since when it is. */
-  readonly #pressing = new Map<string, number>();
+  readonly #urgent = new Map<string, number>();
   readonly #waiting = new Map<string, number>();
   readonly #working = new Map<string, number>();
   /** Of those being worked on the ones that began a moment ago, each until it no longer is one. */
   readonly #quick = new Map<string, Timer>();
-  /** Of these the ones that were pressing. */
+  /** Of these the ones that were urgent. */
   readonly #ahead = new Set<string>();
   /** Wanted once more while being worked on. */
   readonly #again = new Set<string>();
   readonly #timers = new Map<string, Timer>();
   readonly #failures = new Map<string, number>();
-  readonly #takers: ((key: string | undefined) => void)[] = [];
+  readonly #workers: ((key: string | undefined) => void)[] = [];
   #inRow = 0;
   #closed = false;
 
-  constructor(clock: Clock, random: Random, metrics: Metrics, isPressing: (key: string) => boolean = () => false) {
-    this.#isPressing = isPressing;
+  constructor(clock: Clock, random: Random, metrics: Metrics, isUrgent: (key: string) => boolean = () => false) {
+    this.#isUrgent = isUrgent;
     this.#clock = clock;
     this.#random = random;
     this.#metrics = metrics;
@@ -57,23 +57,23 @@ export class WorkQueue {
 
   /** Wanted now. A later moment that was agreed on is forgotten: whoever works on the key says the next. */
   add(key: string): void {
-    if (this.#closed || this.#pressing.has(key)) return;
+    if (this.#closed || this.#urgent.has(key)) return;
     const since = this.#waiting.get(key);
     if (since !== undefined) return this.#moveUp(key, since);
     if (this.#working.has(key)) this.#again.add(key);
-    else this.#line(key);
+    else this.#enqueue(key);
   }
 
-  /** Forgets the moment that was agreed on, unless the key is pressing. The caller will add it. */
-  putOff(key: string): void {
-    if (!this.#isPressing(key)) this.#unplan(key);
+  /** Forgets the moment that was agreed on, unless the key is urgent. The caller will add it. */
+  postpone(key: string): void {
+    if (!this.#isUrgent(key)) this.#cancelTimer(key);
   }
 
   /** The next key; `undefined` when the queue is closed. Whoever takes one says `done` or `failed`. */
   async take(): Promise<string | undefined> {
     if (this.#closed) return undefined;
-    const taken = new Promise<string | undefined>((resolve) => this.#takers.push(resolve));
-    this.#hand();
+    const taken = new Promise<string | undefined>((resolve) => this.#workers.push(resolve));
+    this.#dispatch();
     return taken;
   }
 
@@ -94,12 +94,12 @@ export class WorkQueue {
 
   /** How many wait in line. */
   get depth(): number {
-    return this.#pressing.size + this.#waiting.size;
+    return this.#urgent.size + this.#waiting.size;
   }
 
   /** Whether its turn is near, or began a moment ago. */
   isImminent(key: string): boolean {
-    const inLineSince = this.#pressing.get(key) ?? this.#waiting.get(key) ?? -Infinity;
+    const inLineSince = this.#urgent.get(key) ?? this.#waiting.get(key) ?? -Infinity;
     const since = this.#working.get(key) ?? -Infinity;
     return this.#now() < Math.max(inLineSince + soon, since + brief);
   }
@@ -115,9 +115,9 @@ export class WorkQueue {
     this.#closed = true;
     for (const timer of this.#timers.values()) timer.cancel();
     this.#timers.clear();
-    this.#pressing.clear();
+    this.#urgent.clear();
     this.#waiting.clear();
-    for (const taker of this.#takers.splice(0)) taker(undefined);
+    for (const worker of this.#workers.splice(0)) worker(undefined);
   }
 
   #release(key: string, wakeAt: number): void {
@@ -127,70 +127,70 @@ export class WorkQueue {
     if (since !== undefined) this.#metrics.time('workqueue_work_duration_seconds', queueLabels, this.#now() - since);
     const isWanted = this.#again.delete(key);
     if (this.#closed) return;
-    if (isWanted) this.#line(key);
+    if (isWanted) this.#enqueue(key);
     else this.#wait(key, wakeAt);
   }
 
-  #unplan(key: string): void {
+  #cancelTimer(key: string): void {
     this.#timers.get(key)?.cancel();
     this.#timers.delete(key);
   }
 
-  #line(key: string): void {
-    this.#unplan(key);
-    (this.#isPressing(key) ? this.#pressing : this.#waiting).set(key, this.#now());
+  #enqueue(key: string): void {
+    this.#cancelTimer(key);
+    (this.#isUrgent(key) ? this.#urgent : this.#waiting).set(key, this.#now());
     this.#metrics.count('workqueue_adds_total', queueLabels);
-    this.#hand();
+    this.#dispatch();
   }
 
   #wait(key: string, at: number): void {
     if (at === Infinity) return;
-    const timer = this.#clock.after(Math.max(at - this.#now(), 0), () => this.#line(key));
+    const timer = this.#clock.after(Math.max(at - this.#now(), 0), () => this.#enqueue(key));
     this.#timers.set(key, timer);
   }
 
   #moveUp(key: string, since: number): void {
-    if (!this.#isPressing(key)) return;
+    if (!this.#isUrgent(key)) return;
     this.#waiting.delete(key);
-    this.#pressing.set(key, since);
+    this.#urgent.set(key, since);
   }
 
-  #hand(): void {
-    while (this.#takers.length > 0 && this.#quick.size < mostQuick) {
-      const line = this.#nextLine();
+  #dispatch(): void {
+    while (this.#workers.length > 0 && this.#quick.size < maxQuick) {
+      const line = this.#nextQueue();
       if (!line) return;
-      this.#handFrom(line);
+      this.#dispatchFrom(line);
     }
   }
 
-  #handFrom(line: Map<string, number>): void {
+  #dispatchFrom(line: Map<string, number>): void {
     const [[key, since] = ['', 0]] = line;
     line.delete(key);
-    this.#inRow = line === this.#pressing ? this.#inRow + 1 : 0;
-    if (line === this.#pressing) this.#ahead.add(key);
+    this.#inRow = line === this.#urgent ? this.#inRow + 1 : 0;
+    if (line === this.#urgent) this.#ahead.add(key);
     this.#working.set(key, this.#now());
     this.#quick.set(
       key,
       this.#clock.after(quick, () => this.#makeRoom(key)),
     );
     this.#metrics.time('workqueue_queue_duration_seconds', queueLabels, this.#now() - since);
-    this.#takers.shift()?.(key);
+    this.#workers.shift()?.(key);
   }
 
   #makeRoom(key: string): void {
     this.#quick.get(key)?.cancel();
     this.#ahead.delete(key);
-    if (this.#quick.delete(key)) this.#hand();
+    if (this.#quick.delete(key)) this.#dispatch();
   }
 
   /**
-   * Who is not pressing lets those end that are and began a moment ago: it would take the processor from them. It does not wait
+   * Who is not urgent lets those end that are and began a moment ago: it would take the processor from them. It does not wait
    * longer than `brief` for that.
    */
-  #nextLine(): Map<string, number> | undefined {
+  #nextQueue(): Map<string, number> | undefined {
     const [since = Infinity] = this.#waiting.values();
     const isTurn = this.#ahead.size === 0 || this.#now() >= since + brief;
-    if (this.#pressing.size > 0 && (this.#inRow < mostInRow || since === Infinity || !isTurn)) return this.#pressing;
+    if (this.#urgent.size > 0 && (this.#inRow < maxUrgentInRow || since === Infinity || !isTurn)) return this.#urgent;
     return since < Infinity && isTurn ? this.#waiting : undefined;
   }
 

@@ -3,7 +3,7 @@ import { WorkQueue } from '../../../src/controller/queue/work-queue.ts';
 import type { World } from './world.ts';
 
 /** Within which events of StatefulSets and pods are answered by one pass. Milliseconds. */
-export const flock = 150;
+export const debounce = 150;
 
 /** A controller over the caches of `world`, all of whose passes are recorded and end as `pass` says. */
 export function running(

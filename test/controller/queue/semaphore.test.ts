@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { Semaphore } from '../../../src/controller/queue/semaphore.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
 
-/** A turnstile of two places, and work that ends when it is told to. */
+/** A semaphore with two permits, and work that ends when it is told to. */
 function crowd() {
   const clock = new ManualClock();
   const semaphore = new Semaphore(clock, 2, 3000);

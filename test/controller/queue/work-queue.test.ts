@@ -159,25 +159,25 @@ test('closed, it forgets who was in line', async () => {
   expect(taken).toEqual([undefined]);
 });
 
-test('the moment that was agreed on can be put off, but not that of a key that is pressing', async () => {
-  const { clock, queue, taken, take, now } = setUp((key) => key === 'pressing');
-  for (const key of ['calm', 'pressing']) {
+test('the moment that was agreed on can be put off, but not that of a key that is urgent', async () => {
+  const { clock, queue, taken, take, now } = setUp((key) => key === 'urgent');
+  for (const key of ['calm', 'urgent']) {
     queue.add(key);
     await queue.take();
     queue.done(key, now() + 100);
-    queue.putOff(key);
+    queue.postpone(key);
   }
   take();
   take();
   await clock.advance(100_000);
-  expect(taken).toEqual(['pressing']);
+  expect(taken).toEqual(['urgent']);
 });
 
-test('a key that is pressing does not wait behind those that are not, and not for ever do they', async () => {
-  const pressing = new Set(['x1', 'x2', 'x3', 'x4', 'x5']);
-  const { clock, queue, taken, take } = setUp((key) => pressing.has(key));
+test('a key that is urgent does not wait behind those that are not, and not for ever do they', async () => {
+  const urgent = new Set(['x1', 'x2', 'x3', 'x4', 'x5']);
+  const { clock, queue, taken, take } = setUp((key) => urgent.has(key));
   for (const key of ['a', 'b', 'late', 'x1', 'x2', 'x3', 'x4', 'x5']) queue.add(key);
-  pressing.add('late');
+  urgent.add('late');
   queue.add('late');
   expect(queue.depth).toBe(8);
   await clock.advance(250);
@@ -186,7 +186,7 @@ test('a key that is pressing does not wait behind those that are not, and not fo
   expect(taken).toEqual(['x1', 'x2', 'x3', 'a', 'x4', 'x5', 'late', 'b']);
 });
 
-describe('beside a pressing key that is being worked on', () => {
+describe('beside a urgent key that is being worked on', () => {
   test('no other begins until it is done', async () => {
     const { clock, queue, taken, take } = setUp((key) => key.startsWith('x'));
     for (const key of ['x1', 'a', 'x2']) queue.add(key);

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
-import { FloorRaiser } from '../../src/controller/floor-raiser.ts';
-import { ManualClock } from '../kube/manual-clock.ts';
+import { MinSafeScheduler } from '../../../src/controller/queue/min-safe-scheduler.ts';
+import { ManualClock } from '../../kube/manual-clock.ts';
 
 /** `attempt` answers whether all is told. */
 function setUp(attempt: () => boolean = () => true) {
@@ -13,7 +13,7 @@ function setUp(attempt: () => boolean = () => true) {
   };
   const failures: string[] = [];
   const onFailure = (key: string, error: unknown): void => void failures.push(`${key} ${String(error)}`);
-  const alarm = new FloorRaiser({ clock, raise, onFailure });
+  const alarm = new MinSafeScheduler({ clock, raise, onFailure });
   const stop = new AbortController();
   alarm.start(stop.signal);
   const after = async (milliseconds: number): Promise<readonly string[]> => {
@@ -25,13 +25,13 @@ function setUp(attempt: () => boolean = () => true) {
 
 test('looks once, a while after the first of several events, and not again', async () => {
   const { alarm, after } = setUp();
-  alarm.ring('a');
-  alarm.ring('b');
+  alarm.notify('a');
+  alarm.notify('b');
   expect(await after(399)).toEqual([]);
-  alarm.ring('a');
+  alarm.notify('a');
   expect(await after(1)).toEqual(['a', 'b']);
   expect(await after(100_000)).toEqual([]);
-  alarm.ring('a');
+  alarm.notify('a');
   expect(await after(400)).toEqual(['a']);
 });
 
@@ -39,14 +39,14 @@ test('doubts a pod until a pass has concluded that began later', async () => {
   const { alarm, after, now } = setUp();
   const before = now();
   await after(10);
-  alarm.ring('a', 'arc-1');
+  alarm.notify('a', 'arc-1');
   alarm.concluded('a', before);
   alarm.concluded('b', before);
   expect(await after(400)).toEqual(['a arc-1']);
-  alarm.ring('a');
+  alarm.notify('a');
   expect(await after(400)).toEqual(['a arc-1']);
   alarm.concluded('a', now());
-  alarm.ring('a');
+  alarm.notify('a');
   expect(await after(400)).toEqual(['a']);
 });
 
@@ -54,11 +54,11 @@ test('heeds nothing before it is started', async () => {
   const clock = new ManualClock();
   const looks: string[] = [];
   const raise = async (key: string): Promise<boolean> => looks.push(key) > 0;
-  const alarm = new FloorRaiser({ clock, raise, onFailure: () => {} });
-  alarm.ring('a');
+  const alarm = new MinSafeScheduler({ clock, raise, onFailure: () => {} });
+  alarm.notify('a');
   alarm.start(new AbortController().signal);
   await clock.advance(10_000);
-  alarm.ring('b');
+  alarm.notify('b');
   await clock.advance(10_000);
   expect(looks).toEqual(['b']);
 });
@@ -69,7 +69,7 @@ test('tries again, later and later, until the floors are written, and says why e
     if (times-- > 0) throw new Error('conflict');
     return true;
   });
-  alarm.ring('a');
+  alarm.notify('a');
   expect(await after(400)).toEqual(['a']);
   expect(await after(799)).toEqual([]);
   expect(await after(1)).toEqual(['a']);
@@ -83,10 +83,10 @@ test('is silent once it is stopped, also while it looks', async () => {
     stop.abort();
     throw new Error('the API server is away');
   });
-  alarm.ring('a');
-  alarm.ring('b');
+  alarm.notify('a');
+  alarm.notify('b');
   expect(await after(400)).toEqual(['a']);
-  alarm.ring('c');
+  alarm.notify('c');
   expect(await after(100_000)).toEqual([]);
   expect(failures).toEqual([]);
 });
