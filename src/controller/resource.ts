@@ -1,9 +1,8 @@
 import { group, plural, version } from '../api/raftcluster.ts';
 import type { Identified } from '../kube/kube-object.ts';
-import { withoutManagedFields } from '../kube/managed-fields.ts';
 import type { Resource } from '../kube/resource.ts';
 
-export const raftClusters: Resource = { group, version, plural, namespaced: true, abridge: withoutManagedFields };
+export const raftClusters: Resource = { group, version, plural, namespaced: true };
 
 /** What a RaftCluster is called in queues and logs: `namespace/name`. */
 export function keyOf({ namespace, name }: Pick<Identified, 'namespace' | 'name'>): string {

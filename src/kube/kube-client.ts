@@ -46,8 +46,6 @@ export interface Page {
 }
 
 const defaultTimeout = 10_000;
-/** A proxy before the server may know JSON alone. */
-const protobufOrJson = 'application/vnd.kubernetes.protobuf, application/json';
 /** Milliseconds until a watch is answered: a server with much to do lets it wait for a quarter of a minute. */
 const watchTimeout = 20_000;
 
@@ -142,7 +140,7 @@ export class KubeClient {
     await this.#send(`DELETE ${describeTarget(resource, target)}`, 'DELETE', resource, target, { options, body });
   }
 
-  /** The bytes of a watch, as `StreamEvents` reads them; ends without an error when the server ends it. */
+  /** The bytes of a watch, as `JsonLines` reads them; ends without an error when the server ends it. */
   async watch(
     resource: Resource,
     { namespace, labelSelector }: Selection,
@@ -153,7 +151,6 @@ export class KubeClient {
       what: `WATCH ${describeTarget(resource, { namespace })}`,
       method: 'GET',
       path: pathOf(resource, { namespace }, { watch: true, labelSelector, ...query }),
-      ...(resource.isWatchedInProtobuf === true && { headers: { accept: protobufOrJson } }),
       timeout: watchTimeout,
       signal,
     });
@@ -167,7 +164,7 @@ export class KubeClient {
   async #call(method: HttpRequest['method'], resource: Resource, target: Target, call: Call): Promise<KubeObject> {
     const what = `${method} ${describeTarget(resource, target)}`;
     const answer = await this.#send(what, method, resource, target, call);
-    const object = parse(answer.body, resource);
+    const object = parse(answer.body);
     if (isVersioned(object)) return object;
     throw new KubeError('internal', `${what}: the answer is no object of the API: is this an API server?`);
   }
@@ -204,10 +201,9 @@ function contentType(method: HttpRequest['method']): Record<string, string> {
 
 const utf8 = new TextDecoder();
 
-function parse(body: Uint8Array, { abridge }: Resource): unknown {
+function parse(body: Uint8Array): unknown {
   try {
-    const text = utf8.decode(body);
-    return JSON.parse(abridge?.(text) ?? text);
+    return JSON.parse(utf8.decode(body));
   } catch {
     // The parser's message quotes the body, which may be a Secret.
     return undefined;

@@ -1,4 +1,3 @@
-import { isInProtobuf, readObject } from './protobuf/objects.ts';
 import { HttpError } from '../ports/http-error.ts';
 import type { HttpAnswer } from '../ports/http.ts';
 import { field } from './kube-object.ts';
@@ -136,7 +135,7 @@ const fromHttp: Readonly<Partial<Record<HttpError['code'], KubeErrorCode>>> = {
 
 function parseStatus(body: Uint8Array): Status | undefined {
   try {
-    return toStatus(isInProtobuf(body) ? readObject(body) : JSON.parse(new TextDecoder().decode(body)));
+    return toStatus(JSON.parse(new TextDecoder().decode(body)));
   } catch {
     return undefined;
   }

@@ -4,10 +4,6 @@ export interface Resource {
   readonly version: string;
   readonly plural: string;
   readonly namespaced: boolean;
-  /** Whether a watch is asked for in protobuf: `protobuf/objects.ts` knows what is wanted of it. */
-  readonly isWatchedInProtobuf?: boolean;
-  /** Takes what nobody reads out of the JSON of an answer or an event, before it is parsed. */
-  readonly abridge?: (json: string) => string;
 }
 
 /** The kinds that the operator reads or writes besides its own. */
@@ -16,8 +12,6 @@ export const pods: Resource = {
   version: 'v1',
   plural: 'pods',
   namespaced: true,
-  // There are many, and each has more in it than anything else here, most of which nobody wants.
-  isWatchedInProtobuf: true,
 };
 export const secrets: Resource = {
   group: '',

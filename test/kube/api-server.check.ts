@@ -18,7 +18,6 @@ import { createClock } from '../../src/ports/real-clock.ts';
 import { createRandom } from '../../src/ports/real-random.ts';
 import { type Bed, startBed } from '../testbed/bed.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
-import { checkProtobuf } from './protobuf/check-protobuf.ts';
 import { identify } from './reflector-harness.ts';
 import { testLog } from './test-log.ts';
 
@@ -62,9 +61,6 @@ for (const watchList of [true, false]) {
     await checkReflector(bed, watchList);
     if (!watchList) continue;
     await checkErrors(bed);
-    const nobody = await clientOf(await bed.operatorKubeconfig(namespace, 'default'));
-    await checkProtobuf(await clientOf(bed.adminKubeconfig), nobody, namespace);
-    step('pods are the same in JSON and in protobuf');
     await checkStatus(bed);
     await checkLease(bed);
     await checkEvents(bed);

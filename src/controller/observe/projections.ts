@@ -58,7 +58,6 @@ export function projectSet(object: KubeObject): CachedSet {
   };
 }
 
-/** Of a watch in protobuf `object` has only what is read here: another field has to be added to `kube/protobuf/pod.ts`. */
 export function projectPod(object: KubeObject): CachedPod {
   const {
     name,

@@ -1,4 +1,3 @@
-import type { Resource } from '../resource.ts';
 import { KubeError } from '../kube-error.ts';
 
 const newline = 0x0a;
@@ -10,14 +9,12 @@ const utf8 = new TextDecoder();
  */
 export class JsonLines {
   readonly #maxBytes: number;
-  readonly #abridge: Resource['abridge'];
   /** Pieces of the line that has not ended yet: joined once, not at every piece. */
   #pieces: Uint8Array[] = [];
   #size = 0;
 
   /** `maxBytes` bounds one line. */
-  constructor(maxBytes: number, abridge?: Resource['abridge']) {
-    this.#abridge = abridge;
+  constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
@@ -28,7 +25,7 @@ export class JsonLines {
       this.#keep(chunk.subarray(start, end));
       start = end + 1;
       const line = this.#take();
-      if (line.trim() !== '') yield parse(this.#abridge?.(line) ?? line);
+      if (line.trim() !== '') yield parse(line);
     }
     this.#keep(chunk.subarray(start));
   }

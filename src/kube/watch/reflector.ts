@@ -5,14 +5,13 @@ import { Backoff } from '../backoff.ts';
 import type { KubeClient, Selection } from '../kube-client.ts';
 import { KubeError } from '../kube-error.ts';
 import type { Identified, KubeObject } from '../kube-object.ts';
-import { UnreadableFrame } from './frames.ts';
+import { JsonLines } from './json-lines.ts';
 import type { ObjectStore, StoreEvent } from './object-store.ts';
 import { Replica } from '../replica.ts';
 import { describeTarget, type Resource } from '../resource.ts';
 import { isRefusal, unlessForbidden } from './refusal.ts';
 import { isNewer } from './resource-version.ts';
 import { fromTheState, serverVersion } from './server-version.ts';
-import { StreamEvents } from './stream-events.ts';
 import { toWatchEvent } from './watch-event.ts';
 import { Watchdog } from '../watchdog.ts';
 
@@ -71,8 +70,6 @@ export class Reflector<T extends Identified> {
   readonly #what: string;
   readonly #replica: Replica<T>;
   readonly #backoff: Backoff;
-  /** As it is asked for: in JSON once its protobuf could not be read. */
-  #resource: Resource;
   /** Why the server did not stream the initial state a moment ago: the next one is read in pages, once. */
   #refusal: KubeError | undefined;
   /** How the server gave the state that there is. */
@@ -87,7 +84,6 @@ export class Reflector<T extends Identified> {
 
   constructor(options: ReflectorOptions<T>) {
     this.#options = options;
-    this.#resource = options.resource;
     this.#what = `WATCH ${describeTarget(options.resource, { namespace: options.selection.namespace })}`;
     this.#backoff = new Backoff(options.random);
     this.#replica = new Replica({
@@ -162,7 +158,6 @@ export class Reflector<T extends Identified> {
   /** What a failure says about the next try, and when that is to come. */
   #learn(error: KubeError, isStreamed: boolean): number {
     this.#options.log.debug({ code: error.code, error: error.message }, 'Watch interrupted');
-    if (error instanceof UnreadableFrame) this.#resource = { ...this.#resource, isWatchedInProtobuf: false };
     if (isStreamed && this.#replica.version === undefined && isRefusal(error)) {
       this.#refusal = error;
       return 0;
@@ -182,10 +177,7 @@ export class Reflector<T extends Identified> {
    */
   async #compare(version: string, signal: AbortSignal): Promise<void> {
     const { namespace } = this.#options.selection;
-    const now = await serverVersion(
-      { ...this.#options, resource: this.#resource, namespace, by: this.#stateBy },
-      signal,
-    );
+    const now = await serverVersion({ ...this.#options, namespace, by: this.#stateBy }, signal);
     this.#hear();
     this.#place();
     if (now !== undefined && isNewer(version, now))
@@ -208,17 +200,17 @@ export class Reflector<T extends Identified> {
   }
 
   async #watch(signal: AbortSignal): Promise<void> {
-    const { client, clock, selection } = this.#options;
+    const { client, clock, resource, selection } = this.#options;
     const { version } = this.#replica;
     const query = version === undefined ? fromTheState : { resourceVersion: version, allowWatchBookmarks: true };
     const watchdog = new Watchdog(clock, this.#patience);
     try {
-      const stream = await client.watch(this.#resource, selection, query, AbortSignal.any([signal, watchdog.signal]));
+      const stream = await client.watch(resource, selection, query, AbortSignal.any([signal, watchdog.signal]));
       this.#openedAt = clock.now().monotonic;
       watchdog.feed(this.#patience);
       this.#hear();
       if (version !== undefined) this.#report(undefined);
-      const events = new StreamEvents(maxEventBytes, this.#resource.abridge);
+      const events = new JsonLines(maxEventBytes);
       for await (const chunk of stream) {
         this.#hear();
         for (const value of events.push(chunk)) this.#take(value);

@@ -2,7 +2,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { KubeClient } from '../kube-client.ts';
 import { KubeError } from '../kube-error.ts';
 import type { Resource } from '../resource.ts';
-import { StreamEvents } from './stream-events.ts';
+import { JsonLines } from './json-lines.ts';
 import { toWatchEvent } from './watch-event.ts';
 
 /** The query by which a watch begins with the whole state, as it is now (KEP-3157). */
@@ -49,7 +49,7 @@ async function endOfState(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const stream = await client.watch(resource, { namespace, labelSelector: nothing }, fromTheState, signal);
-  const events = new StreamEvents(maxEventBytes);
+  const events = new JsonLines(maxEventBytes);
   for await (const chunk of stream) {
     const [first] = events.push(chunk);
     const event = first === undefined ? undefined : toWatchEvent(first, `WATCH ${resource.plural}`);

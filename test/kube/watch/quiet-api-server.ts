@@ -1,5 +1,3 @@
-import { Readable } from 'node:stream';
-
 import type { Selection } from '../../../src/kube/kube-client.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { Identified, KubeObject } from '../../../src/kube/kube-object.ts';
@@ -9,7 +7,6 @@ import { createRandom } from '../../../src/ports/real-random.ts';
 import { pod } from '../fake-api-server.ts';
 import type { ManualClock } from '../manual-clock.ts';
 import { identify } from '../reflector-harness.ts';
-import { frame } from '../protobuf/encode.ts';
 import { testLog } from '../test-log.ts';
 
 /**
@@ -25,8 +22,6 @@ export class QuietApiServer {
   isAway = false;
   /** Whether it knows how to stream the state; else it sends what there is, and no mark of its end. */
   marksEnd = true;
-  /** Whether what it says in protobuf cannot be read. */
-  garbles = false;
   /** `state`, `version` (a state without objects), `watch`, `list`. */
   readonly asked: string[] = [];
 
@@ -41,7 +36,7 @@ export class QuietApiServer {
   }
 
   async watch(
-    { isWatchedInProtobuf = false }: Resource,
+    _: Resource,
     { labelSelector }: Selection,
     query: Query,
     signal: AbortSignal,
@@ -49,7 +44,6 @@ export class QuietApiServer {
     const isState = query['resourceVersion'] === undefined;
     this.asked.push(isState ? (labelSelector === undefined ? 'state' : 'version') : 'watch');
     if (this.isAway) throw new KubeError('timeout', 'it is away');
-    if (this.garbles && isWatchedInProtobuf) return Readable.from([frame('ADDED', Buffer.from('garbled'))]);
     return this.#stream(query, labelSelector === undefined ? this.#state() : [], signal);
   }
 

@@ -4,7 +4,6 @@ import type { ReflectorOptions } from '../../../src/kube/watch/reflector.ts';
 import { eventually } from '../../ports/eventually.ts';
 import { type Exchange, pod } from '../fake-api-server.ts';
 import { fastClock } from '../fast-clock.ts';
-import { frame } from '../protobuf/encode.ts';
 import { identify, ReflectorHarness } from '../reflector-harness.ts';
 
 let harness: ReflectorHarness;
@@ -186,17 +185,6 @@ test('survives a listener that throws, and says so', async () => {
   watch.event('MODIFIED', pod('a', 21));
   await eventually('a was updated', () => harness.held[0] === 'arc/a@21');
   expect(harness.log.lines.filter(({ level }) => level === 'error')).toHaveLength(2);
-});
-
-test('asks for JSON once an event in protobuf could not be read', async () => {
-  harness = await ReflectorHarness.start();
-  const watch = await harness.server.next();
-  expect(watch.headers.accept).toBe('application/vnd.kubernetes.protobuf, application/json');
-  watch.raw(frame('ADDED', Buffer.from('nothing that is known')));
-  const again = await harness.server.next();
-  expect(again.headers.accept).toBe('application/json');
-  again.event('ADDED', pod('a', 10)).bookmark('20', true);
-  await eventually('synced', () => harness.reflector.state.synced);
 });
 
 test('keeps an object as it was when its new state cannot be projected', async () => {

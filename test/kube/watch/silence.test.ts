@@ -70,16 +70,3 @@ test('reads pages where the stream of the state never says that it is complete',
   expect(reading.told.slice(2)).toEqual(['deleted a', 'added b']);
   await reading.end();
 });
-
-test('asks for everything in JSON once protobuf could not be read, for the version of the server, too', async () => {
-  const garbling = new QuietApiServer(clock);
-  garbling.garbles = true;
-  const reading = reflect(garbling);
-  await clock.advance(minute);
-  expect(reading.told).toEqual(['added a', 'synced']);
-  expect(reading.troubles).toEqual(['network', undefined]);
-  await clock.advance(10 * minute);
-  expect(garbling.asked).toContain('version');
-  expect(reading.troubles).toEqual(['network', undefined]);
-  await reading.end();
-});

@@ -1,4 +1,4 @@
-import { Agenda } from '../../../src/ports/agenda.ts';
+import { Agenda } from './agenda.ts';
 import type { Timer } from '../../../src/ports/clock.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Timer } from './clock.ts';
+import type { Timer } from '../../../src/ports/clock.ts';
 
 /** What is to be done at a moment. */
 class Appointment implements Timer {

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 
-import { Agenda } from '../../src/ports/agenda.ts';
-import type { Timer } from '../../src/ports/clock.ts';
+import { Agenda } from './agenda.ts';
+import type { Timer } from '../../../src/ports/clock.ts';
 
 const step = fc.tuple(fc.constantFrom('add', 'add', 'add', 'cancel', 'take'), fc.nat(40));
 
