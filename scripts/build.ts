@@ -42,7 +42,7 @@ const onlyTheDispatchers: Plugin = {
   name: 'only-the-dispatchers-of-undici',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^undici$/ }, ({ importer }) =>
-      /[/]src[/]ports[/]|@kubernetes[/]client-node/.test(importer)
+      /[/]src[/]http[/]|@kubernetes[/]client-node/.test(importer)
         ? { path: 'dispatchers', namespace: 'undici' }
         : undefined,
     );

@@ -29,6 +29,18 @@ export const duration = z
   .regex(durationPattern, 'must be a duration such as 15s or 1m')
   .transform(parseDuration);
 
+const quantityPattern = /^(\d+(?:\.\d+)?) ?(?:([KMGT])(i?))?B?$/i;
+
+/** Bytes, from a Kubernetes quantity (`512Mi`, `1G`) or as GOMEMLIMIT has it (`512MiB`). */
+export const bytes = z
+  .string()
+  .regex(quantityPattern, 'must be an amount of memory such as 512Mi or 1Gi')
+  .transform((text) => {
+    const [, amount, prefix = ' ', binary] = quantityPattern.exec(text) ?? [];
+    return Number(amount) * (binary ? 1024 : 1000) ** ' KMGT'.indexOf(prefix.toUpperCase());
+  })
+  .refine((amount) => amount >= 2 ** 20, 'must be at least 1Mi. Add a unit, as in 512Mi');
+
 /** As Go reads it, which other operators are written in, and as YAML does. */
 export const yesOrNo = z
   .string()

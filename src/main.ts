@@ -1,11 +1,13 @@
 import manifest from '../package.json' with { type: 'json' };
 import { fitHeap } from './heap.ts';
+import { createHttpClient } from './http/client.ts';
+import { ConnectionPool } from './http/connection-pool.ts';
+import { bytesForConnections, containerMemoryLimit, MemoryBudget } from './http/memory-budget.ts';
 import { KubeClient } from './kube/kube-client.ts';
 import { loadKubeConfig } from './kube/kube-config.ts';
 import { Operator } from './operator.ts';
 import { helpText, readOptions } from './options.ts';
 import type { Options } from './options.ts';
-import { createHttpClient } from './ports/http-undici.ts';
 import type { Clock } from './ports/clock.ts';
 import { createClock } from './ports/real-clock.ts';
 import { createRandom } from './ports/real-random.ts';
@@ -42,9 +44,11 @@ async function main(): Promise<void> {
     userAgent: `${manifest.name}/${manifest.version} (${process.platform}/${process.arch})`,
   };
   const metrics = new MetricRegistry();
-  const operator = new Operator({
+  const memoryLimit = options.memoryLimit ?? containerMemoryLimit();
+  const pool = new ConnectionPool(new MemoryBudget(() => bytesForConnections(memoryLimit, operator.size() ?? 0)));
+  const operator: Operator = new Operator({
     client: new KubeClient(connection, createHttpClient, clock, metrics),
-    createHttpClient,
+    createHttpClient: (client) => createHttpClient(client, pool),
     drivers,
     clock,
     random: createRandom(),

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 
 import { z } from 'zod';
 
-import { address, duration, hostAndPort, logLevel, nowhereOr, yesOrNo } from './flag-values.ts';
+import { address, bytes, duration, hostAndPort, logLevel, nowhereOr, yesOrNo } from './flag-values.ts';
 import type { LeaseTimes } from './kube/lease-elector.ts';
 
 /** Characters of the host that an identity keeps, so that with a UUID it fits where identities are written. */
@@ -63,6 +63,11 @@ const flags = {
     help: 'where the status page is served, to everyone who can reach it (default 0: nowhere)',
     schema: nowhereOr(address).default('0'),
   },
+  'memory-limit': {
+    argument: 'QUANTITY',
+    help: "Memory limit that bounds the connections kept open (default: the container's limit, or 512Mi)",
+    schema: bytes.optional(),
+  },
   'log-level': {
     argument: 'LEVEL',
     help: 'debug, info, warn or error (default info)',
@@ -88,6 +93,8 @@ export interface Options {
   readonly metricsAddress: Address | undefined;
   /** Undefined: there is no status page. */
   readonly uiAddress: Address | undefined;
+  /** Bytes. Undefined: the container's limit applies. */
+  readonly memoryLimit: number | undefined;
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error';
   /** Only say what is missing, and end. */
   readonly check: boolean;
@@ -131,6 +138,7 @@ export function readOptions(
     healthAddress: addressOf(checked['health-address']),
     metricsAddress: optionalAddress(checked['metrics-address']),
     uiAddress: optionalAddress(checked['ui-address']),
+    memoryLimit: checked['memory-limit'],
     logLevel: checked['log-level'],
     check: given['check'] === true,
     host: (env['POD_NAME'] || env['HOSTNAME'] || 'raftcluster-operator').slice(0, longestHost),

@@ -99,6 +99,21 @@ test('the process is known by its pod, else by its host, and never by more than 
   expect(host).toHaveLength(200);
 });
 
+test.each([
+  ['512Mi', 512 * 2 ** 20],
+  ['512MiB', 512 * 2 ** 20],
+  ['1.5Gi', 1.5 * 2 ** 30],
+  ['500M', 500e6],
+  ['2gb', 2e9],
+  ['536870912', 2 ** 29],
+])('--memory-limit %s is %d bytes', (text, memoryLimit) => {
+  expect(readOptions(['--memory-limit', text], {})).toMatchObject({ memoryLimit });
+});
+
+test.each(['512', 'lots', '0'])('--memory-limit %s is refused with an example', (text) => {
+  expect(() => readOptions(['--memory-limit', text], {})).toThrow(/^--memory-limit: .*512Mi/);
+});
+
 test('help names every flag and how the environment gives it', () => {
   expect(readOptions(['-h'], {})).toBe('help');
   expect(readOptions(['--help', '--log-level', 'loud'], {})).toBe('help');
@@ -113,6 +128,7 @@ test('help names every flag and how the environment gives it', () => {
     'health-address',
     'metrics-address',
     'ui-address',
+    'memory-limit',
     'log-level',
   ]) {
     expect(helpText()).toContain(`--${flag} `);

@@ -1,7 +1,7 @@
 import { KubeConfig } from '@kubernetes/client-node';
 import type { TlsOptions } from '../ports/http.ts';
-import { proxyFromEnvironment } from '../ports/proxy-from-environment.ts';
-import type { Environment } from '../ports/proxy-from-environment.ts';
+import { proxyFromEnvironment } from '../http/proxy-from-environment.ts';
+import type { Environment } from '../http/proxy-from-environment.ts';
 
 /** Where the API server is and how to be let in. */
 export interface KubeConnection {

@@ -1,6 +1,7 @@
 /**
  * HTTP as the code may know it. One client belongs to one TLS configuration; it opens at most
- * `connections` connections an origin (admin APIs: 1), speaks HTTP/1.1 only, follows no redirect and retries nothing.
+ * `connections` connections an origin (admin APIs: 1), speaks HTTP/1.1 only, follows no redirect and, except for
+ * polls, retries nothing.
  */
 export interface HttpClient {
   /** Sends and reads the whole body. Errors: `HttpError`. Any status is an answer, not an error. */
@@ -20,6 +21,8 @@ export interface HttpRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** `http://10.0.0.7:8000` */
   readonly origin: string;
+  /** The UID of the pod at `origin`. A connection or TLS session is reused only for the same peer and `host` header. */
+  readonly peer?: string;
   /** Path and query, already encoded. */
   readonly path: string;
   /** A `host` is also the name that the server's certificate must be for, in place of the client's `serverName`. */
@@ -64,7 +67,10 @@ export interface HttpClientOptions {
   readonly proxy?: string;
   /** How many connections an origin may have. */
   readonly connections: number;
-  /** Only `send` is used, and an origin is left alone for long after a question or two. */
+  /**
+   * Every GET and POST of this client is a read. Its connections are kept from one poll to the next, and a read is sent
+   * again, once, if the server had closed the kept connection.
+   */
   readonly forPolls?: boolean;
   /** Milliseconds for a TCP and TLS handshake. */
   readonly connectTimeout: number;

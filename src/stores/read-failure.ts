@@ -1,5 +1,5 @@
 import type { ReadFailure, ReadResult } from '../membership/model/evidence.ts';
-import { HttpError, type HttpErrorCode } from '../ports/http-error.ts';
+import { HttpError, type HttpErrorCode, type TlsProblem } from '../ports/http-error.ts';
 import { describeFailure } from './describe-failure.ts';
 import { InvalidAnswer } from './invalid-answer.ts';
 
@@ -11,11 +11,24 @@ export function failed(failure: ReadFailure, message: string): ReadResult & { re
 export function classifyReadError(error: unknown): ReadResult & { readonly kind: 'failed' } {
   if (error instanceof InvalidAnswer) return failed('invalid', error.message);
   if (!(error instanceof HttpError)) return failed('unreachable', describeFailure(error));
-  return failed(failures[error.code], error.code === 'reset' ? `${error.message}${mesh}` : error.message);
+  const advice = error.tlsProblem ? tlsAdvice[error.tlsProblem] : error.code === 'reset' ? resetCauses : undefined;
+  return failed(failures[error.code], advice === undefined ? error.message : `${error.message}. ${advice}`);
 }
 
-/** A pod in a mesh with strict mTLS ends a connection from outside of it without a word. */
-const mesh = ', or a service mesh refuses connections without its mTLS';
+/** A sidecar with strict mTLS closes connections from outside its mesh without a response. */
+const resetCauses = 'The process may have restarted, or a service mesh may require its own mTLS';
+
+const tlsAdvice: Readonly<Record<TlsProblem, string>> = {
+  mayRequireTls: `If the store uses TLS, set spec.admin.scheme to HTTPS. ${resetCauses}`,
+  notTls: 'Set spec.admin.scheme to HTTP',
+  unknownCa: "Set spec.admin.caSecretRef to the CA that signed the store's certificate",
+  wrongServerName: "Set spec.admin.serverName to a name in the store's certificate ({pod} stands for the pod name)",
+  serverCertificateExpired: "Renew the store's certificate",
+  clientCertificateMissing: 'Set spec.admin.clientCertificateSecretRef',
+  clientCertificateRejected:
+    'Set spec.admin.clientCertificateSecretRef to a valid certificate from a CA the store trusts',
+  clientCertificateUnreadable: 'Check tls.crt and tls.key in the Secret of spec.admin.clientCertificateSecretRef',
+};
 
 const failures: Readonly<Record<HttpErrorCode, ReadFailure>> = {
   unresolved: 'unreachable',

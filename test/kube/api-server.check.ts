@@ -13,7 +13,7 @@ import type { StoreEvent } from '../../src/kube/watch/object-store.ts';
 import { Reflector } from '../../src/kube/watch/reflector.ts';
 import { events, leases, pods, type Resource } from '../../src/kube/resource.ts';
 import { StatusWriter } from '../../src/kube/status-writer.ts';
-import { createHttpClient } from '../../src/ports/http-undici.ts';
+import { createHttpClient } from '../../src/http/client.ts';
 import { createClock } from '../../src/ports/real-clock.ts';
 import { createRandom } from '../../src/ports/real-random.ts';
 import { type Bed, startBed } from '../testbed/bed.ts';

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { KubeClient } from '../../src/kube/kube-client.ts';
 import { leases, pods } from '../../src/kube/resource.ts';
 import { StatusWriter } from '../../src/kube/status-writer.ts';
-import { createHttpClient } from '../../src/ports/http-undici.ts';
+import { createHttpClient } from '../../src/http/client.ts';
 import { createClock } from '../../src/ports/real-clock.ts';
 import { FakeApiServer, pod } from './fake-api-server.ts';
 import { fastClock } from './fast-clock.ts';

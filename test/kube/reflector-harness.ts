@@ -5,7 +5,7 @@ import type { StoreEvent } from '../../src/kube/watch/object-store.ts';
 import { Reflector, type ReflectorOptions } from '../../src/kube/watch/reflector.ts';
 import { pods } from '../../src/kube/resource.ts';
 import type { Clock } from '../../src/ports/clock.ts';
-import { createHttpClient } from '../../src/ports/http-undici.ts';
+import { createHttpClient } from '../../src/http/client.ts';
 import { createClock } from '../../src/ports/real-clock.ts';
 import { createRandom } from '../../src/ports/real-random.ts';
 import { eventually } from '../ports/eventually.ts';

@@ -20,7 +20,7 @@ describe('no answer', () => {
     const told = classifyReadError(new HttpError('reset', 'The connection broke'));
     expect(told).toMatchObject({
       failure: 'unreachable',
-      message: expect.stringMatching(/^The .* broke, or .* mTLS$/),
+      message: expect.stringMatching(/^The connection broke\. .* service mesh .* mTLS$/),
     });
   });
 

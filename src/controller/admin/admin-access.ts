@@ -6,7 +6,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { AdminNode, StoreDriver } from '../../stores/driver.ts';
 import type { Credentials } from './credentials.ts';
 import type { CachedPod } from '../observe/projections.ts';
-import { namedClient } from './named-client.ts';
+import { podClient } from './pod-client.ts';
 import { Sessions } from './sessions.ts';
 import type { AdminClients } from './tls-clients.ts';
 
@@ -105,7 +105,7 @@ export class AdminAccess {
     const host = nameOf(pod, this.#admin, port);
     const token = this.#credentials.kind === 'read' ? this.#credentials.token : undefined;
     return {
-      http: host === undefined ? http : namedClient(http, host),
+      http: podClient(http, pod.uid, host),
       origin: `${scheme.toLowerCase()}://${ip.includes(':') ? `[${ip}]` : ip}:${port}`,
       ...(token !== undefined && { token }),
       ...(this.#sessions && { session: this.#sessions.of(pod) }),

@@ -200,7 +200,7 @@ describe('an endpoint', () => {
     const read = access.readNode(addressed('10.0.0.1'), signal);
     const removal = access.removeNode(addressed('10.0.0.1'), signal);
     expect([read.timeout, removal.timeout]).toEqual([3000, 30_000]);
-    expect(read.http).not.toBe(removal.http);
+    expect([read.http, removal.http]).toMatchObject([{ number: 1 }, { number: 2 }]);
     expect(read).not.toHaveProperty('token');
   });
 
@@ -259,8 +259,8 @@ describe('a pod that wants to know its clients', () => {
     const access = await accesses.of(key, cluster({ scheme, ...(serverName !== undefined && { serverName }) }), signal);
     const node = access.readNode(addressed('10.0.0.1'), signal);
     await node.http.send({ method: 'GET', origin: node.origin, path: '/', timeout: 1, maxBytes: 1 });
-    expect(http.sent.map(({ origin, headers }) => [origin, headers?.['host']])).toEqual([
-      [`${scheme.toLowerCase()}://10.0.0.1:8000`, host],
+    expect(http.sent.map(({ origin, headers, peer }) => [origin, headers?.['host'], peer])).toEqual([
+      [`${scheme.toLowerCase()}://10.0.0.1:8000`, host, addressed('10.0.0.1').uid],
     ]);
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { createHttpClient } from '../../../src/ports/http-undici.ts';
+import { createHttpClient } from '../../../src/http/client.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/etcd-driver.ts';
 import { leaksIn } from '../../e2e/harness/leaks.ts';
 import { HttpServer } from '../../ports/http-server.ts';

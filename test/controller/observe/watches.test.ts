@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 
 import { Watches } from '../../../src/controller/observe/watches.ts';
 import { KubeClient } from '../../../src/kube/kube-client.ts';
-import { createHttpClient } from '../../../src/ports/http-undici.ts';
+import { createHttpClient } from '../../../src/http/client.ts';
 import { createClock } from '../../../src/ports/real-clock.ts';
 import { FakeApiServer } from '../../kube/fake-api-server.ts';
 import type { Exchange } from '../../kube/fake-api-server.ts';

@@ -18,7 +18,7 @@ export const strictMesh = scenario('error: a service mesh with strict mTLS', asy
     await raft.conditionIs('QuorumHealthy', {
       status: 'Unknown',
       reason: 'AdminUnreachable',
-      message: /arc-0.*the connection broke.*, or a service mesh refuses connections without its mTLS/,
+      message: /arc-0.*connection closed.*spec\.admin\.scheme.*a service mesh may require its own mTLS/,
     });
     await scene.show('strict mTLS');
 

@@ -28,7 +28,7 @@ export const untrustedTls = scenario('error: TLS not trusted, then its CA from a
   await raft.conditionIs('QuorumHealthy', {
     status: 'Unknown',
     reason: 'AdminUnreachable',
-    message: /TLS failed: check scheme, CA, server name and client certificate/,
+    message: /signed by an unknown CA.*Set spec\.admin\.caSecretRef/,
   });
   await raft.expectEvents('AdminUnreachable');
   await scene.show('not trusted');

@@ -12,7 +12,7 @@ import { Flight } from './flight.ts';
 import type { Network } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
 
-/** Milliseconds that an idle connection is kept, as in production (`http-undici.ts`). */
+/** Milliseconds that an idle connection is kept, as for the API server in production (`src/http/agent.ts`). */
 const keepAlive = 10_000;
 
 /** The connections to one origin. */

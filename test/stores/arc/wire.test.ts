@@ -2,7 +2,7 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createTcpServer, type Server as NetServer } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { afterEach, describe, expect, test } from '@jest/globals';
-import { createHttpClient } from '../../../src/ports/http-undici.ts';
+import { createHttpClient } from '../../../src/http/client.ts';
 import type { HttpClient } from '../../../src/ports/http.ts';
 import { createArcDriver } from '../../../src/stores/arc/arc-driver.ts';
 import type { AdminNode } from '../../../src/stores/driver.ts';

@@ -1,6 +1,6 @@
 import type { TLSSocket } from 'node:tls';
 import { afterEach, describe, expect, test } from '@jest/globals';
-import { createHttpClient } from '../../../../src/ports/http-undici.ts';
+import { createHttpClient } from '../../../../src/http/client.ts';
 import type { TlsOptions } from '../../../../src/ports/http.ts';
 import { createArcDriver } from '../../../../src/stores/arc/arc-driver.ts';
 import type { AdminNode } from '../../../../src/stores/driver.ts';

@@ -1,5 +1,5 @@
 import type { ReadResult, View } from '../../../../src/membership/model/evidence.ts';
-import { createHttpClient } from '../../../../src/ports/http-undici.ts';
+import { createHttpClient } from '../../../../src/http/client.ts';
 import type { HttpAnswer, TlsOptions } from '../../../../src/ports/http.ts';
 import type { AdminNode } from '../../../../src/stores/driver.ts';
 import { createEtcdDriver } from '../../../../src/stores/etcd/etcd-driver.ts';

@@ -2,9 +2,9 @@ import { inspect } from 'node:util';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 
 import type { HttpClient, HttpRequest } from '../../src/ports/http.ts';
-import { createHttpClient } from '../../src/ports/http-undici.ts';
-import { HttpServer } from './http-server.ts';
-import { selfSigned } from './self-signed.ts';
+import { createHttpClient } from '../../src/http/client.ts';
+import { HttpServer } from '../ports/http-server.ts';
+import { selfSigned } from '../ports/self-signed.ts';
 import { TestProxy } from './test-proxy.ts';
 
 const serving = selfSigned();

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { proxyFromEnvironment } from '../../src/ports/proxy-from-environment.ts';
+import { proxyFromEnvironment } from '../../src/http/proxy-from-environment.ts';
 
 const proxy = 'http://proxy.example:3128';
 

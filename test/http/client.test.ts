@@ -3,10 +3,10 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { inspect } from 'node:util';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import type { HttpClient, HttpRequest } from '../../src/ports/http.ts';
-import { createHttpClient } from '../../src/ports/http-undici.ts';
-import { eventually } from './eventually.ts';
-import { HttpServer } from './http-server.ts';
-import { certificate, selfSigned } from './self-signed.ts';
+import { createHttpClient } from '../../src/http/client.ts';
+import { eventually } from '../ports/eventually.ts';
+import { HttpServer } from '../ports/http-server.ts';
+import { certificate, selfSigned } from '../ports/self-signed.ts';
 
 let server: HttpServer;
 let client: HttpClient;
@@ -128,7 +128,7 @@ describe.each([
     const sent = request({ method: 'POST', headers: { authorization: 'Bearer secret' }, body: 'secret' });
     const error: unknown = await client.send(sent).catch((thrown: unknown) => thrown);
     expect(inspect(error, { depth: 9 })).not.toContain('secret');
-    expect(String(error)).toContain(`POST ${server.origin}: the connection broke`);
+    expect(String(error)).toContain(`POST ${server.origin}: connection closed`);
   });
 
   test('fails with protocol for a header that cannot be sent, without its value', async () => {

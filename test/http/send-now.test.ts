@@ -1,10 +1,10 @@
 import { Worker } from 'node:worker_threads';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import type { HttpClient, HttpRequest } from '../../src/ports/http.ts';
-import { createHttpClient } from '../../src/ports/http-undici.ts';
-import { eventually } from './eventually.ts';
-import { HttpServer } from './http-server.ts';
-import { selfSigned } from './self-signed.ts';
+import { createHttpClient } from '../../src/http/client.ts';
+import { eventually } from '../ports/eventually.ts';
+import { HttpServer } from '../ports/http-server.ts';
+import { selfSigned } from '../ports/self-signed.ts';
 
 let server: HttpServer;
 let client: HttpClient;
@@ -16,7 +16,6 @@ function request({ origin = server.origin, ...given }: Partial<HttpRequest> = {}
 const warm = (): Promise<unknown> => client.send(request({ method: 'GET', path: '/warm' }));
 const reached = (): readonly string[] => server.received.map(({ url }) => url);
 
-/** By plain HTTP a client of ours sends it, by TLS undici. */
 describe.each(['http', 'https'])('over %s', (scheme) => {
   beforeEach(async () => {
     server = await HttpServer.start(scheme === 'https' ? selfSigned() : undefined);

@@ -1,10 +1,9 @@
 import type { TLSSocket } from 'node:tls';
 import { afterEach, expect, test } from '@jest/globals';
 import type { HttpClient, HttpRequest, TlsOptions } from '../../src/ports/http.ts';
-import { createHttpClient } from '../../src/ports/http-undici.ts';
-import { eventually } from './eventually.ts';
-import { HttpServer } from './http-server.ts';
-import { type Certificate, certificate, selfSigned } from './self-signed.ts';
+import { createHttpClient } from '../../src/http/client.ts';
+import { HttpServer } from '../ports/http-server.ts';
+import { type Certificate, certificate, selfSigned } from '../ports/self-signed.ts';
 
 const root = selfSigned({ commonName: 'root' });
 const intermediate = certificate({ commonName: 'intermediate', issuer: root });
@@ -54,15 +53,6 @@ test('the client’s certificate is shown to a server that wants one', async () 
   const { key, cert } = certificate({ commonName: 'operator', issuer: root });
   const answer = await clientWith({ ca: intermediate.cert, key, cert }).send(to(started));
   expect(Buffer.from(answer.body).toString()).toBe('operator');
-});
-
-test('the connection of a poll is closed soon, though the server offers to keep it for a minute', async () => {
-  const client = createHttpClient({ connections: 1, connectTimeout: 5_000, forPolls: true, tls: { ca: root.cert } });
-  cleanups.push(async () => client.close());
-  const started = await serve(certificate({ issuer: root }));
-  const { headers } = await client.send(to(started));
-  expect(headers['keep-alive']).toBe('timeout=60');
-  await eventually('the connection is closed', () => started.sockets.size === 0);
 });
 
 test.each([

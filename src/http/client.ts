@@ -1,0 +1,161 @@
+import type { Dispatcher } from 'undici';
+import { AbortWatch } from '../ports/abort-watch.ts';
+import { HttpError } from '../ports/http-error.ts';
+import type { HttpAnswer, HttpClient, HttpClientOptions, HttpRequest, HttpStream, NotSent } from '../ports/http.ts';
+import { createClock } from '../ports/real-clock.ts';
+import { createAgent } from './agent.ts';
+import { ConnectionPool } from './connection-pool.ts';
+import { Connector } from './connector.ts';
+import { failure, toHttpError } from './errors.ts';
+import { Exchange, firstValues, toDispatchOptions } from './exchange.ts';
+
+/** The `HttpClient` of production, on undici. Clients that share a `pool` share its memory budget. */
+export function createHttpClient(options: HttpClientOptions, pool = new ConnectionPool()): HttpClient {
+  return new UndiciClient(options, pool);
+}
+
+const clock = createClock();
+
+class UndiciClient implements HttpClient {
+  readonly #connector: Connector;
+  /** Serves a client with one direct connection per origin, which is how pods are queried. */
+  readonly #pool: ConnectionPool | undefined;
+  /** Serves every other client, and all streams. */
+  #agent: Dispatcher | undefined;
+  #isClosed = false;
+
+  constructor(options: HttpClientOptions, pool: ConnectionPool) {
+    this.#connector = new Connector(options);
+    this.#pool = options.connections === 1 && options.proxy === undefined ? pool : undefined;
+  }
+
+  async send(request: HttpRequest): Promise<HttpAnswer> {
+    this.#checkUsable(request);
+    if (!this.#pool) return this.#run(new Exchange(request), this.#sharedAgent(), request.timeout);
+    const connection = this.#pool.connectionFor(this.#connector, request);
+    const isReplayable = connection.socket !== undefined && this.#isReadOnly(request);
+    const deadline = clock.now().monotonic + request.timeout;
+    const exchange = new Exchange(request);
+    connection.acquire();
+    try {
+      return await this.#run(exchange, connection, request.timeout);
+    } catch (error) {
+      // A server may close an idle connection while a poll is on its way. That says nothing about its health.
+      const wasStale = isReplayable && !exchange.hasResponse && error instanceof HttpError && error.code === 'reset';
+      if (!wasStale) throw error;
+      return await this.#run(new Exchange(request), connection, deadline - clock.now().monotonic);
+    } finally {
+      connection.release();
+    }
+  }
+
+  async sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpAnswer | NotSent> {
+    if (!this.#pool) throw new TypeError('sendNow needs a client with one direct connection per origin');
+    const connection = this.#pool.find(this.#connector, request);
+    const socket = connection?.socket;
+    if (!connection?.isIdle || !socket) return { notSent: 'noOpenConnection' };
+    // undici waits one turn of the event loop before it reuses a socket (GHSA-35p6-xmwp-9g52), and reconnects if the
+    // socket closes meanwhile. So the socket and the gate are checked in the turn of the write.
+    let notSent: NotSent['notSent'] = 'noOpenConnection';
+    const exchange = new Exchange(request, () => {
+      if (connection.socket !== socket) return false;
+      if (mayStillSend()) return true;
+      notSent = 'tooLate';
+      return false;
+    });
+    connection.acquire();
+    try {
+      return await this.#run(exchange, connection, request.timeout);
+    } catch (error) {
+      if (exchange.isWritten || request.signal?.aborted === true) throw error;
+      return { notSent };
+    } finally {
+      connection.release();
+    }
+  }
+
+  async stream(request: HttpRequest): Promise<HttpStream> {
+    this.#checkUsable(request);
+    const { statusCode, headers, body } = await this.#openStream(request);
+    // A reader gets the error from the iterator. Without a reader it must not end the process.
+    body.on('error', () => {});
+    const stop = (): void => void body.destroy(request.signal?.reason);
+    if (request.signal?.aborted === true) stop();
+    const watch = new AbortWatch(request.signal, stop);
+    body.once('close', () => watch.end());
+    return { status: statusCode, headers: firstValues(headers), body: chunksOf(body, this.#described(request)) };
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#pool?.closeAll(this.#connector);
+    await this.#agent?.destroy();
+  }
+
+  #checkUsable(request: HttpRequest): void {
+    if (request.signal?.aborted === true) throw failure('aborted', this.#described(request));
+    if (this.#isClosed) throw failure('closed', this.#described(request));
+  }
+
+  #isReadOnly({ method }: HttpRequest): boolean {
+    return this.#connector.options.forPolls === true && (method === 'GET' || method === 'POST');
+  }
+
+  #sharedAgent(): Dispatcher {
+    return (this.#agent ??= createAgent(this.#connector));
+  }
+
+  async #run(exchange: Exchange, dispatcher: Pick<Dispatcher, 'dispatch'>, timeout: number): Promise<HttpAnswer> {
+    const { request } = exchange;
+    const timer = clock.after(timeout, () => exchange.fail(new DOMException('Deadline exceeded', 'TimeoutError')));
+    const watch = new AbortWatch(request.signal, () => exchange.fail(request.signal?.reason));
+    try {
+      request.signal?.throwIfAborted();
+      dispatcher.dispatch(toDispatchOptions(request), exchange);
+      return await exchange.response;
+    } catch (error) {
+      throw toHttpError(error, this.#described(request), exchange.isWritten);
+    } finally {
+      timer.cancel();
+      watch.end();
+    }
+  }
+
+  async #openStream(request: HttpRequest): Promise<Dispatcher.ResponseData> {
+    const deadline = clock.deadline(request.timeout, request.signal);
+    const { signal } = deadline;
+    // undici ignores the signal while a request waits for a connection.
+    const aborted = Promise.withResolvers<never>();
+    const watch = new AbortWatch(signal, () => aborted.reject(signal.reason));
+    try {
+      const response = this.#sharedAgent().request({ ...toDispatchOptions(request), signal });
+      return await Promise.race([response, aborted.promise]);
+    } catch (error) {
+      throw toHttpError(error, this.#described(request), false);
+    } finally {
+      watch.end();
+      deadline.done();
+    }
+  }
+
+  /** The request as error messages name it: with its proxy, but without the proxy's password. */
+  #described(request: HttpRequest): HttpRequest {
+    const { proxy } = this.#connector.options;
+    if (proxy === undefined) return request;
+    const { protocol, host } = new URL(proxy);
+    return { ...request, origin: `${request.origin} through the proxy ${protocol}//${host}` };
+  }
+}
+
+async function* chunksOf(body: AsyncIterable<Uint8Array>, request: HttpRequest): AsyncGenerator<Uint8Array, void> {
+  let size = 0;
+  try {
+    for await (const chunk of body) {
+      size += chunk.length;
+      if (size > request.maxBytes) throw failure('tooLarge', request, undefined, `more than ${request.maxBytes} bytes`);
+      yield chunk;
+    }
+  } catch (error) {
+    throw toHttpError(error, request, true);
+  }
+}

@@ -1,0 +1,74 @@
+import { createSecureContext, type SecureContext } from 'node:tls';
+import { buildConnector, type ProxyAgent } from 'undici';
+import type { HttpClientOptions, TlsOptions } from '../ports/http.ts';
+
+/** Milliseconds of silence before TCP keep-alive probes begin. Ten lost probes, 1 s apart, close the socket. */
+const probeAfter = 30_000;
+
+/** Opens the sockets of one client, all with the same CA and client certificate. */
+export class Connector {
+  readonly options: HttpClientOptions;
+  #plain: buildConnector.connector | undefined;
+  /** Parsed certificates take about 50 kB, so only open sockets keep them alive. */
+  #context: WeakRef<SecureContext> | undefined;
+
+  constructor(options: HttpClientOptions) {
+    this.options = options;
+  }
+
+  /** Resumes `session` if the server agrees. A resumed session skips certificate checks: pass only this server's own. */
+  connect(to: buildConnector.Options, callback: buildConnector.Callback, session?: Buffer): void {
+    if (to.protocol !== 'https:') return (this.#plain ??= buildConnector(this.#socketOptions()))(to, callback);
+    const { serverName, insecureSkipVerify } = this.options.tls ?? {};
+    const connect = buildConnector({
+      ...this.#socketOptions(),
+      ...defined({ servername: serverName, session }),
+      rejectUnauthorized: insecureSkipVerify !== true,
+      secureContext: this.#secureContext(),
+      // undici's cache is keyed by server name alone.
+      maxCachedSessions: 0,
+    });
+    connect(to, (...result) => {
+      result[1]?.on('error', closeOnAlert);
+      callback(...result);
+    });
+  }
+
+  /** As in Go, the CA also verifies the proxy. The client certificate is for the server alone. */
+  proxyOptions(): Pick<ProxyAgent.Options, 'requestTls' | 'proxyTls'> {
+    const { tls = {} } = this.options;
+    const { cert, key, serverName, insecureSkipVerify } = tls;
+    const proxyTls = { ...this.#socketOptions(), ...trust(tls), rejectUnauthorized: insecureSkipVerify !== true };
+    return { proxyTls, requestTls: { ...proxyTls, ...defined({ cert, key, servername: serverName }) } };
+  }
+
+  #socketOptions(): buildConnector.BuildOptions {
+    // undici has no ping timeout for HTTP/2: one black-holed connection would fail every later request.
+    return { allowH2: false, timeout: this.options.connectTimeout, keepAlive: true, keepAliveInitialDelay: probeAfter };
+  }
+
+  #secureContext(): SecureContext {
+    const { tls = {} } = this.options;
+    const context =
+      this.#context?.deref() ?? createSecureContext({ ...trust(tls), ...defined({ cert: tls.cert, key: tls.key }) });
+    this.#context = new WeakRef(context);
+    return context;
+  }
+}
+
+/**
+ * A TLS 1.3 server rejects a client certificate after the handshake, with an alert. Node.js leaves the socket open, and
+ * undici would then report only the close that follows.
+ */
+function closeOnAlert(this: { destroy(): void }, error: NodeJS.ErrnoException): void {
+  if (error.code?.includes('_ALERT_') === true) this.destroy();
+}
+
+/** As in Go, every certificate in `ca` is trusted, including an intermediate without its issuer. */
+function trust({ ca }: TlsOptions): object {
+  return ca === undefined ? {} : { ca, allowPartialTrustChain: true };
+}
+
+function defined(options: object): object {
+  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+}

@@ -1,0 +1,121 @@
+import { HttpError, type HttpErrorCode, type TlsProblem } from '../ports/http-error.ts';
+import type { HttpRequest } from '../ports/http.ts';
+
+/**
+ * Converts whatever a request threw into an `HttpError`. Only this file knows the codes of Node.js, OpenSSL and undici.
+ * `written` says whether the request was handed to a socket.
+ */
+export function toHttpError(thrown: unknown, request: HttpRequest, written: boolean): HttpError {
+  if (thrown instanceof HttpError) return thrown;
+  if (request.signal?.aborted === true) return failure('aborted', request, thrown);
+  const codes = codesOf(thrown);
+  const known = codes.map((each) => classify(each, written)).find((each) => each !== undefined);
+  const code = known ?? (isUnreadableCertificate(thrown) ? 'tls' : written ? 'reset' : 'protocol');
+  return failure(code, request, thrown, codes[0]);
+}
+
+function classify(code: string, written: boolean): HttpErrorCode | undefined {
+  const known = always[code] ?? (written ? undefined : beforeWriting[code]);
+  if (known !== undefined) return known;
+  if (/^HPE_|^UND_ERR_(INVALID_ARG|HEADERS_OVERFLOW|RE[QS]_CONTENT_LENGTH)/.test(code)) return 'protocol';
+  // A TLS 1.3 server verifies the client certificate after the client has written its request.
+  if (tlsProblemOf(code)?.startsWith('clientCertificate') === true) return 'tls';
+  if (!written && (tlsProblemOf(code) !== undefined || /^(ERR_TLS|ERR_SSL|ERR_OSSL|CERT_)/.test(code))) return 'tls';
+  return undefined;
+}
+
+const always: Readonly<Record<string, HttpErrorCode>> = {
+  TimeoutError: 'timeout',
+  HTTPParserError: 'protocol',
+  UND_ERR_CONNECT_TIMEOUT: 'timeout',
+  UND_ERR_HEADERS_TIMEOUT: 'timeout',
+  UND_ERR_BODY_TIMEOUT: 'timeout',
+  UND_ERR_DESTROYED: 'closed',
+  UND_ERR_CLOSED: 'closed',
+  UND_ERR_SOCKET: 'reset',
+  ECONNRESET: 'reset',
+  EPIPE: 'reset',
+};
+
+const beforeWriting: Readonly<Record<string, HttpErrorCode>> = {
+  ENOTFOUND: 'unresolved',
+  EAI_AGAIN: 'unresolved',
+  ECONNREFUSED: 'refused',
+  EHOSTUNREACH: 'refused',
+  ENETUNREACH: 'refused',
+  EADDRNOTAVAIL: 'refused',
+  ETIMEDOUT: 'timeout',
+  EPROTO: 'tls',
+};
+
+/** The codes of an error, then of the errors that it wraps: several addresses of one name fail as an `AggregateError`. */
+function codesOf(thrown: unknown): string[] {
+  const code = field(thrown, 'code');
+  const own = typeof code === 'string' ? code : field(thrown, 'name');
+  const errors = field(thrown, 'errors');
+  const wrapped = Array.isArray(errors) ? errors.flatMap(codesOf) : [];
+  return typeof own === 'string' ? [own, ...wrapped] : wrapped;
+}
+
+/** What Node says of a client certificate or a CA that is no PEM has no code. */
+function isUnreadableCertificate(thrown: unknown): boolean {
+  return String(field(thrown, 'message')).startsWith('SSL_CTX_');
+}
+
+type Diagnosis = Exclude<TlsProblem, 'mayRequireTls'>;
+
+const tlsProblems: readonly (readonly [codes: RegExp, problem: Diagnosis])[] = [
+  [/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/, 'notTls'],
+  [/^(UNABLE_TO_|DEPTH_ZERO|SELF_SIGNED|CERT_UNTRUSTED|CERT_SIGNATURE_FAILURE)/, 'unknownCa'],
+  [/^(ERR_TLS_CERT_ALTNAME_INVALID|HOSTNAME_MISMATCH)/, 'wrongServerName'],
+  [/^(CERT_HAS_EXPIRED|CERT_NOT_YET_VALID)/, 'serverCertificateExpired'],
+  [/CERTIFICATE_REQUIRED/, 'clientCertificateMissing'],
+  // A TLS 1.2 server reports a missing client certificate as a handshake failure.
+  [/ALERT_(BAD_CERTIFICATE|CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED|HANDSHAKE_FAILURE)/, 'clientCertificateRejected'],
+  [/^ERR_OSSL_(PEM|X509|ASN1|UNSUPPORTED)/, 'clientCertificateUnreadable'],
+];
+
+function tlsProblemOf(code: string): Diagnosis | undefined {
+  return tlsProblems.find(([codes]) => codes.test(code))?.[1];
+}
+
+const descriptions: Readonly<Record<HttpErrorCode | Diagnosis, string>> = {
+  unresolved: 'host name not found. Check the name and DNS',
+  refused: 'cannot connect. Check the address and port, and that the process is running',
+  timeout: 'request timed out. Check that the process responds and that no network policy drops packets',
+  reset: 'connection closed before the response was complete',
+  tooLarge: 'response too large. Check that the address and port belong to the expected server',
+  protocol: 'not a valid HTTP/1.1 exchange. Check the scheme and port',
+  aborted: 'request cancelled',
+  closed: 'client shut down',
+  tls: 'TLS failed. Check the scheme, CA, server name and client certificate',
+  notTls: 'TLS failed: the server does not use TLS on this port',
+  unknownCa: 'TLS failed: the server certificate is signed by an unknown CA',
+  wrongServerName: 'TLS failed: the server certificate is issued for another name',
+  serverCertificateExpired: 'TLS failed: the server certificate or its CA has expired or is not valid yet',
+  clientCertificateMissing: 'TLS failed: the server requires a client certificate',
+  clientCertificateRejected:
+    'TLS failed: the server rejected the handshake, probably because the client certificate is missing or invalid',
+  clientCertificateUnreadable: 'TLS failed: the client certificate and key are not a matching PEM pair',
+};
+
+/** Creates an error whose message is safe for logs and status: method, origin, description and a bare code. */
+export function failure(code: HttpErrorCode, request: HttpRequest, cause?: unknown, detail = 'Error'): HttpError {
+  const problem = code === 'tls' ? tlsProblemOf(detail) : undefined;
+  const suffix = detail === 'Error' ? '' : ` (${detail})`;
+  const message = `${request.method} ${request.origin}: ${descriptions[problem ?? code]}${suffix}`;
+  const isPlainReset = code === 'reset' && request.origin.startsWith('http:');
+  return new HttpError(code, message, withoutData(cause), isPlainReset ? 'mayRequireTls' : problem);
+}
+
+/** undici's parser error carries the bytes that it could not parse: what a server sent must not reach a log by way of `cause`. */
+function withoutData(cause: unknown): unknown {
+  return field(cause, 'data') === undefined
+    ? cause
+    : new Error('The data is withheld', { cause: field(cause, 'code') });
+}
+
+/** Not `instanceof Error`: errors of Node's own modules come from another realm under Jest. */
+function field(thrown: unknown, name: string): unknown {
+  return typeof thrown === 'object' && thrown !== null ? Reflect.get(thrown, name) : undefined;
+}

@@ -1,0 +1,79 @@
+import { totalmem } from 'node:os';
+
+const [KiB, MiB] = [2 ** 10, 2 ** 20];
+
+/** Resident bytes, rounded up from `make bench-scale` (docs/performance.md). */
+const costs = {
+  process: 100 * MiB,
+  raftCluster: 16 * KiB,
+  tlsSocket: 64 * KiB,
+  plainSocket: 8 * KiB,
+  /** In addition to the session's own bytes. */
+  session: 1 * KiB,
+} as const;
+
+/** The share of the memory limit that is planned for. The rest absorbs bursts and garbage. */
+const plannedShare = 0.85;
+/** Enough for a dozen RaftClusters under any limit. */
+const smallestBudget = 4 * MiB;
+/** A plain connection is cheap to reopen, so more of them are not worth their memory. */
+const mostPlainSockets = 5000;
+/** The limit of the manifests, assumed where the process has none. */
+const defaultLimit = 512 * MiB;
+
+/** The cgroup's memory limit in bytes. Node.js reports "no limit" as 0 or as a huge number. */
+export function containerMemoryLimit(reported = process.constrainedMemory()): number | undefined {
+  return reported > 0 && reported <= totalmem() ? reported : undefined;
+}
+
+/** Bytes for idle sockets and TLS sessions: what the memory limit leaves after the operator's other needs. */
+export function bytesForConnections(memoryLimit: number | undefined, raftClusters: number): number {
+  const left = plannedShare * (memoryLimit ?? defaultLimit) - costs.process - raftClusters * costs.raftCluster;
+  return Math.max(left, smallestBudget);
+}
+
+/**
+ * Decides which idle sockets and TLS sessions are kept. The first to ask keep their place: polls visit pods in a cycle,
+ * so evicting the least recently used socket would close each one just before its next use.
+ */
+export class MemoryBudget {
+  readonly #limit: () => number;
+  #socketBytes = 0;
+  #sessionBytes = 0;
+  #plainSockets = 0;
+
+  /** `limit` returns bytes and may change. Sockets over the limit close after their next request. */
+  constructor(limit: () => number) {
+    this.#limit = limit;
+  }
+
+  reserveSocket(origin: string, when: 'always' | 'ifItFits'): boolean {
+    const isPlain = origin.startsWith('http:');
+    const cost = isPlain ? costs.plainSocket : costs.tlsSocket;
+    const fits =
+      this.#socketBytes + this.#sessionBytes + cost <= this.#limit() &&
+      !(isPlain && this.#plainSockets >= mostPlainSockets);
+    if (!fits && when === 'ifItFits') return false;
+    this.#socketBytes += cost;
+    if (isPlain) this.#plainSockets++;
+    return true;
+  }
+
+  releaseSocket(origin: string): void {
+    const isPlain = origin.startsWith('http:');
+    this.#socketBytes -= isPlain ? costs.plainSocket : costs.tlsSocket;
+    if (isPlain) this.#plainSockets--;
+  }
+
+  /** Sessions displace sockets, because they save more CPU per byte. */
+  reserveSession(session: Uint8Array): boolean {
+    const cost = session.length + costs.session;
+    if (this.#sessionBytes + cost > this.#limit()) return false;
+    this.#sessionBytes += cost;
+    return true;
+  }
+
+  releaseSession(session: Uint8Array): void {
+    this.#sessionBytes -= session.length + costs.session;
+  }
+}
