@@ -74,7 +74,10 @@ export class Asker {
     const leader = this.#claimedLeader(question, round);
     if (!leader) return round.readings;
     const askedAt = this.#clock.now().monotonic;
-    const result = await access.driver.read({ ...access.removeNode(leader, signal), timeout: leaderTimeout }, true);
+    // A slow leader gets the time it needs, so that it is reported as slow and not as unreachable.
+    const usual = round.readings.findLast(({ pod }) => pod === leader.name);
+    const timeout = Math.max(leaderTimeout, usual ? 1.5 * (usual.answeredAt - usual.askedAt) : 0);
+    const result = await access.driver.read({ ...access.removeNode(leader, signal), timeout }, true);
     return [
       ...round.readings,
       { pod: leader.name, podUid: leader.uid, askedAt, answeredAt: this.#clock.now().monotonic, result },

@@ -9,6 +9,7 @@ import { labelIn, speakerOf } from '../model/names.ts';
 import { lostHistory } from './lost-history.ts';
 import { leaderless, problem, whyUnknown } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
+import { slowStore } from './slow-store.ts';
 
 /** What is known of the cluster as a whole (clauses `leader` and `agreement`, removal rule §3, and §5 for what is not). */
 export type ClusterState = Led | NotLed;
@@ -17,7 +18,7 @@ export type ClusterState = Led | NotLed;
 interface Led {
   readonly leader: CountedView;
   readonly problem: undefined;
-  /** Why its configuration cannot be relied on yet; undefined: it is `committed`. */
+  /** Why no action may rest on these reads: the configuration is not `committed`, or the store is too slow. */
   readonly disagreement: Problem | undefined;
   /** The proof that its configuration is committed, while nobody contradicts. */
   readonly committed: CommitProof | undefined;
@@ -66,7 +67,8 @@ export function clusterState(
   // 5. It leads the history that was known, or nobody is left who could hold that.
   const other = lostHistory(facts, settings, judgement, leader);
   if (other) return without(other, 'Unknown', admitting);
-  return { leader, problem: undefined, disagreement, committed, admitting, quorumHealthy: 'True' };
+  const doubt = disagreement ?? slowStore(facts.readings);
+  return { leader, problem: undefined, disagreement: doubt, committed, admitting, quorumHealthy: 'True' };
 }
 
 /** By a quorum of live voters, itself included. */
@@ -138,6 +140,9 @@ function unusableClaim(claim: CountedView, { strangers, former }: Judgement): Pr
 }
 
 function notFollowed(facts: Facts, settings: Settings, judgement: Judgement, leader: CountedView): Problem {
+  // Slow responses are too old to show a live voter by the time the last one arrives.
+  const slow = slowStore(facts.readings);
+  if (slow) return slow;
   const { voters, liveVoters, quorum, dissents, configuration } = judgement;
   const dissenting = voters.filter((id) => dissents.get(id) !== undefined).map((id) => labelIn(configuration, id));
   const counts = `${speakerOf(leader.view)} claims to lead, but only ${liveVoters.length} of ${voters.length} voters are seen to follow it (quorum ${quorum})`;
