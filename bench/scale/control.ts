@@ -80,6 +80,8 @@ export interface StoreFigures {
   /** Removals that were sent while another one was under way in the same cluster. */
   readonly overlaps: number;
   readonly removed: number;
+  /** Connections accepted so far. */
+  readonly connections: number;
 }
 
 /** The fake store: who dies, and what was removed. */

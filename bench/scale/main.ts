@@ -1,7 +1,7 @@
 /**
- * This operator beside one in Go, with 1,000 and 10,000 RaftClusters of five (Linux):
+ * Measures this operator beside one in Go, with RaftClusters of five voters (Linux):
  *   node bench/scale/main.ts [rounds] [RaftClusters…]
- * WITH=ours,go-lean,go names who takes part, BUNDLE another build of this operator.
+ * STORE=etcd-tls,arc-http selects the stores, WITH=ours,go-lean,go the operators, BUNDLE another build of this one.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,9 +15,11 @@ import { playLane } from './play-lane.ts';
 import type { Lane } from './play-lane.ts';
 import { prepare } from './objects/prepared.ts';
 import { printFigures } from './report.ts';
+import { stores, toStore } from './stores.ts';
 
 const [rounds = 1, ...asked] = process.argv.slice(2).map(Number);
-const sizes = asked.length > 0 ? asked : [1000, 10_000];
+const sizes = asked.length > 0 ? asked : [1000];
+const selected = process.env['STORE']?.split(',').map(toStore) ?? stores;
 const named = (process.env['WITH'] ?? 'ours,go-lean').split(',');
 const who = contestants.filter((contestant) => named.includes(contestant));
 const bundle = process.env['BUNDLE'] ?? 'dist/operator.js';
@@ -28,17 +30,19 @@ const clear = (): void => rmSync(folder, { recursive: true, force: true });
 const lifetime = new Lifetime(async () => clear(), clear);
 try {
   const { peer, frames } = await buildPeer(say);
-  for (const clusters of sizes) {
-    const data = prepare(folder, clusters, frames);
-    const lanes = new Map<Contestant, Lane[]>(who.map((contestant) => [contestant, []]));
-    for (let round = 1; round <= rounds; round++)
-      for (const [contestant, found] of lanes) {
-        say(`${clusters} RaftClusters, round ${round} of ${rounds}: ${contestant}`);
-        const program = contestant === 'ours' ? bundle : peer;
-        found.push(await playLane([contestant, program, String(clusters), data, frames]));
-      }
-    printFigures(clusters, lanes);
-  }
+  for (const clusters of sizes)
+    for (const store of selected) {
+      const run = `${clusters} RaftClusters, ${store}`;
+      const data = prepare(folder, clusters, frames);
+      const lanes = new Map<Contestant, Lane[]>(who.map((contestant) => [contestant, []]));
+      for (let round = 1; round <= rounds; round++)
+        for (const [contestant, found] of lanes) {
+          say(`${run}, round ${round} of ${rounds}: ${contestant}`);
+          const program = contestant === 'ours' ? bundle : peer;
+          found.push(await playLane([contestant, program, store, String(clusters), data, frames]));
+        }
+      printFigures(run, lanes);
+    }
 } finally {
   await lifetime.end();
 }

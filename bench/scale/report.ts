@@ -6,16 +6,17 @@ import type { Lane } from './play-lane.ts';
 const rows: readonly (readonly [title: string, of: (lane: Lane) => number, unit: string])[] = [
   ['start until all are looked at', figure('start'), 's'],
   ['at rest: processor time a minute', figure('processor'), 's'],
-  ['at rest: members asked a minute', figure('asked'), ''],
+  ['at rest: requests to the store a minute', figure('requests'), ''],
+  ['at rest: new connections a minute', figure('connections'), ''],
   ['longest that a member was not asked', figure('pause'), 's'],
   ['at rest: memory (RSS)', figure('memory'), 'MB'],
   ['memory at most until then', figure('peak'), 'MB'],
   ['slowest /livez', figure('livez'), 'ms'],
   ['/metrics', figure('scrape'), 'ms'],
   ['slowest /livez meanwhile', figure('livezScraped'), 'ms'],
-  ['due to DELETE, median', ({ late }) => median(late), 'ms'],
+  ['due to removal, median', ({ late }) => median(late), 'ms'],
   [
-    'due to DELETE, 99 of 100 within',
+    'due to removal, 99 of 100 within',
     ({ late }) => late.toSorted((a, b) => a - b)[Math.floor(late.length * 0.99)] ?? Number.NaN,
     'ms',
   ],
@@ -32,6 +33,7 @@ const rows: readonly (readonly [title: string, of: (lane: Lane) => number, unit:
   ['a removal: writes of the status', figure('writesEach'), ''],
   ['events of removals lost', figure('untold'), ''],
   ['memory at most, with the removals', figure('highest'), 'MB'],
+  ['load average of the machine, 5 minutes', figure('load'), ''],
 ];
 
 function figure(name: string): (lane: Lane) => number {
@@ -39,9 +41,9 @@ function figure(name: string): (lane: Lane) => number {
 }
 
 /** Medians, with the lowest and the highest where there were several rounds; the ratio is to the first peer. */
-export function printFigures(clusters: number, lanes: ReadonlyMap<Contestant, readonly Lane[]>): void {
+export function printFigures(run: string, lanes: ReadonlyMap<Contestant, readonly Lane[]>): void {
   const [ours = [], peer] = lanes.values();
-  const title = `${clusters} RaftClusters: ${[...lanes.keys()].join(' | ')}`;
+  const title = `${run}: ${[...lanes.keys()].join(' | ')}`;
   printTable(
     title,
     rows.map(([name, of, unit]) => {

@@ -3,7 +3,7 @@ import { GCProfiler } from 'node:v8';
 import { expect, test } from '@jest/globals';
 
 import { ClusterState } from '../../bench/scale/store/state.ts';
-import { view } from '../../bench/scale/store/view.ts';
+import { view } from '../../bench/scale/store/arc-view.ts';
 import { createArcDriver } from '../../src/stores/arc/arc-driver.ts';
 import { World } from './fakes/world.ts';
 

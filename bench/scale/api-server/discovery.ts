@@ -32,7 +32,13 @@ export const discovery: ReadonlyMap<string, object> = new Map([
       groups: Object.entries(groups).map(([name, version]) => group(name, version)),
     },
   ],
-  ['/api/v1', resources('v1', [{ name: 'pods', kind: 'Pod' }])],
+  [
+    '/api/v1',
+    resources('v1', [
+      { name: 'pods', kind: 'Pod' },
+      { name: 'secrets', kind: 'Secret' },
+    ]),
+  ],
   ['/apis/apps/v1', resources('apps/v1', [{ name: 'statefulsets', kind: 'StatefulSet' }])],
   [
     '/apis/raftcluster.dev/v1alpha1',

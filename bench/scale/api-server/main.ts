@@ -1,4 +1,4 @@
-/** A fake API server for so many RaftClusters: node bench/scale/api-server/main.ts CLUSTERS FOLDER FRAMES */
+/** A fake API server for so many RaftClusters: node bench/scale/api-server/main.ts STORE CLUSTERS FOLDER FRAMES */
 import { createServer } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
@@ -7,6 +7,8 @@ import { ports } from '../control.ts';
 import { keyOf } from '../objects/numbering.ts';
 import { readPrepared } from '../objects/prepared.ts';
 import { raftCluster } from '../objects/raft-cluster.ts';
+import { readCertificates, secret } from '../objects/secrets.ts';
+import { toStore } from '../stores.ts';
 import { discovery } from './discovery.ts';
 import { Events } from './events.ts';
 import { Frames } from './frames.ts';
@@ -15,7 +17,7 @@ import { restore, scaleDown } from './scale-down.ts';
 import { refusal, Statuses } from './statuses.ts';
 import type { Answer } from './statuses.ts';
 
-const [size = '', folder = '', program = ''] = process.argv.slice(2);
+const [store, size = '', folder = '', program = ''] = process.argv.slice(2);
 /** Between two bookmarks. Milliseconds. */
 const bookmarkEvery = 45_000;
 
@@ -23,8 +25,12 @@ const frames = new Frames(program);
 const pods = new Kind('v1', 'Pod', frames, readPrepared(folder, 'pods'));
 const sets = new Kind('apps/v1', 'StatefulSet', frames, readPrepared(folder, 'statefulsets'));
 const clusters = new Kind('raftcluster.dev/v1alpha1', 'RaftCluster', frames);
-const kinds: Readonly<Record<string, Kind>> = { pods, statefulsets: sets, raftclusters: clusters };
-for (let cluster = 0; cluster < Number(size); cluster++) clusters.put(keyOf(cluster), raftCluster(cluster), 'ADDED');
+const secrets = new Kind('v1', 'Secret', frames);
+const kinds: Readonly<Record<string, Kind>> = { pods, statefulsets: sets, raftclusters: clusters, secrets };
+for (let cluster = 0; cluster < Number(size); cluster++)
+  clusters.put(keyOf(cluster), raftCluster(cluster, toStore(store)), 'ADDED');
+const { ca, clients } = readCertificates(folder);
+clients.forEach((pair, cluster) => secrets.put(keyOf(cluster), secret(cluster, ca, pair), 'ADDED'));
 const statuses = new Statuses(clusters);
 const requests: Record<string, number> = {};
 const gone: Record<string, number> = {};

@@ -11,6 +11,9 @@ import { ports } from '../control.ts';
 export const contestants = ['ours', 'go', 'go-lean'] as const;
 export type Contestant = (typeof contestants)[number];
 
+/** The limit in the manifests. It sizes the connection pool, and is not enforced here. */
+const memoryLimit = '--memory-limit=512Mi';
+
 /** Starts it against the fake API server of this lane. `program`: the bundle, or the peer’s binary. */
 export function startContestant(processes: Processes, who: Contestant, program: string, folder: string): Managed {
   const kubeconfig = join(folder, 'kubeconfig');
@@ -29,7 +32,7 @@ export function startContestant(processes: Processes, who: Contestant, program: 
   return processes.start({
     ...about,
     file: process.execPath,
-    args: [...nodeFlags, program, '--leader-elect=false', ...options],
+    args: [...nodeFlags, program, '--leader-elect=false', memoryLimit, ...options],
     env,
   });
 }

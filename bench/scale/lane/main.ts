@@ -1,10 +1,10 @@
 /**
  * One contestant beside its own fake servers, in a network of its own; its last line is JSON:
- *   unshare --map-root-user --net node bench/scale/lane/main.ts WHO PROGRAM CLUSTERS DATA FRAMES
+ *   unshare --map-root-user --net node bench/scale/lane/main.ts WHO PROGRAM STORE CLUSTERS DATA FRAMES
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -16,7 +16,7 @@ import { contestants, startContestant } from './contestants.ts';
 import { atRest, probed, restored, scaledDown, scrape, untilAllLookedAt, untilTold } from './phases.ts';
 import type { Figures } from './phases.ts';
 
-const [name, program = '', size = '', data = '', frames = ''] = process.argv.slice(2);
+const [name, program = '', store = '', size = '', data = '', frames = ''] = process.argv.slice(2);
 const who = contestants.find((contestant) => contestant === name);
 if (who === undefined) throw new Error(`WHO is one of ${contestants.join(', ')}`);
 const clusters = Number(size);
@@ -46,14 +46,14 @@ try {
 async function play(): Promise<{ readonly figures: Figures; readonly late: readonly number[] }> {
   // Nothing but 127.0.0.0/8 exists here.
   execFileSync('ip', ['link', 'set', 'lo', 'up']);
-  await serve('store', 'store/main.ts', ports.storeControl, []);
-  await serve('API server', 'api-server/main.ts', ports.api, [size, data, frames]);
+  await serve('store', 'store/main.ts', ports.storeControl, [store, data]);
+  await serve('API server', 'api-server/main.ts', ports.api, [store, size, data, frames]);
   const operator = startContestant(processes, who ?? 'ours', program, folder);
   const begun = await untilAllLookedAt(operator, clusters, now());
   const answering = await probed(livezPath, settling);
   const resting = await atRest(operator, rest);
   const scraped = await scrape(livezPath);
-  const one = Array.from({ length: single }, (_, index) => index);
+  const one = Array.from({ length: Math.min(single, clusters) }, (_, index) => index);
   const { late, figures } = await scaledDown(operator, { clusters: one, to: 4, every: 125 });
   await restored(one);
   const all = Array.from({ length: Math.min(mass, clusters) }, (_, index) => index);
@@ -62,7 +62,17 @@ async function play(): Promise<{ readonly figures: Figures; readonly late: reado
   const early = [...late, ...atOnce.late].filter((milliseconds) => milliseconds < 0).length;
   const wrong = (figures['wrong'] ?? 0) + (atOnce.figures['wrong'] ?? 0);
   return {
-    figures: { ...atOnce.figures, ...begun, ...resting, ...answering, ...scraped, ...told, early, wrong },
+    figures: {
+      ...atOnce.figures,
+      ...begun,
+      ...resting,
+      ...answering,
+      ...scraped,
+      ...told,
+      early,
+      wrong,
+      load: loadavg()[1] ?? Number.NaN,
+    },
     late,
   };
 }

@@ -28,17 +28,18 @@ export async function untilAllLookedAt(operator: Managed, clusters: number, star
 
 /** Nothing happens but the polls. */
 export async function atRest(operator: Managed, seconds: number): Promise<Figures> {
-  const before = { at: now(), processor: processorSeconds(operator), asked: viewsIn((await store.figures()).requests) };
+  const before = { at: now(), processor: processorSeconds(operator), store: await store.figures() };
   const memory: number[] = [];
   while (now() < before.at + seconds * 1000) {
     await sleep(Math.min(5000, seconds * 1000));
     memory.push(megabytes(operator, 'VmRSS'));
   }
   const minutes = (now() - before.at) / 60_000;
-  const asked = viewsIn((await store.figures()).requests) - before.asked;
+  const after = await store.figures();
   return {
     processor: (processorSeconds(operator) - before.processor) / minutes,
-    asked: asked / minutes,
+    requests: (sum(after.requests) - sum(before.store.requests)) / minutes,
+    connections: (after.connections - before.store.connections) / minutes,
     pause: (await store.longestPause()) / 1000,
     memory: memory.toSorted((a, b) => a - b)[memory.length >> 1] ?? Number.NaN,
     peak: megabytes(operator, 'VmHWM'),
@@ -122,10 +123,6 @@ async function untilProven(scaling: Scaling): Promise<number> {
     if (at !== null) return at;
   }
   throw new Error(`not all statuses tell of ${scaling.to} voters after ${patience.report / 1000} s`);
-}
-
-function viewsIn(requests: Counts): number {
-  return requests['GET /api/v1/cluster'] ?? 0;
 }
 
 function sum(requests: Counts): number {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import { keyOf, podsEach } from './numbering.ts';
 import { pod } from './pod.ts';
+import { writeCertificates } from './secrets.ts';
 import { statefulSet } from './stateful-set.ts';
 
 /** A kind of which the API server sends all objects as they were prepared. */
@@ -21,7 +22,7 @@ const kinds = {
   statefulsets: { each: 1, make: statefulSet },
 } as const;
 
-/** Writes the pods and StatefulSets of so many clusters, unless they are there. `frames`: the program that knows protobuf. */
+/** Writes the pods, StatefulSets and certificates of so many clusters, unless they are there. `frames`: the program that knows protobuf. */
 export function prepare(folder: string, clusters: number, frames: string): string {
   const ready = join(folder, `${clusters}-clusters`);
   if (existsSync(ready)) return ready;
@@ -37,6 +38,7 @@ export function prepare(folder: string, clusters: number, frames: string): strin
     for (const open of [input, output]) closeSync(open);
     if (status !== 0) throw new Error(`${frames} ended with ${status}`);
   }
+  writeCertificates(aside, clusters);
   renameSync(aside, ready);
   return ready;
 }

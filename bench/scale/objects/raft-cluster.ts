@@ -1,16 +1,26 @@
+import { serverName } from '../stores.ts';
+import type { Store } from '../stores.ts';
 import { fields, items, managedBy } from './managed-fields.ts';
 import { adminPort, nameOf, namespaceOf, settlingDelay, uidOf } from './numbering.ts';
 
 const apiVersion = 'raftcluster.dev/v1alpha1';
 
 /** With the defaults that the API server fills in, and what it notes of the status: more than a small status itself. */
-export function raftCluster(cluster: number): object {
+export function raftCluster(cluster: number, store: Store): object {
   const members = [0, 1, 2, 3, 4].map((ordinal) => `${nameOf(cluster)}-${ordinal}`);
+  const name = nameOf(cluster);
+  const tls = {
+    scheme: 'HTTPS',
+    serverName,
+    caSecretRef: { name, key: 'ca.crt' },
+    clientCertificateSecretRef: { name },
+  };
+  const [type, access] = store === 'etcd-tls' ? ['Etcd', tls] : ['Arc', { scheme: 'HTTP' }];
   return {
     apiVersion,
     kind: 'RaftCluster',
     metadata: {
-      name: nameOf(cluster),
+      name,
       namespace: namespaceOf(cluster),
       uid: uidOf(1, cluster),
       generation: 1,
@@ -21,9 +31,9 @@ export function raftCluster(cluster: number): object {
       ],
     },
     spec: {
-      store: { type: 'Arc' },
+      store: { type },
       members: [{ statefulSet: nameOf(cluster), memberId: '{pod}' }],
-      admin: { port: adminPort, scheme: 'HTTP', requestTimeout: '5s', removeTimeout: '20s', pollInterval: '60s' },
+      admin: { port: adminPort, ...access, requestTimeout: '5s', removeTimeout: '20s', pollInterval: '60s' },
       removal: { mode: 'Automatic', delay: `${settlingDelay}s`, minVoters: 1, maxPerHour: 8 },
       decommission: [],
       scaleDownGuard: 'Off',

@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"os"
 	"sync/atomic"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -74,7 +73,7 @@ func main() {
 	}
 	mgr, err := ctrl.NewManager(ctrl.GetConfigOrDie(), options)
 	must(err)
-	r := &reconciler{Client: mgr.GetClient(), http: http.Client{Timeout: 5 * time.Second}}
+	r := &reconciler{Client: mgr.GetClient(), secrets: mgr.GetAPIReader()}
 	must(mgr.GetFieldIndexer().IndexField(context.Background(), &RaftCluster{}, bySet, func(o client.Object) []string {
 		var names []string
 		for _, member := range o.(*RaftCluster).Spec.Members {

@@ -2,13 +2,11 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
-	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -31,21 +29,10 @@ const (
 
 type reconciler struct {
 	client.Client
-	http http.Client
+	// secrets reads uncached, once per RaftCluster.
+	secrets client.Reader
+	stores  sync.Map
 }
-
-// view is what one node answers to GET /api/v1/cluster.
-type view struct {
-	LocalNodeID string `json:"local_node_id"`
-	Raft        struct {
-		IsLeader bool `json:"is_leader"`
-		Stats    struct {
-			LatestConfiguration string `json:"latest_configuration"`
-		} `json:"stats"`
-	} `json:"raft"`
-}
-
-var voter = regexp.MustCompile(`\{Suffrage:Voter ID:(\S+) Address:[^}]*\}`)
 
 func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	var rc RaftCluster
@@ -67,18 +54,21 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	status := rc.Status.DeepCopy()
 	status.ObservedGeneration = rc.Generation
-	leader, found, err := r.findLeader(ctx, pods.Items, rc.Spec.Admin.Port)
+	admin, err := r.storeOf(ctx, &rc)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	found, err := findLeader(ctx, admin, pods.Items, rc.Spec.Admin.Port)
 	if err != nil {
 		condition(status, &rc, metav1.ConditionFalse, "NoLeader", err.Error())
 		return ctrl.Result{RequeueAfter: soon}, r.writeStatus(ctx, &rc, status)
 	}
 
-	voters := voter.FindAllStringSubmatch(found.Raft.Stats.LatestConfiguration, -1)
 	missing := []Missing{}
-	left := len(voters)
-	for _, match := range voters {
-		id := match[1]
-		if running[id] || !outOfRange(id, &set) {
+	left := len(found.voters)
+	for _, member := range found.voters {
+		id := member.ID
+		if running[member.Name] || !outOfRange(member.Name, &set) {
 			continue
 		}
 		since := sinceWhen(status.Missing, id)
@@ -86,12 +76,12 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 			missing = append(missing, Missing{ID: id, Since: since})
 			continue
 		}
-		if err := r.remove(ctx, leader, id); err != nil {
+		if err := admin.remove(ctx, found.address, id); err != nil {
 			return ctrl.Result{}, err
 		}
 		left--
 	}
-	status.Leader, status.Voters, status.Missing = found.LocalNodeID, left, missing
+	status.Leader, status.Voters, status.Missing = found.name, left, missing
 	next := poll
 	if len(missing) > 0 {
 		condition(status, &rc, metav1.ConditionFalse, "DeadVoters", fmt.Sprintf("%d voters have no pod", len(missing)))
@@ -102,46 +92,43 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return ctrl.Result{RequeueAfter: next}, r.writeStatus(ctx, &rc, status)
 }
 
-// findLeader asks one pod after the other until one says that it leads.
-func (r *reconciler) findLeader(ctx context.Context, pods []corev1.Pod, port int) (string, *view, error) {
+func (r *reconciler) storeOf(ctx context.Context, rc *RaftCluster) (store, error) {
+	name := rc.Spec.Admin.ClientCertificateSecretRef.Name
+	if name == "" {
+		return arc{}, nil
+	}
+	if known, ok := r.stores.Load(rc.UID); ok {
+		return known.(store), nil
+	}
+	var secret corev1.Secret
+	if err := r.secrets.Get(ctx, types.NamespacedName{Namespace: rc.Namespace, Name: name}, &secret); err != nil {
+		return nil, err
+	}
+	created, err := newEtcd(&secret, rc.Spec.Admin.ServerName)
+	if err == nil {
+		r.stores.Store(rc.UID, created)
+	}
+	return created, err
+}
+
+type leader struct {
+	address string
+	name    string
+	voters  []voter
+}
+
+// findLeader queries one pod after the other until one reports that it is the leader.
+func findLeader(ctx context.Context, admin store, pods []corev1.Pod, port int) (*leader, error) {
 	for _, pod := range pods {
 		if pod.Status.PodIP == "" || pod.DeletionTimestamp != nil {
 			continue
 		}
-		base := fmt.Sprintf("http://%s:%d/api/v1/cluster", pod.Status.PodIP, port)
-		var v view
-		if err := r.call(ctx, http.MethodGet, base, &v); err == nil && v.Raft.IsLeader {
-			return base, &v, nil
+		address := fmt.Sprintf("%s:%d", pod.Status.PodIP, port)
+		if name, voters, err := admin.voters(ctx, address); err == nil && len(voters) > 0 {
+			return &leader{address, name, voters}, nil
 		}
 	}
-	return "", nil, errors.New("no pod says that it leads")
-}
-
-func (r *reconciler) remove(ctx context.Context, leader, id string) error {
-	var answer struct {
-		Success bool   `json:"success"`
-		Error   string `json:"error"`
-	}
-	if err := r.call(ctx, http.MethodDelete, leader+"/nodes/"+id, &answer); err != nil {
-		return err
-	}
-	if !answer.Success {
-		return fmt.Errorf("removing %s: %s", id, answer.Error)
-	}
-	return nil
-}
-
-func (r *reconciler) call(ctx context.Context, method, url string, into any) error {
-	req, err := http.NewRequestWithContext(ctx, method, url, nil)
-	if err != nil {
-		return err
-	}
-	res, err := r.http.Do(req)
-	if err != nil {
-		return err
-	}
-	defer res.Body.Close()
-	return json.NewDecoder(res.Body).Decode(into)
+	return nil, errors.New("no pod reports that it is the leader")
 }
 
 func (r *reconciler) writeStatus(ctx context.Context, rc *RaftCluster, status *Status) error {

@@ -42,7 +42,7 @@ test('of thousands of RaftClusters, each with five pods, the caches keep little'
     for (let ordinal = 0; ordinal < 5; ordinal++)
       for (const event of pods.set(projectPod(received(pod(index, ordinal))))) caches.indexPod(event);
     sets.set(projectSet(received(statefulSet(index))));
-    const cluster = received(raftCluster(index));
+    const cluster = received(raftCluster(index, 'arc-http'));
     const metadata = { ...cluster.metadata, resourceVersion: '1' };
     const itsStatus = received(JSON.parse(status.replaceAll('arc-', `${cluster.metadata.name}-`)));
     const object = { ...cluster, metadata, status: itsStatus };
