@@ -48,12 +48,12 @@ export class Executor {
     if (!(await scaler.preflight(look, action))) return;
     const cluster = await this.#record(action, status, look);
     const log = logs.of(keyOf(cluster));
-    if (!fence.isOpen(action)) return this.#abandon(action, cluster, 'the facts grew too old');
+    if (!fence.isOpen(action)) return this.#abandon(action, cluster, 'the confirming reads expired');
     if (action.kind === 'Scale') return scaler.scale({ action, cluster, log }, look);
 
     const leader = caches.pod(cluster.namespace, action.leader.pod);
     if (leader?.uid !== action.leader.podUid || !isAddressed(leader))
-      return this.#abandon(action, cluster, 'the leader is another pod');
+      return this.#abandon(action, cluster, 'the leader pod was replaced');
     const request = { cluster, log, access, leader, signal, mayStillSend: () => fence.isOpen(action) };
     switch (action.kind) {
       case 'RemoveMember':
@@ -79,6 +79,6 @@ export class Executor {
     const { remover, learners } = this.#options;
     if (action.kind === 'AddLearner' || action.kind === 'PromoteLearner') learners.settle(cluster, action, true);
     await remover.takeBack(cluster);
-    throw new StartOver(`RaftCluster ${keyOf(cluster)}: nothing was sent, ${why}`);
+    throw new StartOver(`RaftCluster ${keyOf(cluster)}: no request was sent because ${why}`);
   }
 }

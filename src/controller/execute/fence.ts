@@ -61,7 +61,10 @@ export class Fence {
       }
       onto = await this.#readAgain(cluster);
     }
-    throw new KubeError('timeout', `RaftCluster ${namespace}/${name}: nothing was sent, the facts grew too old`);
+    throw new KubeError(
+      'timeout',
+      `RaftCluster ${namespace}/${name}: no request was sent because the confirming reads expired`,
+    );
   }
 
   /** Takes the record out of the status again (`NotSent`: no entry). */
@@ -94,7 +97,7 @@ function withRecord(written: ReportableCluster, decided: RaftClusterStatus): Rep
   const { namespace, name } = written;
   throw new KubeError(
     'internal',
-    `RaftCluster ${namespace}/${name}: status.${lost} was not kept: is the CRD of this version installed?`,
+    `RaftCluster ${namespace}/${name}: status.${lost} was not kept by the API server. Install the CRD of this operator version.`,
   );
 }
 

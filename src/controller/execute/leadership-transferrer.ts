@@ -23,6 +23,10 @@ export class LeadershipTransferrer {
     const node = { ...access.removeNode(leader, signal), timeout: transferTimeout };
     const response = await access.driver.handOver?.(node, to, mayStillSend);
     if (response?.kind !== 'notSent') this.#memories.askHandOver(cluster, { from, at: this.#clock.now().monotonic });
-    log.info({ from, to, answer: response?.kind }, `Leadership was to move: ${response?.message}`);
+    const outcome =
+      response?.kind === 'done'
+        ? `Transferred leadership from ${from} to ${to}`
+        : `Failed to transfer leadership from ${from} to ${to}: ${response?.message}`;
+    log.info({ from, to, answer: response?.kind }, outcome);
   }
 }

@@ -9,6 +9,7 @@ const requestTimeout = 3000;
 /** Milliseconds until a refused request is retried. The learner may lag, or another learner may exist. */
 const retryAfter = 5000;
 
+const verbs = { AddLearner: 'add', PromoteLearner: 'promote' } as const;
 const loggedAs = { AddLearner: 'announcement', PromoteLearner: 'promotion' } as const;
 
 /** Adds and promotes learners, with one request for each record. */
@@ -31,9 +32,16 @@ export class LearnerManager {
     const node = { ...access.removeNode(leader, signal), timeout: requestTimeout };
     const { kind, message } = await admit(node, action, mayStillSend);
     this.settle(cluster, action, kind !== 'unknown', until);
-    log.info({ pod, admission: loggedAs[action.kind], answer: kind }, `${pod} was to be admitted: ${message}`);
+    log.info(
+      { pod, admission: loggedAs[action.kind], answer: kind },
+      `Requested to ${verbs[action.kind]} learner ${pod}: ${message}`,
+    );
     if (kind !== 'refused') return;
-    const refusal = { message: `The store answered: ${message}.`, to, until: this.#clock.now().monotonic + retryAfter };
+    const refusal = {
+      message: `The store refused the request: ${message}.`,
+      to,
+      until: this.#clock.now().monotonic + retryAfter,
+    };
     this.#memories.refuseStep(cluster, { ...refusal, isLasting: false });
   }
 

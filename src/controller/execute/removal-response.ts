@@ -1,20 +1,20 @@
 import type { RemovalAnswer } from '../../membership/model/evidence.ts';
 
-/** What a removal brought, in words for a status and a log. */
+/** The response to a removal, as the status and the log show it. */
 export function describeResponse(response: RemovalAnswer): string {
   switch (response.kind) {
     case 'removed':
       return 'removed';
     case 'absent':
-      return 'the store has no such member any more';
+      return 'member not found';
     case 'notClustered':
-      return 'the node that was asked takes part in no cluster';
+      return 'the node is not part of a cluster';
     case 'notLeader':
-      return 'the node that was asked is not the leader any more';
+      return 'the node is no longer the leader';
     case 'unauthorized':
-      return 'the credentials were not accepted';
+      return 'the credentials were rejected';
     case 'forbidden':
-      return 'the credentials may not remove members';
+      return 'the credentials lack permission to remove members';
     case 'unsupported':
       return 'this version of the store has no endpoint to remove members';
     case 'rejected':
@@ -23,7 +23,7 @@ export function describeResponse(response: RemovalAnswer): string {
       return `outcome unknown: ${response.message}`;
     case 'notSent':
       return response.why === 'tooLate'
-        ? 'not sent: the facts grew too old, or this replica may not act any more'
-        : 'not sent: no connection to the leader was open and idle';
+        ? 'not sent: the confirming reads expired, or this replica lost its Lease'
+        : 'not sent: no idle connection to the leader was open';
   }
 }

@@ -51,7 +51,7 @@ export class Remover {
     memories.fly(cluster, flight);
     log.info(
       { member, startedAt, phase, attempt, asked: action.leader.pod, grounds: action.grounds },
-      'Removal handed over',
+      'Sending removal request',
     );
     const mayStillSend = (): boolean => {
       if (!execution.mayStillSend()) return false;
@@ -71,7 +71,7 @@ export class Remover {
     await this.#options.fence.takeBack(cluster);
     this.#unsent.delete(key, cluster.uid, removal);
     const { member, startedAt } = removal;
-    this.#options.logs.of(key).warn({ member, startedAt }, 'Nothing was sent: the record was taken back');
+    this.#options.logs.of(key).warn({ member, startedAt }, 'Deleted the removal record because no request was sent');
     return true;
   }
 
@@ -96,7 +96,7 @@ export class Remover {
     const { member, startedAt } = action.record;
     const text = describeResponse(response);
     const level = response.kind === 'rejected' ? 'error' : 'info';
-    log[level]({ member, startedAt, answer: response.kind }, `Removal answered: ${text}`);
+    log[level]({ member, startedAt, answer: response.kind }, `Removal response: ${text}`);
     this.#underWay.delete(key);
     const isGivenUp = response.kind === 'unknown' && signal.aborted;
     if (!isGivenUp) memories.revise(cluster, startedAt, { answer: text, isOver: response.kind !== 'unknown' });

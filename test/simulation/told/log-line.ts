@@ -9,7 +9,7 @@ export interface LogLine {
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
-/** `info: Removal answered: removed {"raftCluster":"arc/arc"}`, as simulated operators tell what they log. */
+/** `info: Removal response: removed {"raftCluster":"arc/arc"}`, as simulated operators tell what they log. */
 export function logLineOf({ at, who, what }: Line): readonly LogLine[] {
   const { message, fields } = /^(?:info|warn|error): (?<message>.*?) (?<fields>\{.*\})$/s.exec(what)?.groups ?? {};
   if (!who.startsWith('operator-') || message === undefined || fields === undefined) return [];

@@ -22,12 +22,12 @@ export interface RemovalStory {
 /** Every removal that was sent, read from the log and nothing else. */
 export function removalsIn(log: readonly LogLine[]): readonly RemovalStory[] {
   return log
-    .filter(({ message }) => message === 'Removal handed over')
+    .filter(({ message }) => message === 'Sending removal request')
     .map(({ fields }) => {
       const sent = fields as unknown as Omit<RemovalStory, 'answer' | 'end'>;
       const { member, startedAt, pass, attempt, phase, grounds, asked } = sent;
       const about = log.filter((line) => line.fields['member'] === member && line.fields['startedAt'] === startedAt);
-      const answer = about.find((line) => line.message.startsWith('Removal answered: '));
+      const answer = about.find((line) => line.message.startsWith('Removal response: '));
       const end = about.find((line) => line.fields['result'] !== undefined)?.fields;
       return {
         member,
@@ -37,7 +37,7 @@ export function removalsIn(log: readonly LogLine[]): readonly RemovalStory[] {
         phase,
         grounds,
         asked,
-        answer: answer?.message.replace('Removal answered: ', ''),
+        answer: answer?.message.replace('Removal response: ', ''),
         end: end as RemovalStory['end'],
       };
     });
