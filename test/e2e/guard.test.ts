@@ -48,7 +48,7 @@ test(
     const release = await guarded.release();
     const tooDeep = await waitUntil('a status that Helm meets', { timeout: 30_000 }, async () => {
       const answer = await release.upgradeTo(2);
-      return answer.stderr.includes('the lowest safe replica count is now 3') && answer;
+      return answer.stderr.includes('The lowest safe replica count is now 3') && answer;
     });
     expect(tooDeep.code).not.toBe(0);
     expect(await release.state()).toBe('failed');
@@ -72,7 +72,7 @@ test(
     const refused = rows.findIndex(({ what }) => what === 'kubectl scale to 2');
     const autoscaler = guarded.autoscaler(refused);
     await autoscaler.start(2);
-    await autoscaler.says('FailedUpdateScale', 'the lowest safe replica count is now 3');
+    await autoscaler.says('FailedUpdateScale', 'The lowest safe replica count is now 3');
     await guarded.floorIs(refused, 2);
     await autoscaler.reaches(2);
   },

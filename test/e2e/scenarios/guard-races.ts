@@ -60,7 +60,7 @@ export const sameMoment: Scenario = {
       const answer = await scene.suite.bed.kubectl(dryRun(scene.namespace));
       return answer.stderr.includes('cannot lose a voter now');
     });
-    expect(await scaled(scene, 1)).toContain('the lowest safe replica count is now 2');
+    expect(await scaled(scene, 1)).toContain('The lowest safe replica count is now 2');
     await raft.settledAs({ voters: [...ids(2), 'arc-b-0'] }, arc, other);
     scene.expectDeletes([{ member: 'arc-b-1' }]);
   }),

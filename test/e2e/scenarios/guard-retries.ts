@@ -15,7 +15,7 @@ export const appliedAgain: Scenario = {
   ...scenario('guard: what is applied again and again goes through when voters are back', async (scene) => {
     const { store, raft } = await scene.healthy(5, enforced);
     await guard(scene);
-    expect(await scaled(scene, 1)).toContain('the lowest safe replica count is now 3');
+    expect(await scaled(scene, 1)).toContain('The lowest safe replica count is now 3');
     const { agent } = scene.suite.bed;
     for (const pod of ['arc-1', 'arc-2']) await agent.killAndStayDown(store.pod(pod));
     await raft.becomes('no margin', () => floorOf(raft) === 5);
