@@ -51,6 +51,33 @@ describe('what Terraform, Flux and other charts make of a value is taken for wha
     [{ extraEnv: [{ name: 'X', value: 5 }] }, { extraEnv: [{ name: 'X', value: '5' }] }],
     [{ leaderElection: null, proxy: null, priorityClass: { name: null } }, {}],
     [{ proxy: { noProxy: ['10.96.0.0/12', '.example'] } }, { proxy: { noProxy: '10.96.0.0/12,.example' } }],
+    [
+      { logLevel: 'DEBUG', image: { pullPolicy: 'always' } },
+      { logLevel: 'debug', image: { pullPolicy: 'Always' } },
+    ],
+    [{ logLevel: 'Warning', image: { pullPolicy: 'IFNOTPRESENT' } }, { logLevel: 'warn' }],
+    [
+      { namespaced: 'True', crds: { enabled: 'FALSE' }, ui: { enabled: 'yes' }, rbac: { readSecrets: 'Off' } },
+      { namespaced: true, crds: { enabled: false }, ui: { enabled: true }, rbac: { readSecrets: false } },
+    ],
+    [{ image: { pullSecrets: 'regcred' } }, { image: { pullSecrets: ['regcred'] } }],
+    [{ image: { pullSecrets: { name: 'regcred' } } }, { image: { pullSecrets: ['regcred'] } }],
+    [
+      { networkPolicy: { enabled: true, storePorts: 2379, apiServerPorts: '8443', metricsFrom: { podSelector: {} } } },
+      {
+        networkPolicy: {
+          enabled: true,
+          storePorts: [2379],
+          apiServerPorts: [8443],
+          metricsFrom: [{ podSelector: {} }],
+        },
+      },
+    ],
+    [
+      { extraEnv: { name: 'X', value: 5 }, tolerations: { operator: 'Exists' } },
+      { extraEnv: [{ name: 'X', value: '5' }], tolerations: [{ operator: 'Exists' }] },
+    ],
+    [{ tolerations: {} }, {}],
   ])('%j', async (given, meant) => {
     expect(objectsByName(await rendered(given))).toEqual(objectsByName(await rendered(meant)));
   });
@@ -59,7 +86,9 @@ describe('what Terraform, Flux and other charts make of a value is taken for wha
 test.each([
   [{ image: { tag: 1.1 } }, "at '/image/tag'"],
   [{ replicas: 'two' }, "at '/replicas'"],
-  [{ namespaced: 'no' }, "at '/namespaced'"],
+  [{ namespaced: 'store' }, "at '/namespaced'"],
+  [{ networkPolicy: { storePorts: 70_000 } }, "at '/networkPolicy/storePorts'"],
+  [{ extraEnv: { HTTPS_PROXY: 'x' } }, "at '/extraEnv'"],
   [{ podLabels: { version: 1.1 } }, "at '/podLabels/version'"],
   [{ leaderElection: { leaseDuration: 60 } }, "at '/leaderElection/leaseDuration'"],
 ])('what could mean two things is refused with its name: %j', async (values, message) => {

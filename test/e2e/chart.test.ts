@@ -126,7 +126,7 @@ test.each([
   ['image.tagg=1', "at '/image': additional properties 'tagg' not allowed"],
   ['logLevel=verbose', "at '/logLevel': value must be one of 'debug', 'info', 'warn', 'error'"],
   ['networkPolicy.storePorts[0]=70000', "at '/networkPolicy/storePorts/0': maximum"],
-  ['networkPolicy.metricsFrom=anybody', "at '/networkPolicy/metricsFrom': got string, want null or array"],
+  ['networkPolicy.metricsFrom=anybody', "at '/networkPolicy/metricsFrom': got string, want null or array or object"],
   ['image.digest=latest', "at '/image/digest': 'latest' does not match pattern"],
 ])('--set %s is refused with the field and what is wrong', async (setting, message) => {
   const { code, stderr } = await askHelm(place, ['template', 'x', chart, '--set', setting]);

@@ -1,6 +1,6 @@
 {{/*
-Whether anything is to be rendered: each template asks this first. It makes of `.Values` what the templates expect, whatever
-the tool wrote that gave them: "2" and 2 are one number, "false" is false, null is the default.
+Whether anything is rendered. Each template includes this first, because it also normalizes `.Values`: "2" is 2, "False"
+is false, INFO is info, a single item is a list, and null is the default.
 */}}
 {{- define "installed" -}}
 {{- include "fit" (dict "given" .Values "defaults" (include "defaults" . | fromYaml)) }}
@@ -15,7 +15,11 @@ the tool wrote that gave them: "2" and 2 are one number, "false" is false, null 
 {{- if or (not (hasKey $given $name)) (kindIs "invalid" $value) }}
 {{- $_ := set $given $name $default }}
 {{- else if kindIs "bool" $default }}
-{{- $_ := set $given $name (eq (toString $value) "true") }}
+{{- $_ := set $given $name (has (toString $value | lower) (list "true" "yes" "on")) }}
+{{- else if eq $name "logLevel" }}
+{{- $_ := set $given $name (lower $value | replace "warning" "warn") }}
+{{- else if eq $name "pullPolicy" }}
+{{- $_ := set $given $name (get (dict "always" "Always" "ifnotpresent" "IfNotPresent" "never" "Never") (lower $value)) }}
 {{- else if kindIs "string" $default }}
 {{- $_ := set $given $name (include "text" $value) }}
 {{- else if kindIs "slice" $default }}
@@ -40,7 +44,7 @@ the tool wrote that gave them: "2" and 2 are one number, "false" is false, null 
 {{/* A list whose items may have been given shorter than Kubernetes wants them. */}}
 {{- define "items" -}}
 {{- $items := list }}
-{{- range .value }}
+{{- range ternary .value (list .value | compact) (kindIs "slice" .value) }}
 {{- if and (eq $.name "pullSecrets") (kindIs "string" .) }}
 {{- $items = append $items (dict "name" .) }}
 {{- else if and (eq $.name "extraEnv") (hasKey . "value") }}
