@@ -111,6 +111,7 @@ export class Operator {
       remember: (cluster) => watches.clusters.put(cluster),
       logs,
       counts: this.#counts,
+      clock,
     });
     const fence = new Fence({ client, statuses, clock, mayAct: () => isLeading() && !stopping.aborted });
     const again = (key: string): void => queue.add(key);

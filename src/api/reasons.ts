@@ -266,6 +266,10 @@ const texts = {
       'the replica count in the tool to match spec.replicas and run the command in the message. The warning also ' +
       'clears when the tool next updates the StatefulSet without changing its replicas.',
   },
+  CRDOutdated: {
+    meaning: 'The installed CRD is older than the operator, so the API server drops newer spec and status fields.',
+    cure: 'Upgrade the CRD, then apply your RaftCluster manifests again to restore erased fields.',
+  },
   Suspended: {
     meaning: 'spec.suspend is true, so the operator neither polls nor changes the store.',
     cure: 'Set spec.suspend to false.',

@@ -2,15 +2,18 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { group, kind, version } from '../../api/raftcluster.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { Reason } from '../../api/reasons.ts';
 import type { EventRecorder } from '../../kube/event-recorder.ts';
 import type { CallOptions } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeErrorCode } from '../../kube/kube-error.ts';
 import type { StatusWriter } from '../../kube/status-writer.ts';
+import type { Clock } from '../../ports/clock.ts';
 import { endsBetween, statusEventsBetween } from './status-events.ts';
 import type { PassLogs } from '../pass-logs.ts';
 import { projectCluster } from '../observe/projections.ts';
 import type { CachedCluster } from '../observe/projections.ts';
+import { PrunedFields } from './pruned-fields.ts';
 import type { RemovalCounts } from './removal-counts.ts';
 import { keyOf } from '../resource.ts';
 
@@ -35,6 +38,7 @@ export class StatusStore {
   readonly #remember: (cluster: CachedCluster) => void;
   readonly #logs: PassLogs;
   readonly #counts: RemovalCounts;
+  readonly #pruned: PrunedFields;
   /** The last write of each RaftCluster that may have happened without our knowing. */
   readonly #unanswered = new Map<string, Unanswered>();
   /** What is being written, by RaftCluster. */
@@ -49,6 +53,7 @@ export class StatusStore {
     readonly remember: (cluster: CachedCluster) => void;
     readonly logs: PassLogs;
     readonly counts: RemovalCounts;
+    readonly clock: Clock;
   }) {
     this.#writer = options.writer;
     this.#recorder = options.recorder;
@@ -56,13 +61,14 @@ export class StatusStore {
     this.#remember = options.remember;
     this.#logs = options.logs;
     this.#counts = options.counts;
+    this.#pruned = new PrunedFields(options.clock);
   }
 
   /** Answers the RaftCluster as it is afterwards. Throws `KubeError`: `conflict` when it has changed meanwhile. */
   async write(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<ReportableCluster> {
     this.#tellLate(cluster);
-    if (isDeepStrictEqual(cluster.status, status)) return cluster;
     const key = keyOf(cluster);
+    if (isDeepStrictEqual(cluster.status, status) || this.#pruned.explain(key, status, cluster.status)) return cluster;
     this.#underWay.set(key, status);
     const written = await this.#replace(cluster, status, options)
       .catch((error: unknown) => {
@@ -74,6 +80,7 @@ export class StatusStore {
     this.#unanswered.delete(key);
     this.#remember(written);
     this.#tell(cluster, cluster.status, status);
+    this.#warnOfOutdatedCrd(cluster, this.#pruned.record(key, status, written.status));
     return written;
   }
 
@@ -118,6 +125,18 @@ export class StatusStore {
   forget(key: string): void {
     this.#unanswered.delete(key);
     this.#counts.forget(key);
+    this.#pruned.forget(key);
+  }
+
+  #warnOfOutdatedCrd({ namespace, name, uid }: CachedCluster, pruned: readonly string[]): void {
+    if (pruned.length === 0) return;
+    const reason = 'CRDOutdated' satisfies Reason;
+    const note =
+      `The installed CRD is older than the operator: the API server dropped ${pruned.join(', ')}. It drops newer ` +
+      'spec fields too. Upgrade the CRD, then apply the RaftCluster again.';
+    const regarding = { apiVersion, kind, namespace, name, uid };
+    this.#recorder.record({ type: 'Warning', reason, action: 'Observe', note, regarding });
+    this.#logs.of(keyOf({ namespace, name })).warn({ reason }, note);
   }
 
   /** The end of a removal is told once, whether or not an answer said that it was written. */

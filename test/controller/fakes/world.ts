@@ -77,6 +77,7 @@ export class World {
     },
     logs: this.logs,
     counts: this.counts,
+    clock: this.clock,
   });
   readonly random = { fraction: () => 0.5, uuid: () => 'uuid' };
   isBusy = false;
