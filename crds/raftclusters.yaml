@@ -90,6 +90,9 @@ spec:
                 - rule: "!(self.store.type in ['Rqlite', 'Weaviate']) || !has(self.admin.tokenSecretRef)"
                   message: 'is not supported for Rqlite and Weaviate, which authenticate with passwords: use passwordSecretRef'
                   fieldPath: .admin.tokenSecretRef
+                - rule: self.store.type in ['Weaviate'] || !has(self.admin.restApi)
+                  message: is only supported for Weaviate
+                  fieldPath: .admin.restApi
                 - rule: '!has(self.replicas) || has(self.scaling) && has(self.scaling.statefulSet) || size(self.members) == 1'
                   message: requires spec.scaling.statefulSet when spec.members lists more than one StatefulSet
                   fieldPath: .replicas
@@ -340,6 +343,48 @@ spec:
                           x-kubernetes-validations:
                             - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
                               message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
+                    restApi:
+                      description:
+                        Weaviate only. The REST API from which the operator reads whether a member holds shards before removing it.
+                        Without this field, the operator tries port 8080 anonymously.
+                      type: object
+                      properties:
+                        port:
+                          description: 'Port of the REST API on every pod. From 1 to 65535. Default: 8080.'
+                          type: integer
+                          default: 8080
+                          minimum: 1
+                          maximum: 65535
+                          format: int32
+                          x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - rule: type(self) in [int]
+                              message: must be a whole number, without quotes
+                        apiKeySecretRef:
+                          description:
+                            API key with the permissions read_collections and read_replicate on all collections. Omit it if Weaviate
+                            allows anonymous access.
+                          type: object
+                          required:
+                            - name
+                          properties:
+                            name:
+                              description: Name of the Secret, in the namespace of the RaftCluster.
+                              type: string
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              x-kubernetes-validations:
+                                - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                  message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
+                            key:
+                              description: 'Key in the Secret that holds the API key. Default: apiKey.'
+                              type: string
+                              default: apiKey
+                              maxLength: 253
+                              pattern: ^[-._a-zA-Z0-9]+$
+                              x-kubernetes-validations:
+                                - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
+                                  message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
                     requestTimeout:
                       description: 'Timeout for a read request to one pod. Range: 1s to 30s. Default: 5s.'
                       type: string
@@ -444,6 +489,18 @@ spec:
                       enum:
                         - Keep
                         - Remove
+                    acceptDataLoss:
+                      description:
+                        Weaviate only. Allows the removal of members that are blocked with DataAtRisk, which permanently destroys
+                        the data that only they hold. Each entry is a value of status.members[].departure and applies to
+                        that one departure (docs/stores/weaviate.md).
+                      type: array
+                      maxItems: 64
+                      x-kubernetes-list-type: set
+                      items:
+                        type: string
+                        minLength: 1
+                        maxLength: 270
                 replicas:
                   description:
                     Desired number of pods in the StatefulSet. The operator scales one pod at a time, and only when the step
@@ -645,6 +702,12 @@ spec:
                           limit.
                         type: string
                         format: date-time
+                      departure:
+                        description:
+                          Weaviate only. Identifies the current absence of the member’s pod, for spec.removal.acceptDataLoss. It
+                          changes when the pod returns, the StatefulSet’s spec changes or the RaftCluster is recreated.
+                        type: string
+                        maxLength: 270
                       message:
                         description: Human-readable state, cause and suggested action.
                         type: string
@@ -982,6 +1045,10 @@ spec:
                     lostDisk:
                       description: True if the pod is desired and its volume was verified to be lost (spec.removal.lostDisks).
                       type: boolean
+                    dataExpiresAt:
+                      description: Arc only. When the store may start deleting files that the removed writer had not published.
+                      type: string
+                      format: date-time
                     startedAt:
                       description: When the removal started.
                       type: string
@@ -1035,6 +1102,10 @@ spec:
                       lostDisk:
                         description: True if the pod is desired and its volume was verified to be lost (spec.removal.lostDisks).
                         type: boolean
+                      dataExpiresAt:
+                        description: Arc only. When the store may start deleting files that the removed writer had not published.
+                        type: string
+                        format: date-time
                       startedAt:
                         description: When the removal started.
                         type: string

@@ -15,6 +15,10 @@ spec:
       name: weaviate-cluster-api-basic-auth
     # Only if you changed env.CLUSTER_DATA_BIND_PORT:
     #   port: 7001
+    # Only if anonymous access is disabled. The operator uses the key to check that a member holds no shards.
+    #   restApi:
+    #     apiKeySecretRef:
+    #       name: weaviate-operator-api-key
   removal:
     # Change to Automatic once `kubectl describe raft weaviate` shows the plan that you expect.
     mode: Observe

@@ -22,6 +22,8 @@ export const limits = {
   removals: 16,
   /** Characters (Unicode code points) of a member id: Arc takes up to 256 bytes. */
   memberId: 256,
+  /** Characters of a departure ID: a pod name, a colon and 16 digits. */
+  departure: 270,
   /** Characters of `message`, `answer`, `evidence` and `why`. */
   text: 1024,
   /** Characters of the name of an operator replica. */

@@ -125,7 +125,12 @@ const texts = {
   },
   DataAtRisk: {
     meaning: 'Removing the member could destroy data that is stored outside the Raft log.',
-    cure: 'Scale the StatefulSet back up and keep the member’s PVC.',
+    cure: 'Scale back up with the member’s PVC, move its replicas to other members, then scale down again. To accept the loss instead, add the member’s status.members[].departure to spec.removal.acceptDataLoss.',
+  },
+  DataMayExpire: {
+    meaning:
+      'Event: a removed Arc writer may have had unpublished files, which Arc can delete a day after the removal.',
+    cure: 'Before the time in the event, scale back up with the writer’s PVC so that it can publish them.',
   },
   NoLeader: {
     meaning: 'Enough voters respond to form a quorum, but they have no leader.',

@@ -74,6 +74,12 @@ export const raftClusterSpec = withRules(
     field: 'admin.tokenSecretRef',
   },
   {
+    cel: `${typeIn(['Weaviate'])} || !has(self.admin.restApi)`,
+    message: 'is only supported for Weaviate',
+    holds: ({ store: { type }, admin: { restApi } }) => type === 'Weaviate' || restApi === undefined,
+    field: 'admin.restApi',
+  },
+  {
     cel: '!has(self.replicas) || has(self.scaling) && has(self.scaling.statefulSet) || size(self.members) == 1',
     message: 'requires spec.scaling.statefulSet when spec.members lists more than one StatefulSet',
     holds: ({ replicas: size, scaling: about, members: sets }) =>

@@ -7,6 +7,7 @@ export const stalledReasons = {
   AdminForbidden: 'Removals',
   StoreUnsupported: 'Removals',
   IdentityMismatch: 'Removals from that StatefulSet',
+  DataAtRisk: 'That removal',
   RemovalUnconfirmed: 'That removal, between retries',
   ScalingBlocked: 'Planned scaling',
   ScalingOverruled: 'Planned scaling',

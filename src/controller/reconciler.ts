@@ -193,10 +193,11 @@ export class Reconciler {
     return { wakeAt: clock.now().monotonic + firstLook };
   }
 
-  #learn(key: string, { readings, mayRemove }: Observation): void {
+  #learn(key: string, { readings, mayRemove, placement }: Observation): void {
     const { accesses } = this.#options;
     accesses.learn(key, readings);
-    if (mayRemove === 'forbidden') accesses.doubt(key);
+    const isKeyRejected = placement?.kind === 'unknown' && placement.isUnauthorized === true;
+    if (mayRemove === 'forbidden' || isKeyRejected) accesses.doubt(key);
   }
 
   async #report(cluster: ReportableCluster, { status, wakeAt }: Decision, signal: AbortSignal): Promise<Next> {

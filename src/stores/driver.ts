@@ -1,4 +1,4 @@
-import type { ReadResult, RemovalAnswer } from '../membership/model/evidence.ts';
+import type { DataPlacement, ReadResult, RemovalAnswer } from '../membership/model/evidence.ts';
 import type { StoreTraits } from '../membership/model/observation.ts';
 import type { HttpClient } from '../ports/http.ts';
 import type { Session } from './session.ts';
@@ -14,6 +14,11 @@ export interface StoreDriver {
    * Never throws: what goes wrong is a `ReadResult`.
    */
   read(node: AdminNode, closely?: boolean): Promise<ReadResult>;
+  /**
+   * Reads which members hold shards, from the leader's admin API and its REST API for clients. Never throws. Only for a store
+   * whose `traits.data` is `shards`; without it, removals that could destroy data need a user's consent.
+   */
+  readonly readPlacement?: (leader: AdminNode, restApi: AdminNode) => Promise<DataPlacement>;
   /** Asks, without effect, whether the credentials would be allowed to remove. Never throws. */
   mayRemove(node: AdminNode): Promise<RemovalPermission>;
   /**

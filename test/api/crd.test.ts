@@ -80,6 +80,7 @@ test('every list says how two appliers share it', () => {
     'spec.members': 'map',
     'spec.members[].protectedOrdinals': 'set',
     'spec.decommission': 'set',
+    'spec.removal.acceptDataLoss': 'set',
     'status.members': 'map',
     'status.statefulSets': 'map',
     'status.absentees': 'map',

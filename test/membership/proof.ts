@@ -28,6 +28,7 @@ const traits: Readonly<Record<Proof, StoreTraits>> = {
   compared: {
     heartbeatInterval: 5_000,
     longestAct: 15_000,
+    data: { kind: 'raftLog' },
     leavesRecords: true,
     rejoins: true,
     removalRight: 'admin permission in Arc',
@@ -35,6 +36,7 @@ const traits: Readonly<Record<Proof, StoreTraits>> = {
   vouched: {
     heartbeatInterval: null,
     longestAct: 15_000,
+    data: { kind: 'raftLog' },
     leavesRecords: false,
     rejoins: false,
     endsWhenRemoved: true,

@@ -1,9 +1,35 @@
+import type { DataPlacement, RemovalEffect } from '../../src/membership/model/evidence.ts';
 import type { Cluster } from './cluster.ts';
 
-/** Makes the store one whose removal destroys data, except in versions 1.x. `versions`: of arc-0, arc-1 and so on. */
+const effects: Readonly<Record<string, RemovalEffect>> = { '1': 'keeps', '2': 'destroys' };
+
+/**
+ * Makes the store one with shards, which a removal keeps in versions 1.x and destroys in 2.x; others are unknown.
+ * `versions`: of arc-0, arc-1 and so on.
+ */
 export function sharded(world: Cluster, ...versions: readonly (string | undefined)[]): Cluster {
-  const traits = { ...world.environment.traits, removalKeepsData: (version: string) => version.startsWith('1.') };
-  world.environment = { ...world.environment, traits };
+  const data = { kind: 'shards', removalEffect: (version: string) => effects[version.charAt(0)] ?? 'unknown' } as const;
+  world.environment = { ...world.environment, traits: { ...world.environment.traits, data } };
   versions.forEach((version, ordinal) => version !== undefined && world.answers(`arc-${ordinal}`, { version }));
   return world;
+}
+
+/** From now on the leader reports these numbers of shards, by member name. */
+export function holding(world: Cluster, shards: Readonly<Record<string, number>>): Cluster {
+  const byId = Object.entries(shards).map(([name, count]) => [world.id(name), count] as const);
+  return placed(world, { kind: 'known', shards: new Map(byId) });
+}
+
+export function placed(world: Cluster, placement: DataPlacement | undefined): Cluster {
+  return world.facts({ placement });
+}
+
+/** The departure ID that one more reconcile publishes for this member. */
+export function departureOf(world: Cluster, name = 'arc-4'): string | undefined {
+  return world.pass().status.members?.find(({ id }) => id === world.id(name))?.departure;
+}
+
+/** A user accepts the data loss of this member, with the ID in the status. */
+export function accepted(world: Cluster, name = 'arc-4'): Cluster {
+  return world.spec({ removal: { acceptDataLoss: [departureOf(world, name)] } });
 }

@@ -11,7 +11,6 @@ import type {
   CachedObservation,
   FreshObservation,
   PodFacts,
-  Rival,
   SetFacts,
 } from '../../src/membership/model/observation.ts';
 import { settingsOf } from '../../src/membership/model/settings.ts';
@@ -36,6 +35,11 @@ interface Spec {
   readonly scaleDownGuard?: string;
 }
 
+type GivenFacts = Partial<Pick<CachedObservation, 'mayRemove' | 'rivals' | 'placement'>> & {
+  readonly deleting?: boolean;
+  readonly invalid?: string;
+};
+
 const namespace = 'db';
 
 /** A small world of StatefulSets, pods and Raft nodes, as one RaftCluster and its operator's memory see it. */
@@ -45,6 +49,7 @@ export class World extends Nodes {
   status: RaftClusterStatus = {};
   memory: Memory = newMemory('cluster-uid', 0, 0);
   environment: Environment = { traits: traitsOf(this.proof), holder: 'operator-1' };
+  uid = 'cluster-uid';
   generation = 1;
   /** What one round brings; by default the leader is read before and after all others. */
   round: (() => readonly Reading[]) | undefined;
@@ -54,12 +59,7 @@ export class World extends Nodes {
   readonly #pods = new Map<string, PodFacts | 'absent' | 'unknown'>();
   #spec: Spec = {};
   #requestedAt: string | undefined;
-  #facts: {
-    deleting?: boolean;
-    mayRemove?: CachedObservation['mayRemove'];
-    rivals?: readonly Rival[];
-    invalid?: string;
-  } = {};
+  #facts: GivenFacts = {};
 
   set(name: string, options: SetOptions = {}): this {
     const before = this.#sets.get(name);
@@ -174,12 +174,7 @@ export class World extends Nodes {
     return this;
   }
 
-  facts(facts: {
-    deleting?: boolean;
-    mayRemove?: CachedObservation['mayRemove'];
-    rivals?: readonly Rival[];
-    invalid?: string;
-  }): this {
+  facts(facts: GivenFacts): this {
     this.#facts = { ...this.#facts, ...facts };
     return this;
   }
@@ -225,7 +220,7 @@ export class World extends Nodes {
       freshness: 'cached',
       cluster: {
         name: 'arc',
-        uid: 'cluster-uid',
+        uid: this.uid,
         generation: this.generation,
         createdAt: '2027-01-01T00:00:00Z',
         deleting,
@@ -238,6 +233,7 @@ export class World extends Nodes {
       pods,
       readings: this.round?.() ?? this.readings(pods),
       ...(settings.removesLostDisks && { disks: this.disks.seenWith(pods) }),
+      placement: this.#facts.placement,
       mayRemove,
     };
   }

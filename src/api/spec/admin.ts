@@ -28,6 +28,28 @@ const clientCertificateSecretRef = z.object({
   }),
 });
 
+export const defaultRestPort = 8080;
+
+const restApi = z.object({
+  port: z
+    .int32()
+    .min(1)
+    .max(65_535)
+    .default(defaultRestPort)
+    .meta({ description: 'Port of the REST API on every pod.' }),
+  apiKeySecretRef: z
+    .object({
+      name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }),
+      key: secretKeyName.default('apiKey').meta({ description: 'Key in the Secret that holds the API key.' }),
+    })
+    .optional()
+    .meta({
+      description:
+        'API key with the permissions read_collections and read_replicate on all collections. Omit it if Weaviate ' +
+        'allows anonymous access.',
+    }),
+});
+
 const connection = z.object({
   port: z
     .int32()
@@ -75,6 +97,11 @@ const connection = z.object({
     description:
       `Password for stores that authenticate users (${storesWith(({ auth }) => auth.password).join(', ')}). ` +
       'The password is only sent to pods of the StatefulSets in spec.members.',
+  }),
+  restApi: restApi.optional().meta({
+    description:
+      'Weaviate only. The REST API from which the operator reads whether a member holds shards before removing it. ' +
+      `Without this field, the operator tries port ${defaultRestPort} anonymously.`,
   }),
   requestTimeout: durationField('Timeout for a read request to one pod.', '5s', { from: '1s', to: '30s' }),
   removeTimeout: durationField(

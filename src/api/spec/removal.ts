@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { limits } from '../limits.ts';
 import { durationField } from '../schema/duration-field.ts';
+import { asSet } from '../schema/lists.ts';
 
 export const removal = z
   .object({
@@ -41,6 +42,14 @@ export const removal = z
           'leaves the member and reports what to do in the status. Remove removes it so that the pod can rejoin, ' +
           'after verifying that the PersistentVolumes it last ran on no longer exist. Remove requires additional ' +
           'RBAC permissions (docs/guides/lost-disks.md).',
+      }),
+    acceptDataLoss: asSet(z.array(z.string().min(1).max(limits.departure)).max(limits.members))
+      .optional()
+      .meta({
+        description:
+          'Weaviate only. Allows the removal of members that are blocked with DataAtRisk, which permanently destroys ' +
+          'the data that only they hold. Each entry is a value of status.members[].departure and applies to that one ' +
+          'departure (docs/stores/weaviate.md).',
       }),
   })
   .prefault({})

@@ -36,6 +36,15 @@ const member = z.object({
       'When the current wait ends, if the member only waits for the removal delay, a retry backoff or the hourly ' +
       'limit.',
   }),
+  departure: z
+    .string()
+    .max(limits.departure)
+    .optional()
+    .meta({
+      description:
+        'Weaviate only. Identifies the current absence of the member’s pod, for spec.removal.acceptDataLoss. It changes ' +
+        'when the pod returns, the StatefulSet’s spec changes or the RaftCluster is recreated.',
+    }),
   message: message.meta({ description: 'Human-readable state, cause and suggested action.' }),
 });
 

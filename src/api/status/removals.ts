@@ -17,6 +17,10 @@ const lostDisk = z
   .optional()
   .meta({ description: 'True if the pod is desired and its volume was verified to be lost (spec.removal.lostDisks).' });
 
+const dataExpiresAt = time.optional().meta({
+  description: 'Arc only. When the store may start deleting files that the removed writer had not published.',
+});
+
 export const removal = z
   .object({
     member: memberId.meta({ description: 'ID of the member being removed.' }),
@@ -29,6 +33,7 @@ export const removal = z
     suffrage,
     planned,
     lostDisk,
+    dataExpiresAt,
     startedAt: time.meta({ description: 'When the removal started.' }),
     attempts: count.meta({ description: 'Number of attempts.' }),
     term: counter.optional().meta({ description: 'Raft term of the leader when the removal started.' }),
@@ -49,6 +54,7 @@ const finished = z.object({
   suffrage,
   planned,
   lostDisk,
+  dataExpiresAt,
   startedAt: time.meta({ description: 'When the removal started.' }),
   finishedAt: time.meta({ description: 'When the result was verified.' }),
   result: z.enum(['Removed', 'NotRemoved']).meta({ description: 'The result, as verified in the Raft configuration.' }),

@@ -1,5 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
+import { defaultRestPort } from '../../api/spec/admin.ts';
 import type { Store } from '../../api/stores.ts';
 import type { Facts } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -99,16 +100,34 @@ export class AdminAccess {
     return this.#node(pod, { http: this.#clients.removals, timeout: this.#admin.removeTimeout, signal });
   }
 
-  #node(pod: AddressedPod, { http, timeout, signal }: Way): AdminNode {
-    const { ip } = pod;
-    const { scheme, port } = this.#admin;
-    const host = nameOf(pod, this.#admin, port);
+  /** The REST API that a pod serves to the store's clients. It gets the API key, and none of the admin credentials. */
+  restApiNode(pod: AddressedPod, signal: AbortSignal): AdminNode {
+    const { requestTimeout: timeout, restApi } = this.#admin;
+    const token = this.#credentials.kind === 'read' ? this.#credentials.apiKey : undefined;
+    const endpoint = this.#endpoint(pod, restApi?.port ?? defaultRestPort, {
+      http: this.#clients.reads,
+      timeout,
+      signal,
+    });
+    return { ...endpoint, ...(token !== undefined && { token }) };
+  }
+
+  #node(pod: AddressedPod, way: Way): AdminNode {
     const token = this.#credentials.kind === 'read' ? this.#credentials.token : undefined;
+    return {
+      ...this.#endpoint(pod, this.#admin.port, way),
+      ...(token !== undefined && { token }),
+      ...(this.#sessions && { session: this.#sessions.of(pod) }),
+    };
+  }
+
+  #endpoint(pod: AddressedPod, port: number, { http, timeout, signal }: Way): AdminNode {
+    const { ip } = pod;
+    const { scheme } = this.#admin;
+    const host = nameOf(pod, this.#admin, port);
     return {
       http: podClient(http, pod.uid, host),
       origin: `${scheme.toLowerCase()}://${ip.includes(':') ? `[${ip}]` : ip}:${port}`,
-      ...(token !== undefined && { token }),
-      ...(this.#sessions && { session: this.#sessions.of(pod) }),
       timeout: parseDuration(timeout),
       signal,
     };

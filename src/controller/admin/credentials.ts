@@ -13,6 +13,8 @@ export type Credentials =
 interface ReadCredentials {
   readonly kind: 'read';
   readonly token?: string;
+  /** For Weaviate's REST API. */
+  readonly apiKey?: string;
   readonly password?: string;
   /** Whose password it is, where its Secret says so, as one of type kubernetes.io/basic-auth does. */
   readonly username?: string;
@@ -25,7 +27,7 @@ interface ReadCredentials {
 export async function readCredentials(
   client: Pick<KubeClient, 'get'>,
   namespace: string,
-  { tokenSecretRef, passwordSecretRef, caSecretRef, clientCertificateSecretRef }: RaftClusterSpec['admin'],
+  { tokenSecretRef, passwordSecretRef, caSecretRef, clientCertificateSecretRef, restApi }: RaftClusterSpec['admin'],
   signal: AbortSignal,
 ): Promise<Credentials> {
   const read = async (name: string): Promise<Values> => readSecret(client, { namespace, name }, signal);
@@ -41,8 +43,9 @@ export async function readCredentials(
     return { cert: values('tls.crt'), key: values('tls.key') };
   };
   try {
-    const [token, user, ca, pair] = await Promise.all([
+    const [token, apiKey, user, ca, pair] = await Promise.all([
       tokenSecretRef && readKey(tokenSecretRef),
+      restApi?.apiKeySecretRef && readKey(restApi.apiKeySecretRef),
       passwordSecretRef && readUser(passwordSecretRef),
       caSecretRef && readKey(caSecretRef),
       clientCertificateSecretRef && readPair(clientCertificateSecretRef.name),
@@ -50,6 +53,7 @@ export async function readCredentials(
     return {
       kind: 'read',
       ...(token !== undefined && { token }),
+      ...(apiKey !== undefined && { apiKey }),
       ...user,
       ...(ca !== undefined && { ca }),
       ...(pair && { client: pair }),

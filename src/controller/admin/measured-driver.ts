@@ -5,7 +5,7 @@ import type { StoreDriver } from '../../stores/driver.ts';
 /** The same driver, each of whose requests is timed. */
 export function measuredDriver(store: string, driver: StoreDriver, clock: Clock, metrics: Metrics): StoreDriver {
   const timed = async <T extends { readonly kind: string }>(
-    operation: 'read' | 'mayRemove' | 'remove' | 'handOver' | 'admit',
+    operation: 'read' | 'mayRemove' | 'remove' | 'handOver' | 'admit' | 'readPlacement',
     run: () => Promise<T>,
   ): Promise<T> => {
     const start = clock.now().monotonic;
@@ -14,12 +14,15 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     metrics.time('raftcluster_admin_request_duration_seconds', { store, operation, result: result.kind }, duration);
     return result;
   };
-  const { handOver, admit } = driver;
+  const { handOver, admit, readPlacement } = driver;
   return {
     ...driver,
     read: (node, closely) => timed('read', () => driver.read(node, closely)),
     mayRemove: async (node) => timed('mayRemove', async () => driver.mayRemove(node)),
     remove: async (node, id, mayStillSend) => timed('remove', async () => driver.remove(node, id, mayStillSend)),
+    ...(readPlacement && {
+      readPlacement: async (leader, restApi) => timed('readPlacement', async () => readPlacement(leader, restApi)),
+    }),
     ...(handOver && {
       handOver: async (node, id, mayStillSend) => timed('handOver', async () => handOver(node, id, mayStillSend)),
     }),

@@ -6,7 +6,7 @@ import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { pods as podResource, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
-import type { Reading } from '../../membership/model/evidence.ts';
+import type { DataPlacement, Reading } from '../../membership/model/evidence.ts';
 import { judge } from '../../membership/views/judgement.ts';
 import { disksOfInterest } from '../../membership/assess/disks.ts';
 import type { Memory } from '../../membership/state/memory.ts';
@@ -27,6 +27,7 @@ import type { Caches } from './caches.ts';
 import { DiskReader } from './disk-reader.ts';
 import { factsOf, isReadable } from './facts.ts';
 import type { ReadableCluster } from './facts.ts';
+import { readPlacement } from './placement-reader.ts';
 import { projectCluster, projectPod, projectSet } from './projections.ts';
 import type { CachedCluster } from './projections.ts';
 import { Standstills } from './standstills.ts';
@@ -101,17 +102,23 @@ export class Observer {
     const readings = await this.#asker.ask({ cluster, access, memory, signal }, { isCalm: calm, isEnough });
     if (isOver) return undefined;
     const disks = seesDisks(cluster) ? await this.#readDisks(cluster, readings, signal) : undefined;
+    const placement = hasShards(access) ? await this.#readPlacement(cluster, access, readings, signal) : undefined;
     const now = this.#amended(cluster);
     const facts = factsOf(this.#caches, now, readings, access.mayRemove, calm);
-    const observation = { ...facts, ...(disks && { disks }), freshness: 'cached' } as const;
+    const observation = {
+      ...facts,
+      ...(disks && { disks }),
+      ...(placement && { placement }),
+      freshness: 'cached',
+    } as const;
     return { observation, cluster: now, scene: this.#standstills.sceneOf(now, access) };
   }
 
   /** After that look there was nothing to do, to write, or to wait for but the next poll. */
   rest({ observation, cluster, scene }: CachedLook, memory: Memory): void {
-    const { isCalm: wasCalm, disks, mayRemove, readings } = observation;
+    const { isCalm: wasCalm, disks, placement, mayRemove, readings } = observation;
     const isWhole =
-      wasCalm === true && disks === undefined && mayRemove === 'allowed' && cluster.spec.decommission.length === 0;
+      wasCalm === true && !disks && !placement && mayRemove === 'allowed' && cluster.spec.decommission.length === 0;
     if (isWhole) this.#standstills.keep(cluster, { scene, memory, readings });
   }
 
@@ -135,8 +142,9 @@ export class Observer {
     const firstReadAt = this.#clock.now().monotonic;
     const readings = await this.#asker.askBeforeRemoval({ cluster, access, memory, signal });
     const names = [...setsOfInterest(settingsOf(namespace, cluster.spec), cluster.status)];
-    const [disks, object, pod, ...sets] = await Promise.all([
+    const [disks, placement, object, pod, ...sets] = await Promise.all([
       seesDisks(cluster) ? this.#readDisks(cluster, readings, signal) : undefined,
+      hasShards(access) ? this.#readPlacement(cluster, access, readings, signal) : undefined,
       gone === undefined ? this.#get(raftClusters, namespace, name, signal) : undefined,
       gone === undefined ? undefined : this.#get(podResource, namespace, gone, signal),
       ...names.map(async (set) => this.#get(statefulSets, namespace, set, signal)),
@@ -151,6 +159,7 @@ export class Observer {
       ...facts,
       isCalm: false,
       ...(disks && { disks }),
+      ...(placement && { placement }),
       freshness: 'fresh',
       firstReadAt,
       sets: fresh,
@@ -169,6 +178,18 @@ export class Observer {
     const facts = factsOf(this.#caches, cluster, readings, 'unknown');
     const judgement = judge(facts, settings, this.#clock.now().monotonic);
     return this.#disks.read(cluster.namespace, disksOfInterest(facts, settings, judgement), signal);
+  }
+
+  async #readPlacement(
+    cluster: ReadableCluster,
+    access: AdminAccess,
+    readings: readonly Reading[],
+    signal: AbortSignal,
+  ): Promise<DataPlacement | undefined> {
+    const settings = settingsOf(cluster.namespace, cluster.spec);
+    const facts = factsOf(this.#caches, cluster, readings, 'unknown');
+    const pods = this.#asker.podsToAsk(cluster);
+    return readPlacement({ facts, settings, access, pods, clock: this.#clock, signal });
   }
 
   /**
@@ -213,6 +234,10 @@ export class Observer {
       throw behind(`StatefulSet ${namespace}/${name}`);
     return read ?? 'absent';
   }
+}
+
+function hasShards({ driver }: AdminAccess): boolean {
+  return driver.traits.data.kind === 'shards';
 }
 
 /** Whether lost disks are to be noticed. */

@@ -22,6 +22,7 @@ type Finished = NonNullable<RaftClusterStatus['removals']>[number];
 export function statusEventsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   const all = [
     ...removalsEnded(before, after),
+    ...dataExpiring(before, after),
     ...removalBegun(before, after),
     ...verdictsChanged(before, after),
     ...entriesWithoutMember(before, after),
@@ -48,6 +49,17 @@ function removalsEnded(before: RaftClusterStatus, after: RaftClusterStatus): rea
       return { type: 'Normal', reason: result, action, note: `${member} was removed: ${evidence}.`, about };
     const note = `${member} was not removed: ${evidence}. The store answered: ${answer}.`;
     return { type: 'Warning', reason: result, action, note, about };
+  });
+}
+
+function dataExpiring(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
+  return endsBetween(before, after).flatMap((removal): StatusEvent[] => {
+    const { member, dataExpiresAt } = removal;
+    if (dataExpiresAt === undefined) return [];
+    const note =
+      `If ${labelOf(nameIn(before, removal))} stopped with unpublished files, the store may delete them from ` +
+      `${dataExpiresAt}. To keep them, scale back up with its PVC before then and let it publish them.`;
+    return [{ type: 'Warning', reason: 'DataMayExpire', action: removalAction, note, about: { member } }];
   });
 }
 

@@ -1,24 +1,85 @@
 import { labelOf } from '../../api/label.ts';
+import type { RemovalEffect } from '../model/evidence.ts';
 import type { Context } from '../state/context.ts';
+import { departureId } from '../state/departure.ts';
+import type { Target } from '../state/target.ts';
 import { refuse } from './refusal.ts';
 import type { Refusal } from './refusal.ts';
-import type { Target } from '../state/target.ts';
 
-/** The removal cannot destroy data: the store keeps none outside the Raft log, or its version is known to leave it alone. */
+type Scene = Pick<Context, 'facts' | 'settings' | 'judgement' | 'traits'>;
+
+/** The removal cannot destroy data, or a user accepted the loss for this departure of the member. */
 export function dataSafe(target: Target, context: Context): Refusal | undefined {
-  const cause = dataRisk(context);
-  if (cause === undefined) return undefined;
-  const message = `Removing ${labelOf(target)} could destroy the data it holds: ${cause}. Scale back up and keep its PVC.`;
-  return refuse('Blocked', 'DataAtRisk', message);
+  const risk = dataRisk(target, context);
+  if (risk === undefined) return undefined;
+  const departure = departureId(target, context);
+  if (departure !== undefined && context.settings.acceptDataLoss.includes(departure)) return undefined;
+  const ways = [keepData(target, context), ...(departure === undefined ? [] : [acceptLoss(departure, context)])];
+  return refuse('Blocked', 'DataAtRisk', [risk, ...ways].join(' '));
 }
 
-/** Why a removal could destroy data; undefined if it cannot. */
-export function dataRisk({ traits, judgement }: Pick<Context, 'traits' | 'judgement'>): string | undefined {
-  if (!traits.removalKeepsData) return undefined;
+/** Why a planned step must not stop this member's pod: its removal would be blocked afterwards. Undefined if it may. */
+export function dataBlocksScaleDown(target: Target, scene: Scene): string | undefined {
+  const risk = dataRisk(target, scene);
+  if (risk === undefined) return undefined;
+  return (
+    `${risk} Move its replicas to other members first. ` +
+    'To accept the loss instead, scale the StatefulSet itself and follow the DataAtRisk message.'
+  );
+}
+
+/** Whether this observation needs the store's shard placement: a member is about to be removed, and that would move shards. */
+export function needsPlacement(scene: Scene): boolean {
+  const { facts, settings } = scene;
+  if (effectIn(scene).effect !== 'destroys') return false;
+  const set = settings.size && facts.sets.get(settings.size.set);
+  const isScalingDown = settings.size !== undefined && typeof set === 'object' && settings.size.replicas < set.replicas;
+  return isScalingDown || settings.decommission.length > 0 || [...facts.pods.values()].includes('absent');
+}
+
+/** What removing this member puts at risk, as whole sentences. Only this observation's placement counts as evidence. */
+function dataRisk(target: Target, scene: Scene): string | undefined {
+  const { effect, cause } = effectIn(scene);
+  if (effect === 'keeps') return undefined;
+  const member = labelOf(target);
+  const risk = `Removing ${member} could destroy data: ${cause}.`;
+  if (effect === 'unknown') return risk;
+  const { placement = { kind: 'unknown', cause: 'no leader has reported it yet' } } = scene.facts;
+  if (placement.kind === 'unknown') return `${risk} Shard placement is unknown: ${placement.cause}.`;
+  const shards = placement.shards.get(target.id) ?? 0;
+  return shards === 0 ? undefined : `${risk} ${member} holds ${shards} ${shards === 1 ? 'shard' : 'shards'}.`;
+}
+
+/** What a removal does to the member's data, by the version that all responding members report. */
+function effectIn({ traits: { data }, judgement }: Scene): { effect: RemovalEffect; cause?: string } {
+  if (data.kind !== 'shards') return { effect: 'keeps' };
   const versions = new Set(judgement.views.map(({ view }) => view.version));
   const [version] = versions;
-  if (version === undefined || versions.has(undefined)) return 'the version of the store is unknown';
-  if (versions.size > 1) return 'the members run different versions of the store';
-  if (traits.removalKeepsData(version)) return undefined;
-  return `version ${version} reassigns the shards of a removed member without copying them`;
+  if (version === undefined || versions.has(undefined))
+    return { effect: 'unknown', cause: 'a member did not report its version' };
+  if (versions.size > 1) return { effect: 'unknown', cause: 'the members run different versions' };
+  const effect = data.removalEffect(version);
+  const cause =
+    effect === 'unknown'
+      ? `the operator does not know what a removal does in version ${version}`
+      : `version ${version} reassigns a removed member’s shards without copying them`;
+  return { effect, cause };
+}
+
+function keepData({ place }: Target, { facts, settings }: Scene): string {
+  const advice = 'To keep the data, bring the pod back with its PVC and move its replicas before scaling down again';
+  const set = place && facts.sets.get(place.set);
+  if (!place || typeof set !== 'object' || place.ordinal < set.start) return `${advice}.`;
+  const replicas = place.ordinal - set.start + 1;
+  return `${advice} (kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${replicas}).`;
+}
+
+function acceptLoss(departure: string, { facts, settings }: Scene): string {
+  const [pod] = departure.split(':');
+  const isStale = settings.acceptDataLoss.some((entry) => entry.split(':')[0] === pod);
+  const patch = JSON.stringify({ spec: { removal: { acceptDataLoss: [departure] } } });
+  return (
+    (isStale ? `The entry for ${pod} in spec.removal.acceptDataLoss does not match this departure. ` : '') +
+    `To accept the loss instead: kubectl patch raft ${facts.cluster.name} -n ${settings.namespace} --type merge -p '${patch}'`
+  );
 }

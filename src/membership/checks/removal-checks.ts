@@ -1,3 +1,4 @@
+import { dataSafe } from './data-checks.ts';
 import { diskGone, diskNew } from './disk-checks.ts';
 import { identity, unrivalled } from './identity-checks.ts';
 import { isTaken, notHibernating, observed, outOfRange, podGone, settled, unprotected } from './kubernetes-checks.ts';
@@ -34,6 +35,7 @@ export const clauses = [
   ['quorum', quorumKept],
   ['notSelf', notSelf],
   ['minVoters', minVoters],
+  ['dataSafe', dataSafe],
   ['backoff', backoff],
   ['budget', budget],
   ['alone', alone],

@@ -1,5 +1,4 @@
 import { isTerminating } from '../views/judgement.ts';
-import { dataSafe } from './data-checks.ts';
 import { refuse } from './refusal.ts';
 import type { Context } from '../state/context.ts';
 import type { StoreTraits } from '../model/observation.ts';
@@ -68,8 +67,7 @@ export const mayNotRemove = {
 } as const;
 
 /** A leader that q(n) live voters follow (judged in `cluster-state.ts`), that stays, and that would obey. */
-export function led(target: Target, context: Context): Refusal | undefined {
-  const { state, facts, traits } = context;
+export function led(_: Target, { state, facts, traits }: Context): Refusal | undefined {
   const { leader, problem } = state;
   if (problem) return refuse('Blocked', problem.reason, problem.message);
   if (leader && isTerminating(facts, leader.pod)) {
@@ -82,7 +80,7 @@ export function led(target: Target, context: Context): Refusal | undefined {
   if (facts.mayRemove === 'unsupported') {
     return refuse('Blocked', 'StoreUnsupported', mayNotRemove.unsupported(traits));
   }
-  return dataSafe(target, context);
+  return undefined;
 }
 
 /** The leader's configuration is committed and nobody contradicts. That q(n) live voters show it is part of being live. */

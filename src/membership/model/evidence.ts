@@ -57,7 +57,18 @@ export interface View {
   readonly forwarded: boolean;
   /** The members in the store's other records (Arc: the registry), by id. */
   readonly records: ReadonlyMap<string, MemberRecord>;
+  /** IDs of the members that may hold files which the store deletes some time after their removal. Absent: none. */
+  readonly mayHoldUnpublished?: ReadonlySet<string>;
 }
+
+/** What a version of a store does to a member's shards when it removes the member. */
+export type RemovalEffect = 'keeps' | 'destroys' | 'unknown';
+
+/** Which members hold shards, according to the leader. */
+export type DataPlacement =
+  /** The number of shards by member ID, inactive ones included. A member that is not listed holds none. */
+  | { readonly kind: 'known'; readonly shards: ReadonlyMap<string, number> }
+  | { readonly kind: 'unknown'; readonly cause: string; readonly isUnauthorized?: boolean };
 
 /** What the node's other records hold of a member: a sign of life, as the store gives it. */
 export type MemberRecord =

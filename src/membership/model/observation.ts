@@ -1,5 +1,5 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import type { Reading } from './evidence.ts';
+import type { DataPlacement, Reading, RemovalEffect } from './evidence.ts';
 import type { Settings } from './settings.ts';
 
 /**
@@ -37,6 +37,8 @@ export interface Facts {
   readonly isCalm?: boolean;
   /** What some pods have for disks, where the spec asks for lost ones to be noticed. */
   readonly disks?: DiskFacts | undefined;
+  /** Read for this observation only, and only when a removal could destroy data. */
+  readonly placement?: DataPlacement | undefined;
   /** Whether the credentials may remove, as far as it was asked. */
   readonly mayRemove: 'allowed' | 'forbidden' | 'unsupported' | 'unknown';
 }
@@ -164,8 +166,7 @@ export interface StoreTraits {
   readonly endsWhenRemoved?: boolean;
   /** Who is to join can be given a place without a vote before its first start, and the vote once it runs. */
   readonly admits?: boolean;
-  /** Only for a store whose removal can destroy data: whether this version is known to leave the data alone. */
-  readonly removalKeepsData?: (version: string) => boolean;
+  readonly data: DataLocation;
   /** What credentials need to remove members, to complete "give them …". */
   readonly removalRight: string;
   /** Why it may have no endpoint to remove members, and the cure, as a sentence. Absent: its version is too old. */
@@ -180,6 +181,15 @@ export interface StoreTraits {
   /** And how this pod, with an empty disk, becomes a member again once the old one is out. */
   readonly joinsAnew?: (pod: string) => string;
 }
+
+/** Where a store keeps its data, which decides what a removal can cost. */
+export type DataLocation =
+  /** All data is in the Raft log, so a quorum holds everything. */
+  | { readonly kind: 'raftLog' }
+  /** Members hold shards outside the log, and in some versions the removal itself destroys them. */
+  | { readonly kind: 'shards'; readonly removalEffect: (version: string) => RemovalEffect }
+  /** Members write files outside the log. Files that a removed member had not published are kept for `retention` ms. */
+  | { readonly kind: 'files'; readonly retention: number };
 
 /** A place that a StatefulSet may fill: W and o of the rule. */
 export interface Place {

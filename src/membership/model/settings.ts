@@ -9,6 +9,8 @@ export interface Settings {
   /** In the order of the spec. */
   readonly targets: readonly MemberSet[];
   readonly decommission: readonly string[];
+  /** Departure IDs whose data loss a user accepted. */
+  readonly acceptDataLoss: readonly string[];
   readonly suspend: boolean;
   readonly automatic: boolean;
   readonly delay: number;
@@ -59,6 +61,7 @@ function readSpec(namespace: string, spec: RaftClusterSpec): Settings {
       protectedOrdinals: new Set(protectedOrdinals(spec, index)),
     })),
     decommission: spec.decommission,
+    acceptDataLoss: spec.removal.acceptDataLoss?.map((entry) => entry.trim()) ?? [],
     suspend: spec.suspend,
     automatic: spec.removal.mode === 'Automatic',
     delay: parseDuration(spec.removal.delay),

@@ -1,5 +1,6 @@
-import { formatMilliTime } from '../../ports/wall-time.ts';
+import { formatMilliTime, formatTime } from '../../ports/wall-time.ts';
 import type { CommitProof } from '../views/commit-proof.ts';
+import type { View } from '../model/evidence.ts';
 import { isWanted } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
@@ -24,6 +25,7 @@ export function planRemoval(target: Target, context: Context, holder: string): R
       ...(target.kind === 'nonvoter' && { suffrage: 'Nonvoter' }),
       // The pod of all others is gone.
       ...(isWanted(target.place, context.facts) && (target.formerDisk ? { lostDisk: true } : { planned: true })),
+      ...expiryOfUnpublished(target, leader.view, context),
       startedAt: formatMilliTime(now.wall),
       attempts: (memory.failures.get(target.id)?.count ?? 0) + 1,
       ...(committed.term > 0n && { term: String(committed.term) }),
@@ -31,6 +33,12 @@ export function planRemoval(target: Target, context: Context, holder: string): R
     },
     grounds: groundsOf(target, committed, context),
   };
+}
+
+/** When the store may delete files that the member had not published. */
+function expiryOfUnpublished({ id }: Target, leader: View, { traits: { data }, now }: Context) {
+  const isAtRisk = data.kind === 'files' && leader.mayHoldUnpublished?.has(id) === true;
+  return isAtRisk && { dataExpiresAt: formatTime(now.wall + data.retention) };
 }
 
 function groundsOf(

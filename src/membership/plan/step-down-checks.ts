@@ -1,11 +1,11 @@
 import { labelOf } from '../../api/label.ts';
-import { dataRisk } from '../checks/data-checks.ts';
+import { dataBlocksScaleDown } from '../checks/data-checks.ts';
 import { budget } from '../checks/pace-checks.ts';
 import type { Refusal } from '../checks/refusal.ts';
 import { blocked, fromRemoval } from './check.ts';
 import type { CheckTable, Step } from './check.ts';
 import { allLive, leaderVerified, permissionChecks, stabilityChecks } from './cluster-checks.ts';
-import { lastMember, lastPodOf } from './scaling-context.ts';
+import { lastMember } from './scaling-context.ts';
 import type { ScalingContext } from './scaling-context.ts';
 
 /** Every action of a step down begins with these, whether it concerns the pod, its member or its leadership. */
@@ -44,10 +44,10 @@ function minVotersKept(_: Step, scaling: ScalingContext): Refusal | undefined {
 }
 
 /** A step down whose removal would be blocked must not start. */
-function dataKept(_: Step, { set, context }: ScalingContext): Refusal | undefined {
-  const cause = dataRisk(context);
-  if (cause === undefined) return undefined;
-  return blocked(`Removing ${lastPodOf(set)} could destroy the data it holds: ${cause}.`);
+function dataKept(_: Step, scaling: ScalingContext): Refusal | undefined {
+  const member = lastMember(scaling);
+  const message = member && dataBlocksScaleDown(member.target, scaling.context);
+  return message === undefined ? undefined : blocked(message);
 }
 
 /**

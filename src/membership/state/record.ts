@@ -96,7 +96,7 @@ function proofOfFailure(scene: Scene, { record, flight, until }: InFlight): Fini
 
 function finish(
   scene: Scene,
-  { member, suffrage, planned, lostDisk, startedAt }: RemovalRecord,
+  { member, suffrage, planned, lostDisk, dataExpiresAt, startedAt }: RemovalRecord,
   flight: Flight,
   result: Finished['result'],
   evidence: string,
@@ -109,6 +109,7 @@ function finish(
     ...(suffrage !== undefined && { suffrage }),
     ...(planned !== undefined && { planned }),
     ...(lostDisk !== undefined && { lostDisk }),
+    ...(result === 'Removed' && dataExpiresAt !== undefined && { dataExpiresAt }),
     ...(pod !== undefined && { pod }),
   };
 }

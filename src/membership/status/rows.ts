@@ -1,6 +1,7 @@
 import { clipped } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Context } from '../state/context.ts';
+import { departureId } from '../state/departure.ts';
 import { leftOverOf, lostDiskOf } from '../assess/lost-disk.ts';
 import { whyNotLive } from '../assess/not-live.ts';
 import { oldDataOf } from '../assess/old-data.ts';
@@ -11,6 +12,7 @@ export type MemberRow = NonNullable<RaftClusterStatus['members']>[number];
 
 export function rowOf(assessment: Assessment, context: Context): MemberRow {
   const { target, suffrage, refusal, live, since, removableAt } = assessment;
+  const departure = departureId(target, context);
   return {
     id: target.id,
     ...(target.name !== target.id && target.name !== '' && { name: target.name }),
@@ -21,6 +23,7 @@ export function rowOf(assessment: Assessment, context: Context): MemberRow {
     reason: refusal.reason,
     since,
     ...(removableAt !== undefined && { removableAt }),
+    ...(departure !== undefined && { departure }),
     message: clipped(messageOf(assessment, context)),
   };
 }

@@ -11,6 +11,9 @@ const heartbeat = z
   .regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$/, 'is not a time')
   .transform((time) => (time === '0001-01-01T00:00:00Z' ? null : time));
 
+/** Only decides whether to warn, so a value that cannot be read counts as absent. */
+const hint = z.string().optional().catch(undefined);
+
 const raftState = z.enum(['Leader', 'Follower', 'Candidate', 'Shutdown']);
 
 /** hashicorp/raft's `Stats()`: every value is text. */
@@ -47,7 +50,7 @@ const clustered = z.object({
   enabled: z.literal(true),
   cluster_name: name,
   local_node_id: name.min(1),
-  nodes: z.array(z.object({ id: name.min(1), last_heartbeat: heartbeat })).max(1_024),
+  nodes: z.array(z.object({ id: name.min(1), role: hint, version: hint, last_heartbeat: heartbeat })).max(1_024),
   raft: z.discriminatedUnion('enabled', [z.object({ enabled: z.literal(false) }), raft]),
 });
 

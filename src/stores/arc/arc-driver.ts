@@ -6,6 +6,7 @@ import { requestTo } from '../request.ts';
 import { classifyPermission } from './classify-permission.ts';
 import { classifyRead } from './classify-read.ts';
 import { classifyRemoval } from './classify-removal.ts';
+import { unpublishedRetention } from './unpublished.ts';
 
 const clusterPath = '/api/v1/cluster';
 /** Before 26.06.2 Arc does not know the limit, and writes out all files: tens of megabytes in a large store. */
@@ -19,6 +20,7 @@ const largestRefusal = 65_536;
 export function createArcDriver(): StoreDriver {
   return createDriver('Arc', {
     traits: {
+      data: { kind: 'files', retention: unpublishedRetention },
       // Arc's health_check_interval as it ships. `/cluster/health` shows another one, which would cost every read a second
       // request; a cluster that beats more slowly may seem silent, and the quorum never counts whom it removes.
       heartbeatInterval: 5_000,

@@ -3,6 +3,7 @@ import type { ClusteredAnswer, RaftAnswer } from './answers.ts';
 import { parseConfiguration } from './configuration.ts';
 import { InvalidAnswer } from '../invalid-answer.ts';
 import { parseLastContact } from '../last-contact.ts';
+import { mayHoldUnpublished } from './unpublished.ts';
 
 /** What an Arc node with Raft says of itself and the cluster. Throws `InvalidAnswer` where it contradicts itself. */
 export function toView(answer: ClusteredAnswer, raft: RaftAnswer): View {
@@ -25,6 +26,7 @@ export function toView(answer: ClusteredAnswer, raft: RaftAnswer): View {
     confirmed: false,
     forwarded: false,
     records: recordsOf(answer),
+    ...(raft.is_leader && mayHoldUnpublished(configuration, answer.nodes, answer.local_node_id)),
   };
 }
 

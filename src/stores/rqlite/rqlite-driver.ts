@@ -19,6 +19,7 @@ const removalPath = '/remove?redirect';
 export function createRqliteDriver(): StoreDriver {
   return createDriver('Rqlite', {
     traits: {
+      data: { kind: 'raftLog' },
       // Its sign of life is a connection, not a stamp.
       heartbeatInterval: null,
       // A leader gives up within its lease, half a second, or commits. One that is frozen meanwhile may do so later.

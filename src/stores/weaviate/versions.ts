@@ -1,23 +1,35 @@
-/**
- * By minor version, the last patch release whose source was checked and whose removal does not touch shards. 1.33.16,
- * 1.34.14, 1.35.7 and every release from 1.36.0 on reassign the removed member's shards without copying them.
- */
-const lastCheckedPatch: ReadonlyMap<number, number> = new Map([
-  [25, 34],
-  [26, 18],
-  [27, 27],
-  [28, 16],
-  [29, 11],
-  [30, 23],
-  [31, 22],
-  [32, 27],
-  [33, 15],
-  [34, 13],
-  [35, 6],
+import type { RemovalEffect } from '../../membership/model/evidence.ts';
+
+interface MinorVersion {
+  /** The newest patch release whose source was checked. */
+  readonly checkedTo: number;
+  /** The first patch release whose removal reassigns the member's shards without copying them. */
+  readonly reassignsFrom?: number;
+}
+
+/** By minor version of Weaviate 1. Raft came with 1.25. */
+const releases: ReadonlyMap<number, MinorVersion> = new Map([
+  [25, { checkedTo: 34 }],
+  [26, { checkedTo: 18 }],
+  [27, { checkedTo: 27 }],
+  [28, { checkedTo: 16 }],
+  [29, { checkedTo: 11 }],
+  [30, { checkedTo: 23 }],
+  [31, { checkedTo: 22 }],
+  [32, { checkedTo: 27 }],
+  [33, { checkedTo: 18, reassignsFrom: 16 }],
+  [34, { checkedTo: 20, reassignsFrom: 14 }],
+  [35, { checkedTo: 23, reassignsFrom: 7 }],
+  [36, { checkedTo: 23, reassignsFrom: 0 }],
+  [37, { checkedTo: 14, reassignsFrom: 0 }],
+  [38, { checkedTo: 11, reassignsFrom: 0 }],
+  [39, { checkedTo: 0, reassignsFrom: 0 }],
 ]);
 
-/** Whether this release is known to leave shards alone when it removes a member. Pre-releases and newer patches are not. */
-export function removalKeepsShards(version: string): boolean {
+/** What a removal does to the member's shards in this release. Pre-releases and newer releases are unknown. */
+export function removalEffect(version: string): RemovalEffect {
   const [, minor, patch] = /^1\.(\d+)\.(\d+)$/.exec(version) ?? [];
-  return Number(patch) <= (lastCheckedPatch.get(Number(minor)) ?? -1);
+  const release = releases.get(Number(minor));
+  if (!release || Number(patch) > release.checkedTo) return 'unknown';
+  return Number(patch) >= (release.reassignsFrom ?? Infinity) ? 'destroys' : 'keeps';
 }

@@ -6,8 +6,9 @@ import { toBasicRequest } from '../request.ts';
 import { decodeStatistics, decodeVersion } from './answers.ts';
 import { classifyRefusedRead } from './classify-read.ts';
 import { classifyRemoval, isWithoutRoute } from './classify-removal.ts';
+import { readPlacement } from './placement.ts';
 import { describe, reasonOf } from './refusal.ts';
-import { removalKeepsShards } from './versions.ts';
+import { removalEffect } from './versions.ts';
 import { toView } from './view.ts';
 
 const statisticsPath = '/nodes/statistics';
@@ -24,11 +25,12 @@ export function createWeaviateDriver(): StoreDriver {
       // waits for a successor that has died: when that is back it does not lead, and refuses.
       longestAct: 15_000,
       leavesRecords: false,
-      removalKeepsData: removalKeepsShards,
+      data: { kind: 'shards', removalEffect },
       lacksRemoval:
         'While Weaviate reports to Sentry, it has no endpoint to remove members: switch SENTRY_ENABLED off for that.',
     },
     read,
+    readPlacement,
     mayRemove,
     removal: (node, id) => toBasicRequest(node, 'POST', removalPath, { node: id }),
     classifyRemoval: (answer, _, node) => classifyRemoval(answer, node),

@@ -1,4 +1,4 @@
-import type { Member, ReadResult, RemovalAnswer, View } from '../../../src/membership/model/evidence.ts';
+import type { DataPlacement, Member, ReadResult, RemovalAnswer, View } from '../../../src/membership/model/evidence.ts';
 import type { HttpClient, HttpClientOptions } from '../../../src/ports/http.ts';
 import type { AdminNode, AdmissionAnswer, RemovalPermission, StoreDriver } from '../../../src/stores/driver.ts';
 
@@ -12,6 +12,7 @@ export interface Deletion {
 /** A Raft cluster without time, and the driver that speaks to it. Nodes are known by the address of their pod. */
 export class FakeStore implements StoreDriver {
   readonly traits = {
+    data: { kind: 'raftLog' } as const,
     heartbeatInterval: null,
     longestAct: 15_000,
     leavesRecords: false,
@@ -47,6 +48,10 @@ export class FakeStore implements StoreDriver {
     }
     return this.admission;
   };
+  /** Which members hold shards; read only if `traits.data` says that there are any. */
+  placement: ((restApi: AdminNode) => Promise<DataPlacement> | DataPlacement) | undefined;
+  readonly readPlacement: NonNullable<StoreDriver['readPlacement']> = async (_, restApi) =>
+    this.placement?.(restApi) ?? { kind: 'known', shards: new Map() };
   /** Every request, in order: `read arc-0`, `ask arc-0`, `remove arc-4`. */
   readonly requests: string[] = [];
   readonly deletions: Deletion[] = [];

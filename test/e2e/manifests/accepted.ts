@@ -142,6 +142,15 @@ export const accepted: readonly Accepted[] = [
     },
   },
   {
+    what: 'Weaviate’s REST API, and an accepted data loss',
+    change: {
+      store: { type: 'Weaviate' },
+      members: [{ statefulSet: 'weaviate', memberId: '{pod}' }],
+      admin: { restApi: { port: 8081, apiKeySecretRef: { name: 'weaviate', key: 'apiKey' } } },
+      removal: { acceptDataLoss: ['weaviate-2:0123456789abcdef'] },
+    },
+  },
+  {
     what: 'the size of one of two sets',
     change: {
       members: [

@@ -14,6 +14,7 @@ const memberStatus = {
   reason: 'RemovingVoter',
   since: now,
   removableAt: now,
+  departure: 'arc-reader-3:0123456789abcdef',
   message: 'Pod arc-reader-3 is gone for good; its member is being removed.',
 };
 
@@ -22,6 +23,7 @@ const finished = {
   suffrage: 'Nonvoter',
   planned: true,
   lostDisk: true,
+  dataExpiresAt: now,
   startedAt: now,
   finishedAt: now,
   result: 'Removed',
@@ -92,6 +94,7 @@ export const fullStatus: Change = {
     suffrage: 'Nonvoter',
     planned: true,
     lostDisk: true,
+    dataExpiresAt: now,
     holder: 'operator-1',
     phase: 'Removing',
     startedAt: now,

@@ -21,7 +21,7 @@ describe.each(proofs.flatMap((proof) => clauses.map(([clause]) => ({ clause, pro
         const world = given();
         const id = world.id(member);
         expect(world.freshPass().removal).toMatchObject({
-          kind: 'remove',
+          kind: 'RemoveMember',
           id,
           record: { member: id, phase: 'Removing' },
         });

@@ -1,6 +1,7 @@
 import { clauses } from '../../../src/membership/checks/removal-checks.ts';
 import { provenBy } from '../proof.ts';
 import type { Proof } from '../proof.ts';
+import { dataRows } from './data-rows.ts';
 import { diskRows } from './disk-rows.ts';
 import { identityRows } from './identity-rows.ts';
 import { kubernetesRows } from './kubernetes-rows.ts';
@@ -9,7 +10,14 @@ import { removed } from './row.ts';
 import type { Case, Cases, ClauseName } from './row.ts';
 import { storeRows } from './store-rows.ts';
 
-const table: Cases<ClauseName> = { ...identityRows, ...kubernetesRows, ...diskRows, ...storeRows, ...paceRows };
+const table: Cases<ClauseName> = {
+  ...identityRows,
+  ...kubernetesRows,
+  ...diskRows,
+  ...storeRows,
+  ...dataRows,
+  ...paceRows,
+};
 
 // Types are not looked at when tests run, and rows that nobody asks for would be green.
 const listed: ReadonlySet<string> = new Set(clauses.map(([name]) => name));

@@ -1,6 +1,5 @@
 import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
-import { sharded } from '../sharded.ts';
 import { removed, settled } from './row.ts';
 import type { Cases } from './row.ts';
 
@@ -63,11 +62,6 @@ export const storeRows: Cases<'silent' | 'leader' | 'agreement' | 'quorum' | 'no
     ],
   ],
   leader: [
-    ['its version leaves data alone', removed, () => sharded(settled(), '1.0', '1.0', '1.0')],
-    ['its version reassigns shards', 'Blocked DataAtRisk', () => sharded(settled(), '2.0', '2.0', '2.0')],
-    ['versions differ', 'Blocked DataAtRisk', () => sharded(settled(), '1.0', '1.0', '1.1')],
-    ['one version is unknown', 'Blocked DataAtRisk', () => sharded(settled(), '1.0', '1.0')],
-    ['no version is known', 'Blocked DataAtRisk', () => sharded(settled())],
     [
       'an ex-leader has given up',
       removed,

@@ -75,7 +75,7 @@ export const tables: readonly TableCase[] = [
     passing: () => wanting(4),
     outcome: /^RemoveMember ScalingDown/,
     by: -1,
-    redundant: ['leaderVerified', 'dataKept', 'leaderCanStop'],
+    redundant: ['leaderVerified', 'leaderCanStop'],
   },
   {
     title: 'transfer leadership',
@@ -84,7 +84,7 @@ export const tables: readonly TableCase[] = [
     passing: () => wanting(4).leader('arc-4'),
     outcome: /^TransferLeadership ScalingDown/,
     by: -1,
-    redundant: ['leaderVerified', 'dataKept'],
+    redundant: ['leaderVerified'],
   },
   {
     title: 'add a learner',

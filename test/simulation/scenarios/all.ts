@@ -112,6 +112,7 @@ import {
   restoredMeanwhile,
   takenInAgain,
 } from './etcd/48-lost-disks.ts';
+import { dataAtRisk } from './scale-downs/49-data-at-risk.ts';
 import type { Scenario } from './scenario.ts';
 
 /** All rows of the removal rule (§6), in their order. */
@@ -248,4 +249,5 @@ export const scenarios: readonly Scenario[] = [
   lostDiskAdmitted,
   restoredMeanwhile,
   movedByHand,
+  dataAtRisk,
 ];

@@ -32,6 +32,7 @@ describe('a view', () => {
       kind: 'view',
       view: {
         memberId: 'arc-writer-0',
+        mayHoldUnpublished: new Set(['arc-writer-0', 'arc-reader-0', 'arc-reader-1']),
         name: 'arc-writer-0',
         clusterName: 'arc',
         role: 'Leader',

@@ -5,7 +5,7 @@ import { clipped } from '../../../api/limits.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Findings } from './findings.ts';
 import { quorumHealth, membersSync, scaleDownSafety } from './health.ts';
-import { blindness, blockage, reconciliation, stall } from './progress.ts';
+import { blindness, blockage, dataAtRisk, reconciliation, stall } from './progress.ts';
 import { readiness } from './readiness.ts';
 import type { Context } from '../../state/context.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
@@ -21,7 +21,7 @@ export function concludeConditions(findings: Findings): Condition[] {
   const isStuck = going !== undefined && going.reason === findings.scaling?.finding.reason && findings.scaling.isStuck;
   const [reconciling, stalled] = isStuck
     ? [undefined, going]
-    : [going, failing ?? (going ? undefined : blindness(context))];
+    : [going, failing ?? (going ? undefined : (dataAtRisk(findings) ?? blindness(context)))];
   const found: Record<ConditionType, Finding | undefined> = {
     Ready: readiness(findings, { health, sync, stalled: failing, reconciling: going }),
     QuorumHealthy: health,

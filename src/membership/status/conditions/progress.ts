@@ -74,6 +74,12 @@ export function blindness({ facts: { disks } }: Context): Finding | undefined {
   return stalled('DisksUnseen', `That a disk is lost cannot be noticed: ${unseen.unknown}.`);
 }
 
+/** A dead member stays until a user brings its pod back or accepts the loss of its data. */
+export function dataAtRisk({ assessments }: Findings): Finding | undefined {
+  const blocked = assessments.find(({ refusal }) => refusal.reason === 'DataAtRisk');
+  return blocked && stalled('DataAtRisk', blocked.refusal.message);
+}
+
 function stalled(reason: Reason, message: string): Finding {
   return { status: 'True', reason, message };
 }

@@ -17,6 +17,7 @@ const spec = raftClusterSpec.parse({
 const settings = settingsOf('db', spec);
 const environment = {
   traits: {
+    data: { kind: 'raftLog' } as const,
     heartbeatInterval: 5000,
     longestAct: 15_000,
     leavesRecords: true,

@@ -38,6 +38,7 @@ export class Decisions {
         heartbeatInterval,
         longestAct: 15_000,
         leavesRecords: false,
+        data: { kind: 'raftLog' } as const,
         rejoins: true,
         removalRight: 'admin permission in Arc',
       },

@@ -77,6 +77,7 @@ export const clauses: readonly Defect[] = [
   dropped('quorum', "['quorum', quorumKept]", 'a voter that leaves counts as one that stays', '9b'),
   dropped('notSelf', "['notSelf', notSelf]", 'the node that is asked is asked to remove its own pod', '26b'),
   dropped('minVoters', "['minVoters', minVoters]", 'fewer voters are left than a person wants', '1c'),
+  dropped('dataSafe', "['dataSafe', dataSafe]", 'a member is removed with its only copy of a shard', '49'),
   dropped('backoff', "['backoff', backoff]", 'a store that does not remove is asked again and again', '15'),
   dropped('budget', "['budget', budget]", 'a wrong spec takes everything apart at once', '31'),
   dropped('alone', "['alone', alone]", 'two removals are in flight at once', '17a'),

@@ -1,0 +1,91 @@
+import { z } from 'zod';
+import type { DataPlacement } from '../../membership/model/evidence.ts';
+import { uint64 } from '../answer-fields.ts';
+import { decodeAnswer } from '../decode-answer.ts';
+import { describeFailure } from '../describe-failure.ts';
+import type { AdminNode } from '../driver.ts';
+import { InvalidAnswer } from '../invalid-answer.ts';
+import { requestTo, toBasicRequest } from '../request.ts';
+
+const schemaPath = '/v1/schema';
+const shardsPath = '/v1/replication/sharding-state?collection=';
+/** A tenant takes some 80 bytes of a sharding state, so this covers about 200,000 of them. */
+const largestResponse = 16_777_216;
+
+const appliedLog = z.object({
+  ready: z.boolean().default(false),
+  raft: z.object({ state: z.string(), commitIndex: uint64, appliedIndex: uint64, fsmPending: uint64 }),
+});
+
+const schema = z.object({ classes: z.array(z.object({ class: z.string().min(1) })).nullable() });
+
+const shardingState = z.object({
+  shardingState: z.object({ shards: z.array(z.object({ replicas: z.array(z.string()).nullable() })) }),
+});
+
+/**
+ * Counts the shards that the leader's schema assigns to each member. Unlike `/nodes/status`, the sharding state includes
+ * inactive tenants and members that are down. Only the REST API serves it.
+ */
+export async function readPlacement(leader: AdminNode, restApi: AdminNode): Promise<DataPlacement> {
+  try {
+    await requireAppliedLog(leader);
+    await requireFullAccess(restApi);
+    const shards = new Map<string, number>();
+    const { classes } = decodeAnswer(schema, await get(restApi, schemaPath, 200));
+    for (const { class: name } of classes ?? []) {
+      const state = decodeAnswer(shardingState, await get(restApi, shardsPath + encodeURIComponent(name), 200));
+      for (const member of state.shardingState.shards.flatMap(({ replicas }) => replicas ?? []))
+        shards.set(member, (shards.get(member) ?? 0) + 1);
+    }
+    return { kind: 'known', shards };
+  } catch (error) {
+    return {
+      kind: 'unknown',
+      cause: describeFailure(error),
+      ...(error instanceof KeyRejected && { isUnauthorized: true }),
+    };
+  }
+}
+
+/** A leader that is still replaying its log would report an old schema, or an empty one. */
+async function requireAppliedLog(leader: AdminNode): Promise<void> {
+  const response = await leader.http.send(toBasicRequest(leader, 'GET', '/nodes/statistics'));
+  if (response.status !== 200) throw new InvalidAnswer(`/nodes/statistics returned HTTP ${response.status}`);
+  const { ready, raft } = decodeAnswer(appliedLog, response.body);
+  if (!ready || raft.state !== 'Leader' || raft.appliedIndex < raft.commitIndex || raft.fsmPending > 0n)
+    throw new InvalidAnswer('the leader has not applied its whole log yet');
+}
+
+/**
+ * Weaviate silently omits the collections that a client may not read. A request for the collection `*` is authorized
+ * against all collections and then finds none: 404 shows that nothing is hidden.
+ */
+async function requireFullAccess(restApi: AdminNode): Promise<void> {
+  await get(restApi, `${shardsPath}*`, 404);
+  await get(restApi, `${schemaPath}/*`, 404);
+}
+
+async function get(restApi: AdminNode, path: string, expected: number): Promise<Uint8Array> {
+  const { http, token } = restApi;
+  const headers = { consistency: 'true', ...(token !== undefined && { authorization: `Bearer ${token}` }) };
+  const { status, body } = await http.send(
+    requestTo(restApi, { method: 'GET', path, headers, maxBytes: largestResponse }),
+  );
+  switch (status) {
+    case expected:
+      return body;
+    case 401:
+      throw new KeyRejected('Weaviate requires a valid API key in spec.admin.restApi.apiKeySecretRef');
+    case 403:
+      throw new KeyRejected(
+        'the API key in spec.admin.restApi needs read_collections and read_replicate on all collections',
+      );
+    case 501:
+      throw new InvalidAnswer('Weaviate reports it only with REPLICA_MOVEMENT_ENABLED=true');
+    default:
+      throw new InvalidAnswer(`the REST API returned HTTP ${status}; check spec.admin.restApi.port`);
+  }
+}
+
+class KeyRejected extends InvalidAnswer {}

@@ -1,0 +1,88 @@
+import { expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import { HttpError } from '../../../src/ports/http-error.ts';
+import type { HttpAnswer } from '../../../src/ports/http.ts';
+import { readPlacement } from '../../../src/stores/weaviate/placement.ts';
+import { nodeOf, session } from '../node-with-user.ts';
+import { answered } from '../scripted-http.ts';
+
+const shardsOf = (collection: string) => `/v1/replication/sharding-state?collection=${collection}`;
+const state = (...replicas: readonly (readonly string[] | null)[]) =>
+  answered(200, { shardingState: { shards: replicas.map((names) => ({ shard: 'x', replicas: names })) } });
+const statistics = (raft = {}, ready = true) =>
+  answered(200, {
+    ...(ready && { ready }),
+    raft: { state: 'Leader', commitIndex: '9', appliedIndex: '9', fsmPending: '0', ...raft },
+  });
+
+type Responses = Readonly<Record<string, HttpAnswer | Error>>;
+
+const healthy: Responses = {
+  '/nodes/statistics': statistics(),
+  [shardsOf('*')]: answered(404, ''),
+  '/v1/schema/*': answered(404, ''),
+  '/v1/schema': answered(200, { classes: [{ class: 'Article' }, { class: 'team:Note' }] }),
+  [shardsOf('Article')]: state(['weaviate-0'], ['weaviate-1', 'weaviate-0']),
+  [shardsOf('team%3ANote')]: state(['weaviate-2'], null),
+};
+
+async function read(changed: Responses = {}, token?: string) {
+  const respond = ({ path }: { path: string }) => ({ ...healthy, ...changed })[path] ?? new Error(path);
+  const [leader, restApi] = [nodeOf(respond, { session }), nodeOf(respond, token === undefined ? {} : { token })];
+  return { placement: await readPlacement(leader, restApi), leader, restApi };
+}
+
+test('counts the replicas of every collection by member', async () =>
+  expect((await read()).placement).toEqual({
+    kind: 'known',
+    shards: new Map(Object.entries({ 'weaviate-0': 2, 'weaviate-1': 1, 'weaviate-2': 1 })),
+  }));
+
+test.each([[[]], [null]])('finds no shards without collections: %j', async (classes) =>
+  expect((await read({ '/v1/schema': answered(200, { classes }) })).placement).toEqual({
+    kind: 'known',
+    shards: new Map(),
+  }),
+);
+
+test('sends the API key to the REST API only, and asks for consistent reads', async () => {
+  const { leader, restApi } = await read({}, 'key');
+  expect(leader.http.sent).toMatchObject([{ headers: { authorization: expect.stringMatching(/^Basic /) } }]);
+  expect(restApi.http.sent.map(({ headers }) => headers)).toEqual(
+    Array.from({ length: 5 }, () => ({ authorization: 'Bearer key', consistency: 'true' })),
+  );
+});
+
+test.each<[string, Responses, RegExp]>([
+  ['the leader is not ready', { '/nodes/statistics': statistics({}, false) }, /not applied its whole log/],
+  ['the node no longer leads', { '/nodes/statistics': statistics({ state: 'Follower' }) }, /not applied/],
+  ['the leader replays its log', { '/nodes/statistics': statistics({ appliedIndex: '8' }) }, /not applied/],
+  ['entries wait to be applied', { '/nodes/statistics': statistics({ fsmPending: '1' }) }, /not applied/],
+  ['the cluster port fails', { '/nodes/statistics': answered(401, '') }, /statistics returned HTTP 401/],
+  ['replica movement is disabled', { [shardsOf('*')]: answered(501, '') }, /REPLICA_MOVEMENT_ENABLED=true/],
+  ['the key may not see all shards', { [shardsOf('*')]: answered(403, '') }, /read_replicate/],
+  ['the key may not see all collections', { '/v1/schema/*': answered(403, '') }, /read_collections/],
+  ['another server has the port', { '/v1/schema': answered(404, '') }, /HTTP 404.*spec\.admin\.restApi\.port/],
+  ['the schema has no collections field', { '/v1/schema': answered(200, {}) }, /classes/],
+  ['one collection fails', { [shardsOf('team%3ANote')]: answered(500, '') }, /HTTP 500/],
+  ['the connection fails', { '/v1/schema': new HttpError('timeout', 'timed out') }, /^timed out$/],
+])('is unknown when %s', async (_, changed, cause) =>
+  expect((await read(changed)).placement).toMatchObject({ kind: 'unknown', cause: expect.stringMatching(cause) }),
+);
+
+test.each([401, 403])('reports HTTP %d as rejected credentials, so that the Secret is read again', async (status) =>
+  expect((await read({ [shardsOf('*')]: answered(status, 'key') }, 'key')).placement).toMatchObject({
+    isUnauthorized: true,
+    cause: expect.stringContaining('spec.admin.restApi'),
+  }),
+);
+
+test('is unknown for any other sharding state', async () => {
+  const body = fc.oneof(fc.uint8Array(), fc.json(), fc.jsonValue());
+  await fc.assert(
+    fc.asyncProperty(body, async (content) => {
+      expect((await read({ [shardsOf('Article')]: answered(200, content) })).placement.kind).toBe('unknown');
+    }),
+    { numRuns: 200, seed: 1 },
+  );
+});
