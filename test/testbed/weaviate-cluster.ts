@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Manifest } from './kube-object.ts';
 
-export const WEAVIATE_IMAGE = 'weaviate:1.35';
+export const WEAVIATE_IMAGE = 'weaviate:1.39';
 
 /** As its chart has them; `data` is the port on which the members speak to each other, and which the operator asks. */
 export const WEAVIATE_PORTS = { http: 8_080, gossip: 7_000, data: 7_001 } as const;
@@ -87,6 +87,8 @@ function environment({ name, namespace, replicas, voters = replicas, basicAuthSe
     PERSISTENCE_DATA_PATH: DATA,
     DEFAULT_VECTORIZER_MODULE: 'none',
     AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED: true,
+    // The operator reads shard placement from this API, and scenarios move replicas with it.
+    REPLICA_MOVEMENT_ENABLED: true,
     DISABLE_TELEMETRY: true,
     // It would listen on all addresses.
     GO_PROFILING_DISABLE: true,

@@ -12,9 +12,13 @@ import { errorAfterSuccess } from './16-error-after-success.ts';
 import { hangs, hangsAfterSuccess, resetAfterSuccess } from './17-unknown-outcome.ts';
 import { observeAndSuspend } from './27-observe-and-suspend.ts';
 import { comesBack } from './weaviate-comes-back.ts';
+import { acceptedLoss, dataSurvives, plannedWithData } from './weaviate-data.ts';
 import { withoutVote } from './weaviate-without-vote.ts';
 
 const stories = [
+  dataSurvives,
+  plannedWithData,
+  acceptedLoss,
   comesBack,
   withoutVote,
   ungracefulScaleDown,

@@ -2,24 +2,29 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
 /** As its chart has it by default: of five pods three vote. */
-export const withoutVote = scenario('2: pods without a vote say goodbye, unless they are killed', async (scene) => {
-  const operator = scene.operator();
-  const store = await scene.store(5, { weaviate: { voters: 3 } });
-  await operator;
-  const raft = await scene.raftCluster();
-  raft.beside(['arc-3', 'arc-4']);
-  await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+export const withoutVote = scenario(
+  '2: non-voters stay members after their pods stop, and are removed',
+  async (scene) => {
+    const operator = scene.operator();
+    const store = await scene.store(5, { weaviate: { voters: 3 } });
+    await operator;
+    const raft = await scene.raftCluster();
+    raft.beside(['arc-3', 'arc-4']);
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
 
-  await store.scaleTo(4);
-  raft.beside(['arc-3']);
-  await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  await scene.pollsLater(2);
-  scene.expectDeletes([]);
+    await store.scaleTo(4);
+    raft.beside(['arc-3']);
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    scene.expectDeletes([{ member: 'arc-4', status: 200 }]);
 
-  store.ungraceful();
-  await store.scaleTo(3);
-  raft.beside([]);
-  await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
-  raft.expectRemovals(['arc-3 Removed']);
-});
+    store.ungraceful();
+    await store.scaleTo(3);
+    raft.beside([]);
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    scene.expectDeletes([
+      { member: 'arc-4', status: 200 },
+      { member: 'arc-3', status: 200 },
+    ]);
+    raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
+  },
+);
