@@ -16,14 +16,14 @@ const page = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'develop
 export function clausesOfPage(): readonly ClauseText[] {
   return [...page.matchAll(/^### `(\w+)`$(.*?)(?=^##)/gms)].map(([, name = '', text = '']) => ({
     name,
-    outcomes: outcomesIn(point(text, 'otherwise')),
-    stories: storiesIn(point(text, 'played by')),
+    outcomes: outcomesIn(point(text, 'Otherwise')),
+    stories: storiesIn(point(text, 'Scenarios')),
   }));
 }
 
 /** Every number of a story that the page names outside of a clause, too. */
 export function storiesOfPage(): readonly string[] {
-  return [...page.matchAll(/^- played by: (.+)$/gm)].flatMap(([, numbers = '']) => storiesIn(numbers));
+  return [...page.matchAll(/^- Scenarios: (.+)$/gm)].flatMap(([, numbers = '']) => storiesIn(numbers));
 }
 
 /** The numbers of the table of situations, in its order. */

@@ -56,7 +56,7 @@ function lostByLastKnown(facts: Facts, settings: Settings): Problem | undefined 
   return problem('QuorumLost', `${counts}. Missing: ${missing.join(', ')}.`);
 }
 
-/** Why nothing can be proven (removal rule §5, "Known against unknown"): the cause that a person should look at first. */
+/** Why nothing can be proven (removal rule §5, "Unknown is not dead"): the cause that a person should look at first. */
 export function whyUnknown(facts: Facts, settings: Settings, judgement: Judgement): Problem {
   const missing = missingSets(facts, settings);
   if (missing !== undefined) return missing;

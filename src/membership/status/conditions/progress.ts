@@ -1,6 +1,6 @@
 import { lockoutAdvice } from '../../assess/advice.ts';
 import { misnaming, conflictIn } from '../../checks/identity-checks.ts';
-import type { Reason } from '../../../api/reasons.ts';
+import type { StalledReason } from '../../../api/stalled-reasons.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { mayNotRemove } from '../../checks/store-checks.ts';
 import { ordinalIn } from '../../views/answers.ts';
@@ -80,7 +80,7 @@ export function dataAtRisk({ assessments }: Findings): Finding | undefined {
   return blocked && stalled('DataAtRisk', blocked.refusal.message);
 }
 
-function stalled(reason: Reason, message: string): Finding {
+function stalled(reason: StalledReason, message: string): Finding {
   return { status: 'True', reason, message };
 }
 
