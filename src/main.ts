@@ -95,6 +95,7 @@ async function pageServer(
   const page = statusPage({
     clusters: () => operator.clusters(),
     cluster: (namespace, name) => operator.cluster(namespace, name),
+    podState: ({ metadata }, name) => operator.podState(metadata.namespace, name),
     isLeading: () => operator.isLeading(),
     unready: () => operator.unready(),
     now: () => clock.now().wall,

@@ -26,6 +26,7 @@ import type { KubeClient } from './kube/kube-client.ts';
 import { LeaseElector } from './kube/lease-elector.ts';
 import type { LeaseTimes } from './kube/lease-elector.ts';
 import { StatusWriter } from './kube/status-writer.ts';
+import type { PodState } from './page/source.ts';
 import type { Clock } from './ports/clock.ts';
 import type { CreateHttpClient } from './ports/http.ts';
 import type { Log } from './ports/log.ts';
@@ -171,6 +172,14 @@ export class Operator {
 
   cluster(namespace: string, name: string): CachedCluster | undefined {
     return this.#caches.cluster(namespace, name);
+  }
+
+  /** The state of a StatefulSet pod in the watch cache, for the status page. */
+  podState(namespace: string, name: string): PodState {
+    if (!this.#watches.areComplete) return 'unknown';
+    const pod = this.#caches.pod(namespace, name);
+    if (pod === undefined) return 'gone';
+    return pod.terminating ? 'terminating' : 'present';
   }
 
   /** What is so whenever somebody asks. Only who leads knows how the RaftClusters are. */

@@ -37,8 +37,8 @@ export function layout({ title, content, path, parameters = {}, reloads }: Page,
           <p class="who">${role(source)}</p>
           <p class="when">
             As of <time datetime="${time}">${time.slice(11, 19)} UTC</time>,
-            ${reloads ? html`again every ${reloadEvery} s.` : 'standing still.'}
-            <a href="${other}">${reloads ? 'Stop' : 'Go on'}</a>
+            ${reloads ? html`refreshing every ${reloadEvery}s.` : 'paused.'}
+            <a href="${other}">${reloads ? 'Pause' : 'Resume'}</a>
           </p>
         </header>
         <main>${incomplete(source)} ${content}</main>
@@ -53,15 +53,13 @@ export function address(path: string, parameters: Readonly<Record<string, string
 }
 
 function role({ isLeading, replica }: Source): Html {
-  return isLeading()
-    ? html`<b>${replica}</b> leads: it acts.`
-    : html`<b>${replica}</b> is a standby: it shows what the leading replica wrote, and acts on nothing.`;
+  return isLeading() ? html`<b>${replica}</b> (active replica)` : html`<b>${replica}</b> (standby replica)`;
 }
 
 function incomplete({ unready }: Source): Html | undefined {
   const reasons = unready();
   if (reasons.length === 0) return undefined;
   return html`<p class="notice" role="status">
-    <b>This may be out of date or not all there is.</b> ${reasons.map((reason) => html`${reason}. `)}
+    <b>This page may be out of date or incomplete.</b> ${reasons.map((reason) => html`${reason}. `)}
   </p>`;
 }

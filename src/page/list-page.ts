@@ -5,7 +5,7 @@ import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
 import { address, layout } from './layout.ts';
 import { legend } from './signs/legend.ts';
-import { isSettling, timeLeft } from './signs/member-state.ts';
+import { timeLeft } from './signs/member-state.ts';
 import { quorumInWords } from './signs/quorum.ts';
 import type { Member, Source } from './source.ts';
 import { standingOf, standings } from './signs/standing.ts';
@@ -70,7 +70,7 @@ function row({ cluster, standing }: Ranked, now: number, kept: Readonly<Record<s
   const { metadata, status } = cluster;
   const path = `/${metadata.namespace}/${metadata.name}`;
   const known = 'invalid' in status ? undefined : status;
-  const quorum = known && quorumInWords(known);
+  const quorum = known && quorumInWords(known, standing);
   return html`<li class="${standing.kind}">
     <h2>
       <a href="${address(path, kept)}"><span>${metadata.namespace}/</span>${metadata.name}</a>
@@ -79,9 +79,13 @@ function row({ cluster, standing }: Ranked, now: number, kept: Readonly<Record<s
     <div class="glance">
       ${known && votersPicture(known, now)} ${quorum !== undefined && html`<p class="quorum">${quorum}</p>`}
     </div>
-    <p class="why">${standing.reason !== undefined && html`<b>${standing.reason}:</b> `}${standing.message}</p>
-    ${known && nextStep(known.members ?? [], now)}
+    ${why(standing)} ${known && nextStep(known.members ?? [], now)}
   </li>`;
+}
+
+/** The picture and the quorum line say all there is to say about a healthy cluster. */
+function why({ reason, message }: Standing): Content {
+  return reason !== 'Healthy' && html`<p class="why">${reason !== undefined && html`<b>${reason}:</b> `}${message}</p>`;
 }
 
 /** Whose wait ends next. */
@@ -89,16 +93,16 @@ function nextStep(members: readonly Member[], now: number): Content {
   const [next] = members
     .flatMap((member) => {
       const left = timeLeft(member, now) ?? 0;
-      return left <= 0 ? [] : [{ label: labelOf(member), left, what: isSettling(member) ? 'has settled' : 'goes on' }];
+      return left <= 0 ? [] : [{ label: labelOf(member), left }];
     })
     .toSorted((a, b) => a.left - b.left);
-  return next && html`<p class="next">${next.label} ${next.what} in ${inWords(next.left)}.</p>`;
+  return next && html`<p class="next">Next check of ${next.label} in ${inWords(next.left)}.</p>`;
 }
 
 function summary(ranked: readonly Ranked[]): Html {
   const wellness = ranked.filter(({ standing }) => ['ready', 'working', 'blocked'].includes(standing.kind)).length;
   return html`<p class="summary">
-    ${wellness} of ${ranked.length} ready${ranked.length > wellness && '; the others come first'}.
+    ${wellness} of ${ranked.length} ready${ranked.length > wellness && ', the others are listed first'}.
   </p>`;
 }
 
@@ -126,12 +130,12 @@ function pages(at: number, last: number, links: (to: number) => string): Html {
 }
 
 function nothingHere(namespace: string): Html {
-  if (namespace !== '') return html`<p class="notice">No RaftCluster is in the namespace ${namespace}.</p>`;
+  if (namespace !== '') return html`<p class="notice">No RaftClusters in namespace ${namespace}.</p>`;
   return html`<div class="notice">
-    <p><b>There is no RaftCluster yet.</b> Nothing is watched, and nothing is removed.</p>
+    <p><b>No RaftClusters yet.</b> The operator does nothing until you create one.</p>
     <p>
-      Write one that names the StatefulSets of your store, start with <code>mode: Observe</code>, and apply it:
-      <code>kubectl apply -f raftcluster.yaml</code>. Samples are in <code>config/samples</code>, each step is in
+      List the StatefulSets of your store in a RaftCluster, start with <code>mode: Observe</code>, and run
+      <code>kubectl apply -f raftcluster.yaml</code>. See <code>config/samples</code> and
       <code>docs/quickstart.md</code>.
     </p>
   </div>`;

@@ -38,7 +38,7 @@ const safety = {
 export function statusPage(source: Source): (path: string, asked: Asked) => Answer {
   return (path, { query, host }) => {
     if (!isOwnHost(host))
-      return answer(421, 'text/plain', 'ask by address, as localhost, or by a name of the cluster\n');
+      return answer(421, 'text/plain', 'host not allowed: use an IP address, localhost or an in-cluster name\n');
     if (path === '/style.css') return answer(200, 'text/css', stylesheet);
     if (path === '/icon.svg') return answer(200, 'image/svg+xml', icon);
     const parameters = new URLSearchParams(query);
@@ -65,7 +65,7 @@ function answer(status: number, type: string, text: string): Answer {
 }
 
 function notFound(source: Source, cluster?: string): string {
-  const what = cluster === undefined ? 'Nothing is here.' : `There is no RaftCluster ${cluster}, or not any more.`;
+  const what = cluster === undefined ? 'This page does not exist.' : `RaftCluster ${cluster} does not exist.`;
   const content = html`<h1>Not found</h1>
     <p>${what} <a href="/">All RaftClusters</a></p>`;
   return layout({ title: 'Not found', content, path: '/', reloads: false }, source).text;

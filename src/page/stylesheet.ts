@@ -42,7 +42,7 @@ h3 { font-size: 1rem; }
 .badge.unknown, .badge.blocked { color: var(--warn); }
 .badge.suspended, .badge.new { color: var(--calm); }
 .summary, .settings, .is, .result, .next { color: var(--soft); }
-.settings { font-size: 0.875rem; margin-top: 0.5rem; }
+.settings { font-size: 0.875rem; margin-bottom: 0.75rem; }
 .notice, .lead {
   margin: 0.75rem 0; padding: 0.75rem 1rem; background: var(--card); border: 1px solid var(--line);
   border-left: 5px solid var(--calm); border-radius: 6px;
@@ -64,8 +64,7 @@ input, button {
 .clusters > .unknown, .clusters > .blocked { border-left: 5px solid var(--warn); }
 .clusters h2 { margin: 0; font-size: 1.0625rem; }
 .clusters p, .clusters .glance { grid-column: 1 / -1; }
-.glance { display: flex; flex-wrap: wrap; align-items: center; gap: 0.25rem 1rem; margin: 0.25rem 0 0.75rem; }
-.clusters .glance { margin: 0; }
+.glance { display: flex; flex-wrap: wrap; align-items: center; gap: 0.25rem 1rem; }
 .clusters .why { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 4; overflow: hidden; }
 .legend { display: flex; flex-wrap: wrap; gap: 0.25rem 1.25rem; font-size: 0.875rem; color: var(--soft); }
 .legend li { display: flex; align-items: center; gap: 0.4rem; }
@@ -73,15 +72,23 @@ input, button {
 .lacking { color: var(--bad); }
 time { white-space: nowrap; }
 .next { font-variant-numeric: tabular-nums; }
-.members { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 19rem), 1fr)); gap: 0.5rem; }
-.members > li { grid-column: 1 / -1; margin: 0; display: grid; grid-template-columns: 44px 1fr; gap: 0.25rem 0.75rem; align-items: center; }
-.members > .quiet { grid-column: auto; align-content: start; }
-.members .verdict, .members .why { grid-column: 2; }
-.members .verdict { font-weight: 600; }
-.members .verdict time { font-weight: 400; color: var(--soft); }
-.members > .blocked, .members > .doubtful { border-left: 5px solid var(--bad); }
+.remedy { font-size: 1.0625rem; }
+.members > li { padding: 0.4rem 1rem; }
+.member {
+  display: grid; grid-template-columns: 28px 1.2fr 1fr 1.3fr; gap: 0 0.75rem; align-items: center; padding: 0.2rem 0;
+  font-variant-numeric: tabular-nums;
+}
+.member .is { color: var(--ink); }
+.verdict, .members .why, .conditions dd { font-size: 0.875rem; color: var(--soft); }
+.members .why { margin: 0.1rem 0 0.2rem calc(28px + 0.75rem); }
+.members > :not(.leader, .live) .why, .conditions .why { font-size: 1rem; color: var(--ink); }
+.pod { font-size: 0.8125rem; font-weight: 400; color: var(--soft); margin-left: 0.25rem; }
+.pod.gone, .pod.terminating { font-weight: 600; border: 1px solid currentColor; border-radius: 4px; padding: 0 0.35rem; }
+.pod.gone { color: var(--bad); }
+.pod.terminating { color: var(--warn); }
+.members > .blocked, .members > .doubtful, .members > .dead { border-left: 5px solid var(--bad); }
 .members > .waiting, .members > .removing { border-left: 5px solid var(--warn); }
-.members b { font-variant-numeric: tabular-nums; }
+.members > :is(.blocked, .doubtful, .dead, .waiting, .removing) { padding-left: calc(1rem - 4px); }
 svg circle, svg rect, svg path { fill: none; stroke: var(--calm); stroke-width: 2; }
 svg .s { stroke-width: 3; stroke-linecap: round; stroke-linejoin: round; }
 svg .live > :first-child, svg .leader > :first-child { fill: var(--good); stroke: var(--good); }
@@ -94,11 +101,13 @@ svg .waiting > :first-child, svg .removing > :first-child, svg .unknown > :first
 svg .waiting .t { stroke-width: 4; }
 dl > div { margin: 0.5rem 0; }
 dt { font-weight: 600; }
-dt time { font-weight: 400; color: var(--soft); }
+dt time { font-size: 0.875rem; font-weight: 400; color: var(--soft); }
+abbr { text-decoration: underline dotted 1px var(--soft); text-underline-offset: 0.25em; cursor: help; }
 dd { color: var(--ink); }
-.facts, .reasons { background: var(--card); border: 1px solid var(--line); border-radius: 8px; padding: 0.25rem 1rem; }
-.facts > div + div, .reasons > div + div { border-top: 1px solid var(--line); padding-top: 0.5rem; }
-dt:target { background: var(--tint); outline: 3px solid var(--tint); }
+.facts { background: var(--card); border: 1px solid var(--line); border-radius: 8px; padding: 0.25rem 1rem; }
+.facts > div + div { border-top: 1px solid var(--line); padding-top: 0.5rem; }
+.conditions > div { display: flex; flex-wrap: wrap; gap: 0 1rem; justify-content: space-between; align-items: baseline; }
+.conditions .why { flex-basis: 100%; }
 table { width: 100%; border-collapse: collapse; background: var(--card); border: 1px solid var(--line); font-variant-numeric: tabular-nums; }
 th, td { padding: 0.4rem 0.6rem; text-align: right; border-top: 1px solid var(--line); vertical-align: top; overflow-wrap: break-word; }
 th:first-child { text-align: left; overflow-wrap: anywhere; }
@@ -110,7 +119,8 @@ nav { display: flex; gap: 1rem; margin: 1rem 0; }
   .clusters > li { grid-template-columns: 1fr; }
   .badge { justify-self: start; }
   body { padding: 0 0.75rem 2rem; }
-  .members .verdict, .members .why { grid-column: 1 / -1; }
+  .member { grid-template-columns: 28px 1fr; }
+  .member p { grid-column: 2; }
   th, td { padding: 0.4rem 0.35rem; }
 }
 @media print {

@@ -100,10 +100,10 @@ async function onPaper(addresses: readonly (readonly [string, string])[]): Promi
 async function countsDown(): Promise<void> {
   const { page, close, troubles } = await open({});
   await page.goto(`http://127.0.0.1:${port}/arc/settling`);
-  const before = await page.locator('.is', { hasText: 'settling, 9 s left' }).count();
+  const before = await page.locator('.is', { hasText: 'waiting, 9s left' }).count();
   now = shownAt + 5000;
   const after = await page
-    .locator('.is', { hasText: 'settling, 4 s left' })
+    .locator('.is', { hasText: 'waiting, 4s left' })
     .waitFor({ timeout: 20_000 })
     .then(() => 1)
     .catch(() => 0);

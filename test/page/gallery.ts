@@ -3,12 +3,13 @@ import type { DecodedRaftCluster } from '../../src/api/decode.ts';
 import type { Source } from '../../src/page/source.ts';
 import { crowded, longWinded, malicious } from './odd.ts';
 import { realStates } from './states.ts';
+import type { Shown } from './states.ts';
 
 /** Wall time in milliseconds at which everything is shown. */
 export const shownAt = Date.UTC(2027, 0, 31, 12);
 
 /** Every state that a page can show: real ones, and the longest, fullest and oddest that may be made of them. */
-export async function gallery(): Promise<ReadonlyMap<string, DecodedRaftCluster>> {
+export async function gallery(): Promise<ReadonlyMap<string, Shown>> {
   const real = await realStates(shownAt);
   const named = (name: string): DecodedRaftCluster => {
     const found = real.get(name);
@@ -32,12 +33,13 @@ export async function gallery(): Promise<ReadonlyMap<string, DecodedRaftCluster>
 }
 
 /** A replica that knows these RaftClusters, and leads unless `changed` says otherwise. */
-export function sourceOf(clusters: Iterable<DecodedRaftCluster>, changed: Partial<Source> = {}): Source {
+export function sourceOf(clusters: Iterable<Shown>, changed: Partial<Source> = {}): Source {
   const all = [...clusters];
   return {
     clusters: () => all,
     cluster: (namespace, name) =>
       all.find(({ metadata }) => metadata.namespace === namespace && metadata.name === name),
+    podState: ({ pods }: Shown, name) => (pods ? (pods.get(name) ?? 'gone') : 'unknown'),
     isLeading: () => true,
     unready: () => [],
     now: () => shownAt,

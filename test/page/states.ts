@@ -1,12 +1,18 @@
 import { decodeRaftCluster } from '../../src/api/decode.ts';
 import type { DecodedRaftCluster } from '../../src/api/decode.ts';
 import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
+import type { PodState } from '../../src/page/source.ts';
 import { formatTime, parseTime } from '../../src/ports/wall-time.ts';
 import { epoch } from '../simulation/engine/process.ts';
 import type { ClusterObject } from '../simulation/kubernetes/storage/objects-of.ts';
 import { scenarios } from '../simulation/scenarios/all.ts';
 import { play } from '../simulation/scenarios/play.ts';
 import type { Stage } from '../simulation/scenarios/stage.ts';
+
+/** A RaftCluster with the pods that existed when its status was written. */
+export interface Shown extends DecodedRaftCluster {
+  readonly pods?: ReadonlyMap<string, PodState>;
+}
 
 type Holds = (status: RaftClusterStatus) => boolean;
 
@@ -52,8 +58,8 @@ const inMotion: ReadonlySet<string> = new Set(['settling', 'quorum-lost', 'suspe
  * RaftClusters as the operator left them in simulated stories, by the name of what they show, and named so. Every time in
  * them is moved, so that each was written a moment before `now`, wall time in milliseconds.
  */
-export async function realStates(now: number): Promise<ReadonlyMap<string, DecodedRaftCluster>> {
-  const states = new Map<string, DecodedRaftCluster>();
+export async function realStates(now: number): Promise<ReadonlyMap<string, Shown>> {
+  const states = new Map<string, Shown>();
   for (const [row, chosen] of Map.groupBy(Object.entries(wanted), ([, [of]]) => of)) {
     const history = await historyOf(row);
     for (const [name, [, holds]] of chosen) {
@@ -61,8 +67,9 @@ export async function realStates(now: number): Promise<ReadonlyMap<string, Decod
         ({ object: { status } }) => status !== undefined && holds(status),
       );
       if (found === undefined) throw new Error(`story ${row} never shows ${name}`);
-      const { object, at } = found;
-      states.set(name, decodeRaftCluster(moved({ ...object, metadata: { ...object.metadata, name } }, now - at)));
+      const { object, pods, at } = found;
+      const renamed = { ...object, metadata: { ...object.metadata, name } };
+      states.set(name, { ...decodeRaftCluster(moved(renamed, now - at)), pods });
     }
   }
   return states;
@@ -70,6 +77,7 @@ export async function realStates(now: number): Promise<ReadonlyMap<string, Decod
 
 interface Written {
   readonly object: ClusterObject;
+  readonly pods: ReadonlyMap<string, PodState>;
   /** Wall time in milliseconds. */
   readonly at: number;
 }
@@ -79,8 +87,12 @@ async function historyOf(row: string): Promise<readonly Written[]> {
   if (story === undefined) throw new Error(`there is no story ${row}`);
   const history: Written[] = [];
   const prepare = ({ world }: Stage): void => {
-    world.kubernetes.objects.watch('raftclusters', ({ after, at }) => {
-      if (after) history.push({ object: after.object, at: epoch + at });
+    const { objects } = world.kubernetes;
+    objects.watch('raftclusters', ({ after, at }) => {
+      const pods = objects
+        .list('pods')
+        .map(({ metadata }) => [metadata.name, metadata.deletionTimestamp ? 'terminating' : 'present'] as const);
+      if (after) history.push({ object: after.object, pods: new Map(pods), at: epoch + at });
     });
   };
   await play(story, { seed: 1, prepare });

@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from '@jest/globals';
 
 import type { DecodedRaftCluster } from '../../src/api/decode.ts';
+import { reasonTexts } from '../../src/api/reasons.ts';
 import type { Source } from '../../src/page/source.ts';
 import { statusPage } from '../../src/page/status-page.ts';
 import { gallery, shownAt, sourceOf } from './gallery.ts';
@@ -50,60 +51,97 @@ function namesIn(text: string): readonly string[] {
 }
 
 describe('the page of a RaftCluster', () => {
-  test('tells every verdict, reason and message of its status', () => {
+  test('shows every member with its verdict and message, every condition and every removal', () => {
     for (const [name, { status }] of states) {
       if ('invalid' in status || name === 'malicious') continue;
       const text = page(name);
       for (const { id, verdict, reason, message } of status.members ?? []) {
         expect(text).toContain(` ${id} `);
-        expect(text).toContain(`${verdict}: ${reason} `);
-        expect(text).toContain(` ${message} `);
-      }
-      for (const { type, status: is, message } of status.conditions ?? []) {
-        expect(text).toContain(`${type}: ${is} for `);
+        expect(text).toContain(verdict === reason ? ` ${reason} ` : `${verdict}: ${reason} `);
         expect(text).toContain(message);
       }
+      for (const { type, status: is, reason } of status.conditions ?? []) {
+        expect(text).toMatch(new RegExp(`${type}: ${is} for [0-9dhms ]+${reason} `));
+      }
       for (const { answer, evidence } of status.removals ?? []) {
-        expect(text).toContain(`The store answered ${answer === '' ? 'nothing' : answer} `);
-        expect(text).toContain(`Proof ${evidence} `);
+        expect(text).toContain(`Store response ${answer === '' ? 'none' : answer} `);
+        expect(text).toContain(`Evidence ${evidence} `);
       }
     }
   });
 
   test.each([
-    ['healthy', /✓ Ready .*Needs 3 of 5 voters, 5 are live: may lose 2\. arc-0 leads in term 2\./],
-    ['settling', /✓ Ready, at work .*arc-3 settling, 9 s left , voter, pod 3 of StatefulSet arc Waiting: Settling/],
-    ['removing', /✕ Not ready .*In flight: the removal of arc-3 , for \d s , begun once by .*arc-3 being removed/],
-    ['removed', /Last removals arc-3 ✓ Removed .*arc-4 ✓ Removed/],
-    ['quorum-lost', /✕ Not ready QuorumLost\. .*kubectl scale .*What to do: Run the command .*: 1 too few/],
-    ['blocked', /DeadVoterPending\. .*ObserveOnly\. arc-3: .*What to do: Set spec.removal.mode to Automatic/],
-    ['suspended', /‖ Suspended Suspended\. .*What to do: Set spec.suspend to false/],
-    ['split-brain', /SplitBrain\. More than one node leads.*arc-4 blocked.*Pods that are no members arc-0: Joining/],
-    ['unauthorized', /\? Unknown AdminUnauthorized\. .*not proven live/],
-    ['unconfirmed', /✕ Stalled RemovalUnconfirmed\./],
-    ['not-removed', /✕ Not removed .*The store answered/],
-    ['nonvoter', /reader-1 being removed , nonvoter, pod 1 of StatefulSet reader/],
-    ['unmanaged', /not live , unmanaged voter, of no StatefulSet Unmanaged: Unmanaged/],
-    ['frozen', /not live , voter, .*Keep: InRange/],
-    ['spent', /! Ready, removal blocked DecommissionSpent\. .*spec\.decommission was honoured for it/],
-    ['leftover', /its leftover was cleaned up .* ago/],
-    ['no-status', /… New The operator has not looked at it yet/],
-    ['invalid-spec', /✕ Stalled InvalidSpec\. spec\.store/],
-    ['invalid-status', /✕ Stalled The operator cannot understand what it remembers in the status/],
+    ['healthy', /✓ Ready .*5 of 5 voters live, quorum 3: tolerates 2 failures\. .*arc-0 leader in term 2 /],
+    ['settling', /✓ Ready, reconciling .*no fault tolerance .*arc-3 pod gone waiting, 9s left Waiting: Settling/],
+    ['removing', /✕ Not ready .*In flight: removal of arc-3, attempt 1, by .*arc-3 pod gone being removed/],
+    ['removed', /Recent removals arc-3 ✓ Removed .*arc-4 ✓ Removed/],
+    ['quorum-lost', /✕ Not ready .*QuorumLost \. .*kubectl scale /],
+    ['blocked', /Observe mode.*DeadVoterPending \. .*arc-3 pod gone blocked Blocked: ObserveOnly/],
+    ['suspended', /‖ Suspended .*showing the last known state/],
+    ['split-brain', /SplitBrain \. More than one node .*arc-4 .*blocked.*Pods that are not members arc-0: Joining/],
+    ['unauthorized', /\? Unknown .*AdminUnauthorized \. .*liveness unknown/],
+    ['unconfirmed', /✕ Stalled .*RemovalUnconfirmed \./],
+    ['not-removed', /✕ Not removed .*Store response/],
+    ['nonvoter', /reader-1 pod gone being removed, non-voter/],
+    ['unmanaged', /not live Unmanaged for /],
+    ['frozen', /not live Keep: InRange/],
+    ['spent', /! Ready, removal blocked .*DecommissionSpent \. .*spec\.decommission entry applied/],
+    ['leftover', /Leftover records cleaned up .* ago/],
+    ['no-status', /… New .*Waiting for the first reconcile/],
+    ['invalid-spec', /✕ Stalled .*InvalidSpec \. spec\.store/],
+    ['invalid-status', /✕ Stalled .*The operator cannot decode the stored status/],
   ])('says what is so when it is %s', (name, expected) => {
     expect(page(name)).toMatch(expected);
   });
 
+  test('shows no message and no remedy twice', () => {
+    for (const [name, { status }] of states) {
+      if ('invalid' in status || name === 'malicious') continue;
+      const { members = [], conditions = [], absentees = [] } = status;
+      const messages = [...members, ...conditions, ...absentees].map(({ message }) => message);
+      const remedies = Object.values(reasonTexts).map(({ cure }) => cure);
+      const blocks = ask(`/arc/${name}`)
+        .text.split(/<\/(?:p|dd)>/)
+        .map(words);
+      const isRepeated = (text: string) => blocks.filter((block) => block.trim().endsWith(text)).length > 1;
+      expect([name, [...messages, ...remedies].filter((text) => text !== '' && isRepeated(text))]).toEqual([name, []]);
+    }
+  });
+
+  test.each([
+    ['quorum-lost', 'QuorumLost', 'QuorumLost'],
+    ['blocked', 'ObserveOnly', 'DeadVoterPending'],
+    ['suspended', 'Suspended', 'Suspended'],
+    ['unauthorized', 'AdminUnauthorized', 'AdminUnauthorized'],
+  ] as const)('puts the remedy before the state when it is %s', (name, cause, reason) => {
+    expect(page(name)).toContain(`What to do: ${reasonTexts[cause].cure} ${reason} . `);
+  });
+
+  test.each(['healthy', 'settling', 'removing'])('suggests nothing when it is %s', (name) => {
+    expect(page(name)).not.toContain('What to do');
+  });
+
+  test('marks the members whose pod is gone or terminating, and no other', () => {
+    const marked = (name: string, changed: Partial<Source> = {}) =>
+      page(name, changed).match(/\S+ pod (gone|terminating)/g);
+    expect(marked('settling')).toEqual(['arc-3 pod gone', 'arc-4 pod gone']);
+    // Not live, but its pod exists.
+    expect(marked('frozen')).toBeNull();
+    expect(marked('settling', { podState: () => 'unknown' })).toBeNull();
+    const podState: Source['podState'] = (_, pod) => (pod === 'arc-1' ? 'terminating' : 'present');
+    expect(marked('healthy', { podState })).toEqual(['arc-1 pod terminating']);
+  });
+
   test('counts down from load to load, and does not say what is over', () => {
-    expect(page('settling', { now: () => shownAt + 4000 })).toContain('arc-3 settling, 5 s left');
-    expect(page('settling', { now: () => shownAt + 60_000 })).toContain('arc-3 settled, looked at again now');
+    expect(page('settling', { now: () => shownAt + 4000 })).toContain('waiting, 5s left');
+    expect(page('settling', { now: () => shownAt + 60_000 })).toContain('arc-3 pod gone rechecking now');
   });
 
   test('is not there for a RaftCluster that is gone', () => {
     const { status, text } = ask('/arc/<b>');
-    expect([status, words(text)]).toEqual([404, expect.stringContaining('Nothing is here.')]);
+    expect([status, words(text)]).toEqual([404, expect.stringContaining('This page does not exist.')]);
     expect(ask('/arc/gone').status).toBe(404);
-    expect(words(ask('/arc/gone').text)).toContain('There is no RaftCluster arc/gone');
+    expect(words(ask('/arc/gone').text)).toContain('RaftCluster arc/gone does not exist.');
   });
 });
 
@@ -120,7 +158,7 @@ describe('the list', () => {
   test('names every member in the title of its picture', () => {
     const { text } = ask('/', {}, [state('settling')]);
     expect(text).toContain('<title>5 members: 2 waiting to be removed; arc-0 leader; 2 live</title>');
-    expect(words(text)).toContain('arc-4 has settled in 8 s.');
+    expect(words(text)).toContain('Next check of arc-4 in 8s.');
   });
 
   test('shows a hundred at a time of ten thousand', () => {
@@ -141,13 +179,13 @@ describe('the list', () => {
     expect(namesIn(text)).toHaveLength(100);
     expect(namesIn(text).every((name) => name.startsWith('team-1/'))).toBe(true);
     expect(text).toContain('href="/?namespace=team-1&amp;page=3"');
-    expect(words(ask('/?namespace=<b>').text)).toContain('No RaftCluster is in the namespace <b>.');
+    expect(words(ask('/?namespace=<b>').text)).toContain('No RaftClusters in namespace <b>.');
   });
 
   test('says what to do when there is none yet', () => {
-    expect(words(ask('/', {}, []).text)).toContain('There is no RaftCluster yet. Nothing is watched');
+    expect(words(ask('/', {}, []).text)).toContain('No RaftClusters yet. The operator does nothing');
     const early = ask('/', { unready: () => ['RaftClusters: the first complete state has not arrived yet'] }, []);
-    expect(early.text).not.toContain('no RaftCluster yet');
+    expect(early.text).not.toContain('No RaftClusters yet');
   });
 });
 
@@ -172,11 +210,11 @@ describe('every page', () => {
   });
 
   test('says whether this replica acts, and whether it knows all there is', () => {
-    expect(page('healthy')).toContain('x2x7k leads: it acts.');
+    expect(page('healthy')).toContain('x2x7k (active replica)');
     expect(page('healthy')).not.toContain('out of date');
     const standby = page('healthy', { isLeading: () => false, unready: () => ['Pods: the watch is refused'] });
-    expect(standby).toContain('x2x7k is a standby: it shows what the leading replica wrote, and acts on nothing.');
-    expect(standby).toContain('This may be out of date or not all there is. Pods: the watch is refused.');
+    expect(standby).toContain('x2x7k (standby replica)');
+    expect(standby).toContain('This page may be out of date or incomplete. Pods: the watch is refused.');
   });
 
   test('loads itself again, until it is told not to, and then where it leads, too', () => {
@@ -185,11 +223,11 @@ describe('every page', () => {
     expect(text).not.toContain('http-equiv="refresh"');
     expect(text).toContain('href="/team-0/raft-00000?reload=off"');
     expect(text).toContain('href="/?page=2&amp;reload=off"');
-    expect(ask('/arc/healthy?reload=off').text).toContain('href="/arc/healthy">Go on');
+    expect(ask('/arc/healthy?reload=off').text).toContain('href="/arc/healthy">Resume');
   });
 
   test('is refused to who asks by a name that may be a stranger’s', () => {
     const { status, text } = statusPage(sourceOf(states.values()))('/', { query: '', host: 'rebind.example.com' });
-    expect([status, text]).toEqual([421, 'ask by address, as localhost, or by a name of the cluster\n']);
+    expect([status, text]).toEqual([421, 'host not allowed: use an IP address, localhost or an in-cluster name\n']);
   });
 });

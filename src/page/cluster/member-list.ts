@@ -1,54 +1,68 @@
-import { parseDuration } from '../../api/duration.ts';
+import { labelOf } from '../../api/label.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { glyph, shapeOf } from '../signs/glyph.ts';
 import { html } from '../html.ts';
 import type { Content, Html } from '../html.ts';
+import { glyph, shapeOf } from '../signs/glyph.ts';
 import { isSettling, memberStateInWords, memberStateOf, memberStates, timeLeft } from '../signs/member-state.ts';
-import { reasonLink } from './glossary.ts';
-import type { Member } from '../source.ts';
+import type { Standing } from '../signs/standing.ts';
 import { since } from '../signs/time-ago.ts';
-import { labelOf } from '../../api/label.ts';
+import type { Member, PodState } from '../source.ts';
+import { reasonName } from './reason-name.ts';
+import { isInSummary } from './summary.ts';
 
-/** Every member with its picture, its verdict and why; whoever moves or is in trouble comes first. */
-export function memberList(status: RaftClusterStatus, delay: string | undefined, now: number): Content {
+export interface MemberScene {
+  readonly status: RaftClusterStatus;
+  readonly standing: Standing;
+  /** `spec.removal.delay` in milliseconds; undefined if the spec is invalid. */
+  readonly delay: number | undefined;
+  readonly podState: (name: string) => PodState;
+  readonly now: number;
+}
+
+/** One row per member, those in trouble first. Members with the same message share a card, which shows it once. */
+export function memberList(scene: MemberScene): Content {
+  const { status, standing } = scene;
   const order = Object.keys(memberStates);
-  const members = (status.members ?? []).toSorted(
-    (a, b) =>
-      order.indexOf(memberStateOf(a, status)) - order.indexOf(memberStateOf(b, status)) || ordinalOf(a) - ordinalOf(b),
+  const rank = (member: Member): number => order.indexOf(memberStateOf(member, status));
+  const members = (status.members ?? []).toSorted((a, b) => rank(a) - rank(b) || ordinalOf(a) - ordinalOf(b));
+  const cards = [...Map.groupBy(members, ({ message }) => message)].map(
+    ([message, group]) =>
+      html`<li class="${group[0] && memberStateOf(group[0], status)}">
+        ${group.map((member) => row(member, scene))}
+        ${!isInSummary(message, standing) && html`<p class="why">${message}</p>`}
+      </li>`,
   );
-  const settling = delay === undefined ? undefined : parseDuration(delay);
   return (
-    members.length > 0 &&
-    html`<ul class="members">
-      ${members.map((member) => row(member, status, settling, now))}
-    </ul>`
+    cards.length > 0 &&
+    html`<h2>Members</h2>
+      <ul class="members">
+        ${cards}
+      </ul>`
   );
 }
 
-function row(member: Member, status: RaftClusterStatus, settling: number | undefined, now: number): Html {
-  const { suffrage, statefulSet, ordinal, verdict, reason, message } = member;
-  const words = memberStateInWords(member, status, now);
-  const left = timeLeft(member, now);
-  const part = left === undefined || settling === undefined || !isSettling(member) ? undefined : left / settling;
-  const shape = shapeOf(member);
-  const place =
-    statefulSet === undefined || ordinal === undefined
-      ? 'of no StatefulSet'
-      : `pod ${ordinal} of StatefulSet ${statefulSet}`;
+function row(member: Member, { status, delay, podState, now }: MemberScene): Html {
+  const { suffrage, verdict, reason } = member;
   const state = memberStateOf(member, status);
-  const quiet = (state === 'leader' || state === 'live') && verdict === 'Keep';
-  return html`<li class="${state}${quiet && ' quiet'}">
-    <svg role="img" width="44" height="44" viewBox="0 0 32 32">
-      <title>${suffrage}, ${words}</title>
-      ${glyph(shape, state, part)}
-    </svg>
-    <div>
-      <h3>${labelOf(member)}</h3>
-      <p class="is"><b>${words}</b>, ${shape === 'unmanaged' ? 'unmanaged ' : ''}${suffrage.toLowerCase()}, ${place}</p>
-    </div>
-    <p class="verdict">${verdict}: ${reasonLink(reason)} ${since(member.since, now)}</p>
-    <p class="why">${message}</p>
-  </li>`;
+  const left = timeLeft(member, now);
+  const part = left === undefined || delay === undefined || !isSettling(member) ? undefined : left / delay;
+  const term = state === 'leader' && status.term !== undefined && ` in term ${status.term}`;
+  return html`<div class="member">
+    <svg aria-hidden="true" width="28" height="28" viewBox="0 0 32 32">${glyph(shapeOf(member), state, part)}</svg>
+    <h3>${labelOf(member)}${podNote(member, podState)}</h3>
+    <p class="is">${memberStateInWords(member, status, now)}${term}${suffrage !== 'Voter' && ', non-voter'}</p>
+    <p class="verdict">${verdict !== reason && `${verdict}: `}${reasonName(reason)} ${since(member.since, now)}</p>
+  </div>`;
+}
+
+/** Marks a member whose pod is gone or terminating. The pod is named where the member is not named after it. */
+function podNote({ id, name = id, statefulSet, ordinal }: Member, podState: MemberScene['podState']): Content {
+  if (statefulSet === undefined || ordinal === undefined) return undefined;
+  const pod = `${statefulSet}-${ordinal}`;
+  const state = podState(pod);
+  const subject = pod === name ? 'pod' : `pod ${pod}`;
+  if (state === 'gone' || state === 'terminating') return html` <span class="pod ${state}">${subject} ${state}</span>`;
+  return pod !== name && html` <span class="pod">${subject}</span>`;
 }
 
 function ordinalOf({ ordinal }: Member): number {

@@ -1,17 +1,18 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { html } from '../html.ts';
 import type { Content, Html } from '../html.ts';
-import { ago, between, since } from '../signs/time-ago.ts';
+import type { Standing } from '../signs/standing.ts';
+import { ago, between } from '../signs/time-ago.ts';
+import { isInSummary } from './summary.ts';
 
 type Removal = NonNullable<RaftClusterStatus['removals']>[number];
 
 /** The one removal that is under way, if any. */
-export function removalInFlight({ removal }: RaftClusterStatus, now: number): Content {
+export function removalInFlight({ removal }: RaftClusterStatus): Content {
   if (removal === undefined) return undefined;
-  const { member, phase, startedAt, attempts, holder } = removal;
+  const { member, phase, attempts, holder } = removal;
   return html`<p class="notice" role="status">
-    <b>${phase === 'Removing' ? 'In flight: the removal of' : 'In flight: the clean-up of what is left of'} ${member}</b
-    >, ${since(startedAt, now)}, begun ${attempts === 1 ? 'once' : `${attempts} times`} by ${holder}. It ends by proof.
+    <b>In flight:</b> ${phase === 'Removing' ? 'removal' : 'cleanup'} of ${member}, attempt ${attempts}, by ${holder}.
   </p>`;
 }
 
@@ -19,7 +20,7 @@ export function removalInFlight({ removal }: RaftClusterStatus, now: number): Co
 export function removals({ removals: finished = [] }: RaftClusterStatus, now: number): Content {
   return (
     finished.length > 0 &&
-    html`<h2>Last removals</h2>
+    html`<h2>Recent removals</h2>
       <ul class="removals">
         ${finished.toReversed().map((removal) => row(removal, now))}
       </ul>`
@@ -35,11 +36,11 @@ function row({ member, result, startedAt, finishedAt, answer, evidence }: Remova
     </p>
     <dl>
       <div>
-        <dt>The store answered</dt>
-        <dd>${answer === '' ? 'nothing' : answer}</dd>
+        <dt>Store response</dt>
+        <dd>${answer === '' ? 'none' : answer}</dd>
       </div>
       <div>
-        <dt>Proof</dt>
+        <dt>Evidence</dt>
         <dd>${evidence}</dd>
       </div>
     </dl>
@@ -47,16 +48,16 @@ function row({ member, result, startedAt, finishedAt, answer, evidence }: Remova
 }
 
 /** Pods that run but are no members, with why. */
-export function absentees({ absentees: pods = [] }: RaftClusterStatus): Content {
+export function absentees({ absentees: pods = [] }: RaftClusterStatus, standing: Standing): Content {
   return (
     pods.length > 0 &&
-    html`<h2>Pods that are no members</h2>
+    html`<h2>Pods that are not members</h2>
       <dl class="facts">
         ${pods.map(
           ({ pod, why, message }) =>
             html`<div>
               <dt>${pod}: ${why}</dt>
-              <dd>${message}</dd>
+              ${!isInSummary(message, standing) && html`<dd>${message}</dd>`}
             </div>`,
         )}
       </dl>`
@@ -67,20 +68,20 @@ export function absentees({ absentees: pods = [] }: RaftClusterStatus): Content 
 export function leftovers({ leftovers: cleaned = [], decommissioned = [] }: RaftClusterStatus, now: number): Content {
   return (
     cleaned.length + decommissioned.length > 0 &&
-    html`<h2>Also done</h2>
+    html`<h2>Other actions</h2>
       <dl class="facts">
         ${cleaned.map(
           ({ id, cleanedAt }) =>
             html`<div>
               <dt>${id}</dt>
-              <dd>its leftover was cleaned up ${ago(cleanedAt, now)}</dd>
+              <dd>Leftover records cleaned up ${ago(cleanedAt, now)}</dd>
             </div>`,
         )}
         ${decommissioned.map(
           (id) =>
             html`<div>
               <dt>${id}</dt>
-              <dd>spec.decommission was honoured for it</dd>
+              <dd>spec.decommission entry applied</dd>
             </div>`,
         )}
       </dl>`

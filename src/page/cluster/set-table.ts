@@ -1,8 +1,6 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { reasonLink } from './glossary.ts';
 import { html } from '../html.ts';
 import type { Content, Html } from '../html.ts';
-import { since } from '../signs/time-ago.ts';
 
 type SetRow = NonNullable<RaftClusterStatus['statefulSets']>[number];
 
@@ -15,10 +13,10 @@ export function statefulSets({ statefulSets: sets = [] }: RaftClusterStatus): Co
         <thead>
           <tr>
             <th scope="col">Name</th>
-            <th scope="col">Wants</th>
+            <th scope="col">Replicas</th>
             <th scope="col">Voters</th>
             <th scope="col">Live</th>
-            <th scope="col">Can be scaled to</th>
+            <th scope="col">Safe scale-down</th>
           </tr>
         </thead>
         <tbody>
@@ -34,23 +32,6 @@ function row({ name, replicas, voters, liveVoters, minSafeReplicas }: SetRow): H
     <td>${replicas}</td>
     <td>${voters}</td>
     <td>${liveVoters}</td>
-    <td>${minSafeReplicas < replicas ? html`${minSafeReplicas} at once` : 'not now'}</td>
+    <td>${minSafeReplicas < replicas ? `to ${minSafeReplicas}` : 'none now'}</td>
   </tr>`;
-}
-
-/** The conditions, as kubectl and GitOps tools read them. */
-export function conditionList({ conditions = [] }: RaftClusterStatus, now: number): Content {
-  return (
-    conditions.length > 0 &&
-    html`<h2>Conditions</h2>
-      <dl class="facts">
-        ${conditions.map(
-          ({ type, status, reason, message, lastTransitionTime }) =>
-            html`<div>
-              <dt>${type}: ${status} ${since(lastTransitionTime, now)}</dt>
-              <dd>${reasonLink(reason)}. ${message}</dd>
-            </div>`,
-        )}
-      </dl>`
-  );
 }

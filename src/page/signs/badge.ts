@@ -8,7 +8,7 @@ const words: Readonly<Record<Standing['kind'], string>> = {
   unknown: '? Unknown',
   new: '… New',
   blocked: '! Ready, removal blocked',
-  working: '✓ Ready, at work',
+  working: '✓ Ready, reconciling',
   suspended: '‖ Suspended',
   ready: '✓ Ready',
 };

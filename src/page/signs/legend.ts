@@ -6,9 +6,9 @@ import { memberStates } from './member-state.ts';
 import type { MemberState } from './member-state.ts';
 
 const shapes: readonly (readonly [Shape, MemberState, string])[] = [
-  ['voter', 'live', 'circle: votes'],
-  ['nonvoter', 'live', 'square: does not vote'],
-  ['unmanaged', 'live', 'diamond: of no StatefulSet of the spec'],
+  ['voter', 'live', 'circle: voter'],
+  ['nonvoter', 'live', 'square: non-voter'],
+  ['unmanaged', 'live', 'diamond: not in spec.members'],
 ];
 
 /** What the pictures mean. */
@@ -17,7 +17,7 @@ export function legend(): Html {
   const marks = (Object.entries(memberStates) as [MemberState, string][]).map(
     ([state, word]) => ['voter', state, word] as const,
   );
-  return html`<h2>What the pictures mean</h2>
+  return html`<h2>Legend</h2>
     <ul class="legend">
       ${[...marks, ...shapes].map(
         ([shape, state, word]) =>

@@ -11,9 +11,9 @@ export const memberStates: Readonly<Record<MemberState, string>> = {
   removing: 'being removed',
   blocked: 'blocked',
   waiting: 'waiting to be removed',
-  doubtful: 'live, but look at it',
+  doubtful: 'live, needs attention',
   dead: 'not live',
-  unknown: 'not proven live',
+  unknown: 'liveness unknown',
   leader: 'leader',
   live: 'live',
 };
@@ -28,12 +28,10 @@ export function memberStateOf(member: Member, { leader, liveVoters }: RaftCluste
   return liveVoters === undefined ? 'unknown' : 'dead';
 }
 
-/** `settling, 12 s left`, `not live`: the same in words. `now` is wall time in milliseconds. */
+/** `waiting, 12s left`, `not live`: the same in words. `now` is wall time in milliseconds. */
 export function memberStateInWords(member: Member, status: RaftClusterStatus, now: number): string {
   const left = timeLeft(member, now);
-  if (left !== undefined && isSettling(member))
-    return left > 0 ? `settling, ${inWords(left)} left` : 'settled, looked at again now';
-  if (left !== undefined) return left > 0 ? `waiting, ${inWords(left)} left` : 'looked at again now';
+  if (left !== undefined) return left > 0 ? `waiting, ${inWords(left)} left` : 'rechecking now';
   return memberStates[memberStateOf(member, status)];
 }
 

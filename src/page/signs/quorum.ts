@@ -1,16 +1,21 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { Reason } from '../../api/reasons.ts';
 import { html } from '../html.ts';
 import type { Html } from '../html.ts';
+import type { Standing } from './standing.ts';
 
-/** `Needs 2 of 3 voters, 3 are live: may lose 1.` Undefined while nothing is known. */
-export function quorumInWords({ voters, liveVoters, quorum }: RaftClusterStatus): Html | undefined {
-  if (voters === undefined || liveVoters === undefined || quorum === undefined) return undefined;
-  const of = voters === 1 ? 'voter' : 'voters';
-  const are = liveVoters === 1 ? 'is' : 'are';
-  return html`Needs ${quorum} of ${voters} ${of}, ${liveVoters} ${are} live: ${margin(liveVoters - quorum)}.`;
+/** Reasons whose message gives the same numbers. */
+const counted: ReadonlySet<Reason | undefined> = new Set(['QuorumLost', 'NoLeader', 'VoterNotLive']);
+
+/** `3 of 3 voters live, quorum 2: tolerates 1 failure.` Undefined if unknown, or if the message of `standing` says it. */
+export function quorumInWords(status: RaftClusterStatus, { reason }: Standing): Html | undefined {
+  const { voters, liveVoters, quorum } = status;
+  if (voters === undefined || liveVoters === undefined || quorum === undefined || counted.has(reason)) return undefined;
+  const noun = voters === 1 ? 'voter' : 'voters';
+  return html`${liveVoters} of ${voters} ${noun} live, quorum ${quorum}: ${tolerance(liveVoters - quorum)}.`;
 }
 
-function margin(spare: number): Html {
-  if (spare > 0) return html`may lose ${spare}`;
-  return spare === 0 ? html`<b>may lose none</b>` : html`<b class="lacking">${-spare} too few</b>`;
+function tolerance(spare: number): Html {
+  if (spare > 0) return html`tolerates ${spare} ${spare === 1 ? 'failure' : 'failures'}`;
+  return spare === 0 ? html`<b>no fault tolerance</b>` : html`<b class="lacking">${-spare} short of quorum</b>`;
 }

@@ -24,7 +24,11 @@ export function standingOf({ spec, status }: DecodedRaftCluster): Standing {
   if (stalled !== undefined) return { ...toldBy(stalled), kind: 'stalled' };
   if ('invalid' in spec) return { kind: 'stalled', reason: 'InvalidSpec', message: spec.invalid };
   if (ready === undefined)
-    return { kind: 'new', reason: undefined, message: 'The operator has not looked at it yet: that takes seconds.' };
+    return {
+      kind: 'new',
+      reason: undefined,
+      message: 'Waiting for the first reconcile, which normally takes seconds.',
+    };
   if (ready.status === 'Unknown') return { ...toldBy(ready), kind: 'unknown' };
   if (ready.status === 'False') return { ...toldBy(ready), kind: 'notReady' };
   const blocked = is('RemovalBlocked');
@@ -37,5 +41,5 @@ function toldBy({ reason, message }: Condition): Pick<Standing, 'reason' | 'mess
 }
 
 function unreadable(why: string): string {
-  return `The operator cannot understand what it remembers in the status, so it neither acts nor writes over it: ${why}`;
+  return `The operator cannot decode the stored status, so it takes no action and does not overwrite it: ${why}`;
 }

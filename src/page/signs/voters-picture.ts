@@ -28,7 +28,7 @@ export function votersPicture(status: RaftClusterStatus, now: number): Html | un
   </svg>`;
 }
 
-/** `3 members: arc-4 settling, 12 s left; 1 leader, 1 live` */
+/** `3 members: arc-4 waiting, 12s left; 1 leader, 1 live` */
 function pictureInWords(status: RaftClusterStatus, now: number): string {
   const members = status.members ?? [];
   const order = Object.keys(memberStates);

@@ -10,10 +10,12 @@ export async function shownOnBoth(
 ): Promise<void> {
   const path = `/${namespace}/arc`;
   const pages = [await opened(leader, path), await opened(standby, path)];
-  expect(pages[0]).toContain('leads: it acts.');
-  expect(pages[1]).toContain('is a standby: it shows what the leading replica wrote, and acts on nothing.');
+  expect(pages[0]).toContain('(active replica)');
+  expect(pages[1]).toContain('(standby replica)');
   for (const page of pages) {
-    expect(page).toContain('Needs 2 of 3 voters, 3 are live: may lose 1.');
+    expect(page).toContain('3 of 3 voters live, quorum 2: tolerates 1 failure.');
+    // The pod cache of a standby is filled too.
+    expect(page).not.toContain('pod gone');
     expect(page.match(/✓ Removed/g)).toHaveLength(2);
     expect(secrets.filter((secret) => page.includes(secret))).toEqual([]);
   }
