@@ -1,11 +1,13 @@
 import { execFile } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { field } from '../../src/kube/kube-object.ts';
 import { buildEtcd } from '../testbed/build/etcd.ts';
 import { ETCD_PORTS, etcdCluster } from '../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../testbed/etcd-node.ts';
 import type { Manifest } from '../testbed/kube-object.ts';
 import type { RunningPod } from '../testbed/node-agent/agent.ts';
+import { waitUntil } from '../testbed/wait-until.ts';
 import { askedRemovals } from './asked-removals.ts';
 import type { DemoBed } from './ground.ts';
 import type { Screen } from './screen.ts';
@@ -36,6 +38,21 @@ export class EtcdStore implements Store {
 
   removals(): readonly AskedRemoval[] {
     return askedRemovals(this.#bed.requestLog(this.#namespace), ({ member }) => member);
+  }
+
+  async allowRegrowth(screen: Screen): Promise<void> {
+    screen.text(
+      'A removed etcd member cannot restart on its old data. So that you can scale up without deleting PVCs, the pods now get ' +
+        'a start script that discards such data and adds the member again.',
+    );
+    const [before] = this.#running;
+    const set = { namespace: this.#namespace, name: this.set, replicas: this.smallest };
+    const [, statefulSet] = etcdCluster({ ...set, startup: 'readdsItself' });
+    const template = field(field(statefulSet, 'spec'), 'template');
+    await this.#bed.kube.patch({ apiVersion: 'apps/v1', kind: 'StatefulSet', ...set }, { spec: { template } });
+    await waitUntil('the pod to restart', { timeout: 60_000 }, () =>
+      this.#running.some(({ uid, ready }) => ready && uid !== before?.uid),
+    );
   }
 
   /** As everybody looks at it who runs etcd. */

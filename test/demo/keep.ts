@@ -5,7 +5,11 @@ import { PODS, type Stage } from './stage.ts';
 const COLUMN = 48;
 
 /** Says how to play with what runs, and never returns: Ctrl-C ends it. */
-export async function keepRunning({ bed, ground, screen, kubeconfig, set }: Stage): Promise<never> {
+export async function keepRunning(stage: Stage): Promise<never> {
+  const { bed, ground, screen, kubeconfig, set, store } = stage;
+  // With spec.replicas set, scaling the StatefulSet would be reported as a conflict.
+  await stage.kubectl('patch', 'raft', set, '--type=json', '-p', '[{"op":"remove","path":"/spec/replicas"}]');
+  await store.allowRegrowth?.(screen);
   screen.gap();
   screen.text('It all keeps running. In another terminal:');
   screen.gap();

@@ -30,6 +30,8 @@ export interface Store {
   voters(): Promise<ReadonlyMap<string, readonly string[]>>;
   /** Every removal that was asked for so far, in the order of arrival. */
   removals(): readonly AskedRemoval[];
+  /** Lets pods whose members the demo removed join again by a plain scale-up. Absent: they always can. */
+  allowRegrowth?(screen: Screen): Promise<void>;
   /** Shows the members as the store itself has them. */
   show(screen: Screen): Promise<void>;
 }
