@@ -775,6 +775,10 @@ spec:
                         minimum: 0
                         maximum: 2147483647
                         format: int32
+                      scaleDownWarning:
+                        description: Present if the pod template shows that a pod could not join again after its member is removed.
+                        type: string
+                        maxLength: 1024
                 absentees:
                   description: Running pods that are not members of the store.
                   type: array

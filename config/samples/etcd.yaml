@@ -88,7 +88,8 @@ spec:
               valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
             - name: PEER_URL
               value: http://$(POD_NAME).etcd:2380
-            # Stays 3, however many pods there are later.
+            # Do not raise it when you scale up. Once the cluster is running, set it to 0: empty pods then wait for the
+            # members and can never start a second cluster.
             - name: INITIAL_SIZE
               value: '3'
             - name: ETCD_INITIAL_CLUSTER

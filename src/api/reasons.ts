@@ -200,7 +200,8 @@ const texts = {
       'condition is True, follow its message. Otherwise the operator removes the member when its wait ends.',
   },
   MemberMissing: {
-    meaning: 'A pod has clustering enabled but is not in the Raft configuration.',
+    meaning:
+      'A desired pod is not in the Raft configuration, and is running with clustering enabled or is crash-looping.',
     cure:
       'Check the logs of the pod in the message. Pods must join on their own, unless spec.scaling.addMembers lets ' +
       'the operator add them (etcd only).',
@@ -261,6 +262,11 @@ const texts = {
     cure:
       'Manage replicas in one place: remove the replica count from the other tool, or remove spec.replicas from ' +
       'the RaftCluster.',
+  },
+  ScaleDownOneWay: {
+    meaning:
+      'Fewer pods were requested, and the pod template shows that a pod cannot join again after its member is removed.',
+    cure: 'Scale back up before the removal, or change the pod template before you next scale up (docs/guides/old-data.md).',
   },
   SizeOwnedElsewhere: {
     meaning:

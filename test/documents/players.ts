@@ -2,7 +2,7 @@
 export const players: Readonly<Record<string, string>> = {
   'README.md': 'test/documents/documents.check.ts',
   'docs/stores/arc.md': 'test/documents/documents.check.ts',
-  'docs/stores/etcd.md': 'test/e2e/scenarios/etcd-old-claim.ts',
+  'docs/guides/old-data.md': 'test/e2e/scenarios/etcd-charts.ts',
   'docs/guides/lost-disks.md': 'test/e2e/scenarios/48-kept-volume.ts',
   'docs/installation.md': 'test/documents/documents.check.ts',
   'docs/guides/scaling.md': 'test/e2e/scenarios/47-planned.ts',

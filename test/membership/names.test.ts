@@ -84,7 +84,7 @@ describe('two members of one name', () => {
       live: false,
       message:
         `StatefulSet etcd wants this pod (ordinals 0 to 3). It has a pod that calls itself ${world.id('again')}. ` +
-        `It is left over: take ${world.id('etcd-3')} out.`,
+        `Unless it runs elsewhere, this member is left over from a lost volume. Remove it with \`etcdctl member remove ${world.id('etcd-3')}\`.`,
     });
   });
 });

@@ -1,5 +1,6 @@
 import type { Member, MemberRecord, View } from '../../src/membership/model/evidence.ts';
 import type { StoreTraits } from '../../src/membership/model/observation.ts';
+import { advice } from '../../src/stores/etcd/advice.ts';
 
 /**
  * How a store proves what the rule asks for. `compared`: several answers are held side by side, as Arc needs it, and a
@@ -41,9 +42,7 @@ const traits: Readonly<Record<Proof, StoreTraits>> = {
     rejoins: false,
     endsWhenRemoved: true,
     removalRight: 'the role root in etcd',
-    lostDisk: (id) => `Take ${id} out.`,
-    replaced: (id) => `It is left over: take ${id} out.`,
-    joinsAnew: (pod) => `Add ${pod}.`,
+    ...advice,
   },
 };
 

@@ -13,6 +13,7 @@ import type {
   PodFacts,
   SetFacts,
 } from '../../src/membership/model/observation.ts';
+import type { PvcFacts } from '../../src/membership/model/rejoin.ts';
 import { settingsOf } from '../../src/membership/model/settings.ts';
 import type { Settings } from '../../src/membership/model/settings.ts';
 import { podsOfInterest, setsOfInterest } from '../../src/membership/assess/absences.ts';
@@ -54,6 +55,7 @@ export class World extends Nodes {
   /** What one round brings; by default the leader is read before and after all others. */
   round: (() => readonly Reading[]) | undefined;
   readonly disks = new Disks();
+  readonly pvcs = new Map<string, PvcFacts>();
   readonly #sets = new Map<string, SetFacts | 'absent'>();
   readonly #targets = new Map<string, { memberId: string; protectedOrdinals?: readonly number[] | undefined }>();
   readonly #pods = new Map<string, PodFacts | 'absent' | 'unknown'>();
@@ -234,6 +236,7 @@ export class World extends Nodes {
       readings: this.round?.() ?? this.readings(pods),
       ...(settings.removesLostDisks && { disks: this.disks.seenWith(pods) }),
       placement: this.#facts.placement,
+      pvcs: this.pvcs,
       mayRemove,
     };
   }

@@ -29,6 +29,9 @@ const statefulSet = z.object({
       'The lowest replica count that this StatefulSet alone can be scaled to now, in one step, without risking ' +
       'quorum. If it equals replicas, no scale-down is safe.',
   }),
+  scaleDownWarning: message.optional().meta({
+    description: 'Present if the pod template shows that a pod could not join again after its member is removed.',
+  }),
 });
 
 export const statefulSets = asMap(z.array(statefulSet).max(limits.sets), 'name').meta({

@@ -9,10 +9,12 @@ import type { Resource } from '../../kube/resource.ts';
 import type { DataPlacement, Reading } from '../../membership/model/evidence.ts';
 import { judge } from '../../membership/views/judgement.ts';
 import { disksOfInterest } from '../../membership/assess/disks.ts';
+import { pvcsOfInterest } from '../../membership/assess/rejoin/pvcs.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type {
   CachedObservation,
   DiskFacts,
+  Facts,
   FreshObservation,
   PodFacts,
   SetFacts,
@@ -30,6 +32,7 @@ import type { ReadableCluster } from './facts.ts';
 import { readPlacement } from './placement-reader.ts';
 import { projectCluster, projectPod, projectSet } from './projections.ts';
 import type { CachedCluster } from './projections.ts';
+import { readPvcs } from './pvc-reader.ts';
 import { Standstills } from './standstills.ts';
 import { raftClusters } from '../resource.ts';
 import { StartOver } from '../start-over.ts';
@@ -103,12 +106,14 @@ export class Observer {
     if (isOver) return undefined;
     const disks = seesDisks(cluster) ? await this.#readDisks(cluster, readings, signal) : undefined;
     const placement = hasShards(access) ? await this.#readPlacement(cluster, access, readings, signal) : undefined;
+    const pvcs = await this.#readPvcs(cluster, signal);
     const now = this.#amended(cluster);
     const facts = factsOf(this.#caches, now, readings, access.mayRemove, calm);
     const observation = {
       ...facts,
       ...(disks && { disks }),
       ...(placement && { placement }),
+      ...(pvcs && { pvcs }),
       freshness: 'cached',
     } as const;
     return { observation, cluster: now, scene: this.#standstills.sceneOf(now, access) };
@@ -116,9 +121,14 @@ export class Observer {
 
   /** After that look there was nothing to do, to write, or to wait for but the next poll. */
   rest({ observation, cluster, scene }: CachedLook, memory: Memory): void {
-    const { isCalm: wasCalm, disks, placement, mayRemove, readings } = observation;
+    const { isCalm: wasCalm, disks, placement, pvcs, mayRemove, readings } = observation;
     const isWhole =
-      wasCalm === true && !disks && !placement && mayRemove === 'allowed' && cluster.spec.decommission.length === 0;
+      wasCalm === true &&
+      !disks &&
+      !placement &&
+      !pvcs &&
+      mayRemove === 'allowed' &&
+      cluster.spec.decommission.length === 0;
     if (isWhole) this.#standstills.keep(cluster, { scene, memory, readings });
   }
 
@@ -142,7 +152,8 @@ export class Observer {
     const firstReadAt = this.#clock.now().monotonic;
     const readings = await this.#asker.askBeforeRemoval({ cluster, access, memory, signal });
     const names = [...setsOfInterest(settingsOf(namespace, cluster.spec), cluster.status)];
-    const [disks, placement, object, pod, ...sets] = await Promise.all([
+    const [pvcs, disks, placement, object, pod, ...sets] = await Promise.all([
+      this.#readPvcs(cluster, signal),
       seesDisks(cluster) ? this.#readDisks(cluster, readings, signal) : undefined,
       hasShards(access) ? this.#readPlacement(cluster, access, readings, signal) : undefined,
       gone === undefined ? this.#get(raftClusters, namespace, name, signal) : undefined,
@@ -160,12 +171,21 @@ export class Observer {
       isCalm: false,
       ...(disks && { disks }),
       ...(placement && { placement }),
+      ...(pvcs && { pvcs }),
       freshness: 'fresh',
       firstReadAt,
       sets: fresh,
       pods,
     } as const;
     return { observation, cluster: now, versions };
+  }
+
+  /** Undefined: no pod is back after its member was removed. */
+  async #readPvcs(cluster: ReadableCluster, signal: AbortSignal): Promise<Facts['pvcs']> {
+    const { namespace, spec, status } = cluster;
+    if (!status.removals?.some(({ pod }) => pod !== undefined)) return undefined;
+    const names = pvcsOfInterest(this.unasked(cluster), settingsOf(namespace, spec));
+    return names.length > 0 ? readPvcs(this.#client, namespace, names, signal) : undefined;
   }
 
   /** Undefined: nobody is new, and nobody missing. */

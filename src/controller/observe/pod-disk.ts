@@ -3,6 +3,7 @@ import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { PodDisk, UnknownDisk } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
+import { isStoreContainer } from './pod-template.ts';
 
 /** A PersistentVolumeClaim and the volume that it is bound to. */
 export interface BoundClaim {
@@ -82,7 +83,7 @@ const longestRound = 360_000;
 
 /**
  * Why a claim may have data; undefined: it was made without, and no member can have lived on it for long, since every
- * container of this pod has ended about as often as one does that never comes up. A clock of ours that is slow is corrected by
+ * container that may run the store has exited about as often as one that never comes up. A clock of ours that is slow is corrected by
  * the newest time of the pod.
  */
 function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): string | undefined {
@@ -95,11 +96,33 @@ function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): 
   // Of an administrator, say: somebody may have kept or moved the data on it.
   if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < madeAt)
     return `PersistentVolume ${volume.metadata.name} was not made for this claim, but was there before`;
-  const restarts = containersOf(pod).map((container) => Number(field(container, 'restartCount') ?? 0));
+  const restarts = storeContainersOf(pod).map((container) => Number(field(container, 'restartCount') ?? 0));
   const times = runsOf(pod).flatMap((run) => [timeIn(run, 'startedAt') ?? [], timeIn(run, 'finishedAt') ?? []].flat());
   const newest = Math.max(wall, timeIn(pod.metadata, 'creationTimestamp') ?? Infinity, ...times);
   const isSeen = newest - madeAt <= (Math.min(...restarts) + 1) * longestRound;
   return isSeen ? undefined : 'it has been in use while nobody looked';
+}
+
+/**
+ * The statuses of the containers that may run the store. A sidecar is left out only if it cannot write to a PVC, or if
+ * another container that can is recognised as the store.
+ */
+function storeContainersOf(pod: KubeObject): readonly object[] {
+  const spec = field(pod, 'spec');
+  const onClaims = new Set(
+    listIn(field(spec, 'volumes'))
+      .filter((volume) => (field(volume, 'persistentVolumeClaim') ?? field(volume, 'ephemeral')) !== undefined)
+      .map((volume) => field(volume, 'name')),
+  );
+  const writers = listIn(field(spec, 'containers')).filter((container) =>
+    listIn(field(container, 'volumeMounts')).some(
+      (mount) => onClaims.has(field(mount, 'name')) && field(mount, 'readOnly') !== true,
+    ),
+  );
+  const recognised = writers.filter(isStoreContainer);
+  const names = new Set((recognised.length > 0 ? recognised : writers).map((container) => field(container, 'name')));
+  const statuses = containersOf(pod).filter((status) => names.has(field(status, 'name')));
+  return statuses.length > 0 ? statuses : containersOf(pod);
 }
 
 function containersOf(pod: KubeObject): readonly object[] {

@@ -4,6 +4,7 @@ import { sharedText } from '../../api/shared-text.ts';
 import type { Identified, KubeObject } from '../../kube/kube-object.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { PodFacts, SetFacts } from '../../membership/model/observation.ts';
+import { startupIn } from './pod-template.ts';
 import { releaseIn } from './releases.ts';
 import { endsSoon, newestRun } from './runs.ts';
 import { selectorText } from './selector-text.ts';
@@ -37,6 +38,7 @@ export function projectSet(object: KubeObject): CachedSet {
   const strategy = field(spec, 'updateStrategy');
   // The API server defaults an absent `replicas` to 1 when it stores the set.
   const replicas = numberOr(field(spec, 'replicas'), 1);
+  const startup = startupIn(field(field(spec, 'template'), 'spec'));
   const release = releaseIn(object.metadata);
   return {
     name,
@@ -54,6 +56,7 @@ export function projectSet(object: KubeObject): CachedSet {
     revision: textOr(field(status, 'updateRevision'), undefined),
     claims: claimsIn(field(spec, 'volumeClaimTemplates')),
     selector: selectorText(field(spec, 'selector')),
+    ...(startup && { startup }),
     ...(release && { release }),
   };
 }

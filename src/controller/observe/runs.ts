@@ -2,8 +2,11 @@ import { field } from '../../kube/kube-object.ts';
 import type { Run } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 
-/** A container that ran longer has started; what ended it then is another matter. Milliseconds. */
-const shortRun = 60_000;
+/**
+ * The kubelet resets its restart backoff after a run this long. A start script that hangs until a probe kills it runs for
+ * minutes. Milliseconds.
+ */
+const shortRun = 600_000;
 /** The kubelet starts a container again at once: a single early end is nothing yet. */
 const fewestRestarts = 2;
 

@@ -5,7 +5,29 @@ const action = 'Scale';
 
 /** What a person should be told of the way to `spec.replicas`: each step, and the end. */
 export function sizeEventsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
-  return [...stepBegun(before, after), ...sizeReached(before, after), ...sizeContested(before, after)];
+  return [
+    ...oneWay(before, after),
+    ...stepBegun(before, after),
+    ...sizeReached(before, after),
+    ...sizeContested(before, after),
+  ];
+}
+
+/** Raised as soon as fewer pods are requested, before any member is removed. */
+function oneWay(before: RaftClusterStatus, after: RaftClusterStatus): StatusEvent[] {
+  return (after.statefulSets ?? []).flatMap(({ name, replicas, scaleDownWarning }) => {
+    const earlier = before.statefulSets?.find((row) => row.name === name);
+    const note = earlier?.scaleDownWarning ?? scaleDownWarning;
+    if (!earlier || note === undefined) return [];
+    const requested = requestedIn(after, name, replicas);
+    // Scaling to zero removes no member.
+    const isLower = requested > 0 && requested < requestedIn(before, name, earlier.replicas);
+    return isLower ? [{ type: 'Warning', reason: 'ScaleDownOneWay', action, note }] : [];
+  });
+}
+
+function requestedIn({ scaling }: RaftClusterStatus, set: string, replicas: number): number {
+  return scaling?.statefulSet === set ? Math.min(scaling.wanted, replicas) : replicas;
 }
 
 function stepBegun({ scaling: before }: RaftClusterStatus, { scaling: after }: RaftClusterStatus): StatusEvent[] {

@@ -1,12 +1,12 @@
 import { expectedNames, ordinalIn } from '../views/answers.ts';
 import type { Reading } from '../model/evidence.ts';
-import { isWanted, podName } from '../model/observation.ts';
+import { isCrashLooping, isWanted, podName } from '../model/observation.ts';
 import type { Place } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import type { Context } from '../state/context.ts';
 import { leavingPod } from '../state/leaving.ts';
 import { isInOwnConfiguration } from '../views/leadership.ts';
-import { oldDataOf } from './old-data.ts';
+import { rejoinAdvice } from './rejoin/rejoin-advice.ts';
 
 /** A pod that exists but is not seen to be the member that it should be, and why. */
 export interface Absentee {
@@ -19,6 +19,7 @@ export interface Absentee {
     | 'OtherId'
     | 'NotAsked'
     | 'OldData'
+    | 'CrashLooping'
     | 'Leaving';
   readonly message: string;
   readonly inRange: boolean;
@@ -39,7 +40,7 @@ export function absenteesIn(
     if (isMember && found.why !== 'OtherId') return;
     const place = placeOfPod(pod, settings);
     const inRange = isWanted(place, facts);
-    absentees.push({ pod, ...(place && inRange && !isMember ? withOldData(found, place, context) : found), inRange });
+    absentees.push({ pod, ...(place && inRange && !isMember ? withAdvice(found, place, context) : found), inRange });
   });
   return absentees.toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
 }
@@ -48,49 +49,37 @@ type Found = Pick<Absentee, 'why' | 'message'>;
 
 const leaving: Found = {
   why: 'Leaving',
-  message: 'Its vote went before it; the pod goes next, as spec.replicas wants it.',
+  message: 'Its member was removed for a planned scale-down. The pod is deleted next.',
 };
 
 function whyAbsent(name: string, reading: Reading | undefined): Found {
   const result = reading?.result;
-  if (!result) return { why: 'NotAsked', message: 'The pod could not be asked yet.' };
+  if (!result) return { why: 'NotAsked', message: 'The pod has not been queried yet.' };
   if (result.kind === 'notClustered') return { why: 'NotClustered', message: result.message };
   if (result.kind === 'failed') {
     const isRefused = result.failure === 'unauthorized' || result.failure === 'forbidden';
     return { why: isRefused ? 'Unauthorized' : 'Unreachable', message: result.message };
   }
   return result.view.name === name
-    ? { why: 'Joining', message: 'It says that it is clustered, but the leader’s configuration does not list it.' }
-    : { why: 'OtherId', message: `It calls itself ${result.view.name}, not ${name}.` };
+    ? { why: 'Joining', message: 'The pod has clustering enabled, but the leader does not list it as a member.' }
+    : { why: 'OtherId', message: `The pod calls itself ${result.view.name}, not ${name}.` };
 }
 
-/**
- * A wanted pod that gives no answer may be one that cannot start, or whose old member went with its lost disk; one that does
- * may be out for good.
- */
-function withOldData(
+/** A desired pod that does not respond may be unable to start. One that responds may be running on a removed member's data. */
+function withAdvice(
   found: Found,
   place: Place,
-  context: Pick<Context, 'facts' | 'judgement' | 'state' | 'traits'>,
+  context: Pick<Context, 'facts' | 'settings' | 'judgement' | 'state' | 'traits'>,
 ): Found {
-  if (found.why === 'Joining' && isLeftOut(context.judgement.newest.get(podName(place.set, place.ordinal)))) {
-    const old = oldDataOf(place, context);
-    return old?.isProven === true ? { why: 'OldData', message: old.message } : found;
-  }
-  const anew = found.why === 'Unreachable' || found.why === 'NotAsked' ? joinsAnew(place, context) : undefined;
-  if (anew !== undefined) return { why: 'Joining', message: anew };
-  const old = found.why === 'Unreachable' || found.why === 'NotAsked' ? oldDataOf(place, context) : undefined;
-  if (!old) return found;
-  return old.isProven
-    ? { why: 'OldData', message: old.message }
-    : { ...found, message: `${found.message} ${old.message}` };
-}
-
-/** Of a pod whose disk was lost, and whose old member is removed: who adds it. */
-function joinsAnew({ set, ordinal }: Place, { facts, traits }: Pick<Context, 'facts' | 'traits'>): string | undefined {
-  const pod = podName(set, ordinal);
-  const last = facts.cluster.status.removals?.findLast((removal) => removal.pod === pod);
-  return last?.lostDisk ? traits.joinsAnew?.(pod) : undefined;
+  const pod = podName(place.set, place.ordinal);
+  const isSilent = found.why === 'Unreachable' || found.why === 'NotAsked';
+  if (!isSilent && !(found.why === 'Joining' && isLeftOut(context.judgement.newest.get(pod)))) return found;
+  const advice = rejoinAdvice(place, context);
+  if (advice && advice.cause !== 'Unverified') return { why: advice.cause, message: advice.message };
+  if (!isSilent || !isCrashLooping(pod, context.facts)) return found;
+  const log = `kubectl logs -n ${context.settings.namespace} ${pod} --previous`;
+  const message = `The pod is crash-looping and is not a member. Check \`${log}\`.`;
+  return { why: 'CrashLooping', message: advice ? `${message} ${advice.message}` : message };
 }
 
 /** It takes itself for a member, and follows nobody. */

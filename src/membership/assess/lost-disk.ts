@@ -1,29 +1,42 @@
 import type { Target } from '../state/target.ts';
 import type { Context } from '../state/context.ts';
+import { isCrashLooping } from '../model/observation.ts';
 import { isToReturn, whyNotLive } from './not-live.ts';
+import { templateProblem } from './rejoin/template.ts';
+
+const runbook = 'docs/runbooks/lost-disk.md';
 
 /**
- * What a person does about a member whose pod is wanted and ends soon after each start: where an id belongs to a disk
- * (`StoreTraits.lostDisk`), one whose disk was lost can never return, and its pod cannot start while the id is listed. Such
- * an end does not say why, so the operator tells, and a person looks. The old id may go only while the others are known to
- * have a quorum without it.
+ * Advice for a member whose desired pod is crash-looping, in a store whose IDs belong to volumes (`StoreTraits.lostDisk`).
+ * A crash loop does not show its cause, so the user must check the log. The old member may be removed only while the others
+ * have a verified quorum.
  */
 export function lostDiskOf(target: Target, context: Context): string | undefined {
   const { facts, settings, state, traits, judgement } = context;
-  const { id, pod } = target;
+  const { id, pod, place } = target;
   if (!traits.lostDisk || !state.committed || pod === undefined || !isToReturn(target, context)) return undefined;
-  const found = facts.pods.get(pod);
-  if (found === undefined || found === 'absent' || !found.endsSoon) return undefined;
+  if (!isCrashLooping(pod, facts)) return undefined;
   const member = judgement.configuration.find((listed) => listed.id === id);
-  // Of one that never ran no disk can be lost.
+  // A member that never ran has no volume to lose.
   if (!member || member.neverRan === true || whyNotLive(member, context) === undefined) return undefined;
-  const look = `kubectl logs -n ${settings.namespace} ${pod} --previous`;
-  return `Its pod ends soon after each start, as it does when its disk was lost: \`${look}\` tells. ${traits.lostDisk(id)}`;
+  const inNamespace = `-n ${settings.namespace}`;
+  const check = `Pod ${pod} is crash-looping and may have lost its volume. Check \`kubectl logs ${inNamespace} ${pod} --previous\` (${runbook}).`;
+  const set = place && facts.sets.get(place.set);
+  // Only its listed member keeps an empty pod from starting a second cluster.
+  const problem =
+    place && typeof set === 'object' && set.startup?.kind === 'bootstraps'
+      ? templateProblem(set, place.ordinal, context)
+      : undefined;
+  if (problem !== undefined) return `${check} Do not remove its member yet. ${problem}`;
+  return (
+    `${check} If the volume is lost, run \`${traits.lostDisk(id)} && kubectl delete pod ${pod} ${inNamespace}\` soon. ` +
+    'If not, keep the member and the volume, which may hold the only good copy.'
+  );
 }
 
 /**
- * The same of one whose pod lives as another member of its name: etcd takes one in beside the old one if their peer URLs
- * differ. That the names are equal proves nothing: two clusters whose pods are called alike may share a store.
+ * Advice for a member whose pod runs as another member of the same name: etcd admits one if the peer URLs differ. Equal
+ * names prove nothing, because pods of two Kubernetes clusters may share a store.
  */
 export function leftOverOf(
   { id, name }: Target,
@@ -31,5 +44,6 @@ export function leftOverOf(
 ): string | undefined {
   const { configuration, live } = judgement;
   const isReplaced = configuration.some((other) => other.id !== id && other.name === name && live.has(other.id));
-  return state.committed && isReplaced ? traits.replaced?.(id) : undefined;
+  if (!traits.lostDisk || !state.committed || !isReplaced) return undefined;
+  return `Unless it runs elsewhere, this member is left over from a lost volume. Remove it with \`${traits.lostDisk(id)}\`.`;
 }

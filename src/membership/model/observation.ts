@@ -1,5 +1,6 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { DataPlacement, Reading, RemovalEffect } from './evidence.ts';
+import type { JoinAdvice, PvcFacts, Startup } from './rejoin.ts';
 import type { Settings } from './settings.ts';
 
 /**
@@ -39,6 +40,8 @@ export interface Facts {
   readonly disks?: DiskFacts | undefined;
   /** Read for this observation only, and only when a removal could destroy data. */
   readonly placement?: DataPlacement | undefined;
+  /** The PVCs of `pvcsOfInterest`, by name. They decide only what advice is given. */
+  readonly pvcs?: ReadonlyMap<string, PvcFacts> | undefined;
   /** Whether the credentials may remove, as far as it was asked. */
   readonly mayRemove: 'allowed' | 'forbidden' | 'unsupported' | 'unknown';
 }
@@ -115,6 +118,8 @@ export interface SetFacts {
   readonly revision: string | undefined;
   /** Names of its volume claim templates: a pod's claim is called by one of them and the pod. */
   readonly claims: readonly string[];
+  /** Absent: the pod template does not show it. Never a fact for a removal. */
+  readonly startup?: Startup | undefined;
   /** Which pods are its own, as a label selector in text. */
   readonly selector: string;
   /** Never a fact for a removal. */
@@ -171,15 +176,10 @@ export interface StoreTraits {
   readonly removalRight: string;
   /** Why it may have no endpoint to remove members, and the cure, as a sentence. Absent: its version is too old. */
   readonly lacksRemoval?: string;
-  /**
-   * How a person gives the place of the member with this id to a new one, in whole sentences: for stores in which an id
-   * belongs to a disk and cannot return without it. Absent: whoever comes back with an empty disk is taken in again.
-   */
+  /** The command that removes a member, for a store whose member IDs cannot return without their volumes. */
   readonly lostDisk?: (id: string) => string;
-  /** The same of one whose pod has joined as another member beside it, and runs. */
-  readonly replaced?: (id: string) => string;
-  /** And how this pod, with an empty disk, becomes a member again once the old one is out. */
-  readonly joinsAnew?: (pod: string) => string;
+  /** For a store whose pods must be added before they start. */
+  readonly joining?: JoinAdvice;
 }
 
 /** Where a store keeps its data, which decides what a removal can cost. */
@@ -205,6 +205,11 @@ export function inRange(set: SetFacts, ordinal: number): boolean {
 export function isWanted(place: Place | undefined, { sets }: Pick<Facts, 'sets'>): boolean {
   const set = place && sets.get(place.set);
   return place !== undefined && typeof set === 'object' && !set.deleting && inRange(set, place.ordinal);
+}
+
+export function isCrashLooping(pod: string, { pods }: Pick<Facts, 'pods'>): boolean {
+  const found = pods.get(pod);
+  return typeof found === 'object' && found.endsSoon === true;
 }
 
 export function podName(set: string, ordinal: number): string {

@@ -1,13 +1,31 @@
-import { podName } from '../model/observation.ts';
-import type { ScalingContext } from './scaling-context.ts';
+import { ageOf, oldDataGuide, pvcsOf, removalIn } from '../assess/rejoin/pvcs.ts';
+import { memberNameOf, templateProblem } from '../assess/rejoin/template.ts';
+import type { Refusal } from '../checks/refusal.ts';
 import type { OldClaims } from '../model/action.ts';
+import { blocked } from './check.ts';
+import type { Step } from './check.ts';
+import { nextPodOf } from './scaling-context.ts';
+import type { ScalingContext } from './scaling-context.ts';
 
-/** Of the pod that comes next. Nothing is lost with the data of a member that the operator has removed itself. */
-export function oldClaims({ set, context: { facts, traits } }: ScalingContext): OldClaims | undefined {
-  if (traits.rejoins || set.claims.length === 0) return undefined;
-  const pod = podName(set.name, set.start + set.replicas);
-  const claims = set.claims.map((template) => `${template}-${pod}`);
-  const isProven = facts.cluster.status.removals?.some((removal) => removal.pod === pod) ?? false;
-  const cure = `${isProven ? 'delete' : 'keep a copy, then delete'} PersistentVolumeClaim ${claims.join(' and ')}`;
-  return { claims, message: `${pod} would find the data of a removed member, and could not start on it: ${cure}.` };
+/** The PVCs that must be gone before the next pod is created. They are named for deletion only if that loses nothing. */
+export function oldClaims({ set, context: { facts, settings, traits } }: ScalingContext): OldClaims | undefined {
+  if (traits.rejoins || set.claims.length === 0 || set.startup?.kind === 'repairsItself') return undefined;
+  const pod = nextPodOf(set);
+  const claims = pvcsOf(set, pod);
+  const removal = removalIn(pod, facts);
+  const message =
+    removal && ageOf(claims, removal, facts) === 'older'
+      ? `Pod ${pod} cannot start on the data of its removed member. Run \`kubectl delete pvc ${claims.join(' ')} -n ${settings.namespace}\`.`
+      : `Pod ${pod} would start on an existing PVC, which may hold writes that the cluster does not have. Back the volume up before you replace it (${oldDataGuide}).`;
+  return { claims, message };
+}
+
+/** The next pod must be able to join with an empty volume, unless it is still a member and returns on its data. */
+export function templateCanJoin(_: Step, { set, context }: ScalingContext): Refusal | undefined {
+  const ordinal = set.start + set.replicas;
+  const name = memberNameOf(set, ordinal, context);
+  if (context.judgement.configuration.some((member) => member.name === name && member.neverRan !== true))
+    return undefined;
+  const message = templateProblem(set, ordinal, context);
+  return message === undefined ? undefined : blocked(message);
 }

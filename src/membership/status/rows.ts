@@ -2,9 +2,8 @@ import { clipped } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Context } from '../state/context.ts';
 import { departureId } from '../state/departure.ts';
-import { leftOverOf, lostDiskOf } from '../assess/lost-disk.ts';
 import { whyNotLive } from '../assess/not-live.ts';
-import { oldDataOf } from '../assess/old-data.ts';
+import { memberAdvice } from '../assess/rejoin/member-advice.ts';
 import { outlookOf } from '../assess/member-assessment.ts';
 import type { Assessment } from '../assess/assessment.ts';
 
@@ -35,11 +34,5 @@ function messageOf(assessment: Assessment, context: Context): string {
   // Who settles says so the same way each time: `removableAt` stands beside it, and events count the repeats.
   const message = reason === 'Settling' ? refusal.message : outlookOf(assessment);
   const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, context) : undefined;
-  if (why === undefined) return message;
-  const lost = reason === 'MayHaveLostDisk' ? lostDiskOf(target, context) : leftOverOf(target, context);
-  if (lost !== undefined) return `${message} It ${why}. ${lost}`;
-  const { configuration } = context.judgement;
-  const isAnnounced = configuration.some(({ id, neverRan = false }) => neverRan && id === target.id);
-  const old = isAnnounced && target.place ? oldDataOf(target.place, context) : undefined;
-  return `${message} It ${why}.${old?.isProven ? ` ${old.message}` : ''}`;
+  return [message, why && `It ${why}.`, memberAdvice(assessment, context)].filter(Boolean).join(' ');
 }

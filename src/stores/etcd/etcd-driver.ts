@@ -9,6 +9,7 @@ import type {
   RemovalPermission,
   StoreDriver,
 } from '../driver.ts';
+import { advice } from './advice.ts';
 import { ask } from './ask.ts';
 import { toRequest, type Call } from './call.ts';
 import { classifyAdmission } from './classify-admission.ts';
@@ -29,16 +30,7 @@ export function createEtcdDriver(): StoreDriver {
       // What a leader has proposed it commits within moments, or it loses its quorum, and then no read is confirmed.
       longestAct: 15_000,
       leavesRecords: false,
-      lostDisk: (id) =>
-        `If so, take the old member out soon, \`etcdctl member remove ${id}\`, and let the pod start anew with an empty ` +
-        'disk, and not with `--initial-cluster-state=new`: docs/runbooks/lost-disk.md. If not, its disk may hold the only ' +
-        'good copy: leave it.',
-      replaced: (id) =>
-        `Unless it runs elsewhere, it is left over from a lost disk: take it out, \`etcdctl member remove ${id}\`.`,
-      joinsAnew: (pod) =>
-        `Its disk was lost, and its old member is removed. Unless its start script adds it: \`etcdctl member add ${pod} ` +
-        '--peer-urls=…`, and empty its disk, which may have kept the old id. With `--initial-cluster-state=new` it never ' +
-        'joins (docs/runbooks/lost-disk.md).',
+      ...advice,
     },
     read,
     mayRemove,

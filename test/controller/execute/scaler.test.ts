@@ -145,7 +145,7 @@ describe('a store that takes no removed member in again', () => {
     etcd.kube.put({ kind: 'PersistentVolumeClaim', metadata: { name: 'data-arc-5', resourceVersion: '1', uid: 'x' } });
     await etcd.pass();
     await etcd.pass();
-    expect(condition(etcd)?.message).toMatch(/arc-5 would find .* delete PersistentVolumeClaim data-arc-5\.$/);
+    expect(condition(etcd)?.message).toMatch(/arc-5 would start on an existing PVC.* Back the volume up/);
     expect(sizeOf(etcd)).toBe(5);
     etcd.kube.remove('persistentvolumeclaims', 'data-arc-5');
     await etcd.clock.advance(10_000);

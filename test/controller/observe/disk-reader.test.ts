@@ -203,6 +203,36 @@ test('a container beside it that ends again and again says nothing of the storeâ
   expect(await diskOf({ 'pods/etcd-1': pod(undefined, { containerStatuses }) }, 60)).toMatchObject({ doubt: inUse });
 });
 
+const mounts = [{ name: 'data', mountPath: '/data' }];
+const server = { command: ['etcd'], volumeMounts: mounts };
+
+test.each<[what: string, store: object, sidecar: object, restarts: readonly number[], isEmpty: boolean]>([
+  ['does not mount the volume', { volumeMounts: mounts }, {}, [12, 0], true],
+  [
+    'only reads the volume',
+    { volumeMounts: mounts },
+    { volumeMounts: [{ ...mounts[0], readOnly: true }] },
+    [12, 0],
+    true,
+  ],
+  ['writes to the volume beside a recognised server', server, { volumeMounts: mounts }, [12, 0], true],
+  ['may itself be the server', { volumeMounts: mounts }, { volumeMounts: mounts }, [12, 0], false],
+  ['crash-loops while the server runs', server, { volumeMounts: mounts }, [0, 12], false],
+])('with a sidecar that %s, only the restarts of the store count', async (_, store, sidecar, restarts, isEmpty) => {
+  const containers = [
+    { name: 'store', ...store },
+    { name: 'sidecar', ...sidecar },
+  ];
+  const containerStatuses = containers.map(({ name }, index) => ({
+    name,
+    restartCount: restarts[index],
+    state: { running: { startedAt: madeAt } },
+  }));
+  const spec = { containers, volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data-etcd-1' } }] };
+  const served = { 'pods/etcd-1': object('etcd-1', 'pod-uid', { spec, status: { containerStatuses } }) };
+  expect(await diskOf(served, 60)).toMatchObject({ doubt: isEmpty ? undefined : inUse });
+});
+
 test.each<[what: string, served: Served, gone: readonly string[]]>([
   ['a 404', {}, ['old-uid']],
   ['another one of its name', { 'persistentvolumes/old': object('old', 'another') }, ['old-uid']],

@@ -192,4 +192,17 @@ describe('of sizes', () => {
     expect(told({}, contested)).toEqual(['Warning SizeOwnedElsewhere why']);
     expect(told(contested, contested)).toEqual([]);
   });
+
+  test('a scale-down that cannot be undone is a warning as soon as it is requested, once', () => {
+    const row = { name: 'etcd', replicas: 3, voters: 3, liveVoters: 3, minSafeReplicas: 2 };
+    const sized = (replicas: number) => ({ statefulSets: [{ ...row, replicas, scaleDownWarning: 'one way' }] });
+    const planned = { scaling: { ...scaling, statefulSet: 'etcd', wanted: 1, replicas: 3 } };
+    const warning = ['Warning ScaleDownOneWay one way'];
+    expect(told(sized(3), sized(2))).toEqual(warning);
+    expect(told(sized(3), { ...sized(3), ...planned })).toEqual(warning);
+    expect(told({ ...sized(3), ...planned }, { ...sized(2), ...planned })).toEqual([]);
+    for (const replicas of [0, 3, 4]) expect(told(sized(3), sized(replicas))).toEqual([]);
+    expect(told({}, sized(2))).toEqual([]);
+    expect(told({ statefulSets: [row] }, { statefulSets: [{ ...row, replicas: 2 }] })).toEqual([]);
+  });
 });

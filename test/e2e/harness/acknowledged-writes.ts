@@ -1,11 +1,21 @@
 import { EtcdNode } from '../../testbed/etcd-node.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
 import { repeated } from './repeated.ts';
 import type { Scene } from './scene.ts';
 import type { Store } from './store.ts';
 
-const all = { key: encoded('w/'), range_end: encoded('w0'), keys_only: true };
+const all = { key: encoded('w/'), range_end: encoded('w0') };
+const patience = { timeout: 60_000, interval: 250 };
 
-/** A client of an etcd that writes one key after the other, and knows which were acknowledged. */
+/** What was written, and what is missing or has another value on at least one member. */
+export interface ReadBack {
+  readonly count: number;
+  readonly lost: readonly string[];
+  /** How many members were read. */
+  readonly members: number;
+}
+
+/** An etcd client that keeps writing new keys to every running pod in turn, and remembers which were acknowledged. */
 export class AcknowledgedWrites {
   readonly #store: Pick<Store, 'running'>;
   readonly #nodes = new Map<string, EtcdNode>();
@@ -18,17 +28,33 @@ export class AcknowledgedWrites {
     this.#end = repeated(scene, () => this.#write());
   }
 
-  /** How many there were, and which of them the store has no more. */
-  async end(): Promise<{ readonly count: number; readonly lost: readonly string[] }> {
-    await this.#end();
-    const { kvs = [] } = (await this.#node(0).call('/v3/kv/range', all)) as {
-      readonly kvs?: readonly { readonly key: string }[];
-    };
-    const kept = new Set(kvs.map(({ key }) => key));
-    return { count: this.#acknowledged.length, lost: this.#acknowledged.filter((key) => !kept.has(key)) };
+  /** Resolves when at least this many writes have been acknowledged. */
+  async reach(count: number): Promise<void> {
+    await waitUntil(`${count} acknowledged writes`, patience, async () => {
+      await Promise.allSettled(Array.from({ length: 50 }, () => this.#write()));
+      return this.#acknowledged.length >= count;
+    });
   }
 
-  /** Whoever is being stopped, or has no quorum, acknowledges nothing. */
+  /** Stops writing, and reads everything back from each running pod. */
+  async end(): Promise<ReadBack> {
+    await this.#end();
+    const copies = await waitUntil('a read from every member', patience, () =>
+      Promise.all(this.#store.running.map((_, index) => this.#readFrom(index))),
+    );
+    const lost = this.#acknowledged.filter((key) => copies.some((copy) => copy.get(key) !== key));
+    return { count: this.#acknowledged.length, lost, members: copies.length };
+  }
+
+  /** A linearizable read is served from the member's own data, once it has caught up. */
+  async #readFrom(index: number): Promise<ReadonlyMap<string, string>> {
+    const { kvs = [] } = (await this.#node(index).call('/v3/kv/range', all)) as {
+      readonly kvs?: readonly { readonly key: string; readonly value: string }[];
+    };
+    return new Map(kvs.map(({ key, value }) => [key, value]));
+  }
+
+  /** A pod that is stopping or has no quorum acknowledges nothing. */
   async #write(): Promise<void> {
     const number = this.#tries++;
     const key = encoded(`w/${String(number).padStart(8, '0')}`);
@@ -36,7 +62,6 @@ export class AcknowledgedWrites {
     this.#acknowledged.push(key);
   }
 
-  /** Each that runs now has its turn. */
   #node(turn: number): EtcdNode {
     const { running } = this.#store;
     const address = running[turn % running.length]?.address;

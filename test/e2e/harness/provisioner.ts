@@ -7,6 +7,10 @@ interface Claim extends KubeObject {
   readonly spec: { readonly volumeName?: string };
 }
 
+interface Volume extends KubeObject {
+  readonly spec: { readonly persistentVolumeReclaimPolicy: string };
+}
+
 const volumes = { apiVersion: 'v1', kind: 'PersistentVolume' };
 /** Milliseconds between two looks. */
 const pause = 100;
@@ -42,7 +46,7 @@ export class Provisioner {
     const ref = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace: this.#namespace };
     const claims = await this.#kube.list<Claim>(ref);
     const present = new Set(claims.map(({ metadata }) => metadata.uid));
-    for (const uid of this.#made) if (!present.has(uid)) await this.#remove(uid);
+    for (const uid of this.#made) if (!present.has(uid) && !(await this.#isRetained(uid))) await this.#remove(uid);
     for (const { metadata, spec } of claims) {
       if (spec.volumeName !== undefined || this.#stop.signal.aborted) continue;
       await this.#make(metadata);
@@ -61,6 +65,11 @@ export class Provisioner {
       claimRef,
     };
     await this.#kube.apply([{ ...volumes, metadata: { name: nameOf(uid) }, spec }]);
+  }
+
+  async #isRetained(uid: string): Promise<boolean> {
+    const volume = await this.#kube.find<Volume>({ ...volumes, name: nameOf(uid) });
+    return volume?.spec.persistentVolumeReclaimPolicy === 'Retain';
   }
 
   async #remove(uid: string): Promise<void> {

@@ -50,6 +50,7 @@ const statefulSet = {
   voters: 4,
   liveVoters: 3,
   minSafeReplicas: 2,
+  scaleDownWarning: 'A scale-down cannot be undone.',
 };
 
 /** A status with something in every field. */

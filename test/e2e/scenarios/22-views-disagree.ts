@@ -87,7 +87,7 @@ export const removedRunsOn = {
     const missing = {
       status: 'False',
       reason: 'MemberMissing',
-      message: /^arc-3: It says that it is clustered/,
+      message: /^arc-3: The pod has clustering enabled/,
     } as const;
     await raft.conditionIs('MembersInSync', missing);
     await raft.conditionIs('Ready', missing);

@@ -40,7 +40,7 @@ export const planned = scenario('47: kubectl scale raft/arc, and an autoscaler',
     .replace('minReplicas: 3', 'minReplicas: 4');
   await suite.kubectl(['apply', '-f', '-'], { input });
   if (!store.takesBack) {
-    await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /delete PersistentVolumeClaim data-arc-3/ });
+    await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /kubectl delete pvc data-arc-3/ });
     await suite.kubectl(['delete', 'pvc', 'data-arc-3', '-n', namespace]);
   }
   await raft.becomes('a fourth member', ({ scaling, liveVoters }) => scaling?.replicas === 4 && liveVoters === 4);

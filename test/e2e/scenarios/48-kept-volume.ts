@@ -1,4 +1,4 @@
-import { followPage } from '../harness/follow-page.ts';
+import { EtcdUser } from '../harness/etcd-user.ts';
 import { knownByDisk, startOnOthers, volumeOf } from '../harness/on-disks.ts';
 import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
@@ -6,18 +6,17 @@ import { scenario } from '../harness/scenario.ts';
 
 /** The claim of `arc-1` is deleted, and its volume kept: the page's commands give the pod its data back. Answers the volume. */
 export async function bindAgain(scene: Scene, { store, raft }: Healthy): Promise<string> {
-  const { suite, namespace } = scene;
+  const user = await EtcdUser.withData(scene, store);
   const volume = await volumeOf(scene, 'arc-1');
   await startOnOthers(scene, 'arc-1');
   const isKept = new RegExp(`PersistentVolume ${volume}, which holds its data, is not known to be gone`);
   await raft.verdictIs('arc-1', 'Keep', 'MayHaveLostDisk', isKept);
-  await followPage(suite.bed, 'docs/guides/lost-disks.md', 'A volume that was kept', (script) =>
-    script
-      .replaceAll('local-7', volume)
-      .replaceAll('etcd-1', 'arc-1')
-      .replaceAll('kubectl ', `kubectl -n ${namespace} `),
-  );
+  await user.followPage('docs/guides/lost-disks.md', 'A volume that was kept', {
+    'local-7': volume,
+    'etcd-1': 'arc-1',
+  });
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+  await user.expectNoLoss(3, 'keptVolume');
   scene.expectDeletes([]);
   return volume;
 }

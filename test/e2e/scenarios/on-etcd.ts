@@ -38,20 +38,31 @@ import {
 } from './48-lost-disks.ts';
 import { peerTls } from './etcd-peer-tls.ts';
 import { secured } from './etcd-secured.ts';
-import { lostDisk } from './etcd-lost-disk.ts';
-import { oldClaim } from './etcd-old-claim.ts';
+import { listFromReplicas, preStopHook, preUpgradeJob, readdingScript } from './etcd-charts.ts';
+import { leftOverMember, lostDisk, lostDiskBySample, lostDiskByStatus, lostDiskFixedPeers } from './etcd-lost-disk.ts';
+import { downAndUp, fixedPeerList, newerPvc, plannedDownAndUp, quickstart } from './etcd-old-data.ts';
 
-const first = [leaderGoes, quorumLost];
+const first = [leaderGoes, quorumLost, downAndUp];
 const siblings = [ungracefulScaleDown, gracefulLeave, inRangePods, rollingRestart, thereAndBack];
 
-const own = [oldClaim, lostDisk, lostDiskReplaced, secured, voteFirst];
+const own = [fixedPeerList, lostDisk, lostDiskReplaced, secured, voteFirst];
 const ownSiblings = [admitted, addingThemselves, leaderLast, notPermitted, lostDiskAdmitted];
 
 /** Every version has a start of its own for a pod without data. */
-const ofDisks = [lostDisksReplaced, lostThreeTimes];
+const ofDisks = [lostDisksReplaced, lostThreeTimes, plannedDownAndUp];
 
 /** These take a few minutes: `make e2e-etcd`. */
 const more = [
+  listFromReplicas,
+  readdingScript,
+  preStopHook,
+  preUpgradeJob,
+  newerPvc,
+  quickstart,
+  lostDiskByStatus,
+  lostDiskBySample,
+  lostDiskFixedPeers,
+  leftOverMember,
   keptVolume,
   lostWhileScaling,
   lostThroughKills,

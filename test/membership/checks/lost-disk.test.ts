@@ -160,7 +160,9 @@ test('the removal says why it is one of a wanted pod’s member, and no step tow
     .after(100)
     .pass();
   expect(status.removals).toMatchObject([{ result: 'Removed', lostDisk: true, pod: 'arc-4' }]);
-  expect(status.absentees).toMatchObject([{ pod: 'arc-4', why: 'Joining', message: 'Add arc-4.' }]);
+  expect(status.absentees).toMatchObject([
+    { pod: 'arc-4', why: 'Joining', message: expect.stringMatching(/volume was lost.*add it yourself/) },
+  ]);
   expect(status.conditions?.find(({ type }) => type === 'MembersInSync')).toMatchObject({ reason: 'MemberMissing' });
 });
 

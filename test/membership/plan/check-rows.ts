@@ -64,6 +64,10 @@ export const rows = {
   ],
   allLive: [(world) => world.hangs('arc-1'), /^none ScalingWaits: .*arc-1 is no live member/],
   quorumAfterJoin: [withBareQuorum, /^none ScalingWaits: .*Too few voters are live for another one/],
+  templateCanJoin: [
+    (world) => world.set('arc', { startup: { kind: 'bootstraps' } }),
+    /^none ScalingBlocked: .*arc-5 would start a second cluster/,
+  ],
 
   minVotersMet: [(world) => world.spec({ removal: { minVoters: 6 } }), /^none ScalingBlocked: .*There are 5 voters/],
   unprotected: [(world) => world.set('arc', { protectedOrdinals: [4] }), /^none ScalingBlocked: .*is protected/],

@@ -32,7 +32,14 @@ export interface TableCase {
 
 const permission = ['notDeleting', 'automatic', 'notRefused', 'soleOwner'] as const;
 const stability = ['nothingInFlight', 'noPendingRemoval', 'setsStable', 'noLostDisk'] as const;
-const stepUp = [...permission, 'leaderVerified', ...stability, 'allLive', 'quorumAfterJoin'] as const;
+const stepUp = [
+  ...permission,
+  'leaderVerified',
+  ...stability,
+  'allLive',
+  'quorumAfterJoin',
+  'templateCanJoin',
+] as const;
 const limits = ['minVotersMet', 'unprotected', 'minVotersKept', 'dataKept', 'leaderCanStop', 'budget'] as const;
 const stepDown = [...permission, 'leaderVerified', ...stability, ...limits] as const;
 const removable = ['identity', 'leaderAccepts', 'backoff'] as const;

@@ -136,22 +136,6 @@ describe('on the way up', () => {
     expect(said(world)).toMatch(/It waits: Too few voters are live for another one to join/);
   });
 
-  test('a store that takes no removed member in again wants to know of old data', () => {
-    const world = wanting(4, 3).set('arc', { claims: ['data'] });
-    const { traits, holder } = world.environment;
-    world.environment = { holder, traits: { ...traits, rejoins: false } };
-    expect(world.pass().step?.oldData?.message).toMatch(/keep a copy/);
-    const { claims, message } = world.pass().step?.oldData ?? {};
-    expect([claims, message]).toEqual([
-      ['data-arc-3'],
-      expect.stringMatching(/keep a copy, then delete .*data-arc-3\./),
-    ]);
-    const removed = { member: 'x', startedAt: '2027-01-01T00:00:00Z', finishedAt: '2027-01-01T00:00:00Z' };
-    const removals = [{ ...removed, result: 'Removed' as const, answer: '200', evidence: 'absent', pod: 'arc-3' }];
-    world.status = { ...world.status, removals };
-    expect(world.pass().step?.oldData?.message).toMatch(/could not start on it: delete PersistentVolumeClaim/);
-  });
-
   test('a wanted pod that is gone is waited for', () => {
     expect(said(wanting(4, 3).pod('arc-2', 'absent').hangs('arc-2'))).toMatch(/arc-2 is no live member yet\.$/);
   });

@@ -140,9 +140,10 @@ describe('a pod that never starts', () => {
     takeVote(world, 'arc-3');
     expect(said(world)).toMatch(/arc-3 did not start; its pod comes anew: to 3 now\.$/);
     lower(world);
+    world.pvcs.set('data-arc-3', { createdAt: 0 });
     const { learner } = world.pass();
     expect(learner).toMatchObject({
-      preflight: { oldData: { message: expect.stringMatching(/: delete .* data-arc-3\.$/) } },
+      preflight: { oldData: { message: expect.stringMatching(/kubectl delete pvc data-arc-3/) } },
     });
   });
 

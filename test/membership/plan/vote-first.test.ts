@@ -69,9 +69,8 @@ describe('the vote of a live member goes before its pod', () => {
 
   test('a person who wants the pod back learns what it needs', () => {
     const world = takeVote(wanting(4).set('arc', { claims: ['data'] }), 'arc-4');
-    expect(said(world.spec({ replicas: 5 }))).toMatch(
-      /arc-4 is no live member yet\. A member that ran here was removed .*: delete PersistentVolumeClaim data-arc-4, then the pod/,
-    );
+    world.pvcs.set('data-arc-4', { createdAt: 0 });
+    expect(said(world.spec({ replicas: 5 }))).toMatch(/Its member was removed .*kubectl delete pvc data-arc-4/);
   });
 
   test('a rolling update that its pod would hold up does not hold it up', () => {

@@ -22,10 +22,19 @@ test('a wanted member whose pod ends again and again may have lost its disk: who
     verdict: 'Keep',
     reason: 'MayHaveLostDisk',
     live: false,
-    message:
-      'StatefulSet etcd wants this pod (ordinals 0 to 2). It does not answer. Its pod ends soon after each start, as it does ' +
-      `when its disk was lost: \`kubectl logs -n db etcd-2 --previous\` tells. Take ${world.id('etcd-2')} out.`,
+    message: expect.stringContaining(
+      'Pod etcd-2 is crash-looping and may have lost its volume. Check `kubectl logs -n db etcd-2 --previous` ' +
+        `(docs/runbooks/lost-disk.md). If the volume is lost, run \`etcdctl member remove ${world.id('etcd-2')} && ` +
+        'kubectl delete pod etcd-2 -n db` soon. If not, keep the member and the volume',
+    ),
   });
+});
+
+test('the member stays until the pod template no longer starts a second cluster', () => {
+  const row = rowOf(ending().set('etcd', { startup: { kind: 'bootstraps' } }));
+  expect(row?.reason).toBe('MayHaveLostDisk');
+  expect(row?.message).toMatch(/Do not remove its member yet\. .* First set `--initial-cluster-state=existing`/);
+  expect(row?.message).not.toMatch(/member remove|kubectl delete/);
 });
 
 test('it is said since when that is so, pass after pass', () => {

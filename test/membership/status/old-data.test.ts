@@ -1,117 +1,243 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { View } from '../../../src/membership/model/evidence.ts';
+import { pvcsOfInterest } from '../../../src/membership/assess/rejoin/pvcs.ts';
+import type { Member, View } from '../../../src/membership/model/evidence.ts';
+import type { Startup } from '../../../src/membership/model/rejoin.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { provenBy } from '../proof.ts';
-import type { Proof } from '../proof.ts';
+import { absentee, bootstraps, fixedPeers, rowMessage, scaledBackUp, withPeerUrls } from '../rejoining.ts';
 
-/** Of four voters the last was removed; its pod is wanted again, and ends each time it is started. */
-function returned(proof: Proof = 'vouched', claims: readonly string[] = ['data']): Cluster {
-  const world = provenBy(proof, () => cluster().set('etcd', { claims }).voters(4).settled());
-  world.send();
-  world.notMember('etcd-3').pass();
-  return world.scale('etcd', 4).hangs('etcd-3');
+const silent = 'Unreachable: no answer within 5 s';
+const oldData = 'OldData: Its member was removed and cannot restart on the old data.';
+const deletePod = 'kubectl delete pod etcd-3 -n db';
+const deleteBoth = `run \`kubectl delete pvc data-etcd-3 -n db --wait=false && ${deletePod}\`.`;
+const notYet = `${oldData} Do not delete anything yet.`;
+const add = 'Add its member with `etcdctl member add etcd-3 --learner --peer-urls=http://etcd-3.etcd:2380`.';
+const added: Member = { id: 'again', name: 'etcd-3', suffrage: 'Nonvoter', address: '', neverRan: true };
+
+const syncOf = (world: Cluster) => world.pass().status.conditions?.find(({ type }) => type === 'MembersInSync');
+
+function withNewerPvc(world: Cluster): Cluster {
+  world.pvcs.set('data-etcd-3', { createdAt: world.wall + 1000 });
+  return world;
 }
 
-/** The status names the pod as one that is no member, and says this of it. */
-function told(world: Cluster): string | undefined {
-  return world.pass().status.absentees?.map(({ pod, why, message }) => `${pod} ${why}: ${message}`)[0];
+function afterLostDisk(world: Cluster): Cluster {
+  const removals = world.status.removals?.map((removal) => ({ ...removal, lostDisk: true })) ?? [];
+  world.status = { ...world.status, removals };
+  return world;
 }
 
-const silent = 'etcd-3 Unreachable: no answer within 5 s';
-const copyFirst = 'If it ends again and again because it was removed from the store: keep a copy of';
+test('names the PVC of a member that the operator removed, and the cluster is not in sync', () => {
+  const world = scaledBackUp();
+  expect(absentee(world)).toBe(`${oldData} To empty its volume, ${deleteBoth}`);
+  expect(syncOf(world)).toMatchObject({ status: 'False', reason: 'MemberMissing' });
+});
 
-test('the one claim to delete is named, and the cluster is not in sync, when the operator has removed the member', () => {
-  const world = returned();
-  expect(told(world)).toBe(
-    'etcd-3 OldData: A member that ran here was removed and cannot return on its old data: ' +
-      'delete PersistentVolumeClaim data-etcd-3, then the pod.',
+test('without a PVC it names the pod, and of several PVCs it deletes none by command', () => {
+  expect(absentee(scaledBackUp({ claims: [] }))).toContain(`run \`${deletePod}\`.`);
+  expect(absentee(scaledBackUp({ claims: ['data', 'wal'] }))).toContain(
+    "delete the PVCs with the store's data (among data-etcd-3, wal-etcd-3), then the pod.",
   );
-  expect(world.status.conditions?.find(({ type }) => type === 'MembersInSync')).toMatchObject({
-    status: 'False',
-    reason: 'MemberMissing',
+});
+
+test('gives no advice where removed members return, or while quorum is not verified', () => {
+  expect(absentee(scaledBackUp({}, 1, 'compared'))).toBe(silent);
+  expect(absentee(scaledBackUp().hangs('etcd-1', 'etcd-2'))).toBe(silent);
+});
+
+describe('the pod template', () => {
+  test('must be changed first if an empty pod would start a second cluster', () => {
+    const second = `${notYet} With an empty volume, etcd-3 would start a second cluster. First set`;
+    const setting = '`--initial-cluster-state=existing` in the pod template of StatefulSet etcd';
+    expect(absentee(scaledBackUp({ startup: bootstraps }))).toBe(`${second} ${setting}.`);
+    expect(absentee(scaledBackUp({ startup: { ...bootstraps, only: ['etcd-3'] }, rolling: 1 }))).toBe(
+      `${second} ${setting}, with updateStrategy OnDelete so that no live voter restarts.`,
+    );
+    expect(absentee(scaledBackUp({ startup: { ...bootstraps, only: ['etcd-0'] } }))).toContain(deleteBoth);
+  });
+
+  test('must list exactly the members and the pod', () => {
+    expect(absentee(scaledBackUp({ startup: fixedPeers(5) }))).toContain(
+      'Do not delete anything yet. etcd-3 can join only if its peer list matches the members. First set ' +
+        '`--initial-cluster` to exactly etcd-0, etcd-1, etcd-2, etcd-3 in',
+    );
+    expect(absentee(scaledBackUp({ startup: fixedPeers(4) }))).toContain(deleteBoth);
+    expect(absentee(scaledBackUp({ startup: { kind: 'joinsFixedPeers' } }))).toContain(deleteBoth);
+  });
+
+  test('must reach the pod, which a partition prevents', () => {
+    expect(absentee(scaledBackUp({ partition: 4 }))).toContain(`${notYet} First lower the partition`);
+    expect(absentee(scaledBackUp({ partition: 4, revision: 'old' }))).toContain(deleteBoth);
+  });
+
+  test('may repair the volume by itself', () =>
+    expect(absentee(scaledBackUp({ startup: { kind: 'repairsItself' } }))).toBe(
+      `${oldData} If it has not joined after a minute, ${deleteBoth}`,
+    ));
+});
+
+describe('of two pods', () => {
+  const waitsFor = (pod: string) => `${notYet} Pods rejoin one at a time, and ${pod} is not a live voter yet.`;
+
+  test('only the first has its PVC named, and the condition says what holds for each', () => {
+    const world = scaledBackUp({}, 2);
+    expect(absentee(world, 'etcd-4')).toBe(waitsFor('etcd-3'));
+    expect(syncOf(world)?.message).toMatch(/^etcd-3: .*data-etcd-3.* etcd-4: .*Do not delete anything yet/);
+    expect(syncOf(world)?.message).not.toContain('data-etcd-4');
+  });
+
+  test('the second has its PVC named once the first is a live voter, not a learner', () => {
+    const world = scaledBackUp({}, 2).member('etcd-3', 'Nonvoter').answers('etcd-3', {});
+    expect(absentee(world, 'etcd-4')).toBe(waitsFor('etcd-3'));
+    expect(absentee(world.notMember('etcd-3').member('etcd-3'), 'etcd-4')).toContain('delete pvc data-etcd-4');
+  });
+
+  test('one whose member is already added comes first, because it blocks any other addition', () => {
+    const world = scaledBackUp({}, 2);
+    world.configuration.push({ ...added, name: 'etcd-4' });
+    expect(absentee(world)).toBe(waitsFor('etcd-4'));
+    expect(rowMessage(world, 'again')).toContain('delete pvc data-etcd-4');
   });
 });
 
-test.each([
-  ['no claim', [], 'delete the pod.'],
-  [
-    'several claims',
-    ['data', 'wal'],
-    'delete the PersistentVolumeClaim with its data (data-etcd-3 or wal-etcd-3), then the pod.',
-  ],
-])('with %s it says what can be said', (_, claims, cure) => {
-  expect(told(returned('vouched', claims))).toContain(`its old data: ${cure}`);
+describe('a PVC is not named', () => {
+  const newer =
+    'Joining: Its PVC is newer than the removal of its old member. Do not delete it without a backup (docs/guides/old-data.md).';
+
+  test('if it is newer than the removal, or gone', () => {
+    const world = withNewerPvc(scaledBackUp());
+    expect(absentee(world)).toBe(`${newer} Unless its start script adds the member, add it yourself.`);
+    world.pvcs.set('data-etcd-3', 'absent');
+    expect(absentee(world)).toContain(newer);
+  });
+
+  test('if its age is unknown', () => {
+    const world = scaledBackUp();
+    world.pvcs.set('data-etcd-3', 'unreadable');
+    expect(absentee(world)).toMatch(/The operator cannot read its PVC\. Back the volume up before/);
+    world.pvcs.clear();
+    expect(absentee(world)).toBe(oldData);
+  });
+
+  test('if another member has run in the pod since', () => {
+    const world = scaledBackUp().pod('etcd-3', { endsSoon: true });
+    world.configuration.push({ id: 'again', name: 'etcd-3', suffrage: 'Voter', address: '' });
+    world.pass();
+    expect(absentee(world.notMember('again'))).toMatch(/^CrashLooping: .* back up its volume before you replace it/);
+  });
 });
 
-test('a store whose removed members return needs no advice', () => {
-  expect(told(returned('compared'))).toBe(silent);
+describe('on a fixed peer list', () => {
+  const emptied = (revision = 'old') => withPeerUrls(withNewerPvc(scaledBackUp({ startup: fixedPeers(4), revision })));
+
+  test('an emptied pod is added as a learner, and promoted once it runs', () => {
+    const world = emptied();
+    expect(absentee(world)).toMatch(new RegExp(`\\)\\. ${add}$`));
+    world.member('etcd-3', 'Nonvoter').answers('etcd-3', {});
+    expect(rowMessage(world, 'etcd-3')).toContain(`run \`etcdctl member promote ${world.id('etcd-3')}\`.`);
+  });
+
+  test('a pod that predates the last edit of the template is restarted', () =>
+    expect(absentee(emptied('new'))).toContain(`To apply the current pod template, run \`${deletePod}\`.`));
+
+  test('nothing is asked of the user that the operator does itself', () => {
+    const world = emptied().spec({ replicas: 4, scaling: { addMembers: true } });
+    expect(absentee(world)).not.toContain('member add');
+    expect(rowMessage(world.member('etcd-3', 'Nonvoter').answers('etcd-3', {}), 'etcd-3')).not.toContain('promote');
+  });
+
+  test('after a lost disk, the hint to empty the volume again stays once the learner is added', () => {
+    const world = withPeerUrls(afterLostDisk(scaledBackUp({ startup: fixedPeers(4) })));
+    const hint = `If it has not joined after a minute, ${deleteBoth}`;
+    expect(absentee(world)).toBe(`Joining: Its volume was lost, and its old member was removed. ${add} ${hint}`);
+    world.configuration.push(added);
+    expect(rowMessage(world, 'again')?.endsWith(hint)).toBe(true);
+  });
 });
 
-test('nothing is to be deleted while no quorum is proven', () => {
-  expect(told(returned().hangs('etcd-1', 'etcd-2'))).toBe(silent);
+test('the advice for a member that was added and has not started ends once it has run', () => {
+  const world = scaledBackUp();
+  world.configuration.push(added);
+  expect(rowMessage(world, 'again')).toContain(deleteBoth);
+  world.configuration = [...world.configuration.slice(0, -1), { ...added, neverRan: false }];
+  expect(rowMessage(world, 'again')).not.toContain('delete');
 });
 
-test('a copy is to be kept of what the operator did not remove itself', () => {
-  const world = provenBy('vouched', () =>
+describe('a desired pod whose member something else removed', () => {
+  const removedByOthers = () =>
     cluster()
       .set('etcd', { claims: ['data'], replicas: 4 })
-      .voters(3),
-  );
-  expect(told(world.hangs('etcd-3'))).toBe(
-    `${silent} ${copyFirst} PersistentVolumeClaim data-etcd-3 first, then delete it and the pod.`,
-  );
-  expect(told(provenBy('vouched', () => cluster().set('etcd', { replicas: 4 }).voters(3).hangs('etcd-3')))).toBe(
-    silent,
-  );
+      .voters(3)
+      .hangs('etcd-3');
+  const crashLooping =
+    'CrashLooping: The pod is crash-looping and is not a member. Check `kubectl logs -n db etcd-3 --previous`.';
+
+  test('may only be starting', () => {
+    const world = provenBy('vouched', removedByOthers);
+    expect(absentee(world)).toBe(silent);
+    expect(syncOf(world)).toMatchObject({ status: 'True' });
+    world.configuration.push(added);
+    expect(rowMessage(world, 'again')).not.toContain('back up');
+    expect(rowMessage(world.pod('etcd-3', { endsSoon: true }), 'again')).toContain('back up');
+  });
+
+  test.each(['vouched', 'compared'] as const)('makes the cluster not Ready once it crash-loops (%s)', (proof) => {
+    const world = provenBy(proof, removedByOthers).pod('etcd-3', { endsSoon: true });
+    expect(absentee(world)).toContain(crashLooping);
+    expect(absentee(world)).not.toContain('delete');
+    expect(world.status.conditions?.[0]).toMatchObject({ type: 'Ready', status: 'False', reason: 'MemberMissing' });
+  });
 });
 
-test('so it is of one that was a member again since, and was removed by somebody else', () => {
-  const world = returned();
-  world.configuration.push({ id: 'again', name: 'etcd-3', suffrage: 'Voter', address: '' });
-  world.pass();
-  expect(world.status.removals?.[0]).not.toHaveProperty('pod');
-  expect(told(world.notMember('again'))).toContain(copyFirst);
-});
-
-test('the claim is named as well when a new member was announced for the pod [start scripts], but has yet to run', () => {
-  const world = returned();
-  const announced = { id: 'again', name: 'etcd-3', suffrage: 'Voter', address: '' } as const;
-  const messageOf = () => {
-    world.pass();
-    return world.status.members?.find(({ id }) => id === world.id('again'))?.message;
-  };
-  world.configuration.push({ ...announced, neverRan: true });
-  expect(messageOf()).toBe(
-    'StatefulSet etcd wants this pod (ordinals 0 to 3). It does not answer. ' +
-      'A member that ran here was removed and cannot return on its old data: ' +
-      'delete PersistentVolumeClaim data-etcd-3, then the pod.',
-  );
-  world.configuration = [...world.configuration.slice(0, -1), announced];
-  expect(messageOf()).toBe('StatefulSet etcd wants this pod (ordinals 0 to 3). It does not answer.');
-});
-
-describe('a pod that answers, takes itself for a member, and follows nobody', () => {
+describe('a pod that responds, lists itself as a member and follows no leader', () => {
   const answering = (world: Cluster, view: Partial<View> = {}): Cluster => {
     const own = { id: 'etcd-3', name: 'etcd-3', suffrage: 'Voter', address: '' } as const;
     return world.answers('etcd-3', { leaderId: null, configuration: [...world.configuration, own], ...view });
   };
 
-  test('has no vote on its old data when the operator has removed its member', () =>
-    expect(told(answering(returned()))).toBe(
-      'etcd-3 OldData: A member that ran here was removed and cannot return on its old data: ' +
-        'delete PersistentVolumeClaim data-etcd-3, then the pod.',
-    ));
+  test('is on old data if the operator removed its member', () =>
+    expect(absentee(answering(scaledBackUp()))).toBe(`${oldData} To empty its volume, ${deleteBoth}`));
 
-  test('may yet join when somebody else did, when it lists others only, or when it has a leader', () => {
+  test('may still join if something else removed it, if it lists only others, or if it has a leader', () => {
     const world = provenBy('vouched', () =>
       cluster()
         .set('etcd', { claims: ['data'], replicas: 4 })
         .voters(3),
     );
-    expect(told(answering(world))).toMatch(/^etcd-3 Joining: /);
-    expect(told(returned().answers('etcd-3', { leaderId: null }))).toMatch(/^etcd-3 Joining: /);
-    expect(told(returned().answers('etcd-3', {}))).toMatch(/^etcd-3 Joining: /);
+    expect(absentee(answering(world))).toMatch(/^Joining: /);
+    expect(absentee(scaledBackUp().answers('etcd-3', { leaderId: null }))).toMatch(/^Joining: /);
+    expect(absentee(scaledBackUp().answers('etcd-3', {}))).toMatch(/^Joining: /);
   });
+});
+
+test('PVCs are read only for removed members whose pods are desired, or are next', () => {
+  const read = (world: Cluster) => pvcsOfInterest(world.observe(), world.settings());
+  expect(
+    read(
+      cluster()
+        .set('etcd', { claims: ['data'] })
+        .voters(3),
+    ),
+  ).toEqual([]);
+  const world = scaledBackUp({}, 2).set('other').missing('gone');
+  expect(read(world).toSorted()).toEqual(['data-etcd-3', 'data-etcd-4']);
+  const sized = (replicas: number) => world.spec({ replicas, scaling: { statefulSet: 'etcd' } });
+  expect(read(sized(3))).toEqual(['data-etcd-3']);
+  expect(read(sized(3).scale('etcd', 3))).toEqual([]);
+  expect(read(sized(5))).toEqual(['data-etcd-3']);
+});
+
+test('a template that keeps removed pods from joining is reported before any scale-down', () => {
+  const warningsOf = (replicas: number, startup: Startup = bootstraps) => {
+    const { status } = provenBy('vouched', () => cluster().set('etcd', { replicas, startup }).voters(replicas)).pass();
+    const safety = status.conditions?.find(({ type }) => type === 'ScaleDownSafe')?.message;
+    return [status.statefulSets?.[0]?.scaleDownWarning, safety].map(
+      (text) => text?.includes('cannot be undone') === true,
+    );
+  };
+  expect(warningsOf(3)).toEqual([true, true]);
+  expect(warningsOf(1)).toEqual([false, false]);
+  expect(warningsOf(3, fixedPeers(3))).toEqual([false, false]);
 });

@@ -7,6 +7,7 @@ import type { Margin } from './scale-down.ts';
 import type { MemberSet } from '../../model/settings.ts';
 import { knownMembers, nameOf } from '../../model/names.ts';
 import { liveMembers } from '../live.ts';
+import { scaleDownWarning } from '../rejoin/template.ts';
 
 /** What is known of one StatefulSet of the spec. */
 export interface SetRow {
@@ -27,6 +28,7 @@ export function setRows(context: Context): readonly SetRow[] {
     const own = voters.filter(({ name }) => placeOf(name, settings)?.set === target.set);
     const size = set ? sizeOf(set) : lastKnownSize(target, context);
     const { replicas } = size;
+    const warning = set && scaleDownWarning(set, context);
     const row = {
       name: target.set,
       ...(known?.uid !== undefined && { uid: known.uid }),
@@ -35,6 +37,7 @@ export function setRows(context: Context): readonly SetRow[] {
       voters: own.length,
       liveVoters: own.filter(({ id }) => live.has(id)).length,
       minSafeReplicas: set && margin ? minSafeReplicas(set, target, margin, settings.namespace) : replicas,
+      ...(warning !== undefined && { scaleDownWarning: warning }),
     };
     return {
       row,

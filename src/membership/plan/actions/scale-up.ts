@@ -1,7 +1,7 @@
 import { firstFailure } from '../check.ts';
 import type { CheckTable, Outcome } from '../check.ts';
 import { allLive, leaderVerified, permissionChecks, quorumAfterJoin, stabilityChecks } from '../cluster-checks.ts';
-import { oldClaims } from '../old-claims.ts';
+import { oldClaims, templateCanJoin } from '../old-claims.ts';
 import { stepTo } from '../record.ts';
 import type { ScalingContext } from '../scaling-context.ts';
 
@@ -11,6 +11,7 @@ export const scaleUpChecks = [
   ...stabilityChecks,
   ['allLive', allLive],
   ['quorumAfterJoin', quorumAfterJoin],
+  ['templateCanJoin', templateCanJoin],
 ] as const satisfies CheckTable;
 
 /** Adds one pod, which joins as a new member. */

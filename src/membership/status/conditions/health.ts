@@ -33,7 +33,7 @@ function adviceOn(reason: Reason, { facts, settings, judgement }: Context): stri
 }
 
 /** Why a wanted pod that is no member will not become one without somebody's help, or has yet to. */
-const strayReasons: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldData']);
+const strayReasons: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldData', 'CrashLooping']);
 
 /** No member is gone for good, and every in-range pod that says it is clustered is a member. */
 export function membersSync({ context, assessments, absentees }: Findings): Finding {
@@ -48,12 +48,14 @@ export function membersSync({ context, assessments, absentees }: Findings): Find
     return { status: 'False', reason, message: `Gone for good, but still members: ${names}. ${nextStep(dead)}` };
   }
   const strays = absentees.filter(({ inRange, why }) => inRange && strayReasons.has(why));
-  const [stray] = strays;
-  return stray
+  const causes = [...Map.groupBy(strays, ({ message }) => message)].map(
+    ([message, alike]) => `${alike.map(({ pod }) => pod).join(', ')}: ${message}`,
+  );
+  return causes.length > 0
     ? {
         status: 'False',
         reason: 'MemberMissing',
-        message: `${strays.map(({ pod }) => pod).join(', ')}: ${stray.message}`,
+        message: causes.join(' '),
       }
     : { status: 'True', reason: 'InSync', message: 'No member is gone for good, and every clustered pod is a member.' };
 }
@@ -75,11 +77,14 @@ export function scaleDownSafety({ context: { state, judgement }, setRows }: Find
   const tight = setRows.filter(({ row, mayShrink }) => mayShrink && row.minSafeReplicas >= row.replicas);
   const { voters, liveVoters, quorum } = judgement;
   const counts = `${liveVoters.length} of ${voters.length} voters are live, ${quorum} are needed`;
-  return tight.length > 0
-    ? {
-        status: 'False',
-        reason: 'NoMargin',
-        message: `May not lose a pod now: ${tight.map(({ row }) => row.name).join(', ')}. ${counts}.`,
-      }
-    : { status: 'True', reason: 'ScaleDownPossible', message: 'Every StatefulSet may lose one pod.' };
+  const finding: Finding =
+    tight.length > 0
+      ? {
+          status: 'False',
+          reason: 'NoMargin',
+          message: `May not lose a pod now: ${tight.map(({ row }) => row.name).join(', ')}. ${counts}.`,
+        }
+      : { status: 'True', reason: 'ScaleDownPossible', message: 'Every StatefulSet may lose one pod.' };
+  const warnings = setRows.flatMap(({ row }) => row.scaleDownWarning ?? []);
+  return { ...finding, message: [finding.message, ...warnings].join(' ') };
 }

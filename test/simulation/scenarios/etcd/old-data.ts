@@ -56,7 +56,7 @@ export const plannedOntoOldData = scenario(
     stage.users.wantSize(cluster, 2);
     await stage.condition('Scaled', { reason: 'SizeReached' }, 600_000);
     stage.users.wantSize(cluster, 3);
-    await stage.condition('Stalled', { reason: 'ScalingBlocked', message: /delete PersistentVolumeClaim data-arc-2/ });
+    await stage.condition('Stalled', { reason: 'ScalingBlocked', message: /kubectl delete pvc data-arc-2/ });
     await stage.polls(3);
     stage.expect(stage.world.kubernetes.objects.list('pods').length === 2, 'no pod crashes on old data');
     stage.world.kubernetes.volumes.discard(cluster.namespace, 'arc-2');

@@ -54,11 +54,7 @@ export const plannedNeverStarts = scenario(
     stage.expect(votersOf(stage.world.store.committed).length === 2, 'it has no vote');
     await stage.until('it is taken back', () => stage.world.store.committed.length === 2, startPatience);
     await stage.until('its pod is gone', () => stage.pods.find('arc-2') === undefined, longest);
-    await stage.condition(
-      'Stalled',
-      { reason: 'ScalingBlocked', message: /: delete PersistentVolumeClaim data-arc-2/ },
-      longest,
-    );
+    await stage.condition('Stalled', { reason: 'ScalingBlocked', message: /kubectl delete pvc data-arc-2/ }, longest);
     stage.pods.release('arc-2');
     stage.world.kubernetes.volumes.discard(cluster.namespace, 'arc-2');
     await sized(stage);

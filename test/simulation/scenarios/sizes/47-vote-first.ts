@@ -88,7 +88,7 @@ export const plannedBackAgain = scenario(
     stage.users.wantSize(cluster, 3);
     await stage.condition(
       'Scaled',
-      { status: 'False', reason: 'ScalingWaits', message: /delete PersistentVolumeClaim data-arc-2/ },
+      { status: 'False', reason: 'ScalingWaits', message: /kubectl delete pvc data-arc-2/ },
       longest,
     );
     await stage.polls(3);

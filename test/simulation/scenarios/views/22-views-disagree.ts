@@ -73,7 +73,7 @@ export const removedRunsOn = scenario(
     const missing = {
       status: 'False',
       reason: 'MemberMissing',
-      message: /^arc-3: It says that it is clustered/,
+      message: /^arc-3: The pod has clustering enabled/,
     } as const;
     await stage.condition('MembersInSync', missing);
     await stage.condition('Ready', missing);

@@ -1,0 +1,51 @@
+import { field } from '../../kube/kube-object.ts';
+import type { Startup } from '../../membership/model/rejoin.ts';
+import type { ContainerSpec } from '../../stores/container-spec.ts';
+import { etcdStartup, runsEtcd } from '../../stores/etcd/startup.ts';
+
+/**
+ * How the pods of this spec start their store, if the spec shows it. StatefulSets are cached before any RaftCluster names
+ * them, so the store is recognised by its container. Only member names are kept: arguments and variables may hold secrets.
+ */
+export function startupIn(podSpec: unknown): Startup | undefined {
+  return listIn(field(podSpec, 'containers'))
+    .map((container) => etcdStartup(specOf(container)))
+    .find((startup) => startup !== undefined);
+}
+
+/** Whether the container is recognised as the store's server. */
+export function isStoreContainer(container: unknown): boolean {
+  return runsEtcd(specOf(container));
+}
+
+function specOf(container: unknown): ContainerSpec {
+  const env = new Map<string, string>();
+  for (const variable of listIn(field(container, 'env'))) {
+    const [name, value] = [String(field(variable, 'name')), field(variable, 'value')];
+    if (field(variable, 'valueFrom') !== undefined) env.set(name, `$(${name})`);
+    // etcd ignores a variable that is empty.
+    else if (typeof value === 'string' && value !== '') env.set(name, expand(value, env));
+  }
+  const words = [...listIn(field(container, 'command')), ...listIn(field(container, 'args'))];
+  return {
+    words: words.map((word) => expand(String(word), env)),
+    env,
+    hasEnvFrom: listIn(field(container, 'envFrom')).length > 0,
+  };
+}
+
+/** Characters. Variables that refer to each other could otherwise grow exponentially. */
+const longestExpansion = 4096;
+
+function expand(text: string, env: ReadonlyMap<string, string>): string {
+  let room = longestExpansion;
+  return text.replaceAll(/\$\((\w+)\)/g, (reference, name: string) => {
+    const value = env.get(name) ?? reference;
+    room -= value.length;
+    return room < 0 ? reference : value;
+  });
+}
+
+function listIn(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}

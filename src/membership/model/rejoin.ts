@@ -1,0 +1,23 @@
+/** What a pod with an empty volume does, as far as its pod template shows. Members are given by name. */
+export type Startup =
+  /** It starts a new cluster. With `only`, a pod that is not listed may still join. */
+  | { readonly kind: 'bootstraps'; readonly only?: readonly string[] }
+  /** It joins once it has been added, if `peers` are exactly the members. Absent: the list cannot be read. */
+  | { readonly kind: 'joinsFixedPeers'; readonly peers?: readonly string[] }
+  /** It adds itself, and also discards the data of a removed member. */
+  | { readonly kind: 'repairsItself' };
+
+/** A PVC as it was just read. `createdAt` is wall time in milliseconds. */
+export type PvcFacts = { readonly createdAt: number } | 'absent' | 'unreadable';
+
+/** A store's own words for the steps by which a user lets a pod join. */
+export interface JoinAdvice {
+  /** The setting with which an empty pod joins instead of starting a new cluster. */
+  readonly joinSetting: string;
+  /** The name of the setting that lists the peers. */
+  readonly peersSetting: string;
+  /** The command that adds a learner. */
+  readonly add: (name: string, peerUrl: string) => string;
+  /** The command that promotes a learner. */
+  readonly promote: (id: string) => string;
+}

@@ -1,0 +1,63 @@
+import type { Startup } from '../../membership/model/rejoin.ts';
+import type { ContainerSpec } from '../container-spec.ts';
+
+/**
+ * How a container starts etcd, judged by its command and environment. Undefined: it does not run etcd, or the answer depends
+ * on something that the pod template does not show, such as a script file, a configuration file or a ConfigMap.
+ */
+export function etcdStartup(container: ContainerSpec): Startup | undefined {
+  if (!runsEtcd(container)) return undefined;
+  const text = container.words.join(' ');
+  if (/\bmember\s+add\b/.test(text)) return /\brm\s+-\w*r/i.test(text) ? { kind: 'repairsItself' } : undefined;
+  if (overriding.some((name) => settingOf(name, container) !== undefined)) return undefined;
+  const state = settingOf('initial-cluster-state', container);
+  const list = settingOf('initial-cluster', container);
+  const peers = namesIn(list);
+  if (state === undefined && container.hasEnvFrom) return undefined;
+  if (isEtcdItself(container)) {
+    if (state === 'existing') return { kind: 'joinsFixedPeers', ...(peers && { peers }) };
+    return state === undefined || state === 'new' ? { kind: 'bootstraps' } : undefined;
+  }
+  // From its version 11, Bitnami's chart sets no state: the image's script decides, and replaces a removed member's data.
+  if (state === undefined && container.env.has(bitnamiMarker))
+    return { kind: list === undefined ? 'bootstraps' : 'repairsItself' };
+  // A script that mentions both states chooses at run time.
+  if (/\bexisting\b/.test(text)) return undefined;
+  const isDefaultState = state === undefined && (text === '' || text.includes('-initial-cluster'));
+  // A script may still add a pod that the list does not name.
+  return state === 'new' || isDefaultState ? { kind: 'bootstraps', ...(peers && { only: peers }) } : undefined;
+}
+
+/** Whether this is the etcd server's container rather than a sidecar. */
+export function runsEtcd(container: ContainerSpec): boolean {
+  return (
+    isEtcdItself(container) ||
+    container.env.has(bitnamiMarker) ||
+    ['initial-cluster', 'initial-cluster-state', 'initial-advertise-peer-urls'].some(
+      (name) => settingOf(name, container) !== undefined,
+    )
+  );
+}
+
+const bitnamiMarker = 'ETCD_ON_K8S';
+
+/** With any of these, etcd takes its peers from elsewhere. */
+const overriding = ['config-file', 'discovery', 'discovery-srv', 'discovery-token'];
+
+function isEtcdItself({ words: [program = '', subcommand = '-'] }: ContainerSpec): boolean {
+  // `etcd gateway` and `etcd grpc-proxy` are not members.
+  return /(?:^|\/)etcd$/.test(program) && subcommand.startsWith('-');
+}
+
+/** The last value of a flag, else that of its environment variable. */
+function settingOf(name: string, { words, env }: ContainerSpec): string | undefined {
+  const flag = new RegExp(String.raw`(?<![\w-])--?${name}(?:=|\s+)["']?([^\s"';]*)`, 'g');
+  const fromFlag = [...words.join(' ').matchAll(flag)].at(-1)?.[1];
+  return fromFlag ?? env.get(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`);
+}
+
+/** The member names in `name=url,name=url`. Undefined if a variable hides any of them. */
+function namesIn(list: string | undefined): readonly string[] | undefined {
+  const names = list?.split(',').flatMap((entry) => (entry.trim() === '' ? [] : entry.trim().replace(/=.*/, '')));
+  return names?.length && names.every((name) => /^[\w.-]+$/.test(name)) ? [...new Set(names)] : undefined;
+}

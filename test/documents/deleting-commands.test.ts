@@ -1,0 +1,48 @@
+import { expect, test } from '@jest/globals';
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { deletingCommandsIn, followed } from './deleting-commands.ts';
+import { pages } from './pages.ts';
+
+const root = join(import.meta.dirname, '..', '..');
+const read = (file: string) => readFileSync(join(root, file), 'utf8');
+const find = (...patterns: readonly string[]) => globSync([...patterns], { cwd: root });
+
+test('every deleting command that a user is shown has a scenario that follows it on real etcd with data', () => {
+  const files = [
+    ...pages(),
+    ...find('src/**/*.ts', 'scripts/guard/*.ts', 'config/**/*.yaml', 'charts/**/*.{yaml,txt}'),
+  ];
+  const found = files.map((file) => [file, deletingCommandsIn(read(file))] as const);
+  // A new entry needs a scenario that runs the command through `EtcdUser`, and a line in deleting-commands.ts.
+  expect(Object.fromEntries(found.filter(([, commands]) => commands.length > 0))).toEqual(
+    Object.fromEntries(followed.map(({ file, commands }) => [file, commands])),
+  );
+});
+
+test.each([...new Set(followed.map(({ by }) => by))])('the scenario %s is run, and checks the data', (name) => {
+  const scenarios = find('test/e2e/scenarios/*.ts').map(read).join('\n');
+  expect(scenarios).toMatch(new RegExp(String.raw`expectNoLoss\(\d+, '${name}'\)`));
+  const lists = read('test/e2e/scenarios/on-etcd.ts').replaceAll(/^import [^;]+;/gm, '');
+  expect(lists).toMatch(new RegExp(String.raw`\b${name}\b`));
+});
+
+test.each([
+  ['kubectl -n db delete --wait=false pvc/data-0', ['kubectl delete pvc']],
+  ['run `kubectl delete pod a && kubectl drain node`', ['kubectl delete pod', 'kubectl drain node']],
+  ['`kubectl delete ${kind} x`', ['kubectl delete $']],
+  ['kubectl exec a -- etcdctl member remove 1; rm -rf /data', ['etcdctl member remove', 'rm -rf']],
+  ['curl -X DELETE http://arc/nodes/a', ['-X DELETE']],
+  ['kubectl get pvc; kubectl auth can-i delete pods; kubectl delete raft etcd', []],
+])('finds the deleting commands in %s', (text, commands) => {
+  expect(deletingCommandsIn(text)).toEqual(commands);
+});
+
+test('a runbook whose recovery can lose writes says so, and asks for a backup first', () => {
+  const lossy = find('docs/runbooks/*.md').filter((page) =>
+    /force-new-cluster|peers\.json|^# Split brain/m.test(read(page)),
+  );
+  expect(lossy.length).toBeGreaterThan(1);
+  for (const page of lossy) expect(read(page)).toMatch(/(lose acknowledged|discards the) writes[^\n]*Back up/);
+});

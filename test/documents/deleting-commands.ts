@@ -1,0 +1,68 @@
+/** Every command that deletes something, in a status message, a sample or a page, and the test that follows it. */
+
+/** The scenarios in test/e2e/scenarios that follow advice on real etcd and then read every acknowledged write back. */
+export type AdviceTest =
+  | 'downAndUp'
+  | 'plannedDownAndUp'
+  | 'quickstart'
+  | 'preUpgradeJob'
+  | 'lostDisk'
+  | 'lostDiskByStatus'
+  | 'lostDiskBySample'
+  | 'keptVolume';
+
+interface Followed {
+  readonly file: string;
+  /** In the order in which they appear, repeats included. */
+  readonly commands: readonly string[];
+  readonly by: AdviceTest;
+}
+
+const pvc = 'kubectl delete pvc';
+const pod = 'kubectl delete pod';
+const member = 'etcdctl member remove';
+
+export const followed: readonly Followed[] = [
+  { file: 'src/membership/assess/rejoin/rejoin-advice.ts', commands: [pvc, pod], by: 'downAndUp' },
+  { file: 'src/membership/plan/old-claims.ts', commands: [pvc], by: 'plannedDownAndUp' },
+  { file: 'src/membership/assess/lost-disk.ts', commands: [pod], by: 'lostDiskByStatus' },
+  { file: 'src/stores/etcd/advice.ts', commands: [member], by: 'lostDiskByStatus' },
+  { file: 'docs/quickstart.md', commands: [pvc], by: 'quickstart' },
+  { file: 'docs/guides/old-data.md', commands: [pvc, pod], by: 'preUpgradeJob' },
+  { file: 'docs/guides/lost-disks.md', commands: [pvc, pod], by: 'keptVolume' },
+  { file: 'docs/runbooks/lost-disk.md', commands: [member, pod], by: 'lostDisk' },
+  { file: 'config/samples/etcd.yaml', commands: [member], by: 'lostDiskBySample' },
+];
+
+/** These delete the operator or its own objects, and no pod, volume or member of a store. */
+const ofTheOperator =
+  /^(kubectl delete (raft|raftclusters?|crd|lease|-k|clusterrole\w*|validatingadmission\w+)|helm uninstall)$/;
+
+/** The deleting commands in a text, without their arguments: `kubectl delete pvc`. */
+export function deletingCommandsIn(text: string): readonly string[] {
+  return [...text.matchAll(deleting)]
+    .map(({ 0: whole, groups = {} }) =>
+      groups['verb'] === undefined ? whole : `kubectl ${groups['verb']} ${groups['what'] ?? ''}`.trim(),
+    )
+    .filter((command) => !ofTheOperator.test(command));
+}
+
+const options = String.raw`(?: +(?:-n +\S+|--[\w-]+(?:=\S+)?))*`;
+const deleting = new RegExp(
+  [
+    String.raw`\bkubectl${options} +(?<verb>delete|drain)${options} +(?<what>-[kf]|[\w$]+)`,
+    String.raw`\betcdctl${options} (?:member remove|del|snapshot restore)\b`,
+    String.raw`\b(?:helm uninstall|operator raft remove-peer|rm -\w*r\w*)\b`,
+    String.raw`(?:-X ?|--request )DELETE\b`,
+  ].join('|'),
+  'g',
+);
+
+/** What a scenario must have run, as `source: command`. Commands from source files reach it through the status. */
+export function deletionsOwedBy(test: AdviceTest): readonly string[] {
+  return followed
+    .filter(({ by }) => by === test)
+    .flatMap(({ file, commands }) =>
+      commands.map((command) => `${file.startsWith('src/') ? 'status' : file}: ${command}`),
+    );
+}
