@@ -10,6 +10,7 @@ import { dirname, join } from 'node:path';
 const GLOBALS = 'no-restricted-globals';
 const PROPERTIES = 'no-restricted-properties';
 const IMPORTS = 'no-restricted-imports';
+const CYCLE = 'import(no-cycle)';
 
 /** Where, what, and the rule that must refuse it. */
 type Planted = readonly [file: string, line: string, rule: string | undefined];
@@ -61,7 +62,9 @@ const folders: readonly Planted[] = [
     IMPORTS,
   ]),
   ['src/membership/x.ts', imports('../ports/clock.ts'), IMPORTS],
-  ['src/membership/checks/x.ts', imports('../../ports/clock.ts'), IMPORTS],
+  ['src/controller/x.ts', imports('../http/y.ts'), IMPORTS],
+  ['src/http/x.ts', imports('../kube/y.ts'), IMPORTS],
+  ['src/ports/x.ts', imports('undici'), IMPORTS],
   ['src/membership/x.ts', imports('zod'), IMPORTS],
   ['src/ports/x.ts', imports('../api/y.ts'), IMPORTS],
   ...['api', 'kube', 'controller', 'telemetry'].map((folder): Planted => [
@@ -92,12 +95,30 @@ const folders: readonly Planted[] = [
   ['src/telemetry/x.ts', imports('../api/y.ts'), IMPORTS],
 ];
 
+const layers = ['model', 'views', 'state', 'checks', 'assess', 'plan', 'status'];
+const core: readonly Planted[] = layers.flatMap((layer, index): Planted[] => {
+  const file = `src/membership/${layer}/x.ts`;
+  return [
+    ...layers.map((other, at): Planted => [file, typeImports(`../${other}/y.ts`), at > index ? IMPORTS : undefined]),
+    ...['../decide.ts', '../../kube/y.ts', '../../ports/clock.ts', 'zod'].map((specifier): Planted => [
+      file,
+      typeImports(specifier),
+      IMPORTS,
+    ]),
+  ];
+});
+
+const cycle: readonly Planted[] = [
+  ['src/page/a.ts', typeImports('./b.ts'), CYCLE],
+  ['src/page/b.ts', typeImports('./a.ts'), CYCLE],
+];
+
 const allowed: readonly Planted[] = [
   ['src/api/x.ts', imports('zod'), undefined],
   ['src/membership/x.ts', imports('../api/y.ts'), undefined],
   ['src/membership/views/x.ts', imports('../../ports/wall-time.ts'), undefined],
   ['src/ports/x.ts', 'export const x = [new Date(), setTimeout, Math.random()];', undefined],
-  ['src/ports/x.ts', imports('undici'), undefined],
+  ['src/http/x.ts', imports('undici'), undefined],
   ['src/stores/arc/x.ts', typeImports('../../membership/y.ts'), undefined],
   ['src/stores/x.ts', imports('../api/stores.ts'), undefined],
   ['src/telemetry/x.ts', imports('../api/stores.ts'), undefined],
@@ -112,7 +133,7 @@ const allowed: readonly Planted[] = [
   ['src/operator.ts', imports('./telemetry/y.ts'), undefined],
 ];
 
-const all = [...ports, ...folders, ...allowed].map(([file, line, rule], index) => ({
+const all = [...ports, ...folders, ...core, ...cycle, ...allowed].map(([file, line, rule], index) => ({
   file,
   // Names are unique in a file.
   line: line.replaceAll(/\b[xXY]\b(?!\.ts)/g, (name) => `${name}${index}`),
@@ -145,7 +166,7 @@ function lint(
       return diagnostics
         .filter(({ filename, labels }) => filename === file && labels[0]?.span.line === number)
         .map(({ code = '' }) => code.replace(/^eslint\((.*)\)$/, '$1'))
-        .filter((rule) => rule.startsWith('no-restricted-'));
+        .filter((rule) => rule.startsWith('no-restricted-') || rule === CYCLE);
     };
   } finally {
     rmSync(folder, { recursive: true });

@@ -1,6 +1,25 @@
 import { formatMicroTime } from '../ports/wall-time.ts';
-import type { EventNote } from './event-recorder.ts';
 import type { Writable } from './kube-client.ts';
+
+/** The object that an event is about. */
+export interface ObjectReference {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
+}
+
+export interface EventNote {
+  readonly regarding: ObjectReference;
+  readonly type: 'Normal' | 'Warning';
+  /** Why, in UpperCamelCase: what people filter by. */
+  readonly reason: string;
+  /** What was done or tried, in UpperCamelCase. */
+  readonly action: string;
+  /** For people; cut at 1 kB. */
+  readonly note: string;
+}
 
 /** Who reports: a qualified name like `raftcluster.dev/operator`, and which process of it. */
 export interface Reporter {

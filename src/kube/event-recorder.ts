@@ -4,30 +4,10 @@ import type { Random } from '../ports/random.ts';
 import { Backoff } from './backoff.ts';
 import { EventLines } from './event-lines.ts';
 import { toEventObject, toSeries } from './event-object.ts';
-import type { Reporter } from './event-object.ts';
+import type { Reporter, EventNote } from './event-object.ts';
 import type { KubeClient } from './kube-client.ts';
 import { KubeError, type KubeErrorCode } from './kube-error.ts';
 import { events } from './resource.ts';
-
-/** The object that an event is about. */
-export interface ObjectReference {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly namespace: string;
-  readonly name: string;
-  readonly uid: string;
-}
-
-export interface EventNote {
-  readonly regarding: ObjectReference;
-  readonly type: 'Normal' | 'Warning';
-  /** Why, in UpperCamelCase: what people filter by. */
-  readonly reason: string;
-  /** What was done or tried, in UpperCamelCase. */
-  readonly action: string;
-  /** For people; cut at 1 kB. */
-  readonly note: string;
-}
 
 export interface EventRecorderOptions extends Reporter {
   readonly client: Pick<KubeClient, 'create' | 'patch'>;

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import { type EventNote, EventRecorder } from '../../src/kube/event-recorder.ts';
+import { EventRecorder } from '../../src/kube/event-recorder.ts';
 import type { CallOptions, ObjectKey, Writable } from '../../src/kube/kube-client.ts';
 import { KubeError, type KubeErrorCode } from '../../src/kube/kube-error.ts';
 import type { KubeObject } from '../../src/kube/kube-object.ts';
@@ -7,6 +7,7 @@ import type { Resource } from '../../src/kube/resource.ts';
 import { createRandom } from '../../src/ports/real-random.ts';
 import { ManualClock } from './manual-clock.ts';
 import { testLog } from './test-log.ts';
+import type { EventNote } from '../../src/kube/event-object.ts';
 
 let clock: ManualClock;
 let recorder: EventRecorder;

@@ -108,5 +108,5 @@ export class Scaler {
 /** A policy says what it wants itself; a permission that is missing is ours to name. */
 function inWords({ message }: KubeError): string {
   if (!/cannot (get|update) resource/.test(message)) return message;
-  return `The operator lacks permission for planned scaling. Install config/rbac-scaling, or set rbac.scaleStatefulSets in the chart (${message}).`;
+  return `The operator lacks permission for planned scaling: install config/rbac-scaling, or set rbac.scaleStatefulSets in the chart (${message}).`;
 }

@@ -1,10 +1,10 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
-import type { EventNote } from '../../kube/event-recorder.ts';
 import { isMeantBy } from '../../membership/model/names.ts';
 import type { Named } from '../../membership/model/names.ts';
 import { labelOf } from '../../api/label.ts';
 import { sizeEventsBetween } from './size-events.ts';
+import type { EventNote } from '../../kube/event-object.ts';
 
 /** An event about a RaftCluster, before it is known which. */
 export interface StatusEvent extends Omit<EventNote, 'regarding'> {

@@ -21,7 +21,6 @@ import { raftClusters } from '../../../src/controller/resource.ts';
 import { StatusStore } from '../../../src/controller/report/status-store.ts';
 import { TlsClients } from '../../../src/controller/admin/tls-clients.ts';
 import { WorkQueue } from '../../../src/controller/queue/work-queue.ts';
-import type { EventNote } from '../../../src/kube/event-recorder.ts';
 import type { KubeObject } from '../../../src/kube/kube-object.ts';
 import { ObjectStore } from '../../../src/kube/watch/object-store.ts';
 import type { StoreEvent } from '../../../src/kube/watch/object-store.ts';
@@ -35,6 +34,7 @@ import { FakeKube } from './fake-kube.ts';
 import { FakeHttp, FakeStore } from './fake-store.ts';
 import { namespace, pod, raftCluster, statefulSet } from './objects.ts';
 import { Executor } from '../../../src/controller/execute/executor.ts';
+import type { EventNote } from '../../../src/kube/event-object.ts';
 
 const key = `${namespace}/arc`;
 
