@@ -28,6 +28,7 @@ export function statusEventsBetween(before: RaftClusterStatus, after: RaftCluste
     ...entriesWithoutMember(before, after),
     ...conditionsChanged(before, after),
     ...marginChanged(before, after),
+    ...toleranceLost(before, after),
     ...sizeEventsBetween(before, after),
   ];
   // Two conditions may turn for the same reason.
@@ -163,4 +164,27 @@ function marginChanged(before: RaftClusterStatus, after: RaftClusterStatus): rea
   if (is.reason === 'VoterNotLive') return [{ type: 'Warning', reason: is.reason, action, note: is.message }];
   const isOver = was?.reason === 'VoterNotLive' && is.reason === 'Healthy';
   return isOver ? [{ type: 'Normal', reason: is.reason, action, note: is.message }] : [];
+}
+
+/** Dead voters leave no fault tolerance. This is reported at once, without waiting for the removal delay. */
+function toleranceLost(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
+  const dead = deadVotersAtZeroTolerance(after);
+  if (dead.length === 0 || deadVotersAtZeroTolerance(before).length > 0) return [];
+  const note =
+    `Losing one more voter will break quorum: ${after.liveVoters} of ${after.voters} voters are live. ` +
+    `Dead voters still count toward quorum: ${dead.join(', ')}. Do not stop any other pod until they are removed.`;
+  return [{ type: 'Warning', reason: 'DeadVoterPending', action: 'Observe', note }];
+}
+
+/** Leaves out the pod that the operator's own scaling step stopped. */
+function deadVotersAtZeroTolerance({
+  faultTolerance,
+  leader,
+  members = [],
+  scaling,
+}: RaftClusterStatus): readonly string[] {
+  if (faultTolerance !== 0 || leader === undefined) return [];
+  const dead = members.filter(({ suffrage, live, verdict }) => suffrage === 'Voter' && !live && verdict !== 'Keep');
+  const isOwnStep = dead.length === 1 && scaling?.from !== undefined && scaling.from > scaling.replicas;
+  return isOwnStep ? [] : dead.map(labelOf);
 }

@@ -41,6 +41,26 @@ test('where nothing changed there is nothing to tell', () => {
   expect(told(status, structuredClone(status))).toEqual([]);
 });
 
+describe('dead voters that leave no fault tolerance', () => {
+  const counts = { leader: 'arc-0', voters: 3, liveVoters: 2, faultTolerance: 0 };
+  const exposed = { ...member('Waiting', 'Settling'), ...counts };
+  const warnings = (before: RaftClusterStatus, after: RaftClusterStatus) =>
+    told(before, after).filter((event) => event.startsWith('Warning'));
+
+  test('are a warning with the first status, and only once', () => {
+    expect(warnings({}, exposed)).toEqual([
+      expect.stringMatching(/^Warning DeadVoterPending Losing one more .*: arc-4\./),
+    ]);
+    expect(warnings(exposed, { ...exposed, ...member('Removing', 'RemovingVoter') })).toEqual([]);
+  });
+
+  test('are no warning while a voter can be spared, or the operator stopped the pod itself', () => {
+    const scaling = { statefulSet: 'arc', uid: 'a', wanted: 2, from: 3, replicas: 2, startedAt: at };
+    expect(warnings({}, { ...exposed, faultTolerance: 1 })).toEqual([]);
+    expect(warnings({}, { ...exposed, scaling })).toEqual([]);
+  });
+});
+
 describe('removals', () => {
   test('begin', () => {
     expect(told({}, { removal: record })).toEqual(['Normal RemovingVoter The removal of arc-4 begins (attempt 2).']);
