@@ -57,9 +57,10 @@ export function decodeRaftCluster(raw: unknown, before?: DecodedRaftCluster): De
   };
 }
 
-const { removal, removals, statefulSets, leftovers, decommissioned, ...picture } = raftClusterStatus.shape;
+const { removal, removals, pendingRemovals, statefulSets, leftovers, decommissioned, ...picture } =
+  raftClusterStatus.shape;
 /** What a status remembers; the rest is its picture of what was seen. */
-const memory = z.object({ removal, removals, statefulSets, leftovers, decommissioned });
+const memory = z.object({ removal, removals, pendingRemovals, statefulSets, leftovers, decommissioned });
 
 /** Read with every write and every event: compiled that takes a third of the time. */
 const wholeStatus = z.compile(raftClusterStatus);

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { conditions } from './status/conditions.ts';
 import { limits } from './limits.ts';
 import { members } from './status/members.ts';
-import { decommissioned, leftovers, removal, removals } from './status/removals.ts';
+import { decommissioned, leftovers, pendingRemovals, removal, removals } from './status/removals.ts';
 import { disks } from './status/disks.ts';
 import { absentees, statefulSets } from './status/pods.ts';
 import { scaling } from './status/size.ts';
@@ -64,6 +64,7 @@ export const raftClusterStatus = z
     decommissioned: decommissioned.optional(),
     removal: removal.optional(),
     removals: removals.optional(),
+    pendingRemovals: pendingRemovals.optional(),
     conditions: conditions.optional(),
   })
   .meta({

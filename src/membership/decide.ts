@@ -67,7 +67,7 @@ function idle(status: RaftClusterStatus, memory: Memory): Decision<never> {
 
 /** A suspended RaftCluster still verifies the removal that is in flight. */
 function verifyWhileSuspended(context: Context): Decision<never> {
-  const { removal: _, ...status } = suspendedStatus(context);
+  const { removal: _, pendingRemovals: _pending, ...status } = suspendedStatus(context);
   const memory = { ...context.memory, unsettled: undefined };
   const decision = idle({ ...status, ...recordsAfter(context) }, memory);
   return context.inFlight ? { ...decision, wakeAt: wakeAt({ ...context, memory }, []) } : decision;

@@ -21,6 +21,8 @@ const dataExpiresAt = time.optional().meta({
   description: 'Arc only. When the store may start deleting files that the removed writer had not published.',
 });
 
+const receiverUid = z.string().min(1).max(64);
+
 export const removal = z
   .object({
     member: memberId.meta({ description: 'ID of the member being removed.' }),
@@ -35,6 +37,7 @@ export const removal = z
     lostDisk,
     dataExpiresAt,
     startedAt: time.meta({ description: 'When the removal started.' }),
+    receiverUid: receiverUid.optional().meta({ description: 'UID of the pod that the request is sent to.' }),
     attempts: count.meta({ description: 'Number of attempts.' }),
     term: counter.optional().meta({ description: 'Raft term of the leader when the removal started.' }),
     commitIndex: counter.optional().meta({
@@ -45,8 +48,8 @@ export const removal = z
   })
   .meta({
     description:
-      'The removal in flight. It completes when the Raft configuration shows the result and the request can no ' +
-      'longer take effect. A response alone never completes it.',
+      'The removal in flight. It completes when the Raft configuration shows the result and the request has a response ' +
+      'or has timed out. A response alone never completes it.',
   });
 
 const finished = z.object({
@@ -77,6 +80,22 @@ export const removals = z
   .max(limits.removals)
   .meta({
     description: `The last ${limits.removals} completed removals.`,
+    'x-kubernetes-list-type': 'atomic',
+  });
+
+const pending = z.object({
+  member: memberId.meta({ description: 'ID of the member.' }),
+  startedAt: time.meta({ description: 'When the removal started.' }),
+  receiverUid: receiverUid.meta({ description: 'UID of the pod that received the request.' }),
+});
+
+export const pendingRemovals = z
+  .array(pending)
+  .max(limits.removals)
+  .meta({
+    description:
+      'Removal requests that got no response and may still take effect, because the pod that received them has not ' +
+      'been responding. An entry ends once that pod has been responding or deleted for spec.admin.removeTimeout.',
     'x-kubernetes-list-type': 'atomic',
   });
 

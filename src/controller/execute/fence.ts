@@ -91,7 +91,7 @@ function isGone(error: unknown): boolean {
 /** A CRD that is older than this operator may drop the field, and with it the fence. */
 function withRecord(written: ReportableCluster, decided: RaftClusterStatus): ReportableCluster {
   const lost = (['removal', 'scaling'] as const).find(
-    (record) => !isDeepStrictEqual(written.status[record], decided[record]),
+    (record) => !isDeepStrictEqual(fencing(written.status)[record], fencing(decided)[record]),
   );
   if (lost === undefined) return written;
   const { namespace, name } = written;
@@ -99,6 +99,11 @@ function withRecord(written: ReportableCluster, decided: RaftClusterStatus): Rep
     'internal',
     `RaftCluster ${namespace}/${name}: status.${lost} was not kept by the API server. Install the CRD of this operator version.`,
   );
+}
+
+/** The records without the fields that the fence does not depend on, so that removals continue under the previous CRD. */
+function fencing({ removal, scaling }: RaftClusterStatus) {
+  return { removal: removal && { ...removal, receiverUid: undefined, dataExpiresAt: undefined }, scaling };
 }
 
 /** Whether all that a decision rests on is unchanged; annotations, labels and what the status only tells may differ. */
@@ -114,7 +119,7 @@ function isSameFence(before: ReadableCluster, now: CachedCluster): now is Report
 
 /** The cache may have been late for long: another replica may know a later leader, or other sets, by now. */
 function groundsIn({ statefulSets = [], ...status }: RaftClusterStatus): readonly unknown[] {
-  const { removal, removals, scaling, leftovers, decommissioned, term, leaderPodUid, disks } = status;
+  const { removal, removals, pendingRemovals, scaling, leftovers, decommissioned, term, leaderPodUid, disks } = status;
   const sets = statefulSets.map(({ name, uid, confirmedMemberId }) => [name, uid, confirmedMemberId]);
-  return [removal, removals, scaling, leftovers, decommissioned, term, leaderPodUid, disks, sets];
+  return [removal, removals, pendingRemovals, scaling, leftovers, decommissioned, term, leaderPodUid, disks, sets];
 }

@@ -20,6 +20,7 @@ import { failAgain } from '../state/memory.ts';
 import { hasLostDisk } from '../checks/disk-checks.ts';
 import { memberTarget } from '../state/target.ts';
 import { admissionIn, awaitedIn } from '../state/learners.ts';
+import { pendingRemovalsIn } from '../state/pending-removals.ts';
 
 /** What a decision needs besides the observation and the memory. */
 export interface Environment {
@@ -42,6 +43,7 @@ export function contextOf(
   const trust = new Map(settings.targets.map((target) => [target.set, trustIn(target, facts, judgement, state)]));
   const scene = { facts, settings, judgement, state, trust, traits, now };
   const life = lifeOf(scene, before);
+  const { pendingRemovals, receivers } = pendingRemovalsIn(scene, life, before);
   const { leader } = state;
   const { heartbeatInterval } = traits;
   const absenceTimers = continueAbsenceTimers(
@@ -63,12 +65,20 @@ export function contextOf(
     failures: orNothing(rememberFailures(scene, life, before)),
     // A status that does not show the record yet, or any more, is no reason to forget when it was sent.
     flight: life.kind === 'none' ? before.flight : life.flight,
+    receivers,
     quietUntil: Math.max(before.quietUntil, quietAfter(life)),
     admission: admissionIn(scene, before),
     awaited: orNothing(awaitedIn(scene, before)),
     upcoming: undefined,
   };
-  return { ...scene, life, inFlight: life.kind === 'inFlight', memory };
+  const inFlight = life.kind === 'inFlight';
+  return { ...scene, judgement: withoutPending(judgement, pendingRemovals), life, inFlight, pendingRemovals, memory };
+}
+
+/** A voter that a late request may still remove is live, but does not count as one that stays. */
+function withoutPending(judgement: Judgement, pending: Context['pendingRemovals']): Judgement {
+  if (pending.length === 0) return judgement;
+  return { ...judgement, lasting: judgement.lasting.difference(new Set(pending.map(({ member }) => member))) };
 }
 
 /** Of thousands of RaftClusters nearly all have nothing to remember: they share one empty map. */

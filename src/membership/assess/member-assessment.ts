@@ -13,13 +13,15 @@ import { liveMembers } from './live.ts';
 import { lostDiskOf } from './lost-disk.ts';
 import { endOfWait } from './wait.ts';
 import type { Assessment } from './assessment.ts';
+import { describePending } from '../state/pending-removals.ts';
 
 /** `chosen`: whose removal is next, so that the others queue behind it. */
 export function assessMember(member: Member, context: Context, chosen: Target | undefined): Assessment {
   const target = memberTarget(member, context.facts, context.settings);
   const isNext = chosen !== undefined && chosen.id === target.id;
   const others = { ...context, inFlight: context.inFlight || chosen !== undefined };
-  const found = inFlight(target, context) ?? firstRefusal(target, isNext ? context : others) ?? next;
+  const found =
+    inFlight(target, context) ?? withPending(firstRefusal(target, isNext ? context : others) ?? next, target, context);
   const refusal = found.reason === 'InRange' && lostDiskOf(target, context) ? { ...found, reason: lostDisk } : found;
   const { facts, now } = context;
   const before = facts.cluster.status.members?.find(({ id }) => id === target.id);
@@ -61,6 +63,16 @@ function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
     return refuse('Removing', 'RemovingVoter', `Its removal was begun at ${startedAt} and is being verified.`);
   const message = `A removal was sent at ${startedAt}; whether it took effect cannot be proven yet: ${unproven(id, context)}`;
   return refuse('Removing', 'RemovalUnconfirmed', message);
+}
+
+/** Adds that an earlier request may still remove the member. */
+function withPending(refusal: Refusal, { id }: Target, context: Context): Refusal {
+  const request = context.pendingRemovals.findLast(({ member }) => member === id);
+  if (!request) return refusal;
+  const message = describePending(request, context);
+  return refusal.verdict === 'Keep'
+    ? refuse('Removing', 'RemovalUnconfirmed', message)
+    : { ...refusal, message: `${refusal.message} ${message}` };
 }
 
 /** Why neither end of a removal is proven after all that time. */

@@ -12,7 +12,7 @@ const wanted: ReadonlySet<Reason> = new Set(['InRange', 'MayHaveLostDisk']);
  * A member that goes from silence to an answer, say, is something new: it may be live a moment later.
  */
 export function unsettledIn(
-  { state, judgement, memory, now }: Context,
+  { state, judgement, pendingRemovals, memory, now }: Context,
   assessments: readonly Assessment[],
   absentees: readonly Absentee[],
 ): Trouble | undefined {
@@ -22,7 +22,8 @@ export function unsettledIn(
   const mayJoin = absentees
     .filter(({ inRange, why }) => inRange && !['NotClustered', 'OtherId', 'Leaving'].includes(why))
     .map(({ pod, why }) => `${pod} ${why}`);
-  const wrong = [state.problem?.reason, state.disagreement?.reason, ...notLive, ...mayJoin].filter(Boolean);
+  const pending = pendingRemovals.map(({ member }) => `${member} pending`);
+  const wrong = [state.problem?.reason, state.disagreement?.reason, ...notLive, ...mayJoin, ...pending].filter(Boolean);
   if (wrong.length === 0) return undefined;
   const what = wrong.join(', ');
   return memory.unsettled?.what === what ? memory.unsettled : { what, since: now.monotonic };

@@ -4,6 +4,7 @@ import { hour, recentStart } from '../state/remembered.ts';
 import type { Context } from '../state/context.ts';
 import type { Refusal } from './refusal.ts';
 import type { Target } from '../state/target.ts';
+import { labelIn } from '../model/names.ts';
 
 export function backoff({ id }: Target, { memory, now }: Context): Refusal | undefined {
   const failure = memory.failures.get(id);
@@ -36,10 +37,17 @@ export function alone(_: Target, context: Context): Refusal | undefined {
 }
 
 /** Nothing is in flight, and nothing that a predecessor sent can be. */
-export function quietness({ inFlight, life, memory: { quietUntil, admission }, now }: Context): Refusal | undefined {
+export function quietness(context: Context): Refusal | undefined {
+  const { inFlight, life, pendingRemovals, judgement, memory, now } = context;
+  const { quietUntil, admission } = memory;
   if (life.kind === 'inFlight' && isProven(life))
     return refuse('Waiting', 'Queued', 'The removal before it is proven, but has no answer yet.', life.until);
   if (inFlight) return refuse('Waiting', 'Queued', 'Another removal of this cluster is in flight.');
+  const pending = pendingRemovals.find(({ member }) => judgement.live.has(member));
+  if (pending) {
+    const member = labelIn(judgement.configuration, pending.member);
+    return refuse('Waiting', 'Queued', `An earlier request to remove live member ${member} may still take effect.`);
+  }
   if (admission?.isOver === false)
     return refuse('Waiting', 'Queued', 'A new member is given its place, or its vote.', admission.until);
   if (now.monotonic >= quietUntil) return undefined;

@@ -8,3 +8,6 @@ export type Finished = NonNullable<RaftClusterStatus['removals']>[number];
 
 /** The last scaling step. It tells the operator's own change of replicas from that of another actor. */
 export type SizeRecord = NonNullable<RaftClusterStatus['scaling']>;
+
+/** A removal request without a response that may still take effect after its record was closed. */
+export type PendingRemoval = NonNullable<RaftClusterStatus['pendingRemovals']>[number];

@@ -27,6 +27,7 @@ export function planRemoval(target: Target, context: Context, holder: string): R
       ...(isWanted(target.place, context.facts) && (target.formerDisk ? { lostDisk: true } : { planned: true })),
       ...expiryOfUnpublished(target, leader.view, context),
       startedAt: formatMilliTime(now.wall),
+      receiverUid: leader.podUid,
       attempts: (memory.failures.get(target.id)?.count ?? 0) + 1,
       ...(committed.term > 0n && { term: String(committed.term) }),
       commitIndex: String(committed.commitIndex),

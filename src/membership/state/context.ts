@@ -6,6 +6,7 @@ import type { Facts, StoreTraits } from '../model/observation.ts';
 import type { RecordLife } from './record-life.ts';
 import type { Settings } from '../model/settings.ts';
 import type { Trust } from './trust.ts';
+import type { PendingRemoval } from '../model/records.ts';
 
 /** Everything that a clause may look at, apart from the member in question. */
 export interface Context {
@@ -18,6 +19,7 @@ export interface Context {
   readonly life: RecordLife;
   /** Whether a removal is in flight, or about to be begun by this pass. */
   readonly inFlight: boolean;
+  readonly pendingRemovals: readonly PendingRemoval[];
   /** As of this observation. */
   readonly memory: Memory;
   readonly now: Moment;

@@ -9,7 +9,10 @@ import type { SizeRecord } from '../model/records.ts';
  * How the admission that the status records stands: it is over once its effect is seen, the store has refused it, or it can
  * take effect no more. Until then nothing else is sent, even if the record vanishes.
  */
-export function admissionIn(scene: Omit<Context, 'life' | 'inFlight' | 'memory'>, before: Memory): Memory['admission'] {
+export function admissionIn(
+  scene: Omit<Context, 'life' | 'inFlight' | 'pendingRemovals' | 'memory'>,
+  before: Memory,
+): Memory['admission'] {
   const { facts, traits, now } = scene;
   const record = facts.cluster.status.scaling?.admission;
   const until = now.monotonic + fenceWindow + traits.longestAct;

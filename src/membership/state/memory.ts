@@ -18,6 +18,8 @@ export interface Memory {
   /** By member id. */
   readonly failures: ReadonlyMap<string, Failure>;
   readonly flight: Flight | undefined;
+  /** For each removal without a response, by `startedAt`: since when its receiver has been responding or gone, or Infinity. */
+  readonly receivers?: ReadonlyMap<string, number> | undefined;
   /** Why the last step towards the wanted size was refused, to how many pods it led, and until when it is not tried again. */
   readonly refusedStep?:
     | { readonly message: string; readonly to: number; readonly until: number; readonly isLasting?: boolean }

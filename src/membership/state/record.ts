@@ -45,7 +45,8 @@ export function quietAfter(life: RecordLife): number {
   return life.kind === 'inFlight' && life.flight.sentAt === undefined ? life.until : 0;
 }
 
-function longestAct(settings: Settings, traits: StoreTraits): number {
+/** How long a request may take effect while its receiver is running, in milliseconds. */
+export function longestAct(settings: Settings, traits: StoreTraits): number {
   return Math.max(settings.removeTimeout, traits.longestAct);
 }
 

@@ -95,8 +95,9 @@ export function recordsAfter({
   judgement,
   state,
   life,
+  pendingRemovals,
   now,
-}: Context): Pick<RaftClusterStatus, 'removal' | 'removals' | 'leftovers'> {
+}: Context): Pick<RaftClusterStatus, 'removal' | 'removals' | 'pendingRemovals' | 'leftovers'> {
   const { removals = [], leftovers = [] } = facts.cluster.status;
   const removal = life.kind === 'inFlight' ? life.record : undefined;
   const finished = life.kind === 'removed' || life.kind === 'notRemoved' ? [life.finished] : [];
@@ -105,6 +106,7 @@ export function recordsAfter({
     state.committed !== undefined && judgement.configuration.some((member) => member.id === id);
   return {
     ...(removal && { removal }),
+    ...(pendingRemovals.length > 0 && { pendingRemovals: [...pendingRemovals] }),
     removals: remembered([...removals.map((known) => withoutHeir(known, judgement, settings)), ...finished], now.wall),
     // Of an id that is a member again nothing is left over.
     leftovers: [...leftovers.filter(({ id }) => id !== cleaned[0]?.id), ...cleaned].filter(({ id }) => !isMember(id)),

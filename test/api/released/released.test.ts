@@ -46,10 +46,10 @@ describe('after a rollback the first version understands', () => {
     }
     expect(seen.some(({ removal }) => removal !== undefined)).toBe(true);
     expect(seen.at(-1)?.removals).toHaveLength(2);
-    // It never asks whose a term was.
-    const unread = 'status.leaderPodUid: is dropped';
+    // It reads neither whose a term was nor who received a request.
+    const unread = ['status.leaderPodUid: is dropped', 'status.removal.receiverUid: is dropped'];
     const found = seen.flatMap((status) => misfits(schema.status, status, 'status'));
-    expect(found.filter((misfit) => misfit !== unread)).toEqual([]);
+    expect(found.filter((misfit) => !unread.includes(misfit))).toEqual([]);
   });
 });
 

@@ -51,6 +51,7 @@ describe('a removal', () => {
       holder: 'operator-1',
       phase: 'Removing',
       startedAt: '2027-01-31T12:01:00.310Z',
+      receiverUid: 'arc-0-uid',
       attempts: 1,
       term: '7',
       commitIndex: '100',

@@ -1,6 +1,6 @@
 import type { Scenario } from '../scenario.ts';
 import { countedForEver, hearsOfItsEnd, learnerGone, neverStarted } from './members.ts';
-import { takesEffectLater } from './no-quorum.ts';
+import { receiverFrozen, takesEffectLater } from './no-quorum.ts';
 import { comesBackOnOldData, losesItsData, plannedOntoOldData } from './old-data.ts';
 import { passwordChanged } from './password.ts';
 
@@ -12,6 +12,7 @@ export const etcdsOwn: readonly Scenario[] = [
   neverStarted,
   learnerGone,
   takesEffectLater,
+  receiverFrozen,
   passwordChanged,
   plannedOntoOldData,
   countedForEver,

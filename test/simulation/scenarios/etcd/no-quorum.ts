@@ -26,3 +26,26 @@ export const takesEffectLater = scenario(
     stage.expectRemovals('arc-4 Removed', 'arc-3 Removed');
   },
 );
+
+export const receiverFrozen = scenario(
+  'e6b',
+  'the leader freezes with a removal request, and the member returns before it wakes',
+  { store: 'Etcd' },
+  async (stage) => {
+    await stage.healthy();
+    stage.once('sending', removes('arc-4'), () => stage.pods.freeze('arc-0'));
+    stage.scale(4);
+    await stage.until('the request', () => stage.sent.length > 0);
+    stage.scale(5);
+    await stage.shows('the pending request', ({ pendingRemovals }) => pendingRemovals?.length === 1);
+    await stage.polls(6);
+    await stage.verdict('arc-4', 'Removing', 'RemovalUnconfirmed', /may still take effect\. Waiting until pod arc-0/);
+
+    await stage.condition('Ready', { reason: 'RemovalUnconfirmed', message: /may still take effect/ });
+
+    stage.pods.crash('arc-0');
+    await stage.settled({ voters: ids(5) });
+    await stage.shows('no pending request', ({ pendingRemovals }) => pendingRemovals === undefined);
+    stage.expectDeletes(['arc-4']);
+  },
+);

@@ -1,0 +1,109 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { newMemory } from '../../../src/membership/state/memory.ts';
+import { cluster } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
+
+/** Seven voters are scaled to five. The removal of arc-6 is sent to arc-0, which does not respond to it. */
+function unanswered(): Cluster {
+  const world = cluster().set('arc', { replicas: 5 }).voters(7).settled();
+  world.send();
+  if (!world.memory.flight) throw new Error('nothing is in flight');
+  world.memory = { ...world.memory, flight: { ...world.memory.flight, isOver: false } };
+  return world;
+}
+
+/** arc-0 is frozen with the request, arc-1 leads, and the timeout has passed. arc-6 is back, arc-5 is not. */
+function frozen(): Cluster {
+  const world = unanswered().leader('arc-1').hangs('arc-0').scale('arc', 7).pod('arc-5', 'absent');
+  world.pass();
+  world.after(20_010).pass();
+  return world;
+}
+
+const pending = (world: Cluster) => world.pass().status.pendingRemovals?.map(({ member }) => member);
+const rowOf = (world: Cluster, id: string) => world.status.members?.find((member) => member.id === id);
+
+describe('a removal request whose receiver is frozen', () => {
+  test('is reported as pending however long that lasts', () => {
+    const world = frozen();
+    expect(world.status.removal).toBeUndefined();
+    expect(pending(world.after(3_600_000))).toEqual(['arc-6']);
+    expect(rowOf(world, 'arc-6')).toMatchObject({
+      live: true,
+      reason: 'RemovalUnconfirmed',
+      message: expect.stringMatching(/may still take effect\. Waiting until pod arc-0, .* 20s/),
+    });
+  });
+
+  test('stays pending until the receiver has responded for removeTimeout without a break', () => {
+    const world = frozen();
+    const thaw = () => world.answers('arc-0', {}).pass();
+    thaw();
+    world.after(15_000).hangs('arc-0').pass();
+    thaw();
+    expect(pending(world.after(19_000))).toEqual(['arc-6']);
+    expect(pending(world.after(1010))).toBeUndefined();
+    expect(rowOf(world, 'arc-6')).toMatchObject({ verdict: 'Keep', reason: 'InRange' });
+  });
+
+  test('ends after its pod was replaced', () => {
+    const world = frozen().pod('arc-0', { uid: 'successor' });
+    expect(pending(world)).toEqual(['arc-6']);
+    expect(rowOf(world, 'arc-6')?.message).toContain('The pod that received it is gone.');
+    expect(pending(world.after(20_010))).toBeUndefined();
+  });
+
+  test('ends only on a committed configuration', () => {
+    const world = frozen().pod('arc-0', { uid: 'successor' });
+    world.pass();
+    expect(pending(world.after(20_010).commitsNothing())).toEqual(['arc-6']);
+  });
+
+  test('survives a restart of the operator', () => {
+    const world = frozen();
+    world.memory = newMemory('cluster-uid', 0, 0);
+    expect(pending(world.after(60_000))).toEqual(['arc-6']);
+  });
+
+  test('leaves that vote out of minSafeReplicas', () => {
+    const minSafe = (world: Cluster) => world.pass().status.statefulSets?.[0]?.minSafeReplicas;
+    const world = frozen()
+      .scale('arc', 9)
+      .pod('arc-5')
+      .member('arc-7')
+      .member('arc-8')
+      .answers('arc-0', {})
+      .hangs('arc-2', 'arc-3');
+    const whilePending = minSafe(world);
+    expect([whilePending, minSafe(world.after(20_010))]).toEqual([8, 7]);
+  });
+
+  test('holds up the removal of another member while that vote is live', () => {
+    const world = frozen().pod('arc-5').member('arc-9').settled();
+    expect(world.verdictOn('arc-9')).toBe('Waiting Queued');
+    expect(rowOf(world, 'arc-9')?.message).toContain('arc-6');
+  });
+
+  test('does not hold up another attempt while the member stays dead', () => {
+    const world = unanswered().leader('arc-1').hangs('arc-0');
+    world.pass();
+    expect(world.after(20_010).pass().removal?.id).toBe('arc-5');
+    expect(pending(world)).toEqual(['arc-6']);
+    expect(rowOf(world, 'arc-6')?.message).toContain('may still take effect');
+  });
+
+  test('is listed once for each member and receiver', () => {
+    const world = unanswered().leader('arc-1').hangs('arc-0');
+    const earlier = { member: 'arc-6', receiverUid: 'arc-0-uid', startedAt: '2027-01-31T11:00:00.000Z' };
+    world.status = { ...world.status, pendingRemovals: [earlier, { ...earlier, member: 'arc-5' }] };
+    expect(pending(world.after(20_010))).toEqual(['arc-5', 'arc-6']);
+  });
+});
+
+test('a request whose receiver kept responding ends with its timeout', () => {
+  const world = unanswered();
+  world.after(50).pass();
+  expect(pending(world.after(19_960))).toBeUndefined();
+  expect(world.status.removals).toMatchObject([{ member: 'arc-6', result: 'NotRemoved' }]);
+});
