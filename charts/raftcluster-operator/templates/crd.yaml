@@ -1018,8 +1018,8 @@ spec:
                     maxLength: 256
                 removal:
                   description:
-                    The removal in flight. It completes when the Raft configuration shows the result and the request can no
-                    longer take effect. A response alone never completes it.
+                    The removal in flight. It completes when the Raft configuration shows the result and the request has a
+                    response or has timed out. A response alone never completes it.
                   type: object
                   required:
                     - member
@@ -1064,6 +1064,11 @@ spec:
                       description: When the removal started.
                       type: string
                       format: date-time
+                    receiverUid:
+                      description: UID of the pod that the request is sent to.
+                      type: string
+                      minLength: 1
+                      maxLength: 64
                     attempts:
                       description: Number of attempts.
                       type: integer
@@ -1146,6 +1151,35 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 253
+                pendingRemovals:
+                  description:
+                    Removal requests that got no response and may still take effect, because the pod that received them has not
+                    been responding. An entry ends once that pod has been responding or deleted for
+                    spec.admin.removeTimeout.
+                  type: array
+                  maxItems: 16
+                  x-kubernetes-list-type: atomic
+                  items:
+                    type: object
+                    required:
+                      - member
+                      - startedAt
+                      - receiverUid
+                    properties:
+                      member:
+                        description: ID of the member.
+                        type: string
+                        minLength: 1
+                        maxLength: 256
+                      startedAt:
+                        description: When the removal started.
+                        type: string
+                        format: date-time
+                      receiverUid:
+                        description: UID of the pod that received the request.
+                        type: string
+                        minLength: 1
+                        maxLength: 64
                 conditions:
                   description: Standard Kubernetes conditions, for kubectl wait and GitOps tools.
                   type: array

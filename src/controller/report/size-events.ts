@@ -1,5 +1,5 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import type { StatusEvent } from './status-events.ts';
+import type { StatusEvent } from './status-event.ts';
 
 const action = 'Scale';
 

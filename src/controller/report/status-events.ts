@@ -4,14 +4,7 @@ import { isMeantBy } from '../../membership/model/names.ts';
 import type { Named } from '../../membership/model/names.ts';
 import { labelOf } from '../../api/label.ts';
 import { sizeEventsBetween } from './size-events.ts';
-import type { EventNote } from '../../kube/event-object.ts';
-
-/** An event about a RaftCluster, before it is known which. */
-export interface StatusEvent extends Omit<EventNote, 'regarding'> {
-  readonly reason: Reason;
-  /** What it is about, for the log: which member, which removal. */
-  readonly about?: object;
-}
+import type { StatusEvent } from './status-event.ts';
 
 /** The action of every event that tells of a removal. */
 export const removalAction = 'RemoveVoter';

@@ -99,11 +99,13 @@ export const fullStatus: Change = {
     holder: 'operator-1',
     phase: 'Removing',
     startedAt: now,
+    receiverUid: 'b6f1c1de-52f7-4c59-9d0c-3f0e6f1f7a11',
     attempts: 1,
     term: '12',
     commitIndex: '811',
   },
   removals: [finished],
+  pendingRemovals: [{ member: 'arc-reader-4', startedAt: now, receiverUid: 'b6f1c1de-52f7-4c59-9d0c-3f0e6f1f7a11' }],
   conditions: [ready],
 };
 
