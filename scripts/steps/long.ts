@@ -30,6 +30,7 @@ export const parts: readonly Part[] = [
       counting('Kubernetes 1.31 to 1.37, Helm 3', 'scripts/e2e-versions.ts'),
       { name: 'end-to-end tests: all stories', command: 'make', args: ['e2e', 'ONLY=e2e/e2e.test'] },
       counting('etcd 3.5, 3.6 and 3.7: end-to-end stories', 'scripts/e2e-stores.ts', '3.5', '3.6', '3.7'),
+      counting('the etcd demo: its suggested commands', 'test/demo/keep.check.ts'),
       counting('rqlite: end-to-end stories', 'scripts/e2e-stores.ts', 'rqlite'),
       counting('OpenBao: end-to-end stories', 'scripts/e2e-stores.ts', 'openbao'),
       counting('Weaviate: end-to-end stories', 'scripts/e2e-stores.ts', 'weaviate'),

@@ -18,11 +18,7 @@ export const withoutVote = scenario('a pod comes back after its removal, Ready a
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
   await store.scaleTo(4);
   await store.allReady(4);
-  await raft.absenteeIs(
-    'arc-3',
-    'OldData',
-    /cannot return on its old data: delete PersistentVolumeClaim data-arc-3, then the pod/,
-  );
+  await raft.absenteeIs('arc-3', 'OldData', /cannot restart on the old data.*kubectl delete pvc data-arc-3/);
   await scene.pollsLater(1);
   scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
   raft.expectRemovals(['arc-3 Removed']);
