@@ -1,4 +1,5 @@
 import { raftClusterStatus } from '../../src/api/raftcluster.ts';
+import { stalledReasons } from '../../src/api/stalled-reasons.ts';
 import type { Context } from '../../src/membership/state/context.ts';
 import { contextOf } from '../../src/membership/assess/context-of.ts';
 import { decide } from '../../src/membership/decide.ts';
@@ -78,6 +79,9 @@ export class Cluster extends World {
 
   #keep<A extends Action>(decision: Decision<A>): Pass<A> {
     raftClusterStatus.strict().parse(decision.status);
+    const stalled = decision.status.conditions?.find(({ type }) => type === 'Stalled');
+    if (stalled && !(stalled.reason in stalledReasons))
+      throw new Error(`Stalled has the reason ${stalled.reason}, which src/api/stalled-reasons.ts does not list`);
     if (!(decision.wakeAt > this.now().monotonic))
       throw new Error(`wakes at ${decision.wakeAt}, now is ${this.now().monotonic}`);
     this.status = decision.status;
