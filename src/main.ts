@@ -62,7 +62,7 @@ async function main(): Promise<void> {
   });
   if (options.check) return check(operator);
   fitHeap(clock, () => operator.size());
-  const onFault = (error: unknown): void => log.error({ error }, 'An answer failed through a defect');
+  const onFault = (error: unknown): void => log.error({ error }, 'Internal error while serving an HTTP request');
   const loop = new EventLoopWatch(clock);
   const health = healthServer(
     { hung: () => [...operator.hung(), ...loop.stalled()], unready: () => operator.unready() },
@@ -109,7 +109,7 @@ async function check(operator: Operator): Promise<void> {
   // Unlike the clock's, this timer keeps the process alive.
   setTimeout(() => patience.abort(), longestCheck);
   const lacking = await operator.check(patience.signal);
-  process.stdout.write(`${lacking.join('\n') || 'Everything that the operator needs is there.'}\n`);
+  process.stdout.write(`${lacking.join('\n') || 'Check passed: the API server, CRD and permissions are in place.'}\n`);
   process.exit(lacking.length === 0 ? 0 : 1);
 }
 

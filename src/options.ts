@@ -15,52 +15,52 @@ const longestJitter = 1.2;
 const flags = {
   kubeconfig: {
     argument: 'FILE',
-    help: 'kubeconfig to use; without it $KUBECONFIG, ~/.kube/config, or the service account of the pod',
+    help: 'Path to a kubeconfig (default: $KUBECONFIG, ~/.kube/config, or the pod service account)',
     schema: z.string().min(1).optional(),
   },
   namespace: {
     argument: 'NAME',
-    help: 'the only namespace to look after; without it all',
+    help: 'Namespace to watch (default: all)',
     schema: z.string().min(1).optional(),
   },
   'leader-elect': {
     argument: 'true|false',
-    help: 'whether replicas elect one that acts, by a Lease (default true)',
+    help: 'Use a Lease to elect one active replica (default: true)',
     schema: yesOrNo.default(true),
   },
   'leader-elect-namespace': {
     argument: 'NAME',
-    help: 'namespace of the Lease; without it that of the pod, or of the kubeconfig context',
+    help: 'Namespace of the Lease (default: that of the pod or the kubeconfig context)',
     schema: z.string().min(1).optional(),
   },
   'leader-elect-lease-duration': {
     argument: 'DURATION',
-    help: 'how long the others wait for a leader that renews the Lease no more (default 15s)',
+    help: 'How long standby replicas wait before taking over an unrenewed Lease (default: 15s)',
     schema: duration.default(15_000),
   },
   'leader-elect-renew-deadline': {
     argument: 'DURATION',
-    help: 'how long it leads without having renewed; longer on an API server that is slow (default 10s)',
+    help: 'How long the leader stays active without renewing. Increase for a slow API server (default: 10s)',
     schema: duration.default(10_000),
   },
   'leader-elect-retry-period': {
     argument: 'DURATION',
-    help: 'the pause between two tries to renew or to acquire the Lease (default 2s)',
+    help: 'Interval between attempts to acquire or renew the Lease (default: 2s)',
     schema: duration.default(2_000),
   },
   'health-address': {
     argument: '[HOST]:PORT',
-    help: 'where /livez and /readyz are served (default :8081, on every address; port 0: any free one)',
+    help: 'Address for /livez and /readyz. Port 0 picks a free port (default: :8081)',
     schema: address.default(':8081'),
   },
   'metrics-address': {
     argument: '[HOST]:PORT|0',
-    help: 'where /metrics is served (default :8080, on every address; 0: nowhere)',
+    help: 'Address for /metrics, or 0 to disable (default: :8080)',
     schema: nowhereOr(address).default(':8080'),
   },
   'ui-address': {
     argument: '[HOST]:PORT|0',
-    help: 'where the status page is served, to everyone who can reach it (default 0: nowhere)',
+    help: 'Address for the unauthenticated status page, or 0 to disable (default: 0)',
     schema: nowhereOr(address).default('0'),
   },
   'memory-limit': {
@@ -70,7 +70,7 @@ const flags = {
   },
   'log-level': {
     argument: 'LEVEL',
-    help: 'debug, info, warn or error (default info)',
+    help: 'Log level: debug, info, warn or error (default: info)',
     schema: logLevel.default('info'),
   },
 } as const;
@@ -159,7 +159,7 @@ function leaseTimesOf(flag: Flags): LeaseTimes {
     throw new Error('--leader-elect-lease-duration: must be longer than --leader-elect-renew-deadline');
   if (retryPeriod <= 0 || renewDeadline <= retryPeriod * longestJitter)
     throw new Error(
-      '--leader-elect-renew-deadline: must be longer than 1.2 times --leader-elect-retry-period, and that not 0',
+      '--leader-elect-renew-deadline: must be longer than 1.2 times --leader-elect-retry-period, which must not be 0',
     );
   return { leaseDuration, renewDeadline, retryPeriod };
 }
@@ -180,16 +180,16 @@ function variableOf(flag: string): string {
 export function helpText(): string {
   const rows = [
     ...Object.entries(flags).map(([name, { argument, help }]) => [`--${name} ${argument}`, help] as const),
-    ['--check', 'say whether the CRD, the permissions and the API server are there, and end: 0 if they are, else 1'],
+    ['--check', 'Check the API server, CRD and permissions, then exit with 0 on success or 1 on failure'],
     ['--version', 'Print the version and exit'],
   ] as const;
   const width = Math.max(...rows.map(([flag]) => flag.length));
   return [
-    'raftcluster-operator: removes the dead voters of Raft clusters, and nothing else',
+    'raftcluster-operator: removes dead voters from Raft clusters and scales them safely',
     '',
     ...rows.map(([flag, help]) => `  ${flag.padEnd(width)}  ${help}`),
     '',
-    'Each flag with an argument is also read from the environment: --log-level from RAFTCLUSTER_LOG_LEVEL, and so on.',
+    'Flags that take a value can also be set in the environment, for example RAFTCLUSTER_LOG_LEVEL for --log-level.',
     '',
   ].join('\n');
 }

@@ -66,7 +66,7 @@ export class Controller {
       clock,
       raise: async (key, doubted, signal) =>
         reconciler.raise(key, doubted, { signal, isPassNear: queue.isImminent(key) }),
-      onFailure: (key, error) => this.#complain(key, 'Raising the published floors', error),
+      onFailure: (key, error) => this.#complain(key, 'Updating minSafeReplicas', error),
     });
   }
 
@@ -84,7 +84,7 @@ export class Controller {
   /** What hangs, for people; empty: nothing. */
   hung(): readonly string[] {
     const hung = this.#queue.ages().filter((age) => age > longestPass).length;
-    return hung === 0 ? [] : [`${hung} passes have been under way for more than ${longestPass / 1000} s`];
+    return hung === 0 ? [] : [`${hung} reconciles have been running for more than ${longestPass / 1000}s`];
   }
 
   samples(): Sampled {
@@ -185,7 +185,7 @@ export class Controller {
       } catch (error) {
         ended(error instanceof StartOver ? 'requeue' : 'error');
         if (!(error instanceof StartOver)) metrics.count('controller_runtime_reconcile_errors_total', labels);
-        if (!signal.aborted) this.#complain(key, 'The pass', error);
+        if (!signal.aborted) this.#complain(key, 'Reconcile', error);
         this.#queue.failed(key);
       }
       this.#undisturbed.delete(key);
@@ -199,13 +199,13 @@ export class Controller {
     const { logs, metrics } = this.#options;
     const log = logs.of(key);
     if (error instanceof StartOver) {
-      log.debug({}, `${what} starts over: ${error.message}`);
+      log.debug({}, `${what} restarted: ${error.message}`);
     } else if (error instanceof KubeError) {
       const level = error.code === 'conflict' || error.code === 'notFound' ? 'debug' : 'warn';
-      log[level]({ code: error.code }, `${what} failed and is tried again: ${error.message}`);
+      log[level]({ code: error.code }, `${what} failed, will retry: ${error.message}`);
     } else {
       metrics.count('controller_runtime_reconcile_panics_total', labels);
-      log.error({ error }, `${what} failed through a defect and is tried again`);
+      log.error({ error }, `${what} failed with an internal error, will retry`);
     }
   }
 }

@@ -83,7 +83,7 @@ export class KubeClient {
     const { metadata, items } = await this.#call('GET', resource, { namespace }, { options, query });
     // A server written in Go may print an empty list as null; one that is missing says nothing of what exists.
     if (!Array.isArray(items) && items !== null)
-      throw new KubeError('internal', `GET ${describeTarget(resource, { namespace })}: the answer is no list`);
+      throw new KubeError('internal', `GET ${describeTarget(resource, { namespace })}: the response is not a list`);
     const next = field(metadata, 'continue');
     return {
       items: (items ?? []).filter(isVersioned),
@@ -166,7 +166,10 @@ export class KubeClient {
     const answer = await this.#send(what, method, resource, target, call);
     const object = parse(answer.body);
     if (isVersioned(object)) return object;
-    throw new KubeError('internal', `${what}: the answer is no object of the API: is this an API server?`);
+    throw new KubeError(
+      'internal',
+      `${what}: the response is not a Kubernetes object: check that the address is an API server`,
+    );
   }
 
   async #send(

@@ -71,14 +71,18 @@ function describe(config: KubeConfig): {
   proxyUrl: string | undefined;
 } {
   const cluster = config.getCurrentCluster();
-  if (cluster === null) throw new Error(`kubeconfig: context "${config.currentContext}" names no cluster`);
+  if (cluster === null) throw new Error(`kubeconfig: context "${config.currentContext}" has no cluster`);
   // What client-node makes up when it finds no configuration at all.
   if (config.currentContext === 'loaded-context' && cluster.server === 'http://localhost:8080') {
-    throw new Error('No API server: give --kubeconfig, set KUBECONFIG, or run in a pod with a service account');
+    throw new Error(
+      'No API server configured: pass --kubeconfig, set KUBECONFIG, or run in a pod with a service account',
+    );
   }
   // It would be in every message that names the server.
   if (/^[^/]*\/\/[^/]*@/.test(cluster.server)) {
-    throw new Error('kubeconfig: the server URL holds a user or a password: put them under users');
+    throw new Error(
+      'kubeconfig: the server URL contains a username or password: move the credentials to the users section',
+    );
   }
   return {
     server: cluster.server,

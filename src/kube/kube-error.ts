@@ -98,12 +98,13 @@ function fromStatus(status: Status | undefined, http: number, what: string, retr
  * whatever stands before it.
  */
 function noStatus(http: number): string {
-  if (http === 404) return 'the API server does not know this kind: is its CustomResourceDefinition installed?';
-  if (http === 429) return 'the API server has too much to do, or is being stopped: it is asked again later';
-  if (http === 500) return 'the API server failed: its log says why';
-  if (http > 500) return 'the API server cannot be reached by the proxy or load balancer before it, or is overloaded';
-  if (http === 400) return 'the request was not understood: does the server’s address begin with https://?';
-  return 'the answer is no Status object: is this an API server?';
+  if (http === 404)
+    return 'the API server does not serve this kind: check that its CustomResourceDefinition is installed';
+  if (http === 429) return 'the API server is overloaded or shutting down, will retry';
+  if (http === 500) return 'internal API server error: check the API server logs';
+  if (http > 500) return 'the API server is overloaded, or its proxy or load balancer cannot reach it';
+  if (http === 400) return 'bad request: check that the server address starts with https://';
+  return 'the response is not a Status object: check that the address is an API server';
 }
 
 function codeOf(status: number, reason: string | undefined, name: string): KubeErrorCode {

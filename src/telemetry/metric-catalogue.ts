@@ -24,66 +24,71 @@ const ofQueue = { name: 'raftcluster', ...ofController };
 export const metricCatalogue: Readonly<Record<string, Metric>> = {
   controller_runtime_reconcile_total: counter(
     ['controller', 'result'],
-    'Passes over RaftClusters, by how they ended: success, requeue and requeue_after (again at once, or later), error.',
+    'Reconciles by result: success, requeue (immediately), requeue_after (later) or error.',
     ['success', 'requeue', 'requeue_after', 'error'].map((result) => ({ ...ofController, result })),
   ),
-  controller_runtime_reconcile_errors_total: counter(controller, 'Passes that failed and are tried again.', [
+  controller_runtime_reconcile_errors_total: counter(controller, 'Reconciles that failed and will be retried.', [
     ofController,
   ]),
-  controller_runtime_reconcile_panics_total: counter(controller, 'Passes that failed through a defect.', [
-    ofController,
-  ]),
-  controller_runtime_reconcile_time_seconds: histogram(controller, 'How long a pass took.'),
-  controller_runtime_max_concurrent_reconciles: gauge(controller, 'Passes that may be under way at once.'),
-  controller_runtime_active_workers: gauge(controller, 'Passes under way.'),
-  workqueue_depth: gauge(queue, 'RaftClusters that wait for a pass.'),
-  workqueue_adds_total: counter(queue, 'RaftClusters that were put in line.', [ofQueue]),
-  workqueue_retries_total: counter(queue, 'RaftClusters that wait to be tried again after a failure.', [ofQueue]),
-  workqueue_queue_duration_seconds: histogram(queue, 'How long a RaftCluster waited in line.'),
-  workqueue_work_duration_seconds: histogram(queue, 'How long a RaftCluster was worked on.'),
-  workqueue_unfinished_work_seconds: gauge(queue, 'Ages of the passes under way, added up.'),
-  workqueue_longest_running_processor_seconds: gauge(queue, 'Age of the oldest pass under way.'),
+  controller_runtime_reconcile_panics_total: counter(
+    controller,
+    'Reconciles that failed because of a bug in the operator.',
+    [ofController],
+  ),
+  controller_runtime_reconcile_time_seconds: histogram(controller, 'Duration of a reconcile.'),
+  controller_runtime_max_concurrent_reconciles: gauge(controller, 'Maximum number of concurrent reconciles.'),
+  controller_runtime_active_workers: gauge(controller, 'Reconciles in progress.'),
+  workqueue_depth: gauge(queue, 'RaftClusters waiting in the work queue.'),
+  workqueue_adds_total: counter(queue, 'Additions to the work queue.', [ofQueue]),
+  workqueue_retries_total: counter(queue, 'Retries scheduled after a failed reconcile.', [ofQueue]),
+  workqueue_queue_duration_seconds: histogram(queue, 'Time that a RaftCluster waited in the work queue.'),
+  workqueue_work_duration_seconds: histogram(queue, 'Time spent processing a RaftCluster.'),
+  workqueue_unfinished_work_seconds: gauge(queue, 'Total running time of the reconciles in progress.'),
+  workqueue_longest_running_processor_seconds: gauge(queue, 'Running time of the oldest reconcile in progress.'),
   rest_client_requests_total: counter(
     ['code', 'method', 'host'],
-    'Requests to the API server, by status code; `<error>`: no answer.',
+    'Requests to the API server, by status code (`<error>` if there was no response).',
   ),
-  leader_election_master_status: gauge(['name'], '1 if this process holds the Lease and acts, else 0.'),
-  raftcluster_voters: gauge(cluster, 'Voters in the configuration of the store, dead ones included.'),
-  raftcluster_live_voters: gauge(cluster, 'Voters that answered and follow the leader, or are it.'),
-  raftcluster_dead_voters: gauge(cluster, 'Voters that are not live, whatever the reason.'),
+  leader_election_master_status: gauge(['name'], '1 if this replica holds the Lease, otherwise 0.'),
+  raftcluster_voters: gauge(cluster, 'Voters in the Raft configuration, including dead ones.'),
+  raftcluster_live_voters: gauge(cluster, 'Voters that respond and are the leader or follow it.'),
+  raftcluster_dead_voters: gauge(
+    cluster,
+    'Voters that are not live for any reason. Includes restarting pods, whose members are not removed.',
+  ),
   raftcluster_fault_tolerance: gauge(
     cluster,
-    'Live voters minus quorum: how many more may be lost; negative: no quorum.',
+    'Live voters minus quorum: how many more can fail. Negative if quorum is lost.',
   ),
   raftcluster_oldest_dead_voter_age_seconds: gauge(
     cluster,
-    'How long the pod of the longest missing voter has been seen out of range and gone; 0: none is.',
+    'Time since the pod of the oldest dead voter was seen scaled away and deleted, or 0 if there is none.',
   ),
   raftcluster_members: gauge(
     [...cluster, 'verdict', 'reason'],
-    'Members by what is thought of them, and why (docs/reference/reasons.md).',
+    'Members by verdict and reason (docs/reference/reasons.md).',
   ),
-  raftcluster_ready: gauge([...cluster, 'reason'], '1 if the condition Ready is True, else 0, with its reason.'),
+  raftcluster_ready: gauge([...cluster, 'reason'], '1 if the Ready condition is True, otherwise 0.'),
   raftcluster_removal_blocked: gauge(
     [...cluster, 'reason'],
-    '1 while a member should go but a clause forbids it; absent otherwise.',
+    '1 while a safety check blocks a removal, otherwise absent.',
   ),
-  raftcluster_removal_delay_seconds: gauge(cluster, 'The settling delay of its spec.'),
+  raftcluster_removal_delay_seconds: gauge(cluster, 'The value of spec.removal.delay.'),
   raftcluster_stalled: gauge(
     [...cluster, 'reason'],
-    '1 while the operator cannot go on with it until somebody corrects something; absent otherwise.',
+    '1 while the Stalled condition is True and manual action is needed, otherwise absent.',
   ),
   raftcluster_suspended: gauge(
     cluster,
-    '1 while it is suspended and not looked at: then it has no series but this, its delay and its removals. Else 0.',
+    '1 while suspended, otherwise 0. A suspended RaftCluster only exports this, its removal delay and its removals.',
   ),
   raftcluster_removals_total: sampledCounter(
     [...cluster, 'result'],
-    'Removals that this process saw end, by proven result.',
+    'Removals completed by this process, by verified result.',
   ),
   raftcluster_admin_request_duration_seconds: histogram(
     ['store', 'operation', 'result'],
-    'Requests to admin APIs of stores.',
+    'Duration of requests to store admin APIs.',
     // Removals are rare: the first one must not be missed.
     storeTypes.flatMap((store) =>
       ['removed', 'rejected', 'unknown'].map((result) => ({ store, operation: 'remove', result })),
@@ -91,16 +96,16 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
   ),
   raftcluster_events_lost_total: sampledCounter(
     [],
-    'Events that could not be recorded: the API server took none, or too many waited. The log has what they tell.',
+    'Events dropped because the API server did not accept them or the queue was full. They are still logged.',
   ),
   raftcluster_watch_staleness_seconds: gauge(
     ['resource'],
-    'Since when nothing, not even a bookmark, came from the watch; +Inf: nothing ever did.',
+    'Time since the watch last received an event or bookmark. +Inf if it never has.',
   ),
-  nodejs_eventloop_lag_seconds: gauge([], 'How late the event loop was at most, of its last 30 seconds.'),
-  process_cpu_seconds_total: sampledCounter([], 'CPU time of the operator, its own and the kernel’s for it.'),
-  process_resident_memory_bytes: gauge([], 'Memory of the operator.'),
-  process_start_time_seconds: gauge([], 'When the operator was started, since the epoch.'),
+  nodejs_eventloop_lag_seconds: gauge([], 'Maximum event loop lag over the last 30 seconds.'),
+  process_cpu_seconds_total: sampledCounter([], 'User and system CPU time of the operator.'),
+  process_resident_memory_bytes: gauge([], 'Resident memory of the operator.'),
+  process_start_time_seconds: gauge([], 'Start time of the operator, in seconds since the Unix epoch.'),
 };
 
 function counter(labels: readonly string[], help: string, series: readonly Series[] = []): Metric {

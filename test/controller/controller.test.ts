@@ -224,7 +224,7 @@ test('a pass that is under way for more than ten minutes hangs, one that fails a
   await clock.advance(600_000);
   expect(controller.hung()).toEqual([]);
   await clock.advance(1);
-  expect(controller.hung()).toEqual(['1 passes have been under way for more than 600 s']);
+  expect(controller.hung()).toEqual(['1 reconciles have been running for more than 600s']);
   const named = Object.fromEntries(
     Object.entries(controller.samples()).flatMap(([name, read]) =>
       [...read()].map(({ value }) => [name, value] as const),

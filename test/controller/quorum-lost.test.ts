@@ -45,7 +45,7 @@ test.each([
   await killTwo(world, 'arc-3', 'arc-4');
   expect(shown(world)).toBe('Unknown 5 - - AdminUnreachable');
   expect(world.status().members?.filter(({ live }) => live)).toEqual([]);
-  expect(world.status().conditions?.[0]?.message).toMatch(/^arc-3, arc-4 went a moment ago; who is live now is being/);
+  expect(world.status().conditions?.[0]?.message).toMatch(/^arc-3, arc-4 just became unavailable\. Rechecking/);
   await world.clock.advance(7_000);
   expect(shown(world)).toBe('False 5 2 -1 QuorumLost');
   expect(world.reasons).toEqual(['Healthy', 'AdminUnreachable', 'QuorumLost']);
@@ -62,7 +62,7 @@ test('a pod is killed, and who is left is more than a quorum: no live voter is s
   expect(members?.filter(({ live }) => !live).map(({ id }) => id)).toEqual(['arc-3']);
   expect(statefulSets).toMatchObject([{ voters: 5, liveVoters: 4 }]);
   expect(conditions?.[0]?.message).toBe(
-    '4 of 5 voters are live, 3 are needed; arc-0 leads. arc-3 went a moment ago; who is live now is being asked.',
+    '4 of 5 voters are live (quorum: 3). arc-0 is the leader. arc-3 just became unavailable. Rechecking members.',
   );
   world.stopping.abort();
 });
@@ -70,9 +70,9 @@ test('a pod is killed, and who is left is more than a quorum: no live voter is s
 test('what a pass has found is not lost because the status was amended meanwhile', async () => {
   const world = await oneFrozen('arc-0');
   await killTwo(world, 'arc-3', 'arc-4');
-  expect(world.status().conditions?.[0]?.message).toContain('a moment ago');
+  expect(world.status().conditions?.[0]?.message).toContain('just became unavailable');
   // The frozen one has just been given up.
   await world.clock.advance(4_700);
-  expect(world.status().conditions?.[0]?.message).not.toContain('a moment ago');
+  expect(world.status().conditions?.[0]?.message).not.toContain('just became unavailable');
   world.stopping.abort();
 });

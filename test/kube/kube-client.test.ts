@@ -80,7 +80,7 @@ test('reads a list page by page', async () => {
 test('takes an answer without a list for a failure, never for an empty list', async () => {
   const without = client.list(pods, { limit: 2 });
   (await server.next()).answer({ metadata: { resourceVersion: '9' } });
-  await expect(without).rejects.toMatchObject({ code: 'internal', message: expect.stringContaining('is no list') });
+  await expect(without).rejects.toMatchObject({ code: 'internal', message: expect.stringContaining('is not a list') });
   const empty = client.list(pods, { limit: 2 });
   (await server.next()).answer({ metadata: { resourceVersion: '9' }, items: null });
   expect(await empty).toEqual({ items: [], resourceVersion: '9' });
@@ -148,13 +148,13 @@ test('makes an answer that is no object of the API an error, without its body', 
 });
 
 test.each([
-  [429, 'throttled', 'too much to do'],
-  [500, 'internal', 'its log says why'],
-  [502, 'unavailable', 'load balancer before it'],
-  [503, 'unavailable', 'load balancer before it'],
+  [429, 'throttled', 'overloaded or shutting down'],
+  [500, 'internal', 'check the API server logs'],
+  [502, 'unavailable', 'load balancer cannot reach it'],
+  [503, 'unavailable', 'load balancer cannot reach it'],
   [504, 'timeout', 'overloaded'],
   [400, 'invalid', 'https://'],
-  [302, 'internal', 'is this an API server?'],
+  [302, 'internal', 'check that the address is an API server'],
 ])('says what a %i in plain text means, without quoting it', async (http, code, meaning) => {
   const read = client.get(pods, key);
   (await server.next()).plain(http, 'secret', { 'retry-after': '1' });

@@ -82,7 +82,7 @@ test('authenticates with what a plugin says', async () => {
 test('refuses credentials in the server’s URL, without showing them', async () => {
   const file = await write({ cluster: { server: 'https://admin:canary@10.0.0.1:6443' } });
   const refusal: unknown = await loadKubeConfig(file).catch((error: unknown) => error);
-  expect(String(refusal)).toMatch(/put them under users/);
+  expect(String(refusal)).toMatch(/move the credentials to the users section/);
   expect(String(refusal)).not.toContain('canary');
 });
 
@@ -111,6 +111,6 @@ test('refuses a proxy that it cannot use, without showing its password', async (
 test('says what is wrong with a file that it cannot use', async () => {
   const file = await write({});
   await writeFile(file, JSON.stringify({ clusters: [], users: [], contexts: [], 'current-context': 'x' }));
-  await expect(loadKubeConfig(file)).rejects.toThrow('context "x" names no cluster');
+  await expect(loadKubeConfig(file)).rejects.toThrow('context "x" has no cluster');
   await expect(loadKubeConfig(join(folder, 'missing'))).rejects.toThrow('missing');
 });

@@ -26,7 +26,7 @@ test('it does not make MembersInSync False', () => {
   const { conditions } = world.after(100).pass().status;
   expect(conditions?.find(({ type }) => type === 'MembersInSync')?.status).toBe('True');
   expect(conditions?.find(({ type }) => type === 'Reconciling')?.message).toBe(
-    'What the store kept of arc-4 is being cleaned up.',
+    'Cleaning up leftover records of arc-4.',
   );
 });
 

@@ -31,7 +31,7 @@ describe('a member whose id does not name its pod', () => {
     expect(rowOf(world, world.id('etcd-3'))).toMatchObject({ name: 'etcd-3', statefulSet: 'etcd', ordinal: 3 });
     expect(world.status.leader).toBe('etcd-0');
     expect(world.status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message).toBe(
-      '3 of 4 voters are live, 3 are needed; etcd-0 (657463642d30) leads. Not live: etcd-3 (657463642d33) has no pod.',
+      '3 of 4 voters are live (quorum: 3). etcd-0 (657463642d30) is the leader. Not live: etcd-3 (657463642d33) has no pod.',
     );
   });
 
@@ -83,7 +83,7 @@ describe('two members of one name', () => {
     expect(rowOf(world, world.id('etcd-3'))).toMatchObject({
       live: false,
       message:
-        `StatefulSet etcd wants this pod (ordinals 0 to 3). It has a pod that calls itself ${world.id('again')}. ` +
+        `Pod is desired by StatefulSet etcd (ordinals 0 to 3). The member has a pod that reports the ID ${world.id('again')}. ` +
         `Unless it runs elsewhere, this member is left over from a lost volume. Remove it with \`etcdctl member remove ${world.id('etcd-3')}\`.`,
     });
   });
@@ -142,7 +142,7 @@ test('an answer that is only passed on makes nobody a live voter', () => {
   const world = withGhost().answers('etcd-2', { forwarded: true }).settled();
   expect(world.verdictOn('etcd-3')).toBe('Blocked ViewsDisagree');
   world.notMember('etcd-3').pass();
-  expect(rowOf(world, world.id('etcd-2'))?.message).toContain('only passes on what the leader says');
+  expect(rowOf(world, world.id('etcd-2'))?.message).toContain('only forwards requests to the leader');
 });
 
 describe('two etcd members that claim to lead', () => {

@@ -19,7 +19,7 @@ test('a term that nobody knows is not shown', () => {
   expect(world.status).not.toHaveProperty('term');
   world.notMember('arc-4').after(500).pass();
   expect(world.status.removals).toMatchObject([
-    { result: 'Removed', evidence: expect.stringMatching(/that leader \S+ committed \(commit index 100\)/) },
+    { result: 'Removed', evidence: expect.stringMatching(/committed by leader \S+ \(commit index 100\)/) },
   ]);
 });
 
@@ -28,5 +28,5 @@ test('without terms nobody can say which of two leaders is the newer: nobody is 
   world.answers('arc-1', { ...unknown, role: 'Leader', leaderId: 'arc-1', leaderContact: 0 });
   expect(world.verdictOn('arc-4')).toBe('Blocked SplitBrain');
   const message = world.status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
-  expect(message).toMatch(/^More than one node leads: \S+ \S+ \(5 voters\), \S+ \S+ \(5 voters\)/);
+  expect(message).toMatch(/^More than one node is acting as leader: \S+ \S+ \(5 voters\), \S+ \S+ \(5 voters\)/);
 });

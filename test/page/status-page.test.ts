@@ -184,7 +184,7 @@ describe('the list', () => {
 
   test('says what to do when there is none yet', () => {
     expect(words(ask('/', {}, []).text)).toContain('No RaftClusters yet. The operator does nothing');
-    const early = ask('/', { unready: () => ['RaftClusters: the first complete state has not arrived yet'] }, []);
+    const early = ask('/', { unready: () => ['RaftClusters: waiting for the cache to sync'] }, []);
     expect(early.text).not.toContain('No RaftClusters yet');
   });
 });

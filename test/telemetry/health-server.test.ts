@@ -32,8 +32,8 @@ test('says why it is not ready, and lives nevertheless', async () => {
 });
 
 test('does not live when something hangs, and says what', async () => {
-  const answer = await serve([], ['1 passes have been under way for more than 600 s']);
-  expect(await answer('/livez')).toBe('503 1 passes have been under way for more than 600 s');
+  const answer = await serve([], ['1 reconciles have been running for more than 600s']);
+  expect(await answer('/livez')).toBe('503 1 reconciles have been running for more than 600s');
   expect(await answer('/readyz')).toBe('200 ok');
 });
 

@@ -81,5 +81,5 @@ export class DiskReader {
 
 function inWords({ code, message }: KubeError): string {
   if (code !== 'forbidden') return message;
-  return `the operator may not look: install config/rbac-disks, or set rbac.readVolumes in the chart (${message})`;
+  return `the operator lacks permission to read volumes: apply config/rbac-disks, or set rbac.readVolumes in the chart (${message})`;
 }

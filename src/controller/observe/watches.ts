@@ -67,7 +67,7 @@ export class Watches {
     return [this.clusters, this.sets, this.pods].flatMap(({ state }, index) => {
       const kind = ['RaftClusters', 'StatefulSets', 'Pods'][index] ?? '';
       if (state.trouble) return [describe(kind, state.trouble)];
-      return state.synced ? [] : [`${kind}: the first complete state has not arrived yet`];
+      return state.synced ? [] : [`${kind}: waiting for the cache to sync`];
     });
   }
 
@@ -104,7 +104,7 @@ export class Watches {
       },
       onTrouble: (trouble) => {
         if (trouble) log.warn({ resource: resource.plural, code: trouble.code }, describe(resource.plural, trouble));
-        else log.info({ resource: resource.plural }, `${resource.plural} are watched`);
+        else log.info({ resource: resource.plural }, `Watching ${resource.plural}`);
       },
     });
   }
@@ -113,8 +113,8 @@ export class Watches {
 /** What went wrong with a watch, and what a person does about it. */
 function describe(kind: string, { code, message }: KubeError): string {
   if (code === 'unknownKind' && kind.toLowerCase() === raftClusters.plural) {
-    return `${kind}: the CRD is not installed (kubectl apply -f crds/raftclusters.yaml); waiting for it`;
+    return `${kind}: waiting for the CRD to be installed (kubectl apply -f crds/raftclusters.yaml)`;
   }
-  if (code === 'forbidden') return `${kind}: permission is missing (config/rbac): ${message}`;
+  if (code === 'forbidden') return `${kind}: missing RBAC permission (config/rbac): ${message}`;
   return `${kind}: ${message}`;
 }

@@ -41,7 +41,7 @@ function removalsEnded(before: RaftClusterStatus, after: RaftClusterStatus): rea
     const action = removalAction;
     if (result === 'Removed')
       return { type: 'Normal', reason: result, action, note: `${member} was removed: ${evidence}.`, about };
-    const note = `${member} was not removed: ${evidence}. The store answered: ${answer}.`;
+    const note = `${member} was not removed: ${evidence}. Response from the store: ${answer}.`;
     return { type: 'Warning', reason: result, action, note, about };
   });
 }
@@ -70,14 +70,14 @@ function called(id: string, { members = [] }: RaftClusterStatus): string {
 function removalBegun({ removal: before }: RaftClusterStatus, status: RaftClusterStatus): readonly StatusEvent[] {
   const { removal: after } = status;
   if (!after || (before?.member === after.member && before.startedAt === after.startedAt)) return [];
-  const why = after.planned ? ', before its pod goes' : after.lostDisk ? ', for its disk is lost' : '';
-  const what = after.phase === 'Removing' ? 'The removal of' : 'The clean-up of what the store kept of';
+  const why = after.planned ? ' before its pod is deleted' : after.lostDisk ? ' because its volume is lost' : '';
+  const what = after.phase === 'Removing' ? 'Removing member' : 'Cleaning up leftover records of';
   return [
     {
       type: 'Normal',
       reason: after.phase === 'Removing' ? 'RemovingVoter' : 'CleaningUp',
       action: removalAction,
-      note: `${what} ${called(after.member, status)} begins${why} (attempt ${after.attempts}).`,
+      note: `${what} ${called(after.member, status)}${why} (attempt ${after.attempts}).`,
       about: { member: after.member, startedAt: after.startedAt },
     },
   ];
@@ -130,7 +130,7 @@ function entriesWithoutMember(before: RaftClusterStatus, after: RaftClusterStatu
       type: 'Normal',
       reason: 'Absent',
       action: 'Observe',
-      note: `${id} of spec.decommission is no member.`,
+      note: `${id} is listed in spec.decommission but is not a member.`,
       about: { member: id },
     }));
 }

@@ -179,6 +179,6 @@ function reportable(cluster: CachedCluster): ReportableCluster {
   if (!('invalid' in status)) return { ...cluster, status };
   throw new KubeError(
     'internal',
-    `RaftCluster ${cluster.namespace}/${cluster.name}: the status that was written cannot be understood: ${status.invalid}`,
+    `RaftCluster ${cluster.namespace}/${cluster.name}: cannot decode the status that was written: ${status.invalid}`,
   );
 }

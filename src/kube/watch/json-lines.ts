@@ -50,6 +50,6 @@ function parse(line: string): unknown {
     return JSON.parse(line);
   } catch {
     // The parser's message quotes the line, which may hold anything.
-    throw new KubeError('network', 'A line of a watch stream is no JSON');
+    throw new KubeError('network', 'A line of the watch stream is not valid JSON');
   }
 }

@@ -181,7 +181,7 @@ export class Reflector<T extends Identified> {
     this.#hear();
     this.#place();
     if (now !== undefined && isNewer(version, now))
-      throw new KubeError('gone', `${this.#what}: the server is at version ${now} again, after ${version}`);
+      throw new KubeError('gone', `${this.#what}: the API server went back to resourceVersion ${now} from ${version}`);
   }
 
   async #readPages(signal: AbortSignal): Promise<void> {
@@ -223,7 +223,7 @@ export class Reflector<T extends Identified> {
       watchdog.stop();
     }
     if (this.#replica.version === undefined && !signal.aborted)
-      throw new KubeError('invalid', `${this.#what}: the server does not complete the initial state`);
+      throw new KubeError('invalid', `${this.#what}: the API server did not finish sending the initial state`);
   }
 
   /** Milliseconds that a stream may be silent. */
@@ -270,6 +270,6 @@ export class Reflector<T extends Identified> {
   }
 
   #fault(error: unknown): void {
-    this.#options.log.error({ resource: this.#options.resource.plural, error }, 'A listener of a watch failed');
+    this.#options.log.error({ resource: this.#options.resource.plural, error }, 'A watch event handler failed');
   }
 }

@@ -10,7 +10,10 @@ import { lastKnownVoters } from '../views/last-known.ts';
 
 /** Of credentials that are of no use: when corrected ones are noticed, and how at once. */
 export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
-  return `The Secrets are read again within ${longestLockout(settings) / 1000} s; at once after: ${requestCommand(cluster, settings.namespace)}`;
+  return (
+    `The operator re-reads the Secrets within ${longestLockout(settings) / 1000}s. To re-read them now, run: ` +
+    `${requestCommand(cluster, settings.namespace)}`
+  );
 }
 
 /**
@@ -25,20 +28,20 @@ export function quorumLostAdvice(facts: Facts, settings: Settings, judgement: Ju
     isShown ? !judgement.views.some(({ view }) => view.memberId === id) : gone.has(id);
   const needed = quorum - voters.filter((id) => !isMissing(id)).length;
   const unwanted = [...gone].flatMap((id) => stepFor(placeOfMember(id), facts) ?? []);
-  const must = `${needed} of them must come back`;
+  const must = `At least ${needed} of them must come back`;
   if (unwanted.length < needed) {
     const wanted = voters
       .filter((id) => isMissing(id) && isWanted(placeOfMember(id), facts))
       .map((id) => labelIn(configuration, id))
       .toSorted();
-    return wanted.length > 0 ? `${must}: look at the pods of ${wanted.join(', ')}.` : `${must}.`;
+    return wanted.length > 0 ? `${must}. Check the pods of ${wanted.join(', ')}.` : `${must}.`;
   }
   const sizes = Map.groupBy(unwanted, ({ set }) => set);
   const commands = [...sizes].map(([set, steps]) => {
     const replicas = Math.max(...steps.map((step) => step.replicas));
     return `kubectl scale statefulset/${set} -n ${settings.namespace} --replicas=${replicas}`;
   });
-  return `${must}. This brings back their pods: ${commands.join('; ')}`;
+  return `${must}. To restore their pods, run: ${commands.join('; ')}`;
 }
 
 /** How large its set must be for the pod to return; `undefined`: no size would do, or it is wanted already. */

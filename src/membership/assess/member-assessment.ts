@@ -40,14 +40,14 @@ export function assessMember(member: Member, context: Context, chosen: Target | 
 
 /** What becomes of a member that is to go, and until when it waits. */
 export function outlookOf({ refusal: { message }, removableAt }: Assessment): string {
-  return removableAt === undefined ? message : `${message} It goes on at ${removableAt}.`;
+  return removableAt === undefined ? message : `${message} Next check at ${removableAt}.`;
 }
 
 /** A member that stays because its pod is wanted, though that may never help. */
 const lostDisk: Reason = 'MayHaveLostDisk';
 
 /** Not refused at all. */
-const next = refuse('Removing', 'RemovingVoter', 'Everything that a removal needs holds; it is next.');
+const next = refuse('Removing', 'RemovingVoter', 'All safety checks passed. This member is removed next.');
 
 /** While T's removal is in flight its verdict is `Removing`, whatever the clauses say. */
 function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
@@ -56,12 +56,12 @@ function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
   const { startedAt, planned = false, lostDisk: isWanted = false } = life.record;
   const found = pod === undefined || planned || isWanted ? undefined : facts.pods.get(pod);
   if (found !== undefined && found !== 'absent') {
-    const message = `A removal was sent at ${startedAt} and pod ${pod} is back: the removal may still take effect.`;
+    const message = `Pod ${pod} is back, but the removal request sent at ${startedAt} may still take effect.`;
     return refuse('Removing', 'RemovalUnconfirmed', message);
   }
   if (!life.overdue)
-    return refuse('Removing', 'RemovingVoter', `Its removal was begun at ${startedAt} and is being verified.`);
-  const message = `A removal was sent at ${startedAt}; whether it took effect cannot be proven yet: ${unproven(id, context)}`;
+    return refuse('Removing', 'RemovingVoter', `Removal started at ${startedAt} and is being verified.`);
+  const message = `The removal request sent at ${startedAt} cannot be verified yet: ${unproven(id, context)}`;
   return refuse('Removing', 'RemovalUnconfirmed', message);
 }
 
@@ -79,6 +79,9 @@ function withPending(refusal: Refusal, { id }: Target, context: Context): Refusa
 function unproven(id: string, { state, judgement }: Context): string {
   if (state.problem) return state.problem.message;
   if (state.disagreement) return state.disagreement.message;
-  if (judgement.configuration.some((member) => member.id === id)) return 'the leader is to be asked once more.';
-  return `the leader ${speakerOf(state.leader.view)} is behind the one that was asked, so it leads another cluster.`;
+  if (judgement.configuration.some((member) => member.id === id)) return 'the leader must be queried again.';
+  return (
+    `the leader ${speakerOf(state.leader.view)} is behind the one that received the request, so it belongs to a ` +
+    'different cluster.'
+  );
 }

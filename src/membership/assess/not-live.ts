@@ -36,7 +36,7 @@ export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'set
   const { pod, place } = memberTarget(member, facts, settings);
   // Only pods of the spec's sets are asked.
   if (pod === undefined || !settings.targets.some(({ set }) => set === place?.set))
-    return 'has no pod that could be asked';
+    return 'has no pod that the operator can query';
   const known = facts.pods.get(pod);
   if (known === 'absent') return 'has no pod';
   const result = judgement.newest.get(pod)?.result;
@@ -45,20 +45,20 @@ export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'set
     case undefined:
       return known?.ip === null ? 'has a pod that has not started' : failures.timeout;
     case 'view':
-      return `has a pod that calls itself ${result.view.memberId}`;
+      return `has a pod that reports the ID ${result.view.memberId}`;
     case 'notClustered':
-      return 'says that it takes part in no cluster';
+      return 'reports that it is not clustered';
     case 'failed':
       return failures[result.failure];
   }
 }
 
 const failures: Readonly<Record<ReadFailure, string>> = {
-  unreachable: 'cannot be reached',
-  timeout: 'does not answer',
-  tls: 'has a certificate that is not trusted',
-  unauthorized: 'does not accept the credentials',
-  forbidden: 'does not let the credentials look',
-  unsupported: 'has no such admin API',
-  invalid: 'answers what cannot be understood',
+  unreachable: 'is unreachable',
+  timeout: 'does not respond',
+  tls: 'fails the TLS handshake',
+  unauthorized: 'rejects the credentials',
+  forbidden: 'denies read access to the credentials',
+  unsupported: 'does not serve the admin API',
+  invalid: 'returns an invalid response',
 };

@@ -17,7 +17,7 @@ interface Scene {
 export function diskGone({ formerDisk, pod }: Target, { facts }: Pick<Scene, 'facts'>): Refusal | undefined {
   const left = formerDisk?.volumes.find(({ uid }) => !facts.disks?.gone.has(uid));
   if (left === undefined) return undefined;
-  return kept(pod, `PersistentVolume ${left.name}, which holds its data, is not known to be gone`);
+  return kept(pod, `PersistentVolume ${left.name}, which holds its data, may still exist`);
 }
 
 /**
@@ -28,16 +28,16 @@ export function diskNew(target: Target, { facts, memory }: Scene): Refusal | und
   const { formerDisk, pod, absenceKey } = target;
   if (!formerDisk) return undefined;
   const disk = diskOf(target, facts);
-  if (typeof disk === 'string') return kept(pod, `whether its disk is empty is not known: ${disk}`);
+  if (typeof disk === 'string') return kept(pod, `its new volume cannot be verified to be empty: ${disk}`);
   const former = new Set(formerDisk.volumes.map(({ storage }) => storage));
   const same = disk.volumes.find(({ storage }) => former.has(storage));
-  if (same) return kept(pod, `PersistentVolume ${same.name} is the storage on which it was last seen alive`);
+  if (same) return kept(pod, `PersistentVolume ${same.name} uses the storage on which the member was last seen live`);
   if (disk.doubt === undefined || memory.absenceTimers.has(absenceKey)) return undefined;
-  return kept(pod, `its new disk may hold data: ${disk.doubt}`);
+  return kept(pod, `its new volume may contain data: ${disk.doubt}`);
 }
 
 function kept(pod: string | undefined, why: string): Refusal {
-  return refuse('Keep', 'InRange', `Pod ${pod} is wanted, and ${why}.`);
+  return refuse('Keep', 'InRange', `Pod ${pod} is desired, and ${why}.`);
 }
 
 /** What the pod, as it is now, has for a disk, or why nobody knows. */
@@ -45,7 +45,7 @@ function diskOf({ pod: name }: Target, { pods, disks }: Facts): PodDisk | string
   const pod = pods.get(String(name));
   const disk = disks?.pods.get(String(name));
   if (disk && 'unknown' in disk) return disk.unknown;
-  return disk && typeof pod === 'object' && disk.podUid === pod.uid ? disk : 'it has not been looked at yet';
+  return disk && typeof pod === 'object' && disk.podUid === pod.uid ? disk : 'the volume has not been read yet';
 }
 
 /** Whether its pod is wanted, and the disk that held its data is proven to be lost. */

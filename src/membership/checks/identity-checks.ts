@@ -26,20 +26,25 @@ function meantByName({ id, name }: Target, { settings, judgement: { configuratio
   const others = configuration.filter((member) => member.name === name && member.id !== id);
   if (others.length === 0 || settings.decommission.includes(id)) return undefined;
   const ids = [id, ...others.map((other) => other.id)].toSorted().join(' and ');
-  const message = `${name} is the name of ${ids}: write the id of the one that is gone into spec.decommission.`;
+  const message = `Members ${ids} are both named ${name}. Add the ID of the dead one to spec.decommission.`;
   return refuse('Blocked', 'IdentityAmbiguous', message);
 }
 
 function unmanaged(target: Target): Refusal {
-  const cure = 'name its set in spec.members, or the id in spec.decommission if it is gone for good';
-  return refuse('Unmanaged', 'Unmanaged', `${labelOf(target)} belongs to no StatefulSet of the spec: ${cure}.`);
+  const cure = 'Add its StatefulSet to spec.members, or its ID to spec.decommission if it is permanently gone';
+  return refuse(
+    'Unmanaged',
+    'Unmanaged',
+    `Member ${labelOf(target)} does not belong to any StatefulSet in spec.members. ${cure}.`,
+  );
 }
 
 /** An entry that was honoured is no intent any more. */
 export const decommissionSpent = refuse(
   'Blocked',
   'DecommissionSpent',
-  'spec.decommission named it once and was honoured; take the entry out, and put it back only if it is gone again.',
+  'The spec.decommission entry for this member was already applied. Remove the entry, and add it again only if ' +
+    'the member is gone again.',
 );
 
 /** Not even a person's word helps: it would not say which of the pods has to be unwanted and gone. */
@@ -48,14 +53,14 @@ function ambiguous(target: Target, places: readonly Place[]): Refusal {
   return refuse(
     'Blocked',
     'IdentityAmbiguous',
-    `${labelOf(target)} may be ${pods}: make the memberId templates differ.`,
+    `Member ${labelOf(target)} matches pods ${pods}. Make the spec.members[].memberId templates unique.`,
   );
 }
 
 function contradicted(target: Target, { set, ordinal }: Place, settings: Settings): Refusal | undefined {
   const named = podInAddress(target, settings);
   if (named === undefined || named === podName(set, ordinal)) return undefined;
-  const message = `${labelOf(target)} has the address ${target.address}, which is that of pod ${named}.`;
+  const message = `Member ${labelOf(target)} has the address ${target.address}, which belongs to pod ${named}.`;
   return refuse('Blocked', 'IdentityAmbiguous', message);
 }
 
@@ -69,15 +74,20 @@ function misread(place: Place, { settings, judgement, trust }: Context): Refusal
   }
   if (trust.get(place.set)?.confirmedMemberId === template) return undefined;
   const example = memberIdOf(template, place, settings.namespace);
-  const message = `No pod of ${place.set} has yet answered with an id like ${example}; if none ever will, use spec.decommission.`;
+  const message = `No pod of StatefulSet ${place.set} has reported an ID like ${example} yet. If none will, use spec.decommission.`;
   return refuse('Blocked', 'IdentityMismatch', message);
 }
 
 /** What is wrong, and the cure: no template gives an id that ends in the number of a process. */
 export function misnaming(pod: string, name: string, template: string): string {
-  const said = `Pod ${pod} calls itself ${name}; spec.members[].memberId "${template}" does not give that: correct it.`;
+  const said =
+    `Pod ${pod} reports the ID ${name}, which does not match spec.members[].memberId "${template}". Correct the ` +
+    'template.';
   if (!name.startsWith(`${pod}-`) || !/^\d+$/.test(name.slice(pod.length + 1))) return said;
-  return `${said} If the number at the end changes with every start, no template can: set the store’s node id to the pod’s name (metadata.name, by the downward API).`;
+  return (
+    `${said} If the trailing number changes on every start, no template can match: set the node ID of the store to ` +
+    'the pod name (metadata.name, through the downward API).'
+  );
 }
 
 /**
@@ -98,7 +108,10 @@ export function conflictIn({ cluster, rivals }: Facts, { targets }: Settings): s
     .toSorted((a, b) => (isOlder(a, b) ? -1 : 1));
   if (!oldest) return undefined;
   const shared = targets.filter(({ set }) => oldest.sets.includes(set)).map(({ set }) => set);
-  return `StatefulSet ${shared.join(', ')} belongs to the older RaftCluster ${oldest.name}: delete one of the two, or take the set out of one.`;
+  return (
+    `StatefulSet ${shared.join(', ')} is already managed by the older RaftCluster ${oldest.name}. Delete one of ` +
+    'the two RaftClusters, or remove the StatefulSet from one.'
+  );
 }
 
 interface Named {

@@ -21,17 +21,17 @@ export function outOfRange(
   if (set === undefined) return refuse('Waiting', 'SetNotObserved', `StatefulSet ${place.set} has not been read yet.`);
   if (set === 'absent') {
     if (intent === 'open') return undefined;
-    const cure = `create it, or name ${id} in spec.decommission if it is gone for good`;
-    return refuse('Blocked', 'TargetMissing', `StatefulSet ${place.set} does not exist: ${cure}.`);
+    const cure = `Create it, or add ${id} to spec.decommission if the member is permanently gone`;
+    return refuse('Blocked', 'TargetMissing', `StatefulSet ${place.set} does not exist. ${cure}.`);
   }
   if (inRange(set, place.ordinal) && !formerDisk) {
-    const refused = intent === 'open' ? '; spec.decommission does not apply to a pod that is wanted' : '';
-    return refuse('Keep', 'InRange', `StatefulSet ${place.set} wants this pod (${rangeOf(set)})${refused}.`);
+    const refused = intent === 'open' ? '. Its spec.decommission entry does not apply to a desired pod' : '';
+    return refuse('Keep', 'InRange', `Pod is desired by StatefulSet ${place.set} (${rangeOf(set)})${refused}.`);
   }
   if (set.deleting) return refuse('Blocked', 'TargetMissing', `StatefulSet ${place.set} is being deleted.`);
   const isOutside = !settings.targets.some((known) => known.set === place.set);
   if ((intent === 'open' && isOutside) || trust.get(place.set)?.uid === set.uid) return undefined;
-  const message = `StatefulSet ${place.set} was re-created; it is trusted once all its pods (${set.replicas}) are live members.`;
+  const message = `StatefulSet ${place.set} was recreated. Waiting for all its pods (${set.replicas}) to become live members.`;
   return refuse('Blocked', 'TargetReplaced', message);
 }
 
@@ -46,10 +46,13 @@ export function unprotected({ place, intent, formerDisk }: Target, { settings }:
   if (!target?.protectedOrdinals.has(place.ordinal)) return undefined;
   if (intent === 'honoured') return decommissionSpent;
   if (formerDisk) {
-    const cure = 'if its pod joins the others when it starts anew, set protectedOrdinals to [] in spec.members';
-    return refuse('Blocked', 'Protected', `Its disk is lost, but ordinal ${place.ordinal} is protected: ${cure}.`);
+    const cure =
+      'If the pod joins the existing cluster when it starts empty, set spec.members[].protectedOrdinals to []';
+    return refuse('Blocked', 'Protected', `The volume is lost, but ordinal ${place.ordinal} is protected. ${cure}.`);
   }
-  const message = `Ordinal ${place.ordinal} of ${place.set} is protected; use spec.decommission if it is gone for good.`;
+  const message =
+    `Ordinal ${place.ordinal} of StatefulSet ${place.set} is protected. If the member is permanently gone, add it ` +
+    'to spec.decommission.';
   return refuse('Blocked', 'Protected', message);
 }
 
@@ -60,7 +63,7 @@ export function observed({ place }: Target, { facts }: Pick<Context, 'facts'>): 
   return refuse(
     'Waiting',
     'SetNotObserved',
-    `The StatefulSet controller has not seen the newest spec of ${set.name} yet.`,
+    `Waiting for the StatefulSet controller to observe the latest spec of ${set.name}.`,
   );
 }
 
@@ -75,12 +78,12 @@ export function podGone(
   if (pod === undefined) return undefined;
   const found = facts.pods.get(pod);
   if (found === 'absent') return undefined;
-  if (found === undefined) return refuse('Waiting', 'PodPresent', `Whether pod ${pod} exists is not known yet.`);
+  if (found === undefined) return refuse('Waiting', 'PodPresent', `Pod ${pod} has not been read yet.`);
   if (intent === 'open' && answersAsAnother(id, pod, judgement)) return undefined;
   if (formerDisk && !found.terminating) return undefined;
   return found.terminating
-    ? refuse('Waiting', 'PodTerminating', `Pod ${pod} is being deleted but still exists.`)
-    : refuse('Waiting', 'PodPresent', `Pod ${pod} exists.`);
+    ? refuse('Waiting', 'PodTerminating', `Waiting for pod ${pod} to finish terminating.`)
+    : refuse('Waiting', 'PodPresent', `Pod ${pod} still exists.`);
 }
 
 function answersAsAnother(id: string, pod: string, { newest }: Context['judgement']): boolean {
@@ -101,14 +104,14 @@ const takenDelay = 5000;
 export function settled(target: Target, context: Context): Refusal | undefined {
   const { memory, settings, judgement, now } = context;
   const absenceTimer = memory.absenceTimers.get(target.absenceKey);
-  if (!absenceTimer) return refuse('Waiting', 'Settling', 'Its absence has not been seen yet.');
+  if (!absenceTimer) return refuse('Waiting', 'Settling', 'The absence timer has not started yet.');
   const delay = isTaken(target, context) ? Math.min(settings.delay, takenDelay) : settings.delay;
   const until = absenceTimer.since + delay;
   if (now.monotonic >= until) return undefined;
   const isAwaited = judgement.configuration.some(({ id, neverRan }) => id === target.id && neverRan === true);
   const message = isAwaited
-    ? `Its pod has yet to come; it keeps its place for ${delay / 1000} s.`
-    : `${target.formerDisk ? 'Its disk is lost' : 'It is gone'}; it settles for ${delay / 1000} s before it counts as gone for good.`;
+    ? `The pod has not been created yet. Keeping its member for ${delay / 1000}s.`
+    : `${target.formerDisk ? 'Volume was lost' : 'Pod was deleted'}. Waiting ${delay / 1000}s (spec.removal.delay) before removing its member.`;
   return refuse('Waiting', 'Settling', message, until);
 }
 

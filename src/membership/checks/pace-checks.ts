@@ -10,7 +10,7 @@ export function backoff({ id }: Target, { memory, now }: Context): Refusal | und
   const failure = memory.failures.get(id);
   if (!failure || now.monotonic >= failure.backoffUntil) return undefined;
   const times = failure.count === 1 ? 'once' : `${failure.count} times`;
-  const message = `A removal was sent ${times} and proven not to have happened; it is tried again later.`;
+  const message = `The removal was attempted ${times} and did not take effect. Retrying after a backoff.`;
   return refuse('Waiting', 'RemovalUnconfirmed', message, failure.backoffUntil);
 }
 
@@ -27,8 +27,10 @@ export function budget({ kind }: Target, { facts, settings, now }: Context): Ref
   const last = recent.toSorted((a, b) => b - a)[settings.maxPerHour - 1];
   if (last === undefined) return undefined;
   const frees = last + hour;
-  const whose = kind === 'voter' ? 'removals of voters' : 'removals';
-  const spent = `${recent.length} ${whose} were sent in the last hour; spec.removal.maxPerHour is ${settings.maxPerHour}.`;
+  const whose = kind === 'voter' ? 'voter removals' : 'removals';
+  const spent =
+    `Hourly limit reached: ${recent.length} ${whose} in the last hour (spec.removal.maxPerHour is ` +
+    `${settings.maxPerHour}).`;
   return refuse('Waiting', 'BudgetSpent', spent, now.monotonic + frees - now.wall);
 }
 
@@ -41,25 +43,30 @@ export function quietness(context: Context): Refusal | undefined {
   const { inFlight, life, pendingRemovals, judgement, memory, now } = context;
   const { quietUntil, admission } = memory;
   if (life.kind === 'inFlight' && isProven(life))
-    return refuse('Waiting', 'Queued', 'The removal before it is proven, but has no answer yet.', life.until);
-  if (inFlight) return refuse('Waiting', 'Queued', 'Another removal of this cluster is in flight.');
+    return refuse(
+      'Waiting',
+      'Queued',
+      'The previous removal is verified, but its request is still waiting for a response.',
+      life.until,
+    );
+  if (inFlight) return refuse('Waiting', 'Queued', 'Waiting for another removal to finish.');
   const pending = pendingRemovals.find(({ member }) => judgement.live.has(member));
   if (pending) {
     const member = labelIn(judgement.configuration, pending.member);
     return refuse('Waiting', 'Queued', `An earlier request to remove live member ${member} may still take effect.`);
   }
   if (admission?.isOver === false)
-    return refuse('Waiting', 'Queued', 'A new member is given its place, or its vote.', admission.until);
+    return refuse('Waiting', 'Queued', 'Waiting for a learner to be added or promoted.', admission.until);
   if (now.monotonic >= quietUntil) return undefined;
   return refuse(
     'Waiting',
     'Queued',
-    'A removal that was begun before this operator came may still take effect.',
+    'Waiting for a removal request from the previous operator process to expire.',
     quietUntil,
   );
 }
 
 export function intent(_: Target, { settings }: Context): Refusal | undefined {
   if (settings.automatic) return undefined;
-  return refuse('Blocked', 'ObserveOnly', 'It would be removed now; spec.removal.mode is Observe.');
+  return refuse('Blocked', 'ObserveOnly', 'The member is ready for removal, but spec.removal.mode is Observe.');
 }

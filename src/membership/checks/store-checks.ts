@@ -13,7 +13,7 @@ export function silent(target: Target, { facts, state, judgement, memory, traits
   const { id, pod, absenceKey, formerDisk } = target;
   const label = labelOf(target);
   const self = facts.readings.find(({ result }) => result.kind === 'view' && result.view.memberId === id);
-  if (self) return refuse('Blocked', 'StillAlive', `Pod ${self.pod} answers as ${label}.`);
+  if (self) return refuse('Blocked', 'StillAlive', `Pod ${self.pod} still responds as member ${label}.`);
   const { leader } = state;
   if (!leader) return undefined; // Nobody to say so; clause `leader` tells why.
   const absentSince = memory.absenceTimers.get(absenceKey)?.since ?? Infinity;
@@ -22,31 +22,33 @@ export function silent(target: Target, { facts, state, judgement, memory, traits
     case 'notSeen':
       return undefined;
     case 'seen': {
-      const message = `The leader ${speakerOf(leader.view)} still hears from ${label}: its process runs somewhere.`;
+      const message =
+        `The leader ${speakerOf(leader.view)} still receives heartbeats from ${label}, so its process is still ` +
+        'running. Find and stop it.';
       return refuse('Blocked', 'StillAlive', message, sign.askAgainAt);
     }
     case 'notYetKnown':
       return refuse(
         'Waiting',
         'Settling',
-        `It is gone; whether the store still hears from ${label} is not known yet.`,
+        `Pod was deleted. Checking whether the store still receives heartbeats from ${label}.`,
         sign.at,
       );
     case 'unsupported': {
       if (isConfusable(target, judgement)) {
-        const cure = `write ${id} into spec.decommission if it is gone for good`;
+        const cure = `If this one is permanently gone, add ${id} to spec.decommission`;
         return refuse(
           'Blocked',
           'StillAlive',
-          `Another member has the name of ${label}, so nobody knows which is dead: ${cure}.`,
+          `Another member has the same name as ${label}, so the operator cannot tell which one is dead. ${cure}.`,
         );
       }
       if (pod !== undefined && facts.pods.get(pod) === 'absent') return undefined;
       if (formerDisk) {
-        const message = `The leader ${speakerOf(leader.view)} does not tell whether it hears from ${label}.`;
+        const message = `The leader ${speakerOf(leader.view)} does not report whether it receives heartbeats from ${label}.`;
         return refuse('Blocked', 'StillAlive', message);
       }
-      const message = `Neither its pod's name nor a sign of life of ${label} is known, so it cannot be called dead.`;
+      const message = `Cannot verify that ${label} is dead: its pod is unknown and the store reports no heartbeat information.`;
       return refuse('Blocked', 'StillAlive', message);
     }
   }
@@ -60,7 +62,8 @@ function isConfusable({ id, name, intent }: Target, { configuration }: Context['
 /** Why the store would refuse any removal, and what a person does about it. */
 export const mayNotRemove = {
   forbidden: ({ removalRight }: StoreTraits) =>
-    `The credentials are valid, but not allowed to remove members: give them ${removalRight}, or name others.`,
+    `The credentials are valid but not allowed to remove members. Grant them ${removalRight}, or use other ` +
+    'credentials.',
   unsupported: ({
     lacksRemoval = 'This version of the store has no endpoint to remove members: upgrade the store.',
   }: StoreTraits) => lacksRemoval,
@@ -71,7 +74,7 @@ export function led(_: Target, { state, facts, traits }: Context): Refusal | und
   const { leader, problem } = state;
   if (problem) return refuse('Blocked', problem.reason, problem.message);
   if (leader && isTerminating(facts, leader.pod)) {
-    const message = `The leader ${speakerOf(leader.view)} is being stopped; its successor is awaited.`;
+    const message = `The leader ${speakerOf(leader.view)} is terminating. Waiting for a new leader.`;
     return refuse('Blocked', 'ViewsDisagree', message);
   }
   if (facts.mayRemove === 'forbidden') {
@@ -92,7 +95,9 @@ export function quorumKept(target: Target, { judgement }: Context): Refusal | un
   const { id } = target;
   const others = [...judgement.lasting].filter((live) => live !== id).length;
   if (others >= judgement.quorum) return undefined;
-  const message = `Without ${labelOf(target)}, ${others} live voters that stay are left; ${judgement.quorum} are needed.`;
+  const message =
+    `Removing ${labelOf(target)} would leave ${others} live voters that are not being scaled away (quorum: ` +
+    `${judgement.quorum}).`;
   return refuse('Blocked', 'QuorumGuard', message);
 }
 
@@ -103,12 +108,16 @@ export function quorumKept(target: Target, { judgement }: Context): Refusal | un
 export function notSelf(target: Target, { judgement: { leader: asked } }: Context): Refusal | undefined {
   const { id, pod } = target;
   if (asked?.view.memberId !== id && (pod === undefined || asked?.pod !== pod)) return undefined;
-  return refuse('Blocked', 'TargetIsLeader', `${labelOf(target)} is the leader, or names the pod that would be asked.`);
+  return refuse(
+    'Blocked',
+    'TargetIsLeader',
+    `Member ${labelOf(target)} is the current leader, or maps to the pod that would receive the removal request.`,
+  );
 }
 
 export function minVoters(target: Target, { judgement: { voters }, settings }: Context): Refusal | undefined {
   const left = voters.length - 1;
   if (target.kind !== 'voter' || left >= settings.minVoters) return undefined;
-  const message = `Without ${labelOf(target)}, ${left} voters are left; spec.removal.minVoters is ${settings.minVoters}.`;
+  const message = `Removing ${labelOf(target)} would reduce the voters to ${left}, below spec.removal.minVoters (${settings.minVoters}).`;
   return refuse('Blocked', 'MinVoters', message);
 }

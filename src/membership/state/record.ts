@@ -79,13 +79,7 @@ function proofOfRemoval(scene: Scene, { record, flight }: InFlight): Finished | 
   if (!leader || !committed || isBehind(committed, record, scene)) return undefined;
   if (configuration.some(({ id }) => id === record.member)) return undefined;
   const witnesses = `${liveVoters.length} of ${voters.length} voters`;
-  return finish(
-    scene,
-    record,
-    flight,
-    'Removed',
-    `absent from ${whereIn(committed)}, and from the views of ${witnesses}`,
-  );
+  return finish(scene, record, flight, 'Removed', `absent from ${whereIn(committed)}, and confirmed by ${witnesses}`);
 }
 
 function proofOfFailure(scene: Scene, { record, flight, until }: InFlight): Finished | undefined {
@@ -127,7 +121,7 @@ function answerOf({ answer }: Flight): string {
 
 function whereIn({ leader, term, commitIndex }: CommitProof): string {
   const when = term > 0n ? ` in term ${term}` : '';
-  return `the configuration that leader ${leader} committed${when} (commit index ${commitIndex})`;
+  return `the configuration committed by leader ${leader}${when} (commit index ${commitIndex})`;
 }
 
 /**

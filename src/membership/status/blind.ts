@@ -12,7 +12,7 @@ export function blindStatus(invalid: string, scene: Pick<Context, 'facts' | 'now
   const { facts, now } = scene;
   const { status, generation } = facts.cluster;
   const { leader: _leader, liveVoters: _live, faultTolerance: _tolerance, ...known } = status;
-  const finding = { reason: 'InvalidSpec', message: `The spec is not valid: ${invalid}` } as const;
+  const finding = { reason: 'InvalidSpec', message: `Invalid spec: ${invalid}` } as const;
   const unknown = { status: 'Unknown', ...finding } as const;
   const members = status.members?.map((row) => ({
     ...row,

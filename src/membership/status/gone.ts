@@ -21,7 +21,7 @@ export function withoutGone(facts: Facts, doubted: ReadonlySet<string>, now: Mom
   // Without a leader nobody is said to follow one, and the next pass is a matter of a second.
   if (went.length === 0 || leader === undefined) return status;
   const who = went.map(labelOf).join(', ');
-  const asking = `${who} went a moment ago; who is live now is being asked.`;
+  const asking = `${who} just became unavailable. Rechecking members.`;
   const live = members.filter((member) => member.suffrage === 'Voter' && member.live && !went.includes(member)).length;
   const isTight = live <= quorum && went.some(({ suffrage }) => suffrage === 'Voter');
   if (isTight || went.some(({ id, name }) => leader === id || leader === name)) {
@@ -32,7 +32,7 @@ export function withoutGone(facts: Facts, doubted: ReadonlySet<string>, now: Mom
       now,
     });
   }
-  const message = `${live} of ${voters} voters are live, ${quorum} are needed; ${leader} leads. ${asking}`;
+  const message = `${live} of ${voters} voters are live (quorum: ${quorum}). ${leader} is the leader. ${asking}`;
   const counts = { liveVoters: live, faultTolerance: faultTolerance(voters, live) };
   const isReady = status.conditions?.some(({ type, reason }) => type === 'Ready' && reason === 'Healthy') === true;
   const types: readonly ConditionType[] = isReady ? ['Ready', 'QuorumHealthy'] : ['QuorumHealthy'];

@@ -13,7 +13,7 @@ import { minSafeReplicas } from '../assess/min-safe-replicas/scale-down.ts';
 const finding = {
   status: 'False',
   reason: 'NoMargin',
-  message: 'Pods have changed; who is live is being asked.',
+  message: 'Pods have changed. Rechecking members.',
 } as const;
 
 /**

@@ -34,5 +34,5 @@ function messageOf(assessment: Assessment, context: Context): string {
   // Who settles says so the same way each time: `removableAt` stands beside it, and events count the repeats.
   const message = reason === 'Settling' ? refusal.message : outlookOf(assessment);
   const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, context) : undefined;
-  return [message, why && `It ${why}.`, memberAdvice(assessment, context)].filter(Boolean).join(' ');
+  return [message, why && `The member ${why}.`, memberAdvice(assessment, context)].filter(Boolean).join(' ');
 }

@@ -7,7 +7,7 @@ import type { Context } from '../state/context.ts';
 const finding = {
   status: 'True',
   reason: 'Suspended',
-  message: 'spec.suspend is true: nothing is asked, nothing is sent.',
+  message: 'Reconciliation is suspended (spec.suspend is true). The operator neither polls nor changes the store.',
 } as const;
 
 /**

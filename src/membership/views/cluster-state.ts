@@ -97,7 +97,7 @@ function splitBrain(
 ): Problem | undefined {
   const names = [...new Set([...views, ...strangers].map(({ view }) => view.clusterName))].toSorted();
   if (names.length > 1) {
-    return problem('SplitBrain', `Nodes of different clusters answer: ${names.join(', ')}. ${stopTheWrong}`);
+    return problem('SplitBrain', `The nodes belong to different clusters: ${names.join(', ')}. ${stopTheWrong}`);
   }
   if (claims.claimants.length < 2) return undefined;
   const who = claims.claimants
@@ -111,11 +111,14 @@ function splitBrain(
     return claim.view.term === highest || (since !== undefined && claim.askedAt >= since + lesserClaimGrace);
   });
   return stubborn
-    ? problem('SplitBrain', `More than one node leads: ${who}. ${stopTheWrong}`)
-    : problem('ViewsDisagree', `More than one node claims to lead: ${who}; an old leader soon gives up.`);
+    ? problem('SplitBrain', `More than one node is acting as leader: ${who}. ${stopTheWrong}`)
+    : problem(
+        'ViewsDisagree',
+        `More than one node claims leadership: ${who}. A stale leader normally steps down within seconds.`,
+      );
 }
 
-const stopTheWrong = 'Stop the pods of the wrong cluster; nothing is removed meanwhile.';
+const stopTheWrong = 'Stop the pods of the wrong cluster. No member is removed until then.';
 
 /** A first pod that bootstrapped itself is known by its one voter. */
 function describeClaim(view: View): string {
@@ -128,14 +131,15 @@ function describeClaim(view: View): string {
 function unusableClaim(claim: CountedView, { strangers, former }: Judgement): Problem {
   const { pod, view } = claim;
   if (strangers.includes(claim)) {
-    const why = 'which is not the id that spec.members[].memberId gives it: correct the template';
-    return problem('IdentityMismatch', `The pod ${pod} leads, but calls itself ${view.name}, ${why}.`);
+    const why = 'which does not match spec.members[].memberId. Correct the template';
+    return problem('IdentityMismatch', `Pod ${pod} is the leader, but reports the ID ${view.name}, ${why}.`);
   }
   return former.includes(claim)
-    ? problem('ViewsDisagree', `The pod ${pod} led and has been replaced since.`)
+    ? problem('ViewsDisagree', `Pod ${pod} was the leader, but has since been replaced.`)
     : problem(
         'ViewsDisagree',
-        `${speakerOf(view)} claims to lead, but names another leader or is not in its own configuration.`,
+        `${speakerOf(view)} claims to be the leader, but reports another leader or is missing from its own ` +
+          'configuration.',
       );
 }
 
@@ -145,9 +149,11 @@ function notFollowed(facts: Facts, settings: Settings, judgement: Judgement, lea
   if (slow) return slow;
   const { voters, liveVoters, quorum, dissents, configuration } = judgement;
   const dissenting = voters.filter((id) => dissents.get(id) !== undefined).map((id) => labelIn(configuration, id));
-  const counts = `${speakerOf(leader.view)} claims to lead, but only ${liveVoters.length} of ${voters.length} voters are seen to follow it (quorum ${quorum})`;
+  const counts =
+    `${speakerOf(leader.view)} claims to be the leader, but only ${liveVoters.length} of ${voters.length} voters ` +
+    `are known to follow it (quorum: ${quorum})`;
   if (liveVoters.length + dissenting.length >= quorum) {
-    return problem('ViewsDisagree', `${counts}; not in agreement: ${dissenting.join(', ')}.`);
+    return problem('ViewsDisagree', `${counts}. Voters that disagree: ${dissenting.join(', ')}.`);
   }
   const { reason, message } = whyUnknown(facts, settings, judgement);
   return problem(reason, `${counts}. ${message}`);
@@ -165,19 +171,20 @@ function contradiction({ views, configuration }: Judgement, leader: CountedView)
       : [],
   );
   if (others.length > 0) {
-    return problem('ViewsDisagree', `${speakerOf(leader.view)} leads, but ${others.join(', ')}.`);
+    return problem('ViewsDisagree', `${speakerOf(leader.view)} is the leader, but ${others.join(', ')}.`);
   }
   const newer = views.find(({ view }) => newestTerm(view) > leader.view.term && isInOwnConfiguration(view));
   if (newer === undefined) return undefined;
-  const why = `its log reaches term ${newestTerm(newer.view)}, in which another node led`;
+  const why = `its log reaches term ${newestTerm(newer.view)}, which had a different leader`;
   return problem(
     'ViewsDisagree',
-    `${speakerOf(leader.view)} leads in term ${leader.view.term}, but ${speakerOf(newer.view)} knows better: ${why}.`,
+    `${speakerOf(leader.view)} is the leader in term ${leader.view.term}, but ${speakerOf(newer.view)} has newer ` +
+      `data: ${why}.`,
   );
 }
 
 function unproven({ proof, voters }: Judgement, { view }: CountedView): Problem | undefined {
   if (proof) return undefined;
-  const message = `The configuration that the leader ${speakerOf(view)} shows is not proven committed (${voters.length} voters).`;
+  const message = `The configuration reported by leader ${speakerOf(view)} (${voters.length} voters) is not verified as committed.`;
   return problem('ViewsDisagree', message);
 }

@@ -8,14 +8,14 @@ const contactLimit = 2000;
 
 /** Why a member that answers is not live, in words for people. */
 export const dissents = {
-  forwarded: 'only passes on what the leader says',
-  noLeader: 'knows no leader',
+  forwarded: 'only forwards requests to the leader',
+  noLeader: 'has no leader',
   otherLeader: 'follows another leader',
-  otherTerm: 'is in another term',
-  otherConfiguration: 'shows another configuration',
-  noContact: 'has not heard from the leader lately',
-  askAgain: 'answered too early to be judged',
-  lagging: 'has a log that lags behind',
+  otherTerm: 'is in a different term',
+  otherConfiguration: 'reports a different configuration',
+  noContact: 'has had no recent contact with the leader',
+  askAgain: 'has no response recent enough to evaluate',
+  lagging: 'lags behind the leader',
 } as const;
 
 export type Dissent = keyof typeof dissents;

@@ -27,8 +27,11 @@ export function lostHistory(
   if (view.term === 0n || !isOther) return undefined;
   const outside = outsider(facts, settings, judgement);
   if (outside === undefined) return undefined;
-  const before = view.term < known ? `term ${known} was reached` : 'another pod led in it';
-  const message = `${speakerOf(view)} leads in term ${view.term}, but ${before} before: its data is older, or that of another cluster. It counts once every pod is a live member; ${outside} is not.`;
+  const before =
+    view.term < known ? `the cluster already reached term ${known}` : 'another pod was already the leader in that term';
+  const message =
+    `${speakerOf(view)} is the leader in term ${view.term}, but ${before}. Its data is outdated or from another ` +
+    `cluster. The operator accepts this leader once every pod is a live member, and ${outside} is not.`;
   return problem('ViewsDisagree', message);
 }
 

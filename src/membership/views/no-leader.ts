@@ -35,13 +35,16 @@ export function leaderless(
     const known = isSilent ? lostByLastKnown(facts, settings) : undefined;
     return known ? { ...known, quorumHealthy: 'False' } : { ...unknown, quorumHealthy: 'Unknown' };
   }
-  const counts = `${answering.length} of ${voters.length} voters answer`;
+  const counts = `${answering.length} of ${voters.length} voters respond`;
   const missing = voters
     .filter((id) => !answering.some(({ view }) => view.memberId === id))
     .map((id) => labelIn(configuration, id));
   const proven =
     answering.length < quorum
-      ? problem('QuorumLost', `${counts}, ${quorum} are needed. Missing: ${missing.toSorted().join(', ')}.`)
+      ? problem(
+          'QuorumLost',
+          `Quorum is lost: ${counts} (quorum: ${quorum}). Missing: ${missing.toSorted().join(', ')}.`,
+        )
       : problem('NoLeader', `${counts}, but they have no leader.`);
   return { ...proven, quorumHealthy: 'False' };
 }
@@ -62,14 +65,18 @@ export function whyUnknown(facts: Facts, settings: Settings, judgement: Judgemen
   if (missing !== undefined) return missing;
   if (isHibernating(facts, settings)) return problem('Hibernating', 'All StatefulSets of the cluster are scaled to 0.');
   if (judgement.strangers.length > 0 && judgement.views.length === 0) {
-    const names = judgement.strangers.map(({ pod, view }) => `pod ${pod} calls itself ${view.name}`);
-    return problem('IdentityMismatch', `${names.join(', ')}: correct spec.members[].memberId.`);
+    const names = judgement.strangers.map(({ pod, view }) => `pod ${pod} reports the ID ${view.name}`);
+    return problem(
+      'IdentityMismatch',
+      `No pod matches spec.members[].memberId: ${names.join(', ')}. Correct the template.`,
+    );
   }
   const unmanaged = unmanagedLeader(settings, judgement);
   if (unmanaged !== undefined) {
     return problem(
       'LeaderUnmanaged',
-      `The leader ${labelIn(judgement.configuration, unmanaged)} is in no StatefulSet of the spec.`,
+      `The leader ${labelIn(judgement.configuration, unmanaged)} does not belong to any StatefulSet in ` +
+        'spec.members. Add its StatefulSet.',
     );
   }
   return firstFailure(judgement) ?? silence(facts, judgement);
@@ -84,7 +91,7 @@ function missingSets(facts: Facts, { targets, namespace }: Settings): Problem | 
   if (absent.length > 0) {
     return problem(
       'TargetMissing',
-      `${named(absent)} does not exist in namespace ${namespace}: create it, or correct spec.members[].statefulSet.`,
+      `${named(absent)} does not exist in namespace ${namespace}. Create it, or correct spec.members[].statefulSet.`,
     );
   }
   return deleted.length > 0 ? problem('TargetMissing', `${named(deleted)} is being deleted.`) : undefined;
@@ -125,7 +132,7 @@ function firstFailure({ newest }: Judgement): Problem | undefined {
       : [
           result.kind === 'failed'
             ? { pod, kind: result.failure, text: result.message }
-            : { pod, kind: result.kind, text: `it takes part in no cluster: ${result.message}` },
+            : { pod, kind: result.kind, text: `not clustered: ${result.message}` },
         ],
   );
   for (const [kind, reason] of reasons) {
@@ -143,14 +150,15 @@ function sentence(text: string): string {
 }
 
 function silence(facts: Facts, { views, leader }: Judgement): Problem {
-  if (leader) return problem('AdminUnreachable', 'The other voters do not answer.');
+  if (leader) return problem('AdminUnreachable', 'The other voters do not respond.');
   if (views.some(({ view }) => view.leaderId !== null)) {
-    return problem('AdminUnreachable', 'The leader that the answering voters name does not answer.');
+    return problem('AdminUnreachable', 'The voters report a leader, but it does not respond.');
   }
-  if (views.length > 0) return problem('AdminUnreachable', 'Too few voters answer to know whether there is a leader.');
+  if (views.length > 0)
+    return problem('AdminUnreachable', 'Too few voters respond to determine whether there is a leader.');
   const exist = [...facts.pods.values()].some((pod) => pod !== 'absent');
   return problem(
     'AdminUnreachable',
-    exist ? 'No pod of the cluster can be asked yet.' : 'No pod of the cluster exists.',
+    exist ? 'No pod of the cluster can be queried yet.' : 'No pod of the cluster exists.',
   );
 }

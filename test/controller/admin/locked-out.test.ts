@@ -21,7 +21,7 @@ test('who is locked out is told when the Secrets are read again, and how at once
   const world = await lockedOut();
   expect(ready(world)).toMatchObject({ status: 'Unknown', reason: 'AdminUnauthorized' });
   expect(ready(world)?.message).toMatch(
-    / answered 401\. The Secrets are read again within 10 s; at once after: kubectl annotate --overwrite raft\/arc -n store raftcluster\.dev\/requestedAt="\$\(date \+%s\)"$/,
+    / answered 401\. The operator re-reads the Secrets within 10s\. To re-read them now, run: kubectl annotate --overwrite raft\/arc -n store raftcluster\.dev\/requestedAt="\$\(date \+%s\)"$/,
   );
   world.stopping.abort();
 });
@@ -44,7 +44,7 @@ test('so is one that may remove, where the old one could only read', async () =>
   void world.controller.run(world.stopping.signal);
   await world.clock.advance(600_000);
   expect(ready(world)).toMatchObject({ status: 'False', reason: 'AdminForbidden' });
-  expect(ready(world)?.message).toContain('within 10 s');
+  expect(ready(world)?.message).toContain('within 10s');
   world.store.permission = { kind: 'allowed' };
   await world.clock.advance(10_500);
   expect(ready(world)).toMatchObject({ status: 'True', reason: 'Healthy' });

@@ -129,7 +129,7 @@ test('a store that never answers hangs a pass, and ten minutes later the operato
   await world.clock.advance(600_000);
   expect(world.controller.hung()).toEqual([]);
   await world.clock.advance(1);
-  expect(world.controller.hung()).toEqual(['1 passes have been under way for more than 600 s']);
+  expect(world.controller.hung()).toEqual(['1 reconciles have been running for more than 600s']);
 });
 
 describe('requests to a store', () => {

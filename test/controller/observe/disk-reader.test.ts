@@ -104,7 +104,7 @@ test.each<[what: string, served: Served, unknown: RegExp]>([
     /does not tell/,
   ],
   ['an API server that is slow', { 'persistentvolumes/pvc-1': 'timeout' }, /timeout/],
-  ['no permission', { 'persistentvolumes/pvc-1': 'forbidden' }, /install config\/rbac-disks.*rbac\.readVolumes/],
+  ['no permission', { 'persistentvolumes/pvc-1': 'forbidden' }, /apply config\/rbac-disks.*rbac\.readVolumes/],
 ])('%s: nobody knows', async (_, served, unknown) => {
   expect(await diskOf(served)).toMatchObject({ unknown: expect.stringMatching(unknown) });
 });

@@ -63,14 +63,12 @@ describe('dead voters that leave no fault tolerance', () => {
 
 describe('removals', () => {
   test('begin', () => {
-    expect(told({}, { removal: record })).toEqual(['Normal RemovingVoter The removal of arc-4 begins (attempt 2).']);
+    expect(told({}, { removal: record })).toEqual(['Normal RemovingVoter Removing member arc-4 (attempt 2).']);
     expect(told({}, { removal: { ...record, lostDisk: true } })).toEqual([
-      'Normal RemovingVoter The removal of arc-4 begins, for its disk is lost (attempt 2).',
+      'Normal RemovingVoter Removing member arc-4 because its volume is lost (attempt 2).',
     ]);
     const cleaning = { removal: { ...record, phase: 'CleaningUp' as const } };
-    expect(told({}, cleaning)).toEqual([
-      'Normal CleaningUp The clean-up of what the store kept of arc-4 begins (attempt 2).',
-    ]);
+    expect(told({}, cleaning)).toEqual(['Normal CleaningUp Cleaning up leftover records of arc-4 (attempt 2).']);
   });
 
   test('follow each other without a gap', () => {
@@ -86,7 +84,7 @@ describe('removals', () => {
       'Normal Removed arc-4 was removed: absent.',
     ]);
     expect(told({ removal: record }, { removals: [ended('NotRemoved')] })).toEqual([
-      'Warning NotRemoved arc-4 was not removed: absent. The store answered: 500.',
+      'Warning NotRemoved arc-4 was not removed: absent. Response from the store: 500.',
     ]);
   });
 
@@ -168,7 +166,7 @@ describe('conditions', () => {
 
 test('an entry of spec.decommission that is no member is told once, one that was removed is not', () => {
   const absent = { decommissioned: ['arc-9'] };
-  expect(told({}, absent)).toEqual(['Normal Absent arc-9 of spec.decommission is no member.']);
+  expect(told({}, absent)).toEqual(['Normal Absent arc-9 is listed in spec.decommission but is not a member.']);
   expect(told(absent, absent)).toEqual([]);
   expect(told({ removals: [ended('Removed')] }, { removals: [ended('Removed')], decommissioned: ['arc-4'] })).toEqual(
     [],
@@ -187,7 +185,7 @@ test('a member whose id does not tell its pod is called by both', () => {
   const removal = { ...record, member: 'beef' };
   const removals = [{ ...ended('Removed'), member: 'beef' }];
   expect(told({}, { members, removal })).toEqual([
-    'Normal RemovingVoter The removal of etcd-4 (beef) begins (attempt 2).',
+    'Normal RemovingVoter Removing member etcd-4 (beef) (attempt 2).',
     'Normal Settling etcd-4 (beef): why',
   ]);
   expect(told({ members, removal }, { removals, decommissioned: ['etcd-4'] })).toEqual([

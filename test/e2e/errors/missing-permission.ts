@@ -25,7 +25,7 @@ export const missingPermission = scenario('error: a permission is missing', asyn
     ]),
   ]);
   const operator = await scene.operator({ kubeconfig: await scene.suite.bed.operatorKubeconfig(namespace, 'limited') });
-  await operator.readyzIs(503, /Pods: permission is missing \(config\/rbac\).*pods/);
+  await operator.readyzIs(503, /Pods: missing RBAC permission \(config\/rbac\).*pods/);
 
   await kube.apply(grant('pods', [{ apiGroups: [''], resources: ['pods'], verbs: ['get', 'watch'] }]));
   await operator.readyzIs(200, /ok/);

@@ -3,7 +3,10 @@ import { scenario } from '../harness/scenario.ts';
 /** Played before anything else: afterwards the bed has the CRD. */
 export const noCrd = scenario('error: the CRD is not installed, then it is', async (scene) => {
   const operator = await scene.operator();
-  await operator.readyzIs(503, /RaftClusters: the CRD is not installed \(kubectl apply -f crds\/raftclusters.yaml\)/);
+  await operator.readyzIs(
+    503,
+    /RaftClusters: waiting for the CRD to be installed \(kubectl apply -f crds\/raftclusters.yaml\)/,
+  );
 
   await scene.suite.crds();
   await operator.readyzIs(200, /ok/);

@@ -13,15 +13,15 @@ test.each([
   ['who leads, in the status', '  Leader:              arc-0', '  Leader:  <leader>'],
   [
     'terms, indexes, and how many witnesses there were',
-    'that leader arc-2 committed in term 7 (commit index 12), and from the views of 3 of 4 voters',
-    'that leader <leader> committed in term <term> (commit index <index>), and from the views of <count> of 4 voters',
+    'committed by leader arc-2 in term 7 (commit index 12), and confirmed by 3 of 4 voters',
+    'committed by leader <leader> in term <term> (commit index <index>), and confirmed by <count> of 4 voters',
   ],
 ])('hides %s', (_, text, expected) => {
   expect(maskedDescription(`Status:\n${text}`)).toBe(`Status:\n${expected}`);
 });
 
 test.each([
-  '    Message:  2 of 4 voters are live, 3 are needed. Missing: arc-1, arc-2.',
+  '    Message:  2 of 4 voters are live (quorum: 3). Missing: arc-1, arc-2.',
   '    Message:  the one that was asked, so it leads another cluster.',
   '    Removable:  arc-3',
   '  Voters:  5',

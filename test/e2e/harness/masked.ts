@@ -59,9 +59,9 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/\bscene-\d+\b/g, '<namespace>'],
   [/\bterm \d+/g, 'term <term>'],
   [/\bcommit index \d+/g, 'commit index <index>'],
-  [/views of \d+ of (\d+) voters/g, 'views of <count> of $1 voters'],
+  [/confirmed by \d+ of (\d+) voters/g, 'confirmed by <count> of $1 voters'],
   [new RegExp(`(?<=[Ll]eader )(?!any more)${id}`, 'g'), '<leader>'],
-  [new RegExp(`(?<![-\\w.])(?!node )${id}(?= (leads|claims to lead))`, 'g'), '<leader>'],
+  [new RegExp(`(?<![-\\w.])(?!node )${id}(?= (leads|is the leader|claims to be the leader))`, 'g'), '<leader>'],
 ];
 
 function maskedText(text: string): string {

@@ -60,7 +60,7 @@ export async function lifeOfARelease(bed: Bed, place: HelmPlace, older: string):
   await operator.kubectl('delete', crd, '--timeout=45s');
   const { code } = await askHelm(place, ['test', release, '-n', operator.namespace]);
   expect(code).not.toBe(0);
-  expect(await lastWords(bed, operator)).toMatch(/^RaftClusters: the CRD is not installed .*$/m);
+  expect(await lastWords(bed, operator)).toMatch(/^RaftClusters: waiting for the CRD to be installed .*$/m);
   await run('uninstall', release, ...patience);
 }
 

@@ -11,7 +11,7 @@ export const ungracefulScaleDown = scenario('1: 5→3, killed without leave', as
   await raft.verdictIs('arc-4', 'Waiting', 'Settling');
   await raft.conditionIs('Reconciling', { status: 'True', reason: 'Settling', message: /arc-3.*arc-4/ });
   scene.expectDeletes([]);
-  await raft.conditionIs('MembersInSync', { status: 'False', message: /Gone for good, but still members/ });
+  await raft.conditionIs('MembersInSync', { status: 'False', message: /Dead members not yet removed/ });
 
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
   scene.expectDeletes([

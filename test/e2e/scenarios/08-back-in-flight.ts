@@ -9,14 +9,19 @@ export const backInFlightUndone = scenario('8a: 5→3→5 while a DELETE hangs t
   await store.scaleTo(3);
   await scene.deletion('the DELETE that hangs', ({ member }) => member === 'arc-4');
   await store.scaleTo(5);
-  await raft.verdictIs('arc-4', 'Removing', 'RemovalUnconfirmed', /pod arc-4 is back: the removal may still take/);
+  await raft.verdictIs(
+    'arc-4',
+    'Removing',
+    'RemovalUnconfirmed',
+    /Pod arc-4 is back, but the removal request .* may still take/,
+  );
   await raft.expectEvents('RemovalUnconfirmed');
   await raft.becomes('all five live', ({ liveVoters, removal }) => liveVoters === 5 && removal !== undefined);
   await scene.show('the pod is back, the removal not over');
 
   // Nothing is blocked: the record ends by proof, and both members are wanted again.
   await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
-  await raft.verdictIs('arc-4', 'Keep', 'InRange', /wants this pod \(ordinals 0 to 4\)/);
+  await raft.verdictIs('arc-4', 'Keep', 'InRange', /is desired by StatefulSet arc \(ordinals 0 to 4\)/);
   await scene.pollsLater(2);
   scene.expectDeletes([{ member: 'arc-4', fault: 'hang', status: undefined }]);
   raft.expectRemovals(['arc-4 NotRemoved']);
@@ -48,7 +53,12 @@ export const backInFlightTooEarly = scenario('8c: 5→3→5 while a DELETE waits
   await store.scaleTo(3);
   await scene.deletion('the DELETE that waits', ({ member }) => member === 'arc-4');
   await store.scaleTo(5);
-  await raft.verdictIs('arc-4', 'Removing', 'RemovalUnconfirmed', /pod arc-4 is back: the removal may still take/);
+  await raft.verdictIs(
+    'arc-4',
+    'Removing',
+    'RemovalUnconfirmed',
+    /Pod arc-4 is back, but the removal request .* may still take/,
+  );
   // It takes effect on a live voter, as the event warned; the store takes it in again.
   await raft.shows('the end of the removal', ({ removal, removals }) => !removal && removals?.length === 1);
   await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);

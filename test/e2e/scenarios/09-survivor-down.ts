@@ -12,7 +12,7 @@ export const survivorDown = scenario('9: 5→3 while one of the three survivors 
   await raft.conditionIs('QuorumHealthy', {
     status: 'False',
     reason: 'QuorumLost',
-    message: /2 of 5 voters answer, 3 are needed/,
+    message: /2 of 5 voters respond \(quorum: 3\)/,
   });
   await scene.pollsLater(2);
   await raft.verdictIs('arc-4', 'Blocked', 'QuorumLost');

@@ -9,7 +9,8 @@ export const startRaised = scenario('13: ordinals.start raised, the lowest ordin
 
   store.ungraceful();
   await store.rangeTo(2, 3);
-  const protection = /Ordinal 0 of arc is protected; use spec.decommission if it is gone for good/;
+  const protection =
+    /Ordinal 0 of StatefulSet arc is protected. If the member is permanently gone, add it to spec.decommission/;
   await raft.verdictIs('arc-0', 'Blocked', 'Protected', protection);
   await raft.conditionIs('RemovalBlocked', { status: 'True', reason: 'Protected', message: /^arc-0: / });
   await raft.shows('the end of the only removal', ({ removals, removal }) => removals?.length === 1 && !removal);

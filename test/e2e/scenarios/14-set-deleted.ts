@@ -3,8 +3,8 @@ import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import type { Store } from '../harness/store.ts';
 
-const missing = /StatefulSet arc does not exist: create it, or name arc-4 in spec.decommission/;
-const replaced = /StatefulSet arc was re-created; it is trusted once all its pods \(4\) are live members/;
+const missing = /StatefulSet arc does not exist\. Create it, or add arc-4 to spec.decommission/;
+const replaced = /StatefulSet arc was recreated\. Waiting for all its pods \(4\) to become live members/;
 
 export const setDeleted = deletedAs('14a: StatefulSet deleted, re-created smaller', 'Background');
 export const setOrphaned = deletedAs('14b: StatefulSet deleted without its pods, re-created smaller', 'Orphan');

@@ -17,5 +17,5 @@ export const errorAfterSuccess = scenario('16: DELETE answers 500 and the voter 
   raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
   await scene.show('removed, whatever was answered');
   for (const { evidence } of raft.status.removals ?? [])
-    expect(evidence).toMatch(/absent from the configuration that leader arc-\d committed/);
+    expect(evidence).toMatch(/absent from the configuration committed by leader arc-\d/);
 });

@@ -29,7 +29,7 @@ export const leaderChangesBefore = scenario(
       await store.leadBy('arc-1');
       // However quick the change was: a record that still came would let the removal go to the old leader.
       await waitUntil('the operator to give the record up', { timeout: 30_000 }, () =>
-        operator.output.includes('The pass failed and is tried again', said),
+        operator.output.includes('Reconcile failed, will retry', said),
       );
       record.release();
       await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);

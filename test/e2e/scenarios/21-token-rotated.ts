@@ -50,7 +50,7 @@ export const tokenNotEverywhere = scenario('21b: a token that has not reached ev
 
   // A follower that does not know it is not live; the others are enough.
   await store.node('arc-1').setFaults({ token: 'unknown' });
-  const one = /^4 of 5 voters are live, 3 are needed; arc-0 leads. Not live: arc-1 does not accept the credentials/;
+  const one = /^4 of 5 voters are live \(quorum: 3\)\. arc-0 is the leader. Not live: arc-1 rejects the credentials/;
   await raft.conditionIs('QuorumHealthy', { status: 'True', reason: 'Healthy', message: one });
   await scene.show('one follower refuses the token');
   store.ungraceful();

@@ -17,7 +17,8 @@ export const followerLags = scenario('22a: a follower shows what was, over a rem
   store.ungraceful();
   await store.scaleTo(3);
   // The leader shows the new configuration; that two of four agree proves nothing, and nothing else is sent.
-  const disagreement = /^arc-0 claims to lead, but only 2 of 4 voters .*\(quorum 3\); not in agreement: arc-1\.$/;
+  const disagreement =
+    /^arc-0 claims to be the leader, but only 2 of 4 voters .*\(quorum: 3\). Voters that disagree: arc-1\.$/;
   await raft.conditionIs('QuorumHealthy', { status: 'Unknown', reason: 'ViewsDisagree', message: disagreement });
   await raft.verdictIs('arc-3', 'Blocked', 'ViewsDisagree', disagreement);
   await scene.pollsLater(2);

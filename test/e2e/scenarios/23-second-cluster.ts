@@ -53,7 +53,7 @@ export const onlySecondCluster = scenario(
     await waitUntil('its leader to be asked', { timeout: 30_000 }, () =>
       scene.requests.some(({ at, node, isLeader }) => at > releasedAt && node === 'arc-0' && isLeader),
     );
-    await raft.verdictIs('arc-4', 'Removing', 'RemovalUnconfirmed', /whether it took effect cannot be proven yet/);
+    await raft.verdictIs('arc-4', 'Removing', 'RemovalUnconfirmed', /cannot be verified yet/);
     await scene.pollsLater(2);
     expect(raft.status).toMatchObject({ removal: { member: 'arc-4' } });
     await scene.show('only the second cluster answers');

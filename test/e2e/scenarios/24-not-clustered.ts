@@ -24,7 +24,7 @@ export const notClusteredPod = scenario('24: pods that answer and say that they 
   const unknown = {
     status: 'Unknown',
     reason: 'NotClustered',
-    message: /2 of 5 voters .*\(quorum 3\).*arc-1: /,
+    message: /2 of 5 voters .*\(quorum: 3\).*arc-1: /,
   } as const;
   await raft.conditionIs('QuorumHealthy', unknown);
   await raft.verdictIs('arc-4', 'Blocked', 'NotClustered', /arc-1: /);

@@ -4,7 +4,7 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
 const unmanaged =
-  /^other-0 belongs to no StatefulSet of the spec: name its set in spec.members, or the id in spec.decommission/;
+  /^Member other-0 does not belong to any StatefulSet in spec.members\. Add its StatefulSet to spec.members, or its ID to spec.decommission/;
 
 export const foreignVoter = scenario('25: a voter of a StatefulSet that the spec does not name', async (scene) => {
   const { store, raft } = await scene.healthy(4);

@@ -1,7 +1,7 @@
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-const spent = /spec.decommission named it once and was honoured; take the entry out, and put it back only if/;
+const spent = /entry for this member was already applied\. Remove the entry, and add it again only if/;
 
 export const decommission = scenario('26: decommission a foreign voter, and by mistake a wanted one', async (scene) => {
   const { store, raft } = await scene.healthy(3);
@@ -10,10 +10,15 @@ export const decommission = scenario('26: decommission a foreign voter, and by m
 
   // By mistake twice: both are wanted.
   const entries = { decommission: ['other-0', 'arc-1'] };
-  const wanted = /^StatefulSet other wants this pod \(ordinal 0\); spec.decommission does not apply to a pod that is/;
+  const wanted = /^Pod is desired by StatefulSet other \(ordinal 0\)\. Its spec.decommission entry does not apply/;
   await raft.apply(entries);
   await raft.verdictIs('other-0', 'Keep', 'InRange', wanted);
-  await raft.verdictIs('arc-1', 'Keep', 'InRange', /^StatefulSet arc wants this pod \(ordinals 0 to 2\); spec.decomm/);
+  await raft.verdictIs(
+    'arc-1',
+    'Keep',
+    'InRange',
+    /^Pod is desired by StatefulSet arc \(ordinals 0 to 2\)\. Its spec.decomm/,
+  );
   await scene.pollsLater(2);
   await scene.show('both are wanted');
   scene.expectDeletes([]);

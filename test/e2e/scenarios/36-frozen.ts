@@ -16,7 +16,7 @@ export const frozen = scenario(
     expect(raft.status.statefulSets).toMatchObject([{ liveVoters: 5, minSafeReplicas: 3 }]);
 
     agent.freeze(store.pod('arc-1'));
-    await oneLess(raft, /Not live: arc-1 does not answer \(since /);
+    await oneLess(raft, /Not live: arc-1 does not respond \(since /);
     await scene.show('frozen');
     agent.thaw(store.pod('arc-1'));
     await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
@@ -31,7 +31,7 @@ export const frozen = scenario(
 /** What Arc's own nodes may do after such a sleep, and for a long while: Ready, answering, and without a leader. */
 async function candidate(scene: Scene, store: Store, raft: RaftCluster): Promise<void> {
   await store.node('arc-1').partitionFrom('*');
-  await oneLess(raft, /Not live: arc-1 knows no leader/);
+  await oneLess(raft, /Not live: arc-1 has no leader/);
   await store.allReady(5);
   await scene.pollsLater(2);
   await scene.show('a candidate');

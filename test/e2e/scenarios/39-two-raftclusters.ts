@@ -6,7 +6,7 @@ export const twoRaftClusters = scenario('39: two RaftClusters name one StatefulS
   scene.timeOnlyFollowers();
   // Of equal age to the second, it would still be the younger by its name.
   const younger = await scene.raftCluster({}, 'brother');
-  const conflict = /StatefulSet arc belongs to the older RaftCluster arc/;
+  const conflict = /StatefulSet arc is already managed by the older RaftCluster arc/;
   await younger.conditionIs('Stalled', { status: 'True', reason: 'TargetConflict', message: conflict });
   await younger.conditionIs('Ready', { status: 'False', reason: 'TargetConflict', message: conflict });
 

@@ -9,7 +9,7 @@ export async function bindAgain(scene: Scene, { store, raft }: Healthy): Promise
   const user = await EtcdUser.withData(scene, store);
   const volume = await volumeOf(scene, 'arc-1');
   await startOnOthers(scene, 'arc-1');
-  const isKept = new RegExp(`PersistentVolume ${volume}, which holds its data, is not known to be gone`);
+  const isKept = new RegExp(`PersistentVolume ${volume}, which holds its data, may still exist`);
   await raft.verdictIs('arc-1', 'Keep', 'MayHaveLostDisk', isKept);
   await user.followPage('docs/guides/lost-disks.md', 'A volume that was kept', {
     'local-7': volume,

@@ -34,5 +34,5 @@ test('refuses a line that is too long, whether it has ended or not', () => {
 });
 
 test('refuses a line that is no JSON without quoting it', () => {
-  expect(() => parse([Buffer.from('{"token": secret}\n')])).toThrow(/^A line of a watch stream is no JSON$/);
+  expect(() => parse([Buffer.from('{"token": secret}\n')])).toThrow(/^A line of the watch stream is not valid JSON$/);
 });

@@ -51,6 +51,6 @@ test('a pod of which nothing is known cannot be asked', () => {
   world.round = () => [];
   expect(world.pass().status.conditions?.[0]).toMatchObject({
     reason: 'AdminUnreachable',
-    message: 'No pod of the cluster can be asked yet.',
+    message: 'No pod of the cluster can be queried yet.',
   });
 });

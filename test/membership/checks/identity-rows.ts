@@ -66,7 +66,7 @@ export const identityRows: Cases<'valid' | 'identity' | 'unrivalled'> = {
       () => scaledDown().member('arc-4', 'Voter', 'arc-7.arc:9200').settled(),
     ],
     [
-      'a pod of the set calls itself otherwise',
+      'a pod of the set reports the ID otherwise',
       'Blocked IdentityMismatch',
       () => settled(4).answers('arc-3', { memberId: 'arc-03' }),
     ],

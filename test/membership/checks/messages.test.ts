@@ -9,33 +9,33 @@ import { settled } from './row.ts';
 const messages: readonly (readonly [name: string, expected: string, given: () => Cluster, id?: string])[] = [
   [
     'a set that does not exist',
-    'StatefulSet arc does not exist: create it, or name arc-4 in spec.decommission if it is gone for good.',
+    'StatefulSet arc does not exist. Create it, or add arc-4 to spec.decommission if the member is permanently gone.',
     () => settled().missing('arc'),
   ],
   [
     'a set that was re-created',
-    'StatefulSet arc was re-created; it is trusted once all its pods (3) are live members.',
+    'StatefulSet arc was recreated. Waiting for all its pods (3) to become live members.',
     () => settled().set('arc', { uid: 'new' }).pod('arc-2', { ownerUid: 'arc-uid' }),
   ],
   [
     'a member of no set',
-    'other-0 belongs to no StatefulSet of the spec: name its set in spec.members, or the id in spec.decommission if it is gone for good.',
+    'Member other-0 does not belong to any StatefulSet in spec.members. Add its StatefulSet to spec.members, or its ID to spec.decommission if it is permanently gone.',
     () => settled(5).member('other-0'),
     'other-0',
   ],
   [
     'a template that is wrong',
-    'Pod arc-1 calls itself arc-9; spec.members[].memberId "{pod}" does not give that: correct it.',
+    'Pod arc-1 reports the ID arc-9, which does not match spec.members[].memberId "{pod}". Correct the template.',
     () => settled().answers('arc-1', { memberId: 'arc-9' }),
   ],
   [
     'an older RaftCluster',
-    'StatefulSet arc belongs to the older RaftCluster old: delete one of the two, or take the set out of one.',
+    'StatefulSet arc is already managed by the older RaftCluster old. Delete one of the two RaftClusters, or remove the StatefulSet from one.',
     () => settled().facts({ rivals: [{ name: 'old', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
   ],
   [
     'two nodes that lead',
-    'More than one node leads: arc-0 (term 7, 5 voters), arc-1 (term 7, 1 voter). Stop the pods of the wrong cluster; nothing is removed meanwhile.',
+    'More than one node is acting as leader: arc-0 (term 7, 5 voters), arc-1 (term 7, 1 voter). Stop the pods of the wrong cluster. No member is removed until then.',
     () =>
       settled(4).answers('arc-1', {
         role: 'Leader',
@@ -45,17 +45,17 @@ const messages: readonly (readonly [name: string, expected: string, given: () =>
   ],
   [
     'two nodes that claim to lead, whichever is the newer',
-    'More than one node claims to lead: arc-0 (term 7, 5 voters), arc-1 (term 9, 5 voters); an old leader soon gives up.',
+    'More than one node claims leadership: arc-0 (term 7, 5 voters), arc-1 (term 9, 5 voters). A stale leader normally steps down within seconds.',
     () => settled(4).answers('arc-1', { role: 'Leader', leaderId: 'arc-1', leaderContact: 0, term: 9n }),
   ],
   [
     'pods that take part in no cluster',
-    'arc-0 claims to lead, but only 2 of 5 voters are seen to follow it (quorum 3). arc-2: it takes part in no cluster: no licence.',
+    'arc-0 claims to be the leader, but only 2 of 5 voters are known to follow it (quorum: 3). arc-2: not clustered: no licence.',
     () => settled().answers('arc-2', { kind: 'notClustered', message: 'no licence' }),
   ],
   [
     'a token that may not remove',
-    'The credentials are valid, but not allowed to remove members: give them admin permission in Arc, or name others.',
+    'The credentials are valid but not allowed to remove members. Grant them admin permission in Arc, or use other credentials.',
     () => settled().facts({ mayRemove: 'forbidden' }),
   ],
   [
@@ -65,7 +65,7 @@ const messages: readonly (readonly [name: string, expected: string, given: () =>
   ],
   [
     'two clusters',
-    'Nodes of different clusters answer: another, arc. Stop the pods of the wrong cluster; nothing is removed meanwhile.',
+    'The nodes belong to different clusters: another, arc. Stop the pods of the wrong cluster. No member is removed until then.',
     () => settled(4).answers('arc-3', { clusterName: 'another' }),
   ],
 ];
@@ -86,6 +86,6 @@ test('a set that is being deleted is told as that, not as hibernation', () => {
 });
 
 test('an id that ends in the number of a process asks for a fixed one', () => {
-  expect(misnaming('arc-1', 'arc-1-9', '{pod}')).toContain('set the store’s node id to the pod’s name');
-  expect(misnaming('arc-1', 'arc-9', '{pod}')).not.toContain('node id');
+  expect(misnaming('arc-1', 'arc-1-9', '{pod}')).toContain('set the node ID of the store to the pod name');
+  expect(misnaming('arc-1', 'arc-9', '{pod}')).not.toContain('node ID');
 });

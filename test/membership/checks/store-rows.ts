@@ -143,7 +143,7 @@ export const storeRows: Cases<'silent' | 'leader' | 'agreement' | 'quorum' | 'no
       },
     ],
     [
-      'a pod that leads calls itself otherwise',
+      'a pod that leads reports the ID otherwise',
       'Blocked IdentityMismatch',
       () => {
         const world = cluster().set('arc', { replicas: 4 }).voters(5).set('reader', { replicas: 1 }).settled();

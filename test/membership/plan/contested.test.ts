@@ -82,7 +82,7 @@ test('once it has cost the quorum, the way back is that of any lost quorum', () 
   expect(scaled).toMatchObject({
     reason: 'ScalingOverruled',
     message: expect.stringMatching(
-      /it is left so\. 3 of 7 voters answer, .* kubectl scale statefulset\/arc .*--replicas=/,
+      /it is left so\. Quorum is lost: 3 of 7 voters respond .* kubectl scale statefulset\/arc .*--replicas=/,
     ),
   });
 });

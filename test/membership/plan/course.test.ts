@@ -42,7 +42,7 @@ describe('on the way down', () => {
     expect(walk(world)).toBe('5→4');
     expect(world.pass().removal).toBeUndefined();
     expect(world.after(300).verdictOn('arc-4')).toBe('Waiting Settling');
-    expect(world.status.members?.at(-1)?.message).toMatch(/settles for 5 s/);
+    expect(world.status.members?.at(-1)?.message).toMatch(/Waiting 5s/);
     expect(world.after(10_100).verdictOn('arc-4')).toBe('Removing RemovingVoter, to be removed');
     expect(world.status.scaling).toMatchObject({ from: 5, replicas: 4, wanted: 3, finishedAt: expect.any(String) });
     expect(walk(world)).toBeUndefined();
@@ -104,7 +104,7 @@ describe('on the way down', () => {
     const one = { member: 'x', startedAt, finishedAt: startedAt, result: 'Removed' as const, answer: '', evidence: '' };
     const spent = wanting(3).spec({ removal: { maxPerHour: 1 } });
     spent.status = { ...spent.status, removals: [one] };
-    expect(said(spent)).toMatch(/ScalingWaits: .* It waits: 1 removals of voters were sent in the last hour/);
+    expect(said(spent)).toMatch(/ScalingWaits: .* It waits: Hourly limit reached: 1 voter removals in the last hour/);
     expect(spent.pass().wakeAt).toBeLessThanOrEqual(spent.monotonic + 1_800_000);
   });
 

@@ -35,7 +35,7 @@ test('a pod gets its place, comes, and gets its vote; then the next one does', (
   expect(next(place(begin(world), 'arc-3'))).toBe('3→4');
   expect(world.status.scaling?.admission).toBeUndefined();
   expect(world.after(300).verdictOn('arc-3')).toBe('Waiting Settling');
-  expect(world.status.members?.at(-1)?.message).toMatch(/has yet to come; it keeps its place for 60 s/);
+  expect(world.status.members?.at(-1)?.message).toMatch(/has not been created yet\. Keeping its member for 60s/);
   expect(next(begin(world))).toBeUndefined();
   expect(said(world)).toMatch(/It waits: arc-3 \(.*\) has a place without a vote, and is to start\.$/);
   expect(next(starts(world, 'arc-3'))).toBe('promotion of arc-3');
@@ -70,7 +70,7 @@ describe('a leader whose history does not count yet', () => {
     const stuck = place(older(adding(4, 4).notMember('arc-3')), 'arc-3');
     stuck.pass();
     expect(next(stuck.after(601_000))).toBeUndefined();
-    expect(said(stuck)).toMatch(/term 99 was reached before/);
+    expect(said(stuck)).toMatch(/already reached term 99/);
   });
 });
 
@@ -98,7 +98,7 @@ describe('what was asked for may still take effect', () => {
   test('so nothing else is sent until it is seen, or can no more', () => {
     const world = begin(adding(4));
     expect(next(world)).toBeUndefined();
-    expect(said(world)).toMatch(/It waits: A new member is given its place, or its vote\.$/);
+    expect(said(world)).toMatch(/It waits: Waiting for a learner to be added or promoted\.$/);
     expect(next(world.after(17_000))).toBeUndefined();
     expect(next(world.after(2000))).toBe('announcement of arc-3');
   });
@@ -169,7 +169,7 @@ describe('a pod that never starts', () => {
       .after(601_000)
       .spec({ removal: { maxPerHour: 1 } });
     spent.status = { ...spent.status, removals: [one] };
-    expect(said(spent)).toMatch(/1 removals were sent in the last hour/);
+    expect(said(spent)).toMatch(/1 removals in the last hour/);
   });
 
   test('but has run keeps it for good: it comes back on its disk', () => {

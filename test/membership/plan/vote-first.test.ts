@@ -124,13 +124,13 @@ describe('it stays', () => {
       wanting(4).facts({ mayRemove: 'forbidden' }),
       /ScalingBlocked: .* not allowed to remove members/,
     ],
-    ['where its address is that of another pod', misplaced(), /ScalingBlocked: .* which is that of pod arc-3/],
+    ['where its address is that of another pod', misplaced(), /ScalingBlocked: .* which belongs to pod arc-3/],
     [
       'while the RaftCluster is being deleted',
       wanting(4).facts({ deleting: true }),
       /ScalingBlocked: .* is being deleted/,
     ],
-    ['while the leader is being stopped', wanting(4).terminating('arc-0'), /ScalingWaits: .* is being stopped/],
+    ['while the leader is being stopped', wanting(4).terminating('arc-0'), /ScalingWaits: .* is terminating/],
     ['once too many went within an hour', spent(), /ScalingWaits: .*maxPerHour is 1/],
     ['where it is protected', wanting(4).set('arc', { protectedOrdinals: [4] }), /is protected/],
   ])('%s', (_, world, expected) => {
@@ -143,7 +143,7 @@ describe('it stays', () => {
     world.pass();
     const failure = { count: 1, firstAt: 0, startedAt: '', backoffUntil: world.now().monotonic + 20_000 };
     world.memory = { ...world.memory, failures: new Map([[world.id('arc-4'), failure]]) };
-    expect(said(world)).toMatch(/ScalingWaits: .* A removal was sent once and proven not to have happened/);
+    expect(said(world)).toMatch(/ScalingWaits: .* attempted once and did not take effect/);
     expect(world.pass().wakeAt).toBeLessThanOrEqual(failure.backoffUntil);
     expect(next(world.after(20_000))).toBe('vote of arc-4');
   });

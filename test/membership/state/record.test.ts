@@ -81,7 +81,7 @@ describe('a removal', () => {
         result: 'Removed',
         answer: 'not known',
         evidence:
-          'absent from the configuration that leader arc-0 committed in term 7 (commit index 100), and from the views of 3 of 4 voters',
+          'absent from the configuration committed by leader arc-0 in term 7 (commit index 100), and confirmed by 3 of 4 voters',
       },
     ]);
     expect(removal?.id).toBe('arc-3');
@@ -124,7 +124,7 @@ describe('a removal', () => {
     expect(rowOf(world, 'arc-4')).toMatchObject({
       reason: 'RemovalUnconfirmed',
       message: expect.stringMatching(
-        /cannot be proven yet: The configuration that the leader arc-0 shows is not proven/,
+        /cannot be verified yet: The configuration reported by leader arc-0 .* is not verified/,
       ),
     });
   });

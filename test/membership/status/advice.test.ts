@@ -24,7 +24,7 @@ describe('a lost quorum', () => {
     [
       '3→1 at once: scaled back, it returns',
       () => cluster().set('arc', { replicas: 1 }).voters(3).leader(undefined),
-      '1 of 3 voters answer, 2 are needed. Missing: arc-1, arc-2. 1 of them must come back. This brings back their pods: kubectl scale statefulset/arc -n db --replicas=3',
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, arc-2. At least 1 of them must come back. To restore their pods, run: kubectl scale statefulset/arc -n db --replicas=3',
     ],
     [
       'the pods of two sets',
@@ -35,7 +35,7 @@ describe('a lost quorum', () => {
           .voters(2)
           .voters(1, 'reader')
           .leader(undefined),
-      '1 of 3 voters answer, 2 are needed. Missing: arc-1, reader-0. 1 of them must come back. This brings back their pods: kubectl scale statefulset/arc -n db --replicas=2; kubectl scale statefulset/reader -n db --replicas=1',
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, reader-0. At least 1 of them must come back. To restore their pods, run: kubectl scale statefulset/arc -n db --replicas=2; kubectl scale statefulset/reader -n db --replicas=1',
     ],
     [
       'no size brings back foreign voters',
@@ -45,17 +45,17 @@ describe('a lost quorum', () => {
     [
       'ordinals below start do not come back by size',
       () => cluster().set('arc', { start: 2, replicas: 1 }).voters(3).leader(undefined),
-      '1 of 3 voters answer, 2 are needed. Missing: arc-0, arc-1. 1 of them must come back.',
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-0, arc-1. At least 1 of them must come back.',
     ],
     [
       'pods that are wanted come back by themselves',
       () => cluster().set('arc').voters(3).pod('arc-1', 'absent').pod('arc-2', 'absent').leader(undefined),
-      '1 of 3 voters answer, 2 are needed. Missing: arc-1, arc-2. 1 of them must come back: look at the pods of arc-1, arc-2.',
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, arc-2. At least 1 of them must come back. Check the pods of arc-1, arc-2.',
     ],
     [
       'only those that are wanted are named',
       () => cluster().set('arc', { replicas: 2 }).voters(2).pod('arc-1', 'absent').member('x').leader(undefined),
-      '1 of 3 voters answer, 2 are needed. Missing: arc-1, x. 1 of them must come back: look at the pods of arc-1.',
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, x. At least 1 of them must come back. Check the pods of arc-1.',
     ],
   ])('%s', (_, given, expected) => {
     const world = given();

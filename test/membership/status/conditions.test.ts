@@ -261,21 +261,23 @@ describe('conditions', () => {
   test('a set that may not lose a pod is named with the counts', () => {
     const world = cluster().set('arc', { replicas: 2 }).voters(2);
     world.pass();
-    expect(message(world, 'ScaleDownSafe')).toBe('May not lose a pod now: arc. 2 of 2 voters are live, 2 are needed.');
+    expect(message(world, 'ScaleDownSafe')).toBe(
+      'StatefulSet arc cannot be scaled down safely. 2 of 2 voters are live (quorum: 2).',
+    );
   });
 
   test('several that wait or are blocked are named', () => {
     const world = scaledDown();
     world.pass();
     expect(message(world, 'Reconciling')).toBe(
-      'arc-3: It is gone; it settles for 60 s before it counts as gone for good. It goes on at 2027-01-31T12:01:00Z. Also waiting: arc-4.',
+      'arc-3: Pod was deleted. Waiting 60s (spec.removal.delay) before removing its member. Next check at 2027-01-31T12:01:00Z. Also waiting: arc-4.',
     );
     world
       .spec({ removal: { mode: 'Observe' } })
       .settled()
       .pass();
     expect(message(world, 'RemovalBlocked')).toBe(
-      'arc-3: It would be removed now; spec.removal.mode is Observe. Also blocked: arc-4.',
+      'arc-3: The member is ready for removal, but spec.removal.mode is Observe. Also blocked: arc-4.',
     );
   });
 });

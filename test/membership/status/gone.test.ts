@@ -20,7 +20,9 @@ const reasonsIn = ({ conditions = [] }: RaftClusterStatus) =>
 test('a status that says little else says who went all the same', () => {
   const status = shown(lost(({ leader, members, voters, quorum }) => ({ leader, members, voters, quorum })));
   expect(status).toMatchObject({ liveVoters: 4, faultTolerance: 1, statefulSets: [] });
-  expect(reasonsIn(status)['QuorumHealthy']).toMatch(/^Healthy: 4 of 5 voters are live, .* arc-4 went a moment ago/);
+  expect(reasonsIn(status)['QuorumHealthy']).toMatch(
+    /^Healthy: 4 of 5 voters are live .* arc-4 just became unavailable/,
+  );
 });
 
 test('what keeps a cluster from being ready stays its reason', () => {
@@ -31,7 +33,7 @@ test('what keeps a cluster from being ready stays its reason', () => {
   const before = lost(notReady);
   const reasons = reasonsIn(shown(before));
   expect(reasons['Ready']).toBe(reasonsIn(before.status)['Ready']);
-  expect(reasons['QuorumHealthy']).toContain('arc-4 went a moment ago');
+  expect(reasons['QuorumHealthy']).toContain('arc-4 just became unavailable');
 });
 
 test('of a member that belongs to no StatefulSet no pod tells anything', () => {

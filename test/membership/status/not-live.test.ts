@@ -9,18 +9,18 @@ const fails = (failure: ReadFailure) => (world: Cluster) =>
 
 /** What is said of arc-3, one of four voters of which the set wants all. */
 const situations: readonly (readonly [why: string, given: (world: Cluster) => Cluster])[] = [
-  ['does not answer', (world) => world.hangs('arc-3')],
-  ['cannot be reached', fails('unreachable')],
-  ['has a certificate that is not trusted', fails('tls')],
-  ['does not accept the credentials', fails('unauthorized')],
-  ['does not let the credentials look', fails('forbidden')],
-  ['has no such admin API', fails('unsupported')],
-  ['answers what cannot be understood', fails('invalid')],
-  ['says that it takes part in no cluster', (world) => world.answers('arc-3', { kind: 'notClustered', message: '' })],
+  ['does not respond', (world) => world.hangs('arc-3')],
+  ['is unreachable', fails('unreachable')],
+  ['fails the TLS handshake', fails('tls')],
+  ['rejects the credentials', fails('unauthorized')],
+  ['denies read access to the credentials', fails('forbidden')],
+  ['does not serve the admin API', fails('unsupported')],
+  ['returns an invalid response', fails('invalid')],
+  ['reports that it is not clustered', (world) => world.answers('arc-3', { kind: 'notClustered', message: '' })],
   ['has no pod', (world) => world.pod('arc-3', 'absent')],
   ['has a pod that has not started', (world) => unasked(world.pod('arc-3', { ip: null }))],
-  ['knows no leader', (world) => world.answers('arc-3', { role: 'Candidate', leaderId: null })],
-  ['does not answer', (world) => unasked(world)],
+  ['has no leader', (world) => world.answers('arc-3', { role: 'Candidate', leaderId: null })],
+  ['does not respond', (world) => unasked(world)],
 ];
 
 /** No answer of arc-3 has come. */
@@ -34,29 +34,29 @@ test.each(situations)('a wanted member that is not live is named, and why: it %s
   const { status } = given(cluster().set('arc', { replicas: 4 }).voters(4)).pass();
   const message = status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
   expect(message).toBe(
-    `3 of 4 voters are live, 3 are needed; arc-0 leads. Not live: arc-3 ${why} (since 2027-01-31T12:00:00Z).`,
+    `3 of 4 voters are live (quorum: 3). arc-0 is the leader. Not live: arc-3 ${why} (since 2027-01-31T12:00:00Z).`,
   );
   expect(status.members?.find(({ id }) => id === 'arc-3')).toMatchObject({
     live: false,
-    message: `StatefulSet arc wants this pod (ordinals 0 to 3). It ${why}.`,
+    message: `Pod is desired by StatefulSet arc (ordinals 0 to 3). The member ${why}.`,
   });
 });
 
 test('a member whose pod answers under another id is named with that', () => {
   const { status } = cluster().set('arc', { replicas: 4 }).voters(4).answers('arc-3', { memberId: 'arc-9' }).pass();
   const message = status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
-  expect(message).toContain('Not live: arc-3 has a pod that calls itself arc-9 (since ');
+  expect(message).toContain('Not live: arc-3 has a pod that reports the ID arc-9 (since ');
 });
 
 test('a member that belongs to no pod is named too', () => {
   const { status } = cluster().set('arc').voters(3).member('Other:0').pass();
   const message = status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
-  expect(message).toContain('Not live: Other:0 has no pod that could be asked.');
+  expect(message).toContain('Not live: Other:0 has no pod that the operator can query.');
 });
 
 test('nobody is called not live while there is no leader to say so', () => {
   const { status } = cluster().set('arc').voters(3).leader(undefined).pass();
   expect(status.members?.map(({ message }) => message)).toEqual(
-    Array(3).fill('StatefulSet arc wants this pod (ordinals 0 to 2).'),
+    Array(3).fill('Pod is desired by StatefulSet arc (ordinals 0 to 2).'),
   );
 });

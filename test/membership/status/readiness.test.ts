@@ -35,20 +35,20 @@ test('a missing voter is told with since when, and that stays while it is missin
   const world = of(3);
   world.pass();
   const message =
-    '2 of 3 voters are live, 2 are needed; arc-0 leads. Not live: arc-1 has no pod (since 2027-01-31T12:05:00Z). ' +
-    'Without one more there is no quorum.';
+    '2 of 3 voters are live (quorum: 2). arc-0 is the leader. Not live: arc-1 has no pod (since 2027-01-31T12:05:00Z). ' +
+    'Losing one more voter will break quorum.';
   expect(ready(world.after(300_000).pod('arc-1', 'absent'))?.message).toBe(message);
   expect(ready(world.after(47_000))?.message).toBe(message);
   expect(world.status.members?.[1]).toMatchObject({ live: false, since: '2027-01-31T12:05:00Z' });
 });
 
 test('a missing voter is named whatever else goes on', () => {
-  const missing = /It goes on at .*Z\..* Not live: arc-1 does not answer \(since /;
+  const missing = /Next check at .*Z\..* Not live: arc-1 does not respond \(since /;
   const world = cluster().set('arc', { replicas: 6 }).voters(7).hangs('arc-1');
   expect(ready(world)).toMatchObject({ status: 'True', reason: 'Settling', message: expect.stringMatching(missing) });
   const blocked = scaledDown()
     .hangs('arc-1')
     .pod('arc-1')
     .spec({ removal: { mode: 'Observe' } });
-  expect(ready(blocked.set('arc', { replicas: 4 }).settled())?.message).toContain('Not live: arc-1 does not answer');
+  expect(ready(blocked.set('arc', { replicas: 4 }).settled())?.message).toContain('Not live: arc-1 does not respond');
 });

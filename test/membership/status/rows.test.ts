@@ -29,7 +29,7 @@ test('a verdict begins anew when its reason changes', () => {
 test('a member that fails is told how often', () => {
   const world = scaledDown().notMember('arc-3').settled();
   world.send();
-  expect(rowOf(world.after(20_010), 'arc-4')?.message).toContain('sent once and proven');
+  expect(rowOf(world.after(20_010), 'arc-4')?.message).toContain('attempted once and did not take effect');
   world.after(20_000).send();
   expect(rowOf(world.after(20_010), 'arc-4')?.message).toContain('sent 2 times and proven');
 });
@@ -37,7 +37,7 @@ test('a member that fails is told how often', () => {
 test('who claims to lead without being able to is told apart from who is not followed', () => {
   const world = scaledDown().answers('arc-0', { leaderId: 'arc-1' });
   const { conditions } = world.pass().status;
-  expect(conditions?.find(({ type }) => type === 'QuorumHealthy')?.message).toContain('names another leader');
+  expect(conditions?.find(({ type }) => type === 'QuorumHealthy')?.message).toContain('reports another leader');
 });
 
 test('a pod that is back while its removal is in flight is a warning, not a hope', () => {
@@ -47,7 +47,7 @@ test('a pod that is back while its removal is in flight is a warning, not a hope
   expect(rowOf(world.scale('arc', 5).pod('arc-4'), 'arc-4')).toMatchObject({
     verdict: 'Removing',
     reason: 'RemovalUnconfirmed',
-    message: expect.stringContaining('pod arc-4 is back: the removal may still take effect'),
+    message: expect.stringMatching(/Pod arc-4 is back, but .* may still take effect/),
   });
 });
 
@@ -58,7 +58,7 @@ test('a removal that cannot be proven says why', () => {
     verdict: 'Removing',
     reason: 'RemovalUnconfirmed',
     message:
-      'A removal was sent at 2027-01-31T12:01:00.310Z; whether it took effect cannot be proven yet: arc-0: no answer within 5 s.',
+      'The removal request sent at 2027-01-31T12:01:00.310Z cannot be verified yet: arc-0: no answer within 5 s.',
   });
 });
 
@@ -70,7 +70,9 @@ test('a leader that has not come as far as the one that was asked proves nothing
   for (const pod of ['arc-0', 'arc-1', 'arc-2']) world.answers(pod, { lastLogIndex: 9n, commitIndex: 9n });
   expect(rowOf(world, 'arc-4')).toMatchObject({
     reason: 'RemovalUnconfirmed',
-    message: expect.stringContaining('the leader arc-0 is behind the one that was asked, so it leads another cluster'),
+    message: expect.stringContaining(
+      'the leader arc-0 is behind the one that received the request, so it belongs to a different cluster',
+    ),
   });
 });
 

@@ -39,28 +39,28 @@ function justCome(): Cluster {
   return world.heardFrom('arc-4', undefined);
 }
 
-const dead = 'DeadVoterPending: Gone for good, but still members: arc-4.';
+const dead = 'DeadVoterPending: Dead members not yet removed: arc-4.';
 
 test.each<[string, () => Cluster, string]>([
   [
     'the hourly budget',
     spent,
-    `${dead} 8 removals of voters were sent in the last hour; spec.removal.maxPerHour is 8. It goes on at 2027-01-31T12:30:00Z.`,
+    `${dead} Hourly limit reached: 8 voter removals in the last hour (spec.removal.maxPerHour is 8). Next check at 2027-01-31T12:30:00Z.`,
   ],
   [
     'what a new leader has yet to hear [after a frozen node came back]',
     thawed,
-    `${dead} It is gone; whether the store still hears from arc-4 is not known yet. It goes on at 2027-01-31T12:01:10Z.`,
+    `${dead} Pod was deleted. Checking whether the store still receives heartbeats from arc-4. Next check at 2027-01-31T12:01:10Z.`,
   ],
   [
     'the pause after a removal that did not happen',
     failed,
-    `${dead} A removal was sent once and proven not to have happened; it is tried again later. It goes on at 2027-01-31T12:01:40Z.`,
+    `${dead} The removal was attempted once and did not take effect. Retrying after a backoff. Next check at 2027-01-31T12:01:40Z.`,
   ],
   [
     'the settling delay',
     () => scaledDown().notMember('arc-3'),
-    'Settling: arc-4: It is gone; it settles for 60 s before it counts as gone for good. It goes on at 2027-01-31T12:01:00Z.',
+    'Settling: arc-4: Pod was deleted. Waiting 60s (spec.removal.delay) before removing its member. Next check at 2027-01-31T12:01:00Z.',
   ],
 ])('who looks sees that a dead voter waits for %s, and until when', (_, given, expected) => {
   const world = given();
@@ -73,14 +73,12 @@ test('a wait for what a predecessor may have sent says until when', () => {
   const world = justCome();
   world.environment = { ...world.environment, traits: { ...world.environment.traits, heartbeatInterval: 1 } };
   world.pass();
-  expect(shown(world.after(300))).toMatch(
-    /before this operator came may still take effect\. It goes on at 2027-.*Z\.$/,
-  );
+  expect(shown(world.after(300))).toMatch(/previous operator process to expire\. Next check at 2027-.*Z\.$/);
 });
 
 test('of several the one of which most is going on is told', () => {
   expect(shown(scaledDown().settled())).toBe(
-    'DeadVoterPending: Gone for good, but still members: arc-3, arc-4. arc-4: Everything that a removal needs holds; it is next.',
+    'DeadVoterPending: Dead members not yet removed: arc-3, arc-4. arc-4: All safety checks passed. This member is removed next.',
   );
 });
 
@@ -90,5 +88,7 @@ test('a dead voter that a clause keeps is told with that', () => {
     .voters(4)
     .spec({ removal: { minVoters: 4 } })
     .settled();
-  expect(shown(world)).toContain('arc-3. Without arc-3, 3 voters are left; spec.removal.minVoters is 4.');
+  expect(shown(world)).toContain(
+    'arc-3. Removing arc-3 would reduce the voters to 3, below spec.removal.minVoters (4).',
+  );
 });

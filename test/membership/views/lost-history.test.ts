@@ -14,7 +14,7 @@ test.each(orders)(
     world.status = { term: '99' };
     world.pass();
     const message = world.status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
-    expect(message).toMatch(/but term 99 was reached before: .*; arc-3 is not\.$/);
+    expect(message).toMatch(/but the cluster already reached term 99\. .*, and arc-3 is not\.$/);
     expect(world.status.term).toBe('99');
   },
 );
@@ -24,7 +24,7 @@ test('names a wanted pod that does not exist', () => {
   world.status = { term: '99' };
   world.pass();
   const message = world.status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
-  expect(message).toMatch(/; arc-2 is not\.$/);
+  expect(message).toMatch(/, and arc-2 is not\.$/);
 });
 
 test('counts once every pod is a live member, whatever became of another set', () => {
@@ -46,7 +46,7 @@ test('tells the leader of another history by its pod where the terms are equal',
   world.status = { term, leaderPodUid: 'another' };
   world.hangs('arc-2').pass();
   const message = world.status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
-  expect(message).toMatch(/but another pod led in it before: .*; arc-2 is not\.$/);
+  expect(message).toMatch(/but another pod was already the leader in that term\. .*, and arc-2 is not\.$/);
   expect(world.status).toMatchObject({ term, leaderPodUid: 'another' });
 });
 

@@ -15,11 +15,11 @@ export function quorumHealth({ context, assessments }: Findings): Finding {
   const { judgement, state } = context;
   if (state.leader) {
     const { liveVoters, voters, quorum } = judgement;
-    const counts = `${liveVoters.length} of ${voters.length} voters are live, ${quorum} are needed`;
+    const counts = `${liveVoters.length} of ${voters.length} voters are live (quorum: ${quorum})`;
     return {
       status: 'True',
       reason: 'Healthy',
-      message: `${counts}; ${speakerOf(state.leader.view)} leads.${notLive(assessments, context)}`,
+      message: `${counts}. ${speakerOf(state.leader.view)} is the leader.${notLive(assessments, context)}`,
     };
   }
   const { reason, message } = state.problem;
@@ -45,7 +45,7 @@ export function membersSync({ context, assessments, absentees }: Findings): Find
   if (dead.length > 0) {
     const reason = flying.length > 0 ? 'RemovingVoter' : 'DeadVoterPending';
     const names = dead.map(({ target }) => labelOf(target)).join(', ');
-    return { status: 'False', reason, message: `Gone for good, but still members: ${names}. ${nextStep(dead)}` };
+    return { status: 'False', reason, message: `Dead members not yet removed: ${names}. ${nextStep(dead)}` };
   }
   const strays = absentees.filter(({ inRange, why }) => inRange && strayReasons.has(why));
   const causes = [...Map.groupBy(strays, ({ message }) => message)].map(
@@ -57,7 +57,7 @@ export function membersSync({ context, assessments, absentees }: Findings): Find
         reason: 'MemberMissing',
         message: causes.join(' '),
       }
-    : { status: 'True', reason: 'InSync', message: 'No member is gone for good, and every clustered pod is a member.' };
+    : { status: 'True', reason: 'InSync', message: 'There are no dead members, and every clustered pod is a member.' };
 }
 
 /** Of whom more is going on than of the others. */
@@ -76,15 +76,19 @@ export function scaleDownSafety({ context: { state, judgement }, setRows }: Find
   if (!state.leader) return { status: 'Unknown', ...state.problem };
   const tight = setRows.filter(({ row, mayShrink }) => mayShrink && row.minSafeReplicas >= row.replicas);
   const { voters, liveVoters, quorum } = judgement;
-  const counts = `${liveVoters.length} of ${voters.length} voters are live, ${quorum} are needed`;
+  const counts = `${liveVoters.length} of ${voters.length} voters are live (quorum: ${quorum})`;
   const finding: Finding =
     tight.length > 0
       ? {
           status: 'False',
           reason: 'NoMargin',
-          message: `May not lose a pod now: ${tight.map(({ row }) => row.name).join(', ')}. ${counts}.`,
+          message: `StatefulSet ${tight.map(({ row }) => row.name).join(', ')} cannot be scaled down safely. ${counts}.`,
         }
-      : { status: 'True', reason: 'ScaleDownPossible', message: 'Every StatefulSet may lose one pod.' };
+      : {
+          status: 'True',
+          reason: 'ScaleDownPossible',
+          message: 'Every StatefulSet can be scaled down by one pod safely.',
+        };
   const warnings = setRows.flatMap(({ row }) => row.scaleDownWarning ?? []);
   return { ...finding, message: [finding.message, ...warnings].join(' ') };
 }

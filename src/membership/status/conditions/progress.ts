@@ -25,7 +25,7 @@ export function blockage({ context, assessments }: Findings): Finding {
     ({ refusal, target }) =>
       refusal.verdict === 'Blocked' && (!isWanted(target.place, context.facts) || hasLostDisk(target, context)),
   );
-  if (!first) return { status: 'False', reason: 'NotBlocked', message: 'No removal is forbidden by a clause.' };
+  if (!first) return { status: 'False', reason: 'NotBlocked', message: 'No removal is blocked by a safety check.' };
   const more = others.length > 0 ? ` Also blocked: ${idsOf(others)}.` : '';
   const { reason, message } = first.refusal;
   return { status: 'True', reason, message: `${labelOf(first.target)}: ${message}${more}` };
@@ -52,7 +52,8 @@ export function stall(context: Context): Finding | undefined {
   const [id, { count }] = failing;
   return stalled(
     'RemovalUnconfirmed',
-    `${labelIn(context.judgement.configuration, id)} was sent ${count} removals, each proven not to have happened.`,
+    `The removal of ${labelIn(context.judgement.configuration, id)} was attempted ${count} times and never took ` +
+      'effect. Check the logs of the leader.',
   );
 }
 
@@ -71,7 +72,7 @@ function misnamedSet({ settings: { targets }, judgement: { views, strangers } }:
 export function blindness({ facts: { disks } }: Context): Finding | undefined {
   const unseen = [...(disks?.pods.values() ?? [])].find((disk) => 'unknown' in disk && disk.isLasting);
   if (!unseen || !('unknown' in unseen)) return undefined;
-  return stalled('DisksUnseen', `That a disk is lost cannot be noticed: ${unseen.unknown}.`);
+  return stalled('DisksUnseen', `Cannot detect volume loss: ${unseen.unknown}.`);
 }
 
 /** A dead member stays until a user brings its pod back or accepts the loss of its data. */
@@ -99,9 +100,9 @@ export function reconciliation({ context: { life, facts }, assessments }: Findin
 }
 
 function inFlightInWords(life: InFlight, member: string): string {
-  if (life.record.phase === 'CleaningUp') return `What the store kept of ${member} is being cleaned up.`;
+  if (life.record.phase === 'CleaningUp') return `Cleaning up leftover records of ${member}.`;
   return isProven(life)
-    ? `${member} is removed; until its request can take effect no more nothing else is sent.`
+    ? `${member} was removed. Waiting for the request to expire before making another change.`
     : `The removal of ${member} is being verified.`;
 }
 

@@ -21,7 +21,7 @@ export function readiness(findings: Findings, { health, sync, stalled, reconcili
   if (finding) return { ...finding, message: finding.message + notLive(missing, findings.context) };
   const { liveVoters, quorum } = findings.context.judgement;
   if (missing.length === 0 || liveVoters.length > quorum) return health;
-  return { ...health, reason: 'VoterNotLive', message: `${health.message} Without one more there is no quorum.` };
+  return { ...health, reason: 'VoterNotLive', message: `${health.message} Losing one more voter will break quorum.` };
 }
 
 /** Voters that are not live although there is a leader, and whose pods are wanted. */

@@ -13,5 +13,5 @@ export const errorAfterSuccess = scenario('16', 'DELETE answers 500, and the vot
   ]);
   stage.expectRemovals('arc-4 Removed', 'arc-3 Removed');
   for (const { evidence } of stage.status.removals ?? [])
-    stage.expect(/absent from the configuration that leader arc-0 committed/.test(evidence), `evidence: ${evidence}`);
+    stage.expect(/absent from the configuration committed by leader arc-0/.test(evidence), `evidence: ${evidence}`);
 });

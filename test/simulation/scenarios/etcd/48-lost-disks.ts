@@ -65,7 +65,7 @@ export const keptDisk = scenario(
       'arc-1',
       'Keep',
       'InRange',
-      /PersistentVolume pv-arc-1-0, which holds its data, is not known to be gone/,
+      /PersistentVolume pv-arc-1-0, which holds its data, may still exist/,
     );
     await stage.polls(6);
     stage.pods.startOn('arc-1', volume);
@@ -84,7 +84,7 @@ export const remadeVolume = scenario(
     const volume = stage.pods.startOnAnother('arc-1');
     stage.world.kubernetes.volumes.forget(volume);
     stage.pods.startOn('arc-1', { ...volume, name: 'pv-by-hand', uid: 'by-hand' });
-    await staysMeanwhile(stage, before, /is the storage on which it was last seen alive/);
+    await staysMeanwhile(stage, before, /uses the storage on which the member was last seen live/);
   },
 );
 
@@ -98,7 +98,7 @@ export const restoredDisk = scenario(
     const before = stage.pods.find('arc-1')?.metadata.uid;
     stage.world.kubernetes.volumes.forget(stage.pods.startOnAnother('arc-1'));
     stage.pods.startOn('arc-1', restored, true);
-    await staysMeanwhile(stage, before, /its new disk may hold data/);
+    await staysMeanwhile(stage, before, /its new volume may contain data/);
   },
 );
 
@@ -110,7 +110,7 @@ export const lostDiskLivesOn = scenario(
     await stage.healthy();
     stage.world.kubernetes.volumes.discard('arc', 'arc-1');
     stage.pods.deleteByForce('arc-1', Infinity);
-    await stage.verdict('arc-1', 'Blocked', 'StillAlive', /still hears from arc-1/);
+    await stage.verdict('arc-1', 'Blocked', 'StillAlive', /still receives heartbeats from arc-1/);
     await stage.polls(3);
     stage.expectDeletes([]);
     stage.world.kubernetes.kubelets.killLingering();
@@ -174,7 +174,7 @@ export const oldDiskAgain = scenario(
     const before = stage.pods.find('arc-1')?.metadata.uid;
     stage.pods.startOn('arc-1', volume);
     await startsInVain(stage, 'arc-1', before);
-    await stage.verdict('arc-1', 'Keep', 'InRange', /its new disk may hold data/);
+    await stage.verdict('arc-1', 'Keep', 'InRange', /its new volume may contain data/);
     await stage.polls(6);
     stage.expectDeletes([]);
   },
@@ -213,10 +213,10 @@ export const restoredMeanwhile = scenario(
     await stage.healthy();
     const restored = stage.pods.snapshot('arc-1');
     stage.pods.startEmpty('arc-1');
-    await stage.verdict('arc-1', 'Waiting', 'Settling', /Its disk is lost/);
+    await stage.verdict('arc-1', 'Waiting', 'Settling', /Volume was lost/);
     const before = stage.pods.find('arc-1')?.metadata.uid;
     stage.pods.startOn('arc-1', restored, true);
-    await staysMeanwhile(stage, before, /its new disk may hold data/);
+    await staysMeanwhile(stage, before, /its new volume may contain data/);
   },
 );
 

@@ -14,7 +14,7 @@ export const twoRaftClusters = scenario('39', 'two RaftClusters name one Statefu
         ({ type, reason, message }) =>
           type === 'Stalled' &&
           reason === 'TargetConflict' &&
-          /StatefulSet arc belongs to the older RaftCluster arc/.test(message),
+          /StatefulSet arc is already managed by the older RaftCluster arc/.test(message),
       ),
     ),
   );

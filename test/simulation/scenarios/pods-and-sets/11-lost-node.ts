@@ -6,7 +6,7 @@ const evictionAfter = 400_000;
 
 export const stuckTerminating = scenario('11a', 'a pod stuck Terminating on a lost node', {}, async (stage) => {
   const node = await loseNodeOfLast(stage);
-  await stage.verdict('arc-4', 'Waiting', 'PodTerminating', /being deleted but still exists/);
+  await stage.verdict('arc-4', 'Waiting', 'PodTerminating', /to finish terminating/);
   await stage.pass(evictionAfter);
   await stage.verdict('arc-4', 'Waiting', 'PodTerminating');
   stage.expectDeletes([]);

@@ -2,7 +2,7 @@ import { cluster } from '../../world/world.ts';
 import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';
 
-const spent = /spec.decommission named it once and was honoured; take the entry out, and put it back only if/;
+const spent = /entry for this member was already applied\. Remove the entry, and add it again only if/;
 const entries = ['other-0', 'arc-1'];
 const all = [...ids(3), 'other-0'];
 const options = {
@@ -25,10 +25,15 @@ export const decommission = scenario(
     await stage.settled({ voters: all, live: 3 });
 
     // By mistake twice: both are wanted.
-    const wanted = /^StatefulSet other wants this pod \(ordinal 0\); spec.decommission does not apply to a pod that is/;
+    const wanted = /^Pod is desired by StatefulSet other \(ordinal 0\)\. Its spec.decommission entry does not apply/;
     stage.users.decommission(cluster, entries);
     await stage.verdict('other-0', 'Keep', 'InRange', wanted);
-    await stage.verdict('arc-1', 'Keep', 'InRange', /^StatefulSet arc wants this pod \(ordinals 0 to 2\); spec.decomm/);
+    await stage.verdict(
+      'arc-1',
+      'Keep',
+      'InRange',
+      /^Pod is desired by StatefulSet arc \(ordinals 0 to 2\)\. Its spec.decomm/,
+    );
     await stage.polls(6);
     stage.expectDeletes([]);
 

@@ -32,7 +32,12 @@ export const podOfTheLeader = scenario(
     stage.scale(0, 'other');
     stage.users.decommission(cluster, ['arc-0']);
     // That pod answers as node-0, so it does not stand for the member; but it is the one that would be asked.
-    await stage.verdict('arc-0', 'Blocked', 'TargetIsLeader', /^arc-0 is the leader, or names the pod/);
+    await stage.verdict(
+      'arc-0',
+      'Blocked',
+      'TargetIsLeader',
+      /^Member arc-0 is the current leader, or maps to the pod/,
+    );
     await stage.polls(6);
     stage.expectDeletes([]);
     stage.expectRemovals();

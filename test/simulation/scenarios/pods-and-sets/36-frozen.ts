@@ -12,13 +12,13 @@ export const frozen = scenario(
     await stage.healthy();
     stage.expect(stage.status.statefulSets?.[0]?.minSafeReplicas === 3, 'room for two pods');
     stage.pods.freeze('arc-1');
-    await oneLess(stage, /Not live: arc-1 does not answer \(since /);
+    await oneLess(stage, /Not live: arc-1 does not respond \(since /);
     stage.pods.thaw('arc-1');
     await stage.settled({ voters: ids(5) });
 
     // What Arc's own nodes may do after such a sleep, and for a long while: Ready, answering, and without a leader.
     stage.store.isolate('arc-1');
-    await oneLess(stage, /Not live: arc-1 knows no leader/);
+    await oneLess(stage, /Not live: arc-1 has no leader/);
     const ready = stage.pods
       .find('arc-1')
       ?.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');

@@ -49,7 +49,8 @@ export const neverConfirmed = scenario(
     await stage.until('its pods to be gone', () => stage.pods.all.length === 3);
     stage.world.apply();
     stage.startOperator();
-    const unknown = /^No pod of more has yet answered with an id like more-0; if none ever will, use spec.decommission/;
+    const unknown =
+      /^No pod of StatefulSet more has reported an ID like more-0 yet. If none will, use spec.decommission/;
     await stage.verdict('more-0', 'Blocked', 'IdentityMismatch', unknown);
     await stage.polls(6);
     stage.expectDeletes([]);

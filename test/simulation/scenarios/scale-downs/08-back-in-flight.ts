@@ -2,7 +2,7 @@ import { scenario } from '../scenario.ts';
 import { ids, type Stage } from '../stage.ts';
 
 const options = { spec: { admin: { removeTimeout: '15s' } } };
-const isBack = /pod arc-4 is back: the removal may still take/;
+const isBack = /Pod arc-4 is back, but the removal request .* may still take/;
 
 export const backInFlightUndone = scenario(
   '8a',
@@ -16,7 +16,7 @@ export const backInFlightUndone = scenario(
 
     // Nothing is blocked: the record ends by proof, and both members are wanted again.
     await stage.settled({ voters: ids(5) });
-    await stage.verdict('arc-4', 'Keep', 'InRange', /wants this pod \(ordinals 0 to 4\)/);
+    await stage.verdict('arc-4', 'Keep', 'InRange', /is desired by StatefulSet arc \(ordinals 0 to 4\)/);
     await stage.polls();
     stage.expectDeletes([{ member: 'arc-4', fault: 'hang', status: undefined }]);
     stage.expectRemovals('arc-4 NotRemoved');

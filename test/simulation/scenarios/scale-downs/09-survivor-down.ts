@@ -12,7 +12,7 @@ export const survivorDown = scenario('9', '5→3 with one of the three survivors
   await stage.condition('QuorumHealthy', {
     status: 'False',
     reason: 'QuorumLost',
-    message: /2 of 5 voters answer, 3 are needed/,
+    message: /2 of 5 voters respond \(quorum: 3\)/,
   });
   await stage.polls(6);
   await stage.verdict('arc-4', 'Blocked', 'QuorumLost');

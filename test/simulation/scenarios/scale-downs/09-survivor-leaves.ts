@@ -16,7 +16,12 @@ export const survivorLeaves = scenario(
     await stage.verdict('arc-4', 'Waiting', 'Settling');
     stage.pods.delete('arc-1');
     // It is live, and gone in a moment.
-    await stage.verdict('arc-4', 'Blocked', 'QuorumGuard', /2 live voters that stay are left; 3 are needed/);
+    await stage.verdict(
+      'arc-4',
+      'Blocked',
+      'QuorumGuard',
+      /would leave 2 live voters that are not being scaled away \(quorum: 3\)/,
+    );
     stage.expectDeletes([]);
     await stage.condition('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
     stage.expectDeletes([]);

@@ -1,7 +1,8 @@
 import { cluster } from '../../world/world.ts';
 import { scenario } from '../scenario.ts';
 
-const protection = /Ordinal 0 of arc is protected; use spec.decommission if it is gone for good/;
+const protection =
+  /Ordinal 0 of StatefulSet arc is protected. If the member is permanently gone, add it to spec.decommission/;
 
 export const startRaised = scenario('13', 'ordinals.start raised, the lowest ordinal protected', {}, async (stage) => {
   await stage.healthy({ leader: 'arc-2' });

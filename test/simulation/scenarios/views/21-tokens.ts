@@ -41,7 +41,7 @@ export const tokenNotEverywhere = scenario(
     await stage.healthy();
     // A follower that does not know it is not live; the others are enough.
     stage.store.faults({ token: 'unknown' }, 'arc-1');
-    const one = /^4 of 5 voters are live, 3 are needed; arc-0 leads. Not live: arc-1 does not accept the credentials/;
+    const one = /^4 of 5 voters are live \(quorum: 3\)\. arc-0 is the leader. Not live: arc-1 rejects the credentials/;
     await stage.condition('QuorumHealthy', { reason: 'Healthy', message: one });
     stage.store.ungraceful();
     stage.scale(4);

@@ -11,7 +11,7 @@ export const followsAnother = scenario(
     await stage.store.leadBy('arc-2');
     stage.store.ungraceful();
     stage.scale(4);
-    const message = /^arc-2 leads, but arc-1 follows arc-0\.$/;
+    const message = /^arc-2 is the leader, but arc-1 follows arc-0\.$/;
     await stage.verdict('arc-4', 'Blocked', 'ViewsDisagree', message);
     await stage.polls(6);
     await stage.verdict('arc-4', 'Blocked', 'ViewsDisagree', message);

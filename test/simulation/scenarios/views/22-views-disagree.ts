@@ -13,7 +13,8 @@ export const followerLags = scenario(
     stage.store.ungraceful();
     stage.scale(3);
     // The leader shows the new configuration; that two of four agree proves nothing, and nothing else is sent.
-    const message = /^arc-0 claims to lead, but only 2 of 4 voters .*\(quorum 3\); not in agreement: arc-1\.$/;
+    const message =
+      /^arc-0 claims to be the leader, but only 2 of 4 voters .*\(quorum: 3\). Voters that disagree: arc-1\.$/;
     await stage.condition('QuorumHealthy', { status: 'Unknown', reason: 'ViewsDisagree', message });
     await stage.verdict('arc-3', 'Blocked', 'ViewsDisagree', message);
     await stage.polls(6);

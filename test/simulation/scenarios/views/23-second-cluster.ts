@@ -46,7 +46,7 @@ export const onlySecondCluster = scenario(
     stage.store.faults({ view: 'hang', delete: 'hang' }, 'arc-2');
     stage.pods.release('arc-0');
     // It leads a cluster of one that has never heard of the member: that says nothing of what became of it.
-    await stage.verdict('arc-4', 'Removing', 'RemovalUnconfirmed', /whether it took effect cannot be proven yet/);
+    await stage.verdict('arc-4', 'Removing', 'RemovalUnconfirmed', /cannot be verified yet/);
     await stage.until('the second cluster', () => stage.store.node('arc-0').raft.isLeader);
     await stage.polls(6);
     stage.expect(stage.status.removal?.member === 'arc-4', 'the removal is still in flight');
@@ -106,7 +106,7 @@ export const newHistory = scenario(
     await stage.condition('QuorumHealthy', {
       status: 'Unknown',
       reason: 'ViewsDisagree',
-      message: /arc-0 leads in term \d+, but term \d+ was reached before.*arc-2 is not/,
+      message: /arc-0 is the leader in term \d+, but the cluster already reached term \d+.*arc-2 is not/,
     });
     await stage.polls(6);
     stage.expect(stage.pods.find('arc-2')?.metadata.deletionTimestamp === undefined, 'the data stays');
@@ -131,7 +131,7 @@ export const foundedAnew = scenario(
     await stage.condition('QuorumHealthy', {
       status: 'Unknown',
       reason: 'ViewsDisagree',
-      message: /arc-0.* leads in term 2, but another pod led in it before.*arc-1 is not/,
+      message: /arc-0.* is the leader in term 2, but another pod was already the leader in that term.*arc-1 is not/,
     });
     await stage.settled({ voters: ['arc-0', 'arc-1~2', 'arc-2~2'] });
     stage.expectDeletes([]);

@@ -37,7 +37,7 @@ export const notClusteredPod = scenario(
     stage.store.ungraceful();
     stage.scale(3);
     // Two of five are live voters; a third answers, and is none.
-    const message = /2 of 5 voters .*\(quorum 3\).*arc-1: /;
+    const message = /2 of 5 voters .*\(quorum: 3\).*arc-1: /;
     await stage.condition('QuorumHealthy', { status: 'Unknown', reason: 'NotClustered', message });
     await stage.verdict('arc-4', 'Blocked', 'NotClustered', /arc-1: /);
     await stage.polls(6);

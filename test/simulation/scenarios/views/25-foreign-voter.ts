@@ -2,7 +2,7 @@ import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';
 
 const unmanaged =
-  /^other-0 belongs to no StatefulSet of the spec: name its set in spec.members, or the id in spec.decommission/;
+  /^Member other-0 does not belong to any StatefulSet in spec.members\. Add its StatefulSet to spec.members, or its ID to spec.decommission/;
 const options = {
   sets: [
     { name: 'arc', replicas: 4 },

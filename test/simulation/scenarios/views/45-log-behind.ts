@@ -13,7 +13,7 @@ export const logBehind = scenario(
     await stage.until('another leader', () => (stage.store.leader ?? 'arc-0') !== 'arc-0');
     await stage.condition('QuorumHealthy', {
       reason: 'Healthy',
-      message: /Not live: arc-1 has a log that lags behind/,
+      message: /Not live: arc-1 lags behind the leader/,
     });
     await stage.shows('four live voters', ({ liveVoters, faultTolerance }) => liveVoters === 4 && faultTolerance === 1);
 

@@ -24,7 +24,7 @@ export const answersPassedOn = scenario(
     stage.startOperator();
     stage.store.ungraceful();
     stage.scale(4);
-    const message = /only 1 of 5 voters are seen to follow it/;
+    const message = /only 1 of 5 voters are known to follow it/;
     await stage.condition('QuorumHealthy', { status: 'Unknown', reason: 'ViewsDisagree', message });
     await stage.polls(6);
     stage.expectDeletes([]);
