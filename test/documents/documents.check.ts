@@ -10,8 +10,9 @@ import { Installation } from '../e2e/installation/installation.ts';
 import { OperatorExecutable, operatorImage } from '../e2e/installation/operator-image.ts';
 import { arcCluster, tokenSecret } from '../testbed/arc-cluster.ts';
 import { type Bed, startBed } from '../testbed/bed.ts';
+import { buildEtcd } from '../testbed/build/etcd.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
-import { etcdCluster } from '../testbed/etcd-cluster.ts';
+import { etcdCluster, etcdImage } from '../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../testbed/etcd-node.ts';
 import type { KubeObject } from '../testbed/kube-object.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
@@ -37,7 +38,11 @@ interface RaftCluster extends KubeObject {
 const helm = await buildHelm(console.error);
 const executable = await OperatorExecutable.build();
 // As the manifests call it, and as installation.md does.
-const images = { [operatorImage]: executable.path, [`registry.example.com/${operatorImage}`]: executable.path };
+const images = {
+  [operatorImage]: executable.path,
+  [`registry.example.com/${operatorImage}`]: executable.path,
+  [etcdImage('3.7')]: await buildEtcd('3.7', console.error),
+};
 const bed = await startBed({ say: () => undefined, images });
 try {
   await bed.namespace(ETCD);
