@@ -6,7 +6,7 @@ const [KiB, MiB] = [2 ** 10, 2 ** 20];
 const costs = {
   process: 100 * MiB,
   raftCluster: 16 * KiB,
-  tlsSocket: 64 * KiB,
+  tlsSocket: 80 * KiB,
   plainSocket: 8 * KiB,
   /** In addition to the session's own bytes. */
   session: 1 * KiB,

@@ -15,7 +15,7 @@ const serving = certificate({ name: 'etcd-0.etcd.svc', issuer: ca });
 const operator = certificate({ commonName: 'operator', issuer: ca });
 const tls = { ca: ca.cert, cert: operator.cert, key: operator.key, serverName: 'etcd-0.etcd.svc' };
 /** Bytes: room for a few sessions, and for no socket or one. */
-const room = { forSessions: 16_000, forOneSocket: 100_000 };
+const room = { forSessions: 16_000, forOneSocket: 120_000 };
 
 let limit: number;
 let clock: ManualClock;
