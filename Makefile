@@ -115,7 +115,7 @@ bench: needs-all install dist/operator.js ## Measure memory, idle requests, the 
 	@node bench/guard.ts
 	@node bench/floor-freshness.ts
 
-bench-scale: needs-all needs-namespaces install dist/operator.js ## Compare with a Go operator at 1,000 and 10,000 RaftClusters (about 15 minutes a round). ROUNDS=5 gives medians, SIZE=1000 selects a size, WITH=ours one operator.
+bench-scale: needs-all needs-namespaces install dist/operator.js ## Compare with a Go operator at 1,000 RaftClusters, over mutual TLS and plain HTTP (about 20 minutes). STORE=etcd-tls or arc-http, SIZE=10000 and WITH=ours or go-lean select a run, ROUNDS=3 gives medians.
 	@node bench/scale/main.ts $(or $(ROUNDS),1) $(SIZE)
 
 build: needs-node install dist/operator.js ## Bundle the operator into dist/operator.js.

@@ -131,7 +131,7 @@ export class Operator {
       caches,
       memories,
       accesses,
-      observer: new Observer({ caches, client, clock, random, isBusy: () => queue.depth > many }),
+      observer: new Observer({ caches, client, clock, isBusy: () => queue.depth > many }),
       statuses,
       remover,
       executor,

@@ -26,7 +26,7 @@ import type { Occasion } from './report/raise-floors.ts';
 import { reportTimeout, writeReport } from './report/write-report.ts';
 import { keyOf } from './resource.ts';
 import { StartOver } from './start-over.ts';
-import { isDue, isResting, pollIntervalOf, PollSchedule } from './queue/poll-schedule.ts';
+import { isDue, isResting, PollSchedule } from './queue/poll-schedule.ts';
 import { Semaphore } from './queue/semaphore.ts';
 import { fenceWindow } from '../membership/state/record.ts';
 import { intentOf } from '../membership/model/action.ts';
@@ -113,12 +113,11 @@ export class Reconciler {
   }
 
   #forget(key: string, namespace: string, name: string): Next {
-    const { memories, accesses, observer, statuses, remover } = this.#options;
+    const { memories, accesses, statuses, remover } = this.#options;
     memories.forget(namespace, name);
     accesses.forget(key);
     statuses.forget(key);
     remover.forget(key);
-    observer.forget(key);
     return whenSomethingHappens;
   }
 
@@ -139,7 +138,7 @@ export class Reconciler {
   }
 
   async #pass(key: string, before: ReadableCluster, signal: AbortSignal): Promise<Next> {
-    const { accesses, observer, clock } = this.#options;
+    const { accesses, observer } = this.#options;
     const access = await accesses.of(key, before, signal);
     const [memory, { monotonic: now }] = this.#knowledge(before);
     const { upcoming } = memory;
@@ -150,7 +149,6 @@ export class Reconciler {
     }
     const look = await observer.cached(before, access, memory, signal);
     if (this.#isOver(signal)) return whenSomethingHappens;
-    if (!look) return this.#wake(before, clock.now().monotonic + pollIntervalOf(before));
     const { observation, cluster } = look;
     this.#learn(key, observation);
     const knowledge = this.#knowledge(cluster);
@@ -158,9 +156,7 @@ export class Reconciler {
     const { action } = decision;
     if (action)
       return this.#confirmations.run(async () => this.#confirm(key, cluster, access, intentOf(action), signal));
-    const next = await this.#report(cluster, decision, signal);
-    if (decision.wakeAt === knowledge[1].monotonic + pollIntervalOf(cluster)) observer.rest(look, decision.memory);
-    return next;
+    return this.#report(cluster, decision, signal);
   }
 
   /** Decides again on uncached reads, and executes the action only if it is the same one. */

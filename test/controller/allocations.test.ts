@@ -50,5 +50,5 @@ test('a poll of five healthy voters of Arc leaves little garbage: with thousands
   await poll(200);
   const each = (await allocatedBy(async () => poll(200))) / 200;
   expect(world.status()).toMatchObject({ liveVoters: 5 });
-  expect(each / 1024).toBeLessThan(150);
+  expect(each / 1024).toBeLessThan(300);
 });

@@ -20,13 +20,6 @@ export interface Question {
   readonly signal: AbortSignal;
 }
 
-interface Expectation {
-  /** Nothing is expected to be new. */
-  readonly isCalm?: boolean;
-  /** Whether these answers say all that has to be known. */
-  readonly isEnough?: (readings: readonly Reading[]) => boolean;
-}
-
 interface Round {
   readonly readings: readonly Reading[];
   /** Who claimed to lead when the answers were weighed last. */
@@ -59,9 +52,9 @@ export class Asker {
     return pods;
   }
 
-  /** One round. Whether the credentials may remove has time until the next one while many wait, or until a removal. */
-  async ask(question: Question, expected: Expectation): Promise<readonly Reading[]> {
-    const round = await this.#round(question, expected);
+  /** One round; `isCalm`: nothing is expected to be new. Whether the credentials may remove has time until the next one while many wait, or until a removal. */
+  async ask(question: Question, isCalm: boolean): Promise<readonly Reading[]> {
+    const round = await this.#round(question, isCalm);
     if (!this.#isBusy()) await this.#probe(question, round);
     return round.readings;
   }
@@ -84,10 +77,7 @@ export class Asker {
     ];
   }
 
-  async #round(
-    { cluster, access, memory, signal }: Question,
-    { isCalm = false, isEnough }: Expectation = {},
-  ): Promise<Round> {
+  async #round({ cluster, access, memory, signal }: Question, isCalm = false): Promise<Round> {
     const settings = settingsOf(cluster.namespace, cluster.spec);
     // Somebody has gone: a sign of life will decide.
     const isWeighed = memory.absenceTimers.size > 0;
@@ -105,7 +95,6 @@ export class Asker {
           ? access.driver.read(access.readNode(pod, late), isWeighed)
           : Promise.resolve({ kind: 'failed', failure: 'unauthorized', message: access.missing }),
       needs: (answers) => {
-        if (isEnough?.(answers) === true) return { again: [], patience: undefined };
         const facts = factsOf(this.#caches, cluster, answers, access.mayRemove, isCalm);
         const needs = roundNeeds(facts, settings, memory, this.#clock.now().monotonic);
         claim = needs.claim;

@@ -22,7 +22,6 @@ import type {
 import { settingsOf } from '../../membership/model/settings.ts';
 import { setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { Random } from '../../ports/random.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
 import { Asker } from './asker.ts';
 import type { Caches } from './caches.ts';
@@ -33,7 +32,6 @@ import { readPlacement } from './placement-reader.ts';
 import { projectCluster, projectPod, projectSet } from './projections.ts';
 import type { CachedCluster } from './projections.ts';
 import { readPvcs } from './pvc-reader.ts';
-import { Standstills } from './standstills.ts';
 import { raftClusters } from '../resource.ts';
 import { StartOver } from '../start-over.ts';
 import { isCalm } from '../../membership/state/calm.ts';
@@ -42,8 +40,6 @@ export interface CachedLook {
   readonly observation: CachedObservation;
   /** As it is known after the round: its status may have been amended meanwhile. */
   readonly cluster: ReadableCluster;
-  /** What the caches held at that moment. */
-  readonly scene: readonly unknown[];
 }
 
 export interface FreshLook {
@@ -61,7 +57,6 @@ export interface ObserverOptions {
   readonly caches: Caches;
   readonly client: Pick<KubeClient, 'get'>;
   readonly clock: Clock;
-  readonly random: Random;
   /** Whether many RaftClusters wait to be looked at. */
   readonly isBusy: () => boolean;
 }
@@ -73,13 +68,11 @@ export class Observer {
   readonly #clock: Clock;
   readonly #disks: DiskReader;
   readonly #asker: Asker;
-  readonly #standstills: Standstills;
 
-  constructor({ caches, client, clock, random, isBusy }: ObserverOptions) {
+  constructor({ caches, client, clock, isBusy }: ObserverOptions) {
     this.#caches = caches;
     this.#client = client;
     this.#clock = clock;
-    this.#standstills = new Standstills({ caches, clock, random });
     this.#disks = new DiskReader(client, clock);
     this.#asker = new Asker(caches, clock, isBusy);
   }
@@ -89,21 +82,16 @@ export class Observer {
     return { freshness: 'cached', ...factsOf(this.#caches, cluster, [], 'unknown') };
   }
 
-  /** Undefined: nothing is new since a look after which all was at rest. */
   async cached(
     cluster: ReadableCluster,
     access: AdminAccess,
     memory: Memory,
     signal: AbortSignal,
-  ): Promise<CachedLook | undefined> {
+  ): Promise<CachedLook> {
     const { status, metadata } = cluster;
     const wish = { status, generation: metadata.generation, requestedAt: requestedAt(metadata.annotations) };
     const calm = isCalm(wish, memory, this.#asker.podsToAsk(cluster));
-    const isStill = this.#standstills.at({ cluster, access, memory });
-    let isOver = false;
-    const isEnough = (those: readonly Reading[]): boolean => (isOver = isStill?.(those) === true);
-    const readings = await this.#asker.ask({ cluster, access, memory, signal }, { isCalm: calm, isEnough });
-    if (isOver) return undefined;
+    const readings = await this.#asker.ask({ cluster, access, memory, signal }, calm);
     const disks = seesDisks(cluster) ? await this.#readDisks(cluster, readings, signal) : undefined;
     const placement = hasShards(access) ? await this.#readPlacement(cluster, access, readings, signal) : undefined;
     const pvcs = await this.#readPvcs(cluster, signal);
@@ -116,24 +104,7 @@ export class Observer {
       ...(pvcs && { pvcs }),
       freshness: 'cached',
     } as const;
-    return { observation, cluster: now, scene: this.#standstills.sceneOf(now, access) };
-  }
-
-  /** After that look there was nothing to do, to write, or to wait for but the next poll. */
-  rest({ observation, cluster, scene }: CachedLook, memory: Memory): void {
-    const { isCalm: wasCalm, disks, placement, pvcs, mayRemove, readings } = observation;
-    const isWhole =
-      wasCalm === true &&
-      !disks &&
-      !placement &&
-      !pvcs &&
-      mayRemove === 'allowed' &&
-      cluster.spec.decommission.length === 0;
-    if (isWhole) this.#standstills.keep(cluster, { scene, memory, readings });
-  }
-
-  forget(key: string): void {
-    this.#standstills.forget(key);
+    return { observation, cluster: now };
   }
 
   /**

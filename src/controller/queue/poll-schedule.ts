@@ -9,11 +9,6 @@ export function isResting({ spec, status }: ReadableCluster): boolean {
   return spec.suspend && !status.removal;
 }
 
-/** Milliseconds. */
-export function pollIntervalOf({ spec }: ReadableCluster): number {
-  return parseDuration(spec.admin.pollInterval);
-}
-
 /** Whether the upcoming removal is due, and the one before it, if any, has its response. */
 export function isDue({ at, after }: Upcoming, { status }: ReadableCluster, { flight }: Memory, now: number): boolean {
   return at <= now && status.removal?.member === after && (after === undefined || flight?.isOver === true);

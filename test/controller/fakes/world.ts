@@ -85,7 +85,6 @@ export class World {
     caches: this.caches,
     client: this.kube,
     clock: this.clock,
-    random: this.random,
     isBusy: () => this.isBusy,
   });
   readonly reconciler: Reconciler;

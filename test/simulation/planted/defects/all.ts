@@ -10,7 +10,6 @@ import { sendDefects } from './sends.ts';
 import { sightingDefects } from './sightings.ts';
 import { sizes } from './sizes.ts';
 import { viewDefects } from './views.ts';
-import { standstills } from './standstills.ts';
 import { votesFirst } from './votes-first.ts';
 
 /** Everything that is planted. One that changes nothing, because another wall stands behind it, does not belong here. */
@@ -27,5 +26,4 @@ export const defects: readonly Defect[] = [
   ...votesFirst,
   ...admissions,
   ...lostDisks,
-  ...standstills,
 ];
