@@ -18,6 +18,9 @@ const lifetimes = {
   session: 2 * 3_600_000,
 } as const;
 
+/** Shared, because a stack trace for every closed socket is a measurable part of a poll. */
+const closed = new errors.ClientDestroyedError();
+
 export interface ConnectionOwner {
   readonly clock: Clock;
   readonly budget: MemoryBudget;
@@ -71,7 +74,7 @@ export class Connection {
   }
 
   dispatch(options: Dispatcher.DispatchOptions, handler: Dispatcher.DispatchHandler): boolean {
-    if (this.#isRetired) throw new errors.ClientDestroyedError();
+    if (this.#isRetired) throw closed;
     return (this.#client ??= this.#createClient()).dispatch(options, handler);
   }
 
@@ -94,7 +97,7 @@ export class Connection {
   /** Drops everything now. Requests in flight fail. */
   close(): void {
     this.retire();
-    void this.#client?.destroy();
+    void this.#client?.destroy(closed);
   }
 
   get #isForPolls(): boolean {
@@ -150,7 +153,7 @@ export class Connection {
     const { budget, clock } = this.#owner;
     if (this.#isKept) budget.releaseSocket(this.origin);
     this.#isKept = false;
-    void this.#client?.destroy();
+    void this.#client?.destroy(closed);
     this.#client = undefined;
     this.#socket = undefined;
     this.#timer?.cancel();

@@ -82,6 +82,7 @@ import { byKubectl } from './scenarios/kubectl.ts';
 import { onEtcd } from './scenarios/on-etcd.ts';
 import { onPlayed } from './scenarios/on-played.ts';
 import { onWeaviate } from './scenarios/on-weaviate.ts';
+import { slowStore } from './scenarios/slow-store.ts';
 import { upgrade } from './scenarios/upgrade.ts';
 
 /** Milliseconds. The first run on a machine builds the bed's binaries. */
@@ -146,6 +147,7 @@ const scenarios = [
   wrongClock,
   nonvoterGone,
   fullDisk,
+  slowStore,
   upgrade,
   canary,
   byKubectl,

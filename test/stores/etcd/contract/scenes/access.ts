@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import type { TLSSocket } from 'node:tls';
 import { Sessions } from '../../../../../src/controller/admin/sessions.ts';
+import { createHttpClient } from '../../../../../src/http/client.ts';
 import { createClock } from '../../../../../src/ports/real-clock.ts';
 import type { TlsOptions } from '../../../../../src/ports/http.ts';
 import type { Session } from '../../../../../src/stores/session.ts';
@@ -136,6 +139,54 @@ export const access: Scenes = {
     assert.deepEqual(await driver.mayRemove(server.node()), { kind: 'allowed' });
     const result = await driver.read(server.node({}, { ca: authority.cert }));
     assert.deepEqual([result.kind, 'failure' in result && result.failure], ['failed', 'tls']);
+  },
+
+  'certificates: each wrong TLS setting is reported with the one field to set': async (ground) => {
+    const server = await secured(ground, { usages: both });
+    await server.viewThat('is confirmed', ({ confirmed }) => confirmed);
+    const ca = authority.cert;
+    const { cert, key } = selfSigned();
+    const mistakes = [
+      ['scheme', server.node({ origin: `http://${server.address}:2379` })],
+      ['caSecretRef', server.node({}, {})],
+      ['serverName', server.node({}, { ca, serverName: 'other.test' })],
+      ['clientCertificateSecretRef', server.node({}, { ca })],
+      ['clientCertificateSecretRef', server.node({}, { ca, cert, key })],
+    ] as const;
+    for (const [field, node] of mistakes) {
+      const result = await driver.read(node);
+      const message = result.kind === 'failed' ? result.message : result.kind;
+      assert.deepEqual(message.match(/spec\.admin\.\w+/g), [`spec.admin.${field}`], message);
+    }
+  },
+
+  'certificates: polls share one connection, and the next one resumes its session': async (ground) => {
+    const server = await secured(ground, { usages: both });
+    await server.viewThat('is confirmed', ({ confirmed }) => confirmed);
+    const { cert, key } = certificate({ commonName: '', issuer: authority, usages: ['clientAuth'] });
+    const tls = { ca: authority.cert, cert, key };
+    const http = createHttpClient({ connections: 1, connectTimeout: 10_000, forPolls: true, tls });
+    const sockets: TLSSocket[] = [];
+    const collect = (event: unknown): void => void sockets.push((event as { socket: TLSSocket }).socket);
+    subscribe('undici:client:connected', collect);
+    try {
+      for (let poll = 0; poll < 3; poll++) await server.view({ http });
+      const own = (): TLSSocket[] => sockets.filter(({ remoteAddress }) => remoteAddress === server.address);
+      assert.deepEqual(
+        own().map((socket) => socket.isSessionReused()),
+        [false],
+      );
+      own()[0]?.destroy();
+      sockets.length = 0;
+      await server.view({ http });
+      assert.deepEqual(
+        own().map((socket) => socket.isSessionReused()),
+        [true],
+      );
+    } finally {
+      unsubscribe('undici:client:connected', collect);
+      await http.close();
+    }
   },
 
   'certificates: a server that may not be a client as well is told by name': async (ground) => {
