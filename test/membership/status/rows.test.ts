@@ -31,7 +31,7 @@ test('a member that fails is told how often', () => {
   world.send();
   expect(rowOf(world.after(20_010), 'arc-4')?.message).toContain('attempted once and did not take effect');
   world.after(20_000).send();
-  expect(rowOf(world.after(20_010), 'arc-4')?.message).toContain('sent 2 times and proven');
+  expect(rowOf(world.after(20_010), 'arc-4')?.message).toContain('attempted 2 times and did not take effect');
 });
 
 test('who claims to lead without being able to is told apart from who is not followed', () => {
