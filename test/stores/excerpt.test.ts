@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { excerpt } from '../../src/stores/excerpt.ts';
 
@@ -50,4 +50,40 @@ test('a secret is found even where the server changed the blanks in it', () => {
 
 test('of several secrets none is shown, though one begins with another', () => {
   expect(excerpt('no: secret-and-more, secret', 'secret', undefined, 'secret-and-more')).toBe('no: ***, ***');
+});
+
+describe('a secret is masked when the server echoes it escaped', () => {
+  const unit = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  const json = (text: string) => JSON.stringify(text).slice(1, -1);
+  const goJson = (text: string) => json(text).replaceAll(/[<>&\u2028\u2029]/g, unit);
+  const html = (text: string) =>
+    text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&#34;').replaceAll("'", '&#x27;');
+  const encodings: Readonly<Record<string, (text: string) => string>> = {
+    'as JSON': json,
+    'as Go’s JSON': goJson,
+    'as ASCII-only JSON': (text) =>
+      json(text)
+        .replaceAll('/', '\\/')
+        .replaceAll(/[^ -~]/g, unit),
+    'as JSON within JSON': (text) => goJson(goJson(text)),
+    'as HTML': html,
+    'as HTML within JSON': (text) => goJson(html(text)),
+    'as a URL with lower-case hex digits': (text) =>
+      encodeURIComponent(text).replaceAll(/%../g, (escape) => escape.toLowerCase()),
+  };
+  const character = fc.constantFrom(...'an41"\'\\/<>&%;ä€\t'.split(''), '😀');
+
+  test.each(Object.entries(encodings))('%s', (_, encode) => {
+    for (const secret of ['p&ss"w<o>rd\\', 'пароль']) expect(excerpt(`(${encode(secret)})`, secret)).toBe('(***)');
+    fc.assert(
+      fc.property(fc.string({ unit: character, maxLength: 12 }), (middle) => {
+        const secret = `K${middle}Z`;
+        expect(excerpt(`(${encode(secret)})`, secret)).toBe('(***)');
+      }),
+      { numRuns: 300, seed: 1 },
+    );
+  });
+
+  test('and a text without a secret keeps its escapes', () =>
+    expect(excerpt('a\\u003cb &amp; 100%25 &#99999999; \\q', 'canary')).toBe('a\\u003cb &amp; 100%25 &#99999999; \\q'));
 });
