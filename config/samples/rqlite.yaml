@@ -18,10 +18,11 @@ spec:
     passwordSecretRef:
       name: rqlite-internal
       key: rqlitePassword
-    # With config.tls.client.enabled, add these. Use the Secret from config.tls.client.caSecretName, and a name that is
-    # in the certificate:
+    # With config.tls.client.enabled, add these. The CA is the one that signed the server certificate: with cert-manager,
+    # ca.crt in the Secret of config.tls.client.secretName. (caSecretName holds the CA of clients.) Use a name that is in
+    # the server certificate:
     #   scheme: HTTPS
-    #   caSecretRef: { name: rqlite-ca, key: ca.crt }
+    #   caSecretRef: { name: rqlite-tls, key: ca.crt }
     #   serverName: rqlite.default.svc.cluster.local
   removal:
     # Change to Automatic once `kubectl describe raft rqlite` shows the plan that you expect.

@@ -11,7 +11,11 @@ const count = z.int().min(0).transform(BigInt);
 const member = z.object({
   id: shownText.min(1),
   addr: shownText.min(1),
-  suffrage: z.enum(['voter', 'nonvoter']),
+  /** Capitalized before 10.0, as hashicorp/raft prints it. */
+  suffrage: z
+    .string()
+    .transform((text) => text.charAt(0).toUpperCase() + text.slice(1))
+    .pipe(z.enum(['Voter', 'Nonvoter', 'Staging'])),
 });
 
 const raft = z.object({

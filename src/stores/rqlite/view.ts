@@ -38,7 +38,7 @@ export function toRecords({ nodes }: ReachabilityAnswer, self: string): Readonly
 }
 
 function toMember({ id, addr, suffrage }: StoreAnswer['nodes'][number]): Member {
-  return { id, name: id, suffrage: suffrage === 'voter' ? 'Voter' : 'Nonvoter', address: addr };
+  return { id, name: id, suffrage, address: addr };
 }
 
 /** Raft is asked for its state first and for the last contact last: where they differ, leadership changed meanwhile. */
