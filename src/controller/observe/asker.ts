@@ -2,6 +2,7 @@ import type { Reading } from '../../membership/model/evidence.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import { roundNeeds } from '../../membership/state/round.ts';
 import type { Weighed } from '../../membership/state/round.ts';
+import { matchByAddress } from '../../membership/model/peer-address.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { isAddressed } from '../admin/admin-access.ts';
@@ -63,14 +64,15 @@ export class Asker {
   async askBeforeRemoval(question: Question): Promise<readonly Reading[]> {
     const round = await this.#round(question);
     await this.#probe(question, round);
-    const { access, signal } = question;
+    const { cluster, access, signal } = question;
     const leader = this.#claimedLeader(question, round);
     if (!leader) return round.readings;
     const askedAt = this.#clock.now().monotonic;
     // A slow leader gets the time it needs, so that it is reported as slow and not as unreachable.
     const usual = round.readings.findLast(({ pod }) => pod === leader.name);
     const timeout = Math.max(leaderTimeout, usual ? 1.5 * (usual.answeredAt - usual.askedAt) : 0);
-    const result = await access.driver.read({ ...access.removeNode(leader, signal), timeout }, true);
+    const read = await access.driver.read({ ...access.removeNode(leader, signal), timeout }, true);
+    const result = matchByAddress(read, leader.name, settingsOf(cluster.namespace, cluster.spec));
     return [
       ...round.readings,
       { pod: leader.name, podUid: leader.uid, askedAt, answeredAt: this.#clock.now().monotonic, result },
@@ -92,7 +94,9 @@ export class Asker {
       isCalm,
       ask: (pod, late) =>
         access.missing === undefined
-          ? access.driver.read(access.readNode(pod, late), isWeighed)
+          ? access.driver
+              .read(access.readNode(pod, late), isWeighed)
+              .then((read) => matchByAddress(read, pod.name, settings))
           : Promise.resolve({ kind: 'failed', failure: 'unauthorized', message: access.missing }),
       needs: (answers) => {
         const facts = factsOf(this.#caches, cluster, answers, access.mayRemove, isCalm);

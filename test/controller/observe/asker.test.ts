@@ -27,3 +27,20 @@ test('before a removal it is asked however many wait', async () => {
   expect(asked(world)).toEqual(['ask arc-0']);
   expect(world.store.sent).toEqual(['arc-4']);
 });
+
+test('a dead member that is named after its node is removed, because its peer address names its pod', async () => {
+  const world = World.healthy();
+  const onNode = (id: string) => `worker-${'vwxyz'[Number(id.at(-1))]}`;
+  world.store.reading = (id) => {
+    const view = world.store.view(id);
+    const configuration = view.configuration.map((member) => ({ ...member, name: onNode(member.id) }));
+    return { kind: 'view', view: { ...view, name: onNode(id), configuration } };
+  };
+  await world.pass();
+  expect(world.status().conditions?.[0]?.reason).toBe('Healthy');
+  world.scale(4);
+  await world.pass();
+  await world.clock.advance(60_000);
+  await world.pass();
+  expect(world.store.sent).toEqual(['arc-4']);
+});
