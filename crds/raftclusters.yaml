@@ -158,9 +158,9 @@ spec:
                             message: "must be the name of a StatefulSet in this namespace: lower-case letters, digits and '-', such as arc-writer"
                       memberId:
                         description:
-                          'Template that maps a pod to its member. It is matched against the member ID in Arc, rqlite and Weaviate,
-                          the member name in etcd, and the pod name in the member address in OpenBao. Placeholders:
-                          {pod} (arc-writer-0), {statefulSet} (arc-writer), {ordinal} (0) and {namespace}. Example:
+                          'Template that maps a pod to the name or ID of its member (docs/stores). A member that is named after
+                          something else, such as its node, is matched by its peer address instead. Placeholders: {pod}
+                          (arc-writer-0), {statefulSet} (arc-writer), {ordinal} (0) and {namespace}. Example:
                           "{pod}.{namespace}". No member is removed until a running pod has confirmed the template.
                           Default: {pod}.'
                         type: string
@@ -197,12 +197,18 @@ spec:
                     - rule: self.scheme == 'HTTPS' || !has(self.caSecretRef)
                       message: 'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove caSecretRef'
                       fieldPath: .caSecretRef
+                    - rule: self.scheme == 'HTTPS' || !has(self.caConfigMapRef)
+                      message: 'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove caConfigMapRef'
+                      fieldPath: .caConfigMapRef
                     - rule: self.scheme == 'HTTPS' || !has(self.serverName)
                       message: 'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove serverName'
                       fieldPath: .serverName
                     - rule: self.scheme == 'HTTPS' || !has(self.clientCertificateSecretRef)
                       message: 'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove clientCertificateSecretRef'
                       fieldPath: .clientCertificateSecretRef
+                    - rule: '!has(self.caSecretRef) || !has(self.caConfigMapRef)'
+                      message: 'cannot be used together with caSecretRef: remove one of them'
+                      fieldPath: .caConfigMapRef
                     - rule: '!has(self.username) || has(self.passwordSecretRef)'
                       message: 'has no effect without a password: add passwordSecretRef, or remove username'
                       fieldPath: .username
@@ -253,7 +259,32 @@ spec:
                           pattern: ^[-._a-zA-Z0-9]+$
                           x-kubernetes-validations:
                             - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
-                              message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
+                              message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
+                    caConfigMapRef:
+                      description:
+                        Like caSecretRef, for a CA bundle in a ConfigMap. The operator needs permission to get that ConfigMap
+                        (docs/guides/tls-and-auth.md).
+                      type: object
+                      required:
+                        - name
+                      properties:
+                        name:
+                          description: Name of the ConfigMap, in the namespace of the RaftCluster.
+                          type: string
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          x-kubernetes-validations:
+                            - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                              message: "must be the name of a ConfigMap in this namespace: lower-case letters, digits, '-' and '.'"
+                        key:
+                          description: 'Key in the ConfigMap that holds the PEM-encoded CA certificates. Default: ca.crt.'
+                          type: string
+                          default: ca.crt
+                          maxLength: 253
+                          pattern: ^[-._a-zA-Z0-9]+$
+                          x-kubernetes-validations:
+                            - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
+                              message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
                     serverName:
                       description:
                         'DNS name to verify in the server certificates of the pods. If unset, each certificate must contain the IP
@@ -275,13 +306,29 @@ spec:
                         - name
                       properties:
                         name:
-                          description: Name of a kubernetes.io/tls Secret with tls.crt and tls.key, in the namespace of the RaftCluster.
+                          description: Name of the Secret, in the namespace of the RaftCluster.
                           type: string
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           x-kubernetes-validations:
                             - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                               message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
+                        certificateKey:
+                          description: Key in the Secret that holds the PEM-encoded certificate. Defaults to tls.crt.
+                          type: string
+                          maxLength: 253
+                          pattern: ^[-._a-zA-Z0-9]+$
+                          x-kubernetes-validations:
+                            - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
+                              message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
+                        privateKeyKey:
+                          description: Key in the Secret that holds the PEM-encoded private key. Defaults to tls.key.
+                          type: string
+                          maxLength: 253
+                          pattern: ^[-._a-zA-Z0-9]+$
+                          x-kubernetes-validations:
+                            - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
+                              message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
                     tokenSecretRef:
                       description:
                         Token for the admin API. Removing members requires admin permission in the store. The token is only sent to
@@ -306,12 +353,12 @@ spec:
                           pattern: ^[-._a-zA-Z0-9]+$
                           x-kubernetes-validations:
                             - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
-                              message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
+                              message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
                     username:
                       description:
-                        Username for passwordSecretRef. Defaults to the admin user of the store (Etcd root, Rqlite _system_rqlite),
-                        otherwise to the username key of the same Secret. docs/stores/README.md lists the permissions
-                        that the user needs.
+                        Username for passwordSecretRef. Defaults to the username in that Secret if the password is under the key
+                        password or usernameKey is set, otherwise to the admin user of the store (Etcd root, Rqlite
+                        _system_rqlite). docs/stores/README.md lists the permissions that the user needs.
                       type: string
                       maxLength: 256
                       pattern: ^[!-~]+$
@@ -342,7 +389,15 @@ spec:
                           pattern: ^[-._a-zA-Z0-9]+$
                           x-kubernetes-validations:
                             - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
-                              message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
+                              message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
+                        usernameKey:
+                          description: Key in the Secret that holds the username. Defaults to username, if the Secret has that key.
+                          type: string
+                          maxLength: 253
+                          pattern: ^[-._a-zA-Z0-9]+$
+                          x-kubernetes-validations:
+                            - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
+                              message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
                     restApi:
                       description:
                         Weaviate only. The REST API from which the operator reads whether a member holds shards before removing it.
@@ -384,7 +439,7 @@ spec:
                               pattern: ^[-._a-zA-Z0-9]+$
                               x-kubernetes-validations:
                                 - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
-                                  message: "must be a key of the Secret: letters, digits, '-', '_' and '.'"
+                                  message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
                     requestTimeout:
                       description: 'Timeout for a read request to one pod. Range: 1s to 30s. Default: 5s.'
                       type: string
@@ -675,6 +730,11 @@ spec:
                       live:
                         description: Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.
                         type: boolean
+                      version:
+                        description: Store version that the member reports. Absent while it does not respond.
+                        type: string
+                        minLength: 1
+                        maxLength: 64
                       verdict:
                         description:
                           'Keep: the member stays. Waiting: it will be removed unless something changes. Blocked: a safety check

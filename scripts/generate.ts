@@ -16,6 +16,7 @@ import { reasonsPage } from './generate-reasons-page.ts';
 import { conceptsPage } from './pages/actions.ts';
 import { flagsPage } from './pages/flags.ts';
 import { stalledPage } from './pages/stalled.ts';
+import { storesPage } from './pages/stores.ts';
 
 const root = new URL('../', import.meta.url);
 
@@ -38,6 +39,7 @@ const files = {
     formatted('docs/concepts.md', conceptsPage(await text('docs/concepts.md'), await text(`${chart}/values.yaml`))),
   'docs/runbooks/stalled.md': async () =>
     formatted('docs/runbooks/stalled.md', stalledPage(await text('docs/runbooks/stalled.md'))),
+  'docs/stores/README.md': () => formatted('docs/stores/README.md', storesPage()),
   'docs/reference/flags.md': () => formatted('docs/reference/flags.md', flagsPage()),
   'docs/reference/api.md': () => formatted('docs/reference/api.md', apiPage(customResourceDefinition())),
   'docs/guides/monitoring.md': async () =>

@@ -170,13 +170,15 @@ const texts = {
   },
   AdminForbidden: {
     meaning: 'The credentials are valid but not allowed to remove members.',
-    cure:
-      'Grant the permission in the store: admin in Arc, the root role in etcd, remove in rqlite, or a policy in ' +
-      'OpenBao.',
+    cure: 'Grant the permission that the message names. docs/stores/README.md lists it for each store.',
   },
   NotClustered: {
     meaning: 'The pods respond, but report that clustering is not enabled.',
     cure: 'Check the clustering settings and licence of the store.',
+  },
+  StoreAlarm: {
+    meaning: 'The store has raised an alarm and rejects requests, for example because it has run out of space.',
+    cure: 'Fix the cause that the message names, then disarm the alarm in the store.',
   },
   StoreAnswerInvalid: {
     meaning: 'The response of a node cannot be parsed.',

@@ -24,6 +24,7 @@ const store = z
 
 const tokenOnly = storesWith(({ auth }) => !auth.password);
 const passwordOnly = storesWith(({ auth }) => !auth.token);
+const sharded = storesWith(({ data }) => data === 'shards');
 const admitting = storesWith(({ capabilities }) => capabilities.admits);
 const volumeBound = storesWith(({ capabilities }) => capabilities.idBoundToVolume);
 
@@ -74,9 +75,9 @@ export const raftClusterSpec = withRules(
     field: 'admin.tokenSecretRef',
   },
   {
-    cel: `${typeIn(['Weaviate'])} || !has(self.admin.restApi)`,
-    message: 'is only supported for Weaviate',
-    holds: ({ store: { type }, admin: { restApi } }) => type === 'Weaviate' || restApi === undefined,
+    cel: `${typeIn(sharded)} || !has(self.admin.restApi)`,
+    message: `is only supported for ${sharded.join(' and ')}`,
+    holds: ({ store: { type }, admin: { restApi } }) => sharded.includes(type) || restApi === undefined,
     field: 'admin.restApi',
   },
   {

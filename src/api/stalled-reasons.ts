@@ -9,6 +9,7 @@ export const stalledReasons = {
   IdentityMismatch: 'Removals from that StatefulSet',
   DataAtRisk: 'That removal',
   RemovalUnconfirmed: 'That removal, between retries',
+  StoreAlarm: 'Nothing in the operator. The store rejects client requests',
   ScalingBlocked: 'Planned scaling',
   ScalingOverruled: 'Planned scaling',
   DisksUnseen: 'Lost-disk replacement',

@@ -6,24 +6,37 @@ export const stores = {
   Arc: {
     name: 'Arc',
     port: 8000,
+    data: 'files',
+    versions: { oldest: '26.05', newest: '27.01', servers: [], recordings: ['26.05.1', '26.06.3'] },
     auth: { token: true, password: false, removalRight: 'admin permission in Arc' },
     capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
   },
   Etcd: {
     name: 'etcd',
     port: 2379,
+    data: 'raftLog',
+    versions: {
+      oldest: '3.5',
+      newest: '3.7',
+      servers: ['3.5.35', '3.6.16', '3.7.3'],
+      recordings: ['3.5.35', '3.6.16', '3.7.3'],
+    },
     auth: { token: true, password: true, username: 'root', removalRight: 'the role root in etcd' },
     capabilities: { rejoins: false, endsWhenRemoved: true, admits: true, idBoundToVolume: true },
   },
   Rqlite: {
     name: 'rqlite',
     port: 4001,
+    data: 'raftLog',
+    versions: { oldest: '8.0', newest: '10.2', servers: [], recordings: ['10.2.7'] },
     auth: { token: false, password: true, username: '_system_rqlite', removalRight: 'the permission remove in rqlite' },
     capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
   },
   OpenBao: {
     name: 'OpenBao',
     port: 8200,
+    data: 'raftLog',
+    versions: { oldest: '2.5', newest: '2.6', servers: [], recordings: ['2.6.2'] },
     auth: {
       token: true,
       password: false,
@@ -34,6 +47,8 @@ export const stores = {
   Weaviate: {
     name: 'Weaviate',
     port: 7001,
+    data: 'shards',
+    versions: { oldest: '1.25', newest: '1.39', servers: ['1.39.0'], recordings: ['1.35.2'] },
     auth: { token: false, password: true, removalRight: 'the user of its cluster API' },
     capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
   },
@@ -46,6 +61,15 @@ export interface Store {
   readonly name: string;
   /** The default port of the admin API. */
   readonly port: number;
+  /** Whether all data is in the Raft log, or members also hold shards or files that a removal can cost. */
+  readonly data: 'raftLog' | 'shards' | 'files';
+  /** The tested range as `major.minor`, and the releases in it that tests run or replay. The rest is known from source. */
+  readonly versions: {
+    readonly oldest: string;
+    readonly newest: string;
+    readonly servers: readonly string[];
+    readonly recordings: readonly string[];
+  };
   readonly auth: {
     /** Whether `spec.admin.tokenSecretRef` applies. */
     readonly token: boolean;
@@ -78,6 +102,16 @@ export const placeholderType: StoreType = 'Arc';
 
 export function storesWith(test: (store: Store) => boolean): readonly StoreType[] {
   return storeTypes.filter((type) => test(stores[type]));
+}
+
+/** Whether a version is in the tested range. One without a number, such as a development build, is not. */
+export function isTested({ versions: { oldest, newest } }: Store, version: string): boolean {
+  return rankOf(oldest) <= rankOf(version) && rankOf(version) <= rankOf(newest);
+}
+
+function rankOf(version: string): number {
+  const [, major, minor] = /^v?(\d{1,4})\.(\d{1,4})(?!\d)/.exec(version) ?? [];
+  return Number(major) * 10_000 + Number(minor);
 }
 
 /** `Arc 8000, Etcd 2379`, for descriptions. Stores without a value are left out. */

@@ -19,6 +19,7 @@ export const secrets: Resource = {
   plural: 'secrets',
   namespaced: true,
 };
+export const configMaps: Resource = { ...secrets, plural: 'configmaps' };
 export const statefulSets: Resource = {
   group: 'apps',
   version: 'v1',

@@ -12,3 +12,10 @@ export const uint64 = z
   .regex(/^(0|[1-9]\d{0,19})$/, 'is not a decimal number')
   .transform(BigInt)
   .refine((value) => value < 2n ** 64n, 'is beyond 64 bits');
+
+/** A store's version, without a leading `v`. It is only informative, so one that cannot be shown is left out. */
+export const version = shownText
+  .max(64)
+  .transform((text) => text.replace(/^v(?=\d)/, '') || undefined)
+  .optional()
+  .catch(undefined);

@@ -1,5 +1,6 @@
 import { stores, type StoreCapabilities, type StoreType } from '../api/stores.ts';
 import type { RemovalAnswer } from '../membership/model/evidence.ts';
+import type { DataLocation } from '../membership/model/observation.ts';
 import type { HttpAnswer, HttpRequest } from '../ports/http.ts';
 import { describeFailure } from './describe-failure.ts';
 import type { AdminNode, StoreDriver } from './driver.ts';
@@ -8,11 +9,16 @@ import { classifyReadError, failed } from './read-failure.ts';
 /** What differs between stores. Unlike a driver's, `read` and `mayRemove` may throw. */
 interface AdminApi extends Omit<StoreDriver, 'traits' | 'remove'> {
   /** What the store's row in `api/stores.ts` does not say. */
-  readonly traits: Omit<StoreDriver['traits'], keyof StoreCapabilities | 'removalRight'>;
+  readonly traits: Omit<StoreDriver['traits'], keyof StoreCapabilities | 'removalRight' | 'data'> & {
+    readonly data?: DataLocation;
+  };
   /** The request that removes a member; `undefined` if the API cannot carry this ID unchanged. */
   readonly removal: (node: AdminNode, memberId: string) => HttpRequest | undefined;
   readonly classifyRemoval: (answer: HttpAnswer, memberId: string, node: AdminNode) => RemovalAnswer;
 }
+
+/** A store whose row puts data outside the Raft log must say what a removal does to it. */
+type DataTraits<Kind> = Kind extends 'raftLog' ? unknown : { readonly data: DataLocation & { readonly kind: Kind } };
 
 export const invalidId = 'not sent: the store’s API cannot address this member ID';
 
@@ -20,12 +26,15 @@ const invalidToken =
   'the token contains a line break or another character that is not allowed in an HTTP header. Check its Secret';
 
 /** Adds what every driver guarantees: no method throws, and a removal is sent at most once. */
-export function createDriver(type: StoreType, api: AdminApi): StoreDriver {
-  const { removal, classifyRemoval, ...shared } = api;
+export function createDriver<Type extends StoreType>(
+  type: Type,
+  api: AdminApi & { readonly traits: DataTraits<(typeof stores)[Type]['data']> },
+): StoreDriver {
+  const { removal, classifyRemoval, ...shared }: AdminApi = api;
   const { capabilities, auth } = stores[type];
   return {
     ...shared,
-    traits: { ...api.traits, ...capabilities, removalRight: auth.removalRight },
+    traits: { data: { kind: 'raftLog' }, ...shared.traits, ...capabilities, removalRight: auth.removalRight },
     read: async (node, closely) =>
       isSendable(node) ? api.read(node, closely).catch(classifyReadError) : failed('unauthorized', invalidToken),
     mayRemove: async (node) => (isSendable(node) ? api.mayRemove(node).catch(unknown) : { kind: 'unauthorized' }),

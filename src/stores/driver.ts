@@ -57,6 +57,8 @@ export interface AdminNode {
   readonly http: HttpClient;
   /** `http://10.0.0.7:8000` */
   readonly origin: string;
+  /** The name of the pod at that address. */
+  readonly pod?: string;
   readonly token?: string;
   /** A user's, for a store that gives tokens itself; then `token` is not used. */
   readonly session?: Session;

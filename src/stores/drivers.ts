@@ -2,6 +2,7 @@ import type { StoreType } from '../api/stores.ts';
 import { createArcDriver } from './arc/arc-driver.ts';
 import type { StoreDriver } from './driver.ts';
 import { createEtcdDriver } from './etcd/etcd-driver.ts';
+import { etcdStartup, runsEtcd } from './etcd/startup.ts';
 import { createOpenBaoDriver } from './openbao/openbao-driver.ts';
 import { createRqliteDriver } from './rqlite/rqlite-driver.ts';
 import { createWeaviateDriver } from './weaviate/weaviate-driver.ts';
@@ -16,3 +17,6 @@ export const drivers: Drivers = {
   OpenBao: createOpenBaoDriver(),
   Weaviate: createWeaviateDriver(),
 };
+
+/** For the stores that can be recognised in a pod template: whether a container runs one, and how it starts. */
+export const containerReaders = [{ runsStore: runsEtcd, startupOf: etcdStartup }] as const;

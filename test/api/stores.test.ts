@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { parse, parseAllDocuments } from 'yaml';
 
-import { stores, storeTypes } from '../../src/api/stores.ts';
+import { isTested, stores, storeTypes } from '../../src/api/stores.ts';
 
 const root = new URL('../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8');
@@ -18,6 +18,7 @@ describe('a new store touches only its folder, the table and the list of drivers
   const violations = [
     new RegExp(`['"](?:${types})['"]|\\w\\.(?:${types})\\b|^\\s*(?:${types}):`, 'm'),
     new RegExp(`from '[^']*/(?:${types})/`, 'i'),
+    new RegExp(`\\b(${types})\\b[^.;]{0,60}\\b(?!\\1)(${types})\\b[^.;]{0,60}\\b(?!\\1|\\2)(?:${types})\\b`, 'i'),
   ];
   const violationIn = (source: string) => violations.map((pattern) => pattern.exec(source)?.[0]).find(Boolean);
 
@@ -27,9 +28,10 @@ describe('a new store touches only its folder, the table and the list of drivers
     'const driver = drivers.Weaviate;',
     '{\n  Rqlite: 4001,\n}',
     "import { toView } from '../stores/openbao/view.ts';",
+    "'Supported by Arc, etcd and rqlite.'",
   ])('finds %j', (source) => expect(violationIn(source)).toBeDefined());
 
-  test('no other source file names a store type or imports from a store’s folder', () => {
+  test('no other source file names a store type, imports from a store’s folder or lists stores', () => {
     expect(shared.length).toBeGreaterThan(100);
     const found = shared.map((path) => [path, violationIn(read(path))]).filter(([, violation]) => violation);
     expect(found).toEqual([]);
@@ -50,4 +52,37 @@ describe('the default ports of all stores are open in the network policy', () =>
     );
     expect(rules.map((rule) => rule.ports.map(({ port }) => port))).toContainEqual(ports);
   });
+});
+
+test.each([
+  ['3.5.0', true],
+  ['v3.7.12', true],
+  ['3.6.0-rc.1', true],
+  ['3.7', true],
+  ['3.4.45', false],
+  ['3.8.0-alpha.0', false],
+  ['3.10.0', false],
+  ['3.50000.0', false],
+  ['4.6.0', false],
+  ['main-6de7a98', false],
+  ['', false],
+])('etcd %j is in the tested range: %s', (version, expected) => expect(isTested(stores.Etcd, version)).toBe(expected));
+
+test.each(storeTypes)('the table lists the versions of %s that have recordings, all in the tested range', (type) => {
+  const { servers, recordings } = stores[type].versions;
+  expect([...servers, ...recordings].filter((version) => !isTested(stores[type], version))).toEqual([]);
+  const files = globSync('*.jsonl', { cwd: new URL(`test/stores/${type.toLowerCase()}/recordings/`, root) });
+  // Arc's recordings are kept by topic.
+  if (type !== 'Arc') expect(files.toSorted()).toEqual(recordings.map((version) => `${version}.jsonl`));
+});
+
+test.each([
+  ['Etcd', 'go.etcd.io/etcd/server/v3'],
+  ['Weaviate', 'github.com/weaviate/weaviate'],
+] as const)('the table lists the versions of %s that the test bed builds', (type, module) => {
+  const required = new RegExp(`${RegExp.escape(module)} v(\\S+)`);
+  const built = globSync(`test/testbed/${type.toLowerCase()}/*.mod`, { cwd: root }).flatMap(
+    (path) => required.exec(read(path))?.[1] ?? [],
+  );
+  expect(built.toSorted()).toEqual(stores[type].versions.servers);
 });

@@ -41,6 +41,7 @@ const traits: Readonly<Record<Proof, StoreTraits>> = {
     leavesRecords: false,
     rejoins: false,
     endsWhenRemoved: true,
+    idBoundToVolume: true,
     removalRight: 'the role root in etcd',
     ...advice,
   },

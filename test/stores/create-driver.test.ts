@@ -23,8 +23,9 @@ describe.each(storeTypes)('the driver for %s', (type) => {
 
   test('has the methods that its capabilities need', () => {
     const { admits, endsWhenRemoved } = stores[type].capabilities;
-    expect(driver.traits).toMatchObject(stores[type].capabilities);
+    expect(driver.traits).toMatchObject({ ...stores[type].capabilities, data: { kind: stores[type].data } });
     expect(driver.admit !== undefined).toBe(admits);
+    expect(driver.readPlacement !== undefined).toBe(stores[type].data === 'shards');
     // A leader that is removed while it runs has to step down first.
     expect(driver.handOver !== undefined).toBe(endsWhenRemoved);
   });

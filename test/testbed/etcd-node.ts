@@ -7,7 +7,8 @@ const DEADLINE = 8_000;
 export interface EtcdAccess {
   /** What is shown to the server, and whom its own certificate is to be signed by. */
   readonly tls?: { readonly cert: string; readonly key: string; readonly ca: string };
-  /** Of the user `root`. */
+  /** Default `root`. */
+  readonly username?: string;
   readonly password?: string;
 }
 
@@ -84,10 +85,10 @@ export class EtcdNode {
 
   /** What the JSON API answers; throws unless it is a success. */
   async call(path: string, body: Readonly<Record<string, unknown>> = {}): Promise<unknown> {
-    const { password, tls } = this.#access;
+    const { username = 'root', password, tls } = this.#access;
     const origin = `${tls === undefined ? 'http' : 'https'}://${this.#address}:${ETCD_PORTS.client}`;
     if (password === undefined) return this.#send(origin, 'POST', path, body);
-    const { token } = (await this.#send(origin, 'POST', '/v3/auth/authenticate', { name: 'root', password })) as {
+    const { token } = (await this.#send(origin, 'POST', '/v3/auth/authenticate', { name: username, password })) as {
       readonly token: string;
     };
     return this.#send(origin, 'POST', path, body, { authorization: token });

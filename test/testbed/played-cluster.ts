@@ -39,6 +39,8 @@ export interface PlayedSet {
   readonly usersSecret?: string;
   /** OpenBao: key `bootstrap-token` of this Secret is the token that may do everything; default: none is asked for. */
   readonly tokenSecret?: string;
+  /** More flags for the test node, such as `--rqlite-release` or `--reloaded`. */
+  readonly flags?: readonly string[];
   /** `graceful`: each node leaves the cluster whenever it is stopped; default: none does. */
   readonly leave?: 'graceful' | 'none';
 }
@@ -138,6 +140,7 @@ function flags(set: PlayedSet): readonly string[] {
     // Idle nodes are most of what the tests run.
     '--commit-timeout=250ms',
     ...(usersSecret === undefined ? [] : [`--users=${SENSITIVE}/users.json`]),
+    ...(set.flags ?? []),
   ];
 }
 

@@ -30,7 +30,7 @@ const questions: Readonly<Record<PlayedStoreName, { readonly path: string; reado
         const { leader, nodes } = body as RqliteStatus;
         return {
           leader: leader.node_id,
-          voters: nodes.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id),
+          voters: nodes.filter(({ suffrage }) => suffrage.toLowerCase() === 'voter').map(({ id }) => id),
         };
       },
     },

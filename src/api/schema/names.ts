@@ -25,7 +25,17 @@ export const secretName = text(
   "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'",
 );
 
-export const secretKeyName = text(secretKey, 253, "must be a key of the Secret: letters, digits, '-', '_' and '.'");
+export const configMapName = text(
+  subdomain,
+  253,
+  "must be the name of a ConfigMap in this namespace: lower-case letters, digits, '-' and '.'",
+);
+
+export const secretKeyName = text(
+  secretKey,
+  253,
+  "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'",
+);
 
 /** A DNS name in which `{pod}` may stand for the name of the pod that is asked. */
 const podDomain =

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { durationField } from '../schema/duration-field.ts';
-import { secretKeyName, secretName, serverName, username } from '../schema/names.ts';
+import { configMapName, secretKeyName, secretName, serverName, username } from '../schema/names.ts';
 import { withRules } from '../schema/rule.ts';
 import { listByStore, storesWith } from '../stores.ts';
 
@@ -12,6 +12,13 @@ const caSecretRef = z.object({
     .meta({ description: 'Key in the Secret that holds the PEM-encoded CA certificates.' }),
 });
 
+const caConfigMapRef = z.object({
+  name: configMapName.meta({ description: 'Name of the ConfigMap, in the namespace of the RaftCluster.' }),
+  key: secretKeyName
+    .default('ca.crt')
+    .meta({ description: 'Key in the ConfigMap that holds the PEM-encoded CA certificates.' }),
+});
+
 const tokenSecretRef = z.object({
   name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }),
   key: secretKeyName.default('token').meta({ description: 'Key in the Secret that holds the token.' }),
@@ -20,11 +27,18 @@ const tokenSecretRef = z.object({
 const passwordSecretRef = z.object({
   name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }),
   key: secretKeyName.default('password').meta({ description: 'Key in the Secret that holds the password.' }),
+  usernameKey: secretKeyName.optional().meta({
+    description: 'Key in the Secret that holds the username. Defaults to username, if the Secret has that key.',
+  }),
 });
 
 const clientCertificateSecretRef = z.object({
-  name: secretName.meta({
-    description: 'Name of a kubernetes.io/tls Secret with tls.crt and tls.key, in the namespace of the RaftCluster.',
+  name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }),
+  certificateKey: secretKeyName.optional().meta({
+    description: 'Key in the Secret that holds the PEM-encoded certificate. Defaults to tls.crt.',
+  }),
+  privateKeyKey: secretKeyName.optional().meta({
+    description: 'Key in the Secret that holds the PEM-encoded private key. Defaults to tls.key.',
   }),
 });
 
@@ -70,6 +84,11 @@ const connection = z.object({
       'CA bundle used to verify the server certificates of the pods. Defaults to the public CAs. Requires scheme ' +
       'HTTPS.',
   }),
+  caConfigMapRef: caConfigMapRef.optional().meta({
+    description:
+      'Like caSecretRef, for a CA bundle in a ConfigMap. The operator needs permission to get that ConfigMap ' +
+      '(docs/guides/tls-and-auth.md).',
+  }),
   serverName: serverName.optional().meta({
     description:
       'DNS name to verify in the server certificates of the pods. If unset, each certificate must contain the IP ' +
@@ -89,8 +108,8 @@ const connection = z.object({
   }),
   username: username.optional().meta({
     description:
-      'Username for passwordSecretRef. Defaults to the admin user of the store ' +
-      `(${listByStore(({ auth }) => auth.username)}), otherwise to the username key of the same Secret. ` +
+      'Username for passwordSecretRef. Defaults to the username in that Secret if the password is under the key ' +
+      `password or usernameKey is set, otherwise to the admin user of the store (${listByStore(({ auth }) => auth.username)}). ` +
       'docs/stores/README.md lists the permissions that the user needs.',
   }),
   passwordSecretRef: passwordSecretRef.optional().meta({
@@ -118,7 +137,7 @@ const connection = z.object({
 
 type Connection = z.output<typeof connection>;
 
-function onlyWithHttps(field: 'caSecretRef' | 'serverName' | 'clientCertificateSecretRef') {
+function onlyWithHttps(field: 'caSecretRef' | 'caConfigMapRef' | 'serverName' | 'clientCertificateSecretRef') {
   return {
     cel: `self.scheme == 'HTTPS' || !has(self.${field})`,
     message: `has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove ${field}`,
@@ -130,8 +149,15 @@ function onlyWithHttps(field: 'caSecretRef' | 'serverName' | 'clientCertificateS
 export const admin = withRules(
   connection,
   onlyWithHttps('caSecretRef'),
+  onlyWithHttps('caConfigMapRef'),
   onlyWithHttps('serverName'),
   onlyWithHttps('clientCertificateSecretRef'),
+  {
+    cel: '!has(self.caSecretRef) || !has(self.caConfigMapRef)',
+    message: 'cannot be used together with caSecretRef: remove one of them',
+    holds: (given: Connection) => given.caSecretRef === undefined || given.caConfigMapRef === undefined,
+    field: 'caConfigMapRef',
+  },
   {
     cel: '!has(self.username) || has(self.passwordSecretRef)',
     message: 'has no effect without a password: add passwordSecretRef, or remove username',

@@ -23,6 +23,9 @@ const member = z.object({
   live: z.boolean().meta({
     description: 'Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.',
   }),
+  version: z.string().min(1).max(64).overwrite(sharedText).optional().meta({
+    description: 'Store version that the member reports. Absent while it does not respond.',
+  }),
   verdict: z.enum(verdicts).meta({
     description:
       'Keep: the member stays. Waiting: it will be removed unless something changes. Blocked: a safety check ' +

@@ -60,7 +60,9 @@ export class AdminAccess {
     this.#clients = clients;
     this.#clock = clock;
     const { username: named, password } = credentials.kind === 'read' ? credentials : {};
-    const username = admin.username ?? store.auth.username ?? named;
+    // A Secret with several passwords may name another user than the one whose password was chosen.
+    const isPair = admin.passwordSecretRef?.key === 'password' || admin.passwordSecretRef?.usernameKey !== undefined;
+    const username = admin.username ?? (isPair ? named : undefined) ?? store.auth.username ?? named;
     if (username === undefined || password === undefined) return;
     const user = { username, password };
     const known = before === undefined ? undefined : before.#sessions;
@@ -128,6 +130,7 @@ export class AdminAccess {
     return {
       http: podClient(http, pod.uid, host),
       origin: `${scheme.toLowerCase()}://${ip.includes(':') ? `[${ip}]` : ip}:${port}`,
+      pod: pod.name,
       timeout: parseDuration(timeout),
       signal,
     };

@@ -2,7 +2,7 @@ import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
-import { secrets } from '../../kube/resource.ts';
+import { configMaps, secrets } from '../../kube/resource.ts';
 
 /** What a spec's Secrets hold, or why that cannot be known. Never logged, never in a message. */
 export type Credentials =
@@ -23,32 +23,34 @@ interface ReadCredentials {
   readonly client?: { readonly cert: string; readonly key: string };
 }
 
-/** Reads the Secrets that `spec.admin` names, in the namespace of the RaftCluster. Throws `KubeError` when the API server cannot say. */
+/** Reads the Secrets and the ConfigMap that `spec.admin` names, in the namespace of the RaftCluster. Throws `KubeError` when the API server cannot say. */
 export async function readCredentials(
   client: Pick<KubeClient, 'get'>,
   namespace: string,
-  { tokenSecretRef, passwordSecretRef, caSecretRef, clientCertificateSecretRef, restApi }: RaftClusterSpec['admin'],
+  admin: Admin,
   signal: AbortSignal,
 ): Promise<Credentials> {
-  const read = async (name: string): Promise<Values> => readSecret(client, { namespace, name }, signal);
-  const readKey = async ({ name, key }: SecretKey): Promise<string> => (await read(name))(key);
-  const readUser = async ({ name, key }: SecretKey): Promise<Pick<ReadCredentials, 'username' | 'password'>> => {
+  const { tokenSecretRef, passwordSecretRef, caSecretRef, caConfigMapRef, clientCertificateSecretRef, restApi } = admin;
+  const read = async (name: string, kind: Kind = 'Secret'): Promise<Values> =>
+    readValues(client, kind, { namespace, name }, signal);
+  const readKey = async ({ name, key }: Ref<'tokenSecretRef'>, kind?: Kind) => (await read(name, kind))(key);
+  const readUser = async ({ name, key, usernameKey }: Ref<'passwordSecretRef'>) => {
     const values = await read(name);
-    const username = values('username', 'optional');
+    const username = usernameKey === undefined ? values('username', 'optional') : values(usernameKey);
     return { password: values(key), ...(username !== '' && { username }) };
   };
-  const readPair = async (name: string): Promise<ReadCredentials['client']> => {
+  const readPair = async ({ name, certificateKey, privateKeyKey }: Ref<'clientCertificateSecretRef'>) => {
     // Both of one read: when they are renewed, those of two may not belong together.
     const values = await read(name);
-    return { cert: values('tls.crt'), key: values('tls.key') };
+    return { cert: values(certificateKey ?? 'tls.crt'), key: values(privateKeyKey ?? 'tls.key') };
   };
   try {
     const [token, apiKey, user, ca, pair] = await Promise.all([
       tokenSecretRef && readKey(tokenSecretRef),
       restApi?.apiKeySecretRef && readKey(restApi.apiKeySecretRef),
       passwordSecretRef && readUser(passwordSecretRef),
-      caSecretRef && readKey(caSecretRef),
-      clientCertificateSecretRef && readPair(clientCertificateSecretRef.name),
+      caSecretRef ? readKey(caSecretRef) : caConfigMapRef && readKey(caConfigMapRef, 'ConfigMap'),
+      clientCertificateSecretRef && readPair(clientCertificateSecretRef),
     ]);
     return {
       kind: 'read',
@@ -64,7 +66,9 @@ export async function readCredentials(
   }
 }
 
-type SecretKey = NonNullable<RaftClusterSpec['admin']['tokenSecretRef']>;
+type Admin = RaftClusterSpec['admin'];
+type Ref<Field extends keyof Admin> = NonNullable<Admin[Field]>;
+type Kind = 'Secret' | 'ConfigMap';
 
 /**
  * The value of a key, without the line break that editors and `echo` leave behind. Throws `MissingSecret` without one, unless
@@ -74,24 +78,26 @@ type Values = (key: string, need?: 'optional') => string;
 
 class MissingSecret extends Error {}
 
-async function readSecret(
+async function readValues(
   client: Pick<KubeClient, 'get'>,
+  kind: Kind,
   { namespace, name }: { readonly namespace: string; readonly name: string },
   signal: AbortSignal,
 ): Promise<Values> {
-  const secret = await client.get(secrets, { namespace, name }, { signal }).catch((thrown: unknown) => {
-    const error = KubeError.from(thrown, `GET secrets ${namespace}/${name}`);
-    if (error.code === 'notFound') throw new MissingSecret(`Secret ${name} does not exist in namespace ${namespace}.`);
-    if (error.code === 'forbidden') {
-      throw new MissingSecret(`The operator may not read Secret ${name} in namespace ${namespace}.`);
-    }
-    throw error;
+  const resource = kind === 'Secret' ? secrets : configMaps;
+  const found = await client.get(resource, { namespace, name }, { signal }).catch((thrown: unknown) => {
+    const error = KubeError.from(thrown, `GET ${resource.plural} ${namespace}/${name}`);
+    if (error.code === 'notFound') throw new MissingSecret(`${kind} ${name} does not exist in namespace ${namespace}.`);
+    if (error.code !== 'forbidden') throw error;
+    const denied = `The operator is not allowed to read ${kind} ${name} in namespace ${namespace}.`;
+    throw new MissingSecret(`${denied} Grant it get on that ${kind} (docs/guides/tls-and-auth.md).`);
   });
   return (key, need) => {
-    const encoded = field(field(secret, 'data'), key);
-    const value = typeof encoded === 'string' ? Buffer.from(encoded, 'base64').toString('utf8').trim() : '';
+    const stored = field(field(found, 'data'), key);
+    const encoding = kind === 'Secret' ? 'base64' : 'utf8';
+    const value = typeof stored === 'string' ? Buffer.from(stored, encoding).toString('utf8').trim() : '';
     if (value === '' && need !== 'optional')
-      throw new MissingSecret(`Secret ${name} has no key ${key}, or nothing in it.`);
+      throw new MissingSecret(`Key ${key} of ${kind} ${name} is missing or empty.`);
     return value;
   };
 }

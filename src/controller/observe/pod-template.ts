@@ -1,7 +1,7 @@
 import { field } from '../../kube/kube-object.ts';
 import type { Startup } from '../../membership/model/rejoin.ts';
 import type { ContainerSpec } from '../../stores/container-spec.ts';
-import { etcdStartup, runsEtcd } from '../../stores/etcd/startup.ts';
+import { containerReaders } from '../../stores/drivers.ts';
 
 /**
  * How the pods of this spec start their store, if the spec shows it. StatefulSets are cached before any RaftCluster names
@@ -9,13 +9,13 @@ import { etcdStartup, runsEtcd } from '../../stores/etcd/startup.ts';
  */
 export function startupIn(podSpec: unknown): Startup | undefined {
   return listIn(field(podSpec, 'containers'))
-    .map((container) => etcdStartup(specOf(container)))
+    .flatMap((container) => containerReaders.map(({ startupOf }) => startupOf(specOf(container))))
     .find((startup) => startup !== undefined);
 }
 
 /** Whether the container is recognised as the store's server. */
 export function isStoreContainer(container: unknown): boolean {
-  return runsEtcd(specOf(container));
+  return containerReaders.some(({ runsStore }) => runsStore(specOf(container)));
 }
 
 function specOf(container: unknown): ContainerSpec {

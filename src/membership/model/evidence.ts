@@ -31,6 +31,8 @@ export interface View {
   readonly clusterName: string;
   /** The store version that the node reports, e.g. `1.35.2`. Absent: unknown. */
   readonly version?: string;
+  /** An alarm that the store raised and that keeps it from serving clients: state, cause and action, in sentences. */
+  readonly alarm?: string;
   readonly role: RaftRole;
   /** Whom it follows, itself if it leads, `null` when it knows no leader. */
   readonly leaderId: string | null;

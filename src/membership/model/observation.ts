@@ -1,3 +1,4 @@
+import type { StoreCapabilities } from '../../api/stores.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { DataPlacement, Reading, RemovalEffect } from './evidence.ts';
 import type { JoinAdvice, PvcFacts, Startup } from './rejoin.ts';
@@ -158,19 +159,14 @@ export interface Run {
 }
 
 /** What the rule must know about a store, apart from its answers. Times in milliseconds. */
-export interface StoreTraits {
+export interface StoreTraits extends Partial<StoreCapabilities> {
+  readonly rejoins: boolean;
   /** How often the stamps of its records move on (`lastHeard`); `null`: it has none. */
   readonly heartbeatInterval: number | null;
   /** The longest that a removal may still take effect after its request was given up. */
   readonly longestAct: number;
   /** Whether its other records may keep a member that is gone from the configuration, and another removal cleans them. */
   readonly leavesRecords: boolean;
-  /** Whether a node that was removed can take part again on its old data. False: until that is deleted it ends by itself, or runs on without a vote. */
-  readonly rejoins: boolean;
-  /** A live member that is removed ends by itself, and does nothing more: its vote may go before its pod. */
-  readonly endsWhenRemoved?: boolean;
-  /** Who is to join can be given a place without a vote before its first start, and the vote once it runs. */
-  readonly admits?: boolean;
   readonly data: DataLocation;
   /** What credentials need to remove members, to complete "give them …". */
   readonly removalRight: string;

@@ -2,9 +2,11 @@ import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { Recent } from '../../api/recent.ts';
 import { protectedOrdinals } from '../../api/spec.ts';
+import { stores, type Store } from '../../api/stores.ts';
 
 /** The spec as the rule uses it: durations in milliseconds, defaults resolved. */
 export interface Settings {
+  readonly store: Store;
   readonly namespace: string;
   /** In the order of the spec. */
   readonly targets: readonly MemberSet[];
@@ -54,6 +56,7 @@ export function settingsOf(namespace: string, spec: RaftClusterSpec): Settings {
 
 function readSpec(namespace: string, spec: RaftClusterSpec): Settings {
   return {
+    store: stores[spec.store.type],
     namespace,
     targets: spec.members.map((member, index) => ({
       set: member.statefulSet,

@@ -12,12 +12,14 @@ export type MemberRow = NonNullable<RaftClusterStatus['members']>[number];
 export function rowOf(assessment: Assessment, context: Context): MemberRow {
   const { target, suffrage, refusal, live, since, removableAt } = assessment;
   const departure = departureId(target, context);
+  const version = context.judgement.views.find(({ view }) => view.memberId === target.id)?.view.version;
   return {
     id: target.id,
     ...(target.name !== target.id && target.name !== '' && { name: target.name }),
     suffrage,
     ...(target.place && { statefulSet: target.place.set, ordinal: target.place.ordinal }),
     live,
+    ...(version !== undefined && { version }),
     verdict: refusal.verdict,
     reason: refusal.reason,
     since,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { shownText as name, uint64 } from '../answer-fields.ts';
+import { shownText as name, uint64, version } from '../answer-fields.ts';
 import { decodeAnswer } from '../decode-answer.ts';
 
 // The parts of Arc's answers that are used.
@@ -50,7 +50,7 @@ const clustered = z.object({
   enabled: z.literal(true),
   cluster_name: name,
   local_node_id: name.min(1),
-  nodes: z.array(z.object({ id: name.min(1), role: hint, version: hint, last_heartbeat: heartbeat })).max(1_024),
+  nodes: z.array(z.object({ id: name.min(1), role: hint, version, last_heartbeat: heartbeat })).max(1_024),
   raft: z.discriminatedUnion('enabled', [z.object({ enabled: z.literal(false) }), raft]),
 });
 

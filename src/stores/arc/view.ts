@@ -11,10 +11,12 @@ export function toView(answer: ClusteredAnswer, raft: RaftAnswer): View {
   const configuration = parseConfiguration(stats.latest_configuration);
   checkPeers(configuration, answer.local_node_id, stats.num_peers);
   checkMembership(configuration, raft);
+  const version = answer.nodes.find(({ id }) => id === answer.local_node_id)?.version;
   return {
     memberId: answer.local_node_id,
     name: answer.local_node_id,
     clusterName: answer.cluster_name,
+    ...(version !== undefined && { version }),
     role: roleOf(raft),
     leaderId: raft.leader_id === '' ? null : raft.leader_id,
     term: stats.term,

@@ -31,6 +31,8 @@ const status = z.object({
   /** Of the newest entry that it knows to be committed. */
   raftIndex: uint64.default(0n),
   isLearner: z.boolean().default(false),
+  /** Includes every active alarm, as protobuf's text format: `memberID:7 alarm:NOSPACE`. */
+  errors: z.array(z.string()).default([]),
 });
 export type StatusAnswer = z.output<typeof status>;
 

@@ -24,7 +24,6 @@ import { Refused } from '../refused.ts';
 export function createEtcdDriver(): StoreDriver {
   return createDriver('Etcd', {
     traits: {
-      data: { kind: 'raftLog' },
       // Its sign of life is a connection, not a stamp.
       heartbeatInterval: null,
       // What a leader has proposed it commits within moments, or it loses its quorum, and then no read is confirmed.

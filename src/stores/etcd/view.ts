@@ -1,6 +1,7 @@
 import type { Member, MemberRecord, View } from '../../membership/model/evidence.ts';
 import { firstLabel } from '../first-label.ts';
 import { InvalidAnswer } from '../invalid-answer.ts';
+import { describeAlarms } from './alarms.ts';
 import type { MemberAnswer, MembersAnswer, StatusAnswer } from './answers.ts';
 
 /** What one member answered. */
@@ -14,7 +15,7 @@ export interface Answers {
 
 /** What an etcd member says of itself and the cluster. Throws `InvalidAnswer` where it contradicts itself. */
 export function toView({ status, members, isConfirmed, records }: Answers): View {
-  const { header, leader = null, raftTerm, raftIndex } = status;
+  const { header, leader = null, raftTerm, raftIndex, version, errors } = status;
   const configuration = members.map(toMember);
   if (new Set(configuration.map(({ id }) => id)).size < configuration.length)
     throw new InvalidAnswer('members: lists an id twice');
@@ -22,6 +23,8 @@ export function toView({ status, members, isConfirmed, records }: Answers): View
     memberId: header.member_id,
     name: configuration.find(({ id }) => id === header.member_id)?.name ?? '',
     clusterName: header.cluster_id,
+    version: version.slice(0, 64),
+    ...(errors.length > 0 && describeAlarms(errors)),
     // It does not tell a candidate from a follower that knows no leader.
     role: leader === header.member_id ? 'Leader' : 'Follower',
     leaderId: leader,

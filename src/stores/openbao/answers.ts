@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { shownText } from '../answer-fields.ts';
+import { shownText, version } from '../answer-fields.ts';
 
 // The parts of OpenBao's answers that are used.
 
@@ -15,7 +15,7 @@ const server = z.object({
 });
 
 /** `GET /v1/sys/health`, of a node that is unsealed. */
-export const health = z.object({ cluster_id: shownText.min(1) });
+export const health = z.object({ cluster_id: shownText.min(1), version });
 
 /** `GET /v1/sys/storage/raft/configuration` */
 export const configuration = z.object({

@@ -15,7 +15,6 @@ const removal = 'sys/storage/raft/remove-peer';
 export function createOpenBaoDriver(): StoreDriver {
   return createDriver('OpenBao', {
     traits: {
-      data: { kind: 'raftLog' },
       // Its sign of life is a judgement, not a stamp.
       heartbeatInterval: null,
       // A leader gives up within its lease, 2.5 s, or commits. One that is frozen meanwhile may do so later.

@@ -3,17 +3,9 @@ import type { MemberRecord, View } from '../../membership/model/evidence.ts';
 import { HttpError } from '../../ports/http-error.ts';
 import type { AdminNode } from '../driver.ts';
 import { parseGoDuration } from '../go-duration.ts';
-import { InvalidAnswer } from '../invalid-answer.ts';
-import {
-  autopilot,
-  configuration,
-  health,
-  indexes,
-  type IndexesAnswer,
-  type ServerAnswer,
-  settings,
-} from './answers.ts';
+import { autopilot, configuration, health, indexes, type IndexesAnswer } from './answers.ts';
 import { ask } from './ask.ts';
+import { findOwnId } from './own-id.ts';
 import { Refused } from '../refused.ts';
 import { toView } from './view.ts';
 
@@ -41,6 +33,7 @@ export async function readView(node: AdminNode, closely: boolean): Promise<View>
   const after = hasWritten ? await readGrown(node, before) : before;
   return toView({
     clusterId: cluster.cluster_id,
+    version: cluster.version,
     servers,
     memberId,
     leaderId,
@@ -48,15 +41,6 @@ export async function readView(node: AdminNode, closely: boolean): Promise<View>
     hasWritten: hasWritten && after.raft_committed_index > before.raft_committed_index,
     records: closely && isLeader ? await readRecords(node, memberId) : new Map(),
   });
-}
-
-/** Unless it names itself in each answer (`enable_response_header_raft_node_id`), a node is known by its address. */
-async function findOwnId(node: AdminNode, servers: readonly ServerAnswer[]): Promise<string> {
-  const { answer } = await ask(node, { path: 'sys/config/state/sanitized' }, settings);
-  const address = answer.data.cluster_addr.replace(/^https:\/\//, '');
-  const own = servers.find((server) => server.address === address);
-  if (own === undefined) throw new InvalidAnswer('no member has the address of the node that answers');
-  return own.node_id;
 }
 
 async function readIndexes(node: AdminNode): Promise<IndexesAnswer> {

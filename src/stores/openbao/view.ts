@@ -6,6 +6,7 @@ import type { IndexesAnswer, ServerAnswer } from './answers.ts';
 /** What one node answered. */
 export interface Answers {
   readonly clusterId: string;
+  readonly version: string | undefined;
   readonly servers: readonly ServerAnswer[];
   readonly memberId: string;
   readonly leaderId: string | null;
@@ -16,7 +17,8 @@ export interface Answers {
 }
 
 /** What an OpenBao node says of itself and the cluster. Throws `InvalidAnswer` where it contradicts itself. */
-export function toView({ clusterId, servers, memberId, leaderId, indexes, hasWritten, records }: Answers): View {
+export function toView(answers: Answers): View {
+  const { clusterId, version, servers, memberId, leaderId, indexes, hasWritten, records } = answers;
   const members = servers.map(toMember);
   checkMembers(members, 'servers');
   const isLeader = leaderId === memberId;
@@ -24,6 +26,7 @@ export function toView({ clusterId, servers, memberId, leaderId, indexes, hasWri
     memberId,
     name: members.find(({ id }) => id === memberId)?.name ?? memberId,
     clusterName: clusterId,
+    ...(version !== undefined && { version }),
     // It does not tell a candidate from a standby that knows no leader.
     role: isLeader ? 'Leader' : 'Follower',
     leaderId,

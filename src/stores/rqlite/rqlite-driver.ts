@@ -1,4 +1,5 @@
 import type { MemberRecord, ReadResult, View } from '../../membership/model/evidence.ts';
+import { version } from '../answer-fields.ts';
 import { createDriver } from '../create-driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
 import { failed } from '../read-failure.ts';
@@ -19,7 +20,6 @@ const removalPath = '/remove?redirect';
 export function createRqliteDriver(): StoreDriver {
   return createDriver('Rqlite', {
     traits: {
-      data: { kind: 'raftLog' },
       // Its sign of life is a connection, not a stamp.
       heartbeatInterval: null,
       // A leader gives up within its lease, half a second, or commits. One that is frozen meanwhile may do so later.
@@ -41,7 +41,8 @@ async function read(node: AdminNode, closely = false): Promise<ReadResult> {
   const view = toView(store);
   // Only whom the leader reaches counts.
   const records = closely && view.role === 'Leader' ? await readRecords(node, view) : view.records;
-  return { kind: 'view', view: { ...view, records } };
+  const reported = version.parse(answer.headers['x-rqlite-version']);
+  return { kind: 'view', view: { ...view, ...(reported !== undefined && { version: reported }), records } };
 }
 
 /** A sign of life is worth having, but a view without one is a view. */

@@ -228,13 +228,17 @@ describe('a pod that wants to know its clients', () => {
     expect(named.readNode(addressed('10.0.0.1'), signal).session).toMatchObject({ username: 'operator' });
   });
 
+  const other = { name: 'basic', key: 'root-password' };
   test.each([
     ['of a store without a user of its own it is the one in the Secret', 'Weaviate', {}, 'made-up'],
     ['unless the spec names one', 'Weaviate', { username: 'named' }, 'named'],
-    ['of a store with one it is that one, whatever else the Secret holds', 'Etcd', {}, 'root'],
+    ['of a store with a default user it is the one in the Secret too', 'Etcd', {}, 'made-up'],
+    ['unless another password of the Secret was chosen', 'Etcd', { passwordSecretRef: other }, 'root'],
+    ['or usernameKey pairs them', 'Etcd', { passwordSecretRef: { ...other, usernameKey: 'username' } }, 'made-up'],
+    ['without a default user, under any key', 'Weaviate', { passwordSecretRef: other }, 'made-up'],
   ])('whose password it is: %s', async (_, type, admin, username) => {
     const { kube, accesses } = setUp();
-    kube.put(secret('basic', { username: 'made-up', password: 'canary' }));
+    kube.put(secret('basic', { username: 'made-up', password: 'canary', 'root-password': 'canary' }));
     const spec = { passwordSecretRef: { name: 'basic' }, ...admin };
     const access = await accesses.of(key, cluster(spec, {}, { store: { type } }), signal);
     const { session } = access.readNode(addressed('10.0.0.1'), signal);

@@ -50,11 +50,39 @@ test('reads the user beside a password that its Secret names, as one for basic a
   expect(await read(kube, admin, 'Weaviate')).toEqual({ kind: 'read', username: 'made-up', password: 'canary' });
 });
 
+test('reads a client certificate and a username under other keys, and the CA from a ConfigMap', async () => {
+  const kube = new FakeKube();
+  kube.put(secret('etcd', { 'client.pem': 'PEM', 'client-key.pem': 'KEY', user: 'operator', password: 'canary' }));
+  kube.put({ ...secret('bundle', {}), kind: 'ConfigMap', data: { 'ca.crt': 'CA\n' } });
+  const admin = {
+    scheme: 'HTTPS',
+    caConfigMapRef: { name: 'bundle' },
+    passwordSecretRef: { name: 'etcd', usernameKey: 'user' },
+    clientCertificateSecretRef: { name: 'etcd', certificateKey: 'client.pem', privateKeyKey: 'client-key.pem' },
+  };
+  expect(await read(kube, admin, 'Etcd')).toEqual({
+    kind: 'read',
+    ca: 'CA',
+    username: 'operator',
+    password: 'canary',
+    client: { cert: 'PEM', key: 'KEY' },
+  });
+});
+
+test.each([
+  [{ passwordSecretRef: { name: 'etcd', usernameKey: 'user' } }, 'Key user of Secret etcd is missing or empty.'],
+  [{ scheme: 'HTTPS', caConfigMapRef: { name: 'etcd' } }, 'ConfigMap etcd does not exist in namespace store.'],
+])('what %j names must exist', async (admin, message) => {
+  const kube = new FakeKube();
+  kube.put(secret('etcd', { password: 'canary', 'ca.crt': 'CA' }));
+  expect(await read(kube, admin, 'Etcd')).toEqual({ kind: 'missing', message });
+});
+
 test('a client certificate without its key is missing', async () => {
   const kube = new FakeKube();
   kube.put(secret('client', { 'tls.crt': 'PEM' }));
   const admin = { scheme: 'HTTPS', clientCertificateSecretRef: { name: 'client' } };
-  const message = 'Secret client has no key tls.key, or nothing in it.';
+  const message = 'Key tls.key of Secret client is missing or empty.';
   expect(await read(kube, admin)).toEqual({ kind: 'missing', message });
 });
 
@@ -66,8 +94,8 @@ test('reads nothing for a spec that names no Secret', async () => {
 
 test.each([
   ['that does not exist', undefined, 'Secret token does not exist in namespace store.'],
-  ['without the key', { other: 'canary' }, 'Secret token has no key admin, or nothing in it.'],
-  ['with an empty value', { admin: ' \n' }, 'Secret token has no key admin, or nothing in it.'],
+  ['without the key', { other: 'canary' }, 'Key admin of Secret token is missing or empty.'],
+  ['with an empty value', { admin: ' \n' }, 'Key admin of Secret token is missing or empty.'],
 ])('a Secret %s is missing', async (_, data, message) => {
   const kube = new FakeKube();
   if (data) kube.put(secret('token', data));
@@ -84,7 +112,8 @@ function failing(code: KubeErrorCode): FakeKube {
 }
 
 test('a Secret that the operator may not read is missing as well', async () => {
-  const message = 'The operator may not read Secret token in namespace store.';
+  const message =
+    'The operator is not allowed to read Secret token in namespace store. Grant it get on that Secret (docs/guides/tls-and-auth.md).';
   expect(await read(failing('forbidden'), token)).toEqual({ kind: 'missing', message });
 });
 

@@ -14,6 +14,7 @@ const plurals: Readonly<Record<string, string>> = {
   StatefulSet: 'statefulsets',
   Pod: 'pods',
   Secret: 'secrets',
+  ConfigMap: 'configmaps',
   PersistentVolumeClaim: 'persistentvolumeclaims',
 };
 

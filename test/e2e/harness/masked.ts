@@ -2,11 +2,13 @@
  * What kubectl printed about RaftClusters, with everything that differs from run to run replaced by its name in angle
  * brackets: times, ages, uids, resourceVersions, addresses, the namespace, terms and indexes, who leads (an election is
  * chance), and how many of the voters had answered when a removal was proven. Events are left out: which of them there are,
- * in which order and how often, depends on how long things took.
+ * in which order and how often, depends on how long things took. So are the members' versions, since one
+ * picture serves several.
  */
 export function maskedDescription(text: string): string {
   const lines = text.replaceAll(/^Events:.*(\n[ \t]+.*)*\n*/gm, '').split('\n');
   return lines
+    .filter((line) => !/^ {4}Version: /.test(line))
     .map((line) => maskedField(maskedText(line)).trimEnd())
     .join('\n')
     .trim();

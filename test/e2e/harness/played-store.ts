@@ -21,11 +21,12 @@ export class PlayedStore extends Store {
   }
 
   protected override manifests(size: Pick<PlayedSet, 'namespace' | 'name' | 'replicas'>): readonly Manifest[] {
-    const { leave, tokenSecret, played: { usersSecret } = {} } = this.options;
+    const { leave, tokenSecret, played: { usersSecret, flags = [] } = {} } = this.options;
     this.#initialSize ??= size.replicas;
     return playedCluster({
       store: this.#store,
       ...size,
+      flags,
       initialSize: this.#initialSize,
       ...(leave && { leave }),
       ...(tokenSecret !== undefined && { tokenSecret }),

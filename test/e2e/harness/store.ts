@@ -18,7 +18,7 @@ export type StoreOptions = Omit<ArcSet, 'namespace' | 'name' | 'replicas'> & {
   /** What only an etcd is told. */
   readonly etcd?: Partial<EtcdSet> & { readonly access?: EtcdAccess };
   /** What only an rqlite is told; the headers by which it and OpenBao let our own questions in. */
-  readonly played?: Pick<PlayedSet, 'usersSecret'> & { readonly access?: Readonly<Record<string, string>> };
+  readonly played?: Pick<PlayedSet, 'usersSecret' | 'flags'> & { readonly access?: Readonly<Record<string, string>> };
   /** What only a Weaviate is told; the headers by which it lets our own questions in. */
   readonly weaviate?: Pick<WeaviateSet, 'basicAuthSecret' | 'voters'> & {
     readonly access?: Readonly<Record<string, string>>;

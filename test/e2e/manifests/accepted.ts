@@ -96,6 +96,19 @@ export const accepted: readonly Accepted[] = [
     },
   },
   {
+    what: 'etcd with its CA in a ConfigMap, and other keys in its Secrets',
+    change: {
+      store: { type: 'Etcd' },
+      members: [{ statefulSet: 'etcd', memberId: '{pod}' }],
+      admin: {
+        scheme: 'HTTPS',
+        caConfigMapRef: { name: 'trust-bundle', key: 'bundle.pem' },
+        clientCertificateSecretRef: { name: 'etcd', certificateKey: 'client.pem', privateKeyKey: 'client-key.pem' },
+        passwordSecretRef: { name: 'etcd', key: 'secret', usernameKey: 'user' },
+      },
+    },
+  },
+  {
     what: 'a password under its usual key',
     change: {
       store: { type: 'Etcd' },

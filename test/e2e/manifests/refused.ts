@@ -112,23 +112,17 @@ const adminFields: readonly Refused[] = [
     says: 'must be a whole number, without quotes',
   },
   { what: 'scheme http', change: { scheme: 'http' }, field: 'scheme', says: 'supported values: "HTTP", "HTTPS"' },
+  ...['caSecretRef', 'caConfigMapRef', 'clientCertificateSecretRef', 'serverName'].map((field) => ({
+    what: `${field} without HTTPS`,
+    change: { [field]: field === 'serverName' ? 'arc.example.com' : { name: 'tls' } },
+    field,
+    says: `set spec.admin.scheme to HTTPS, or remove ${field}`,
+  })),
   {
-    what: 'a CA without HTTPS',
-    change: { caSecretRef: { name: 'ca' } },
-    field: 'caSecretRef',
-    says: 'set spec.admin.scheme to HTTPS, or remove caSecretRef',
-  },
-  {
-    what: 'a server name without HTTPS',
-    change: { serverName: 'arc.example.com' },
-    field: 'serverName',
-    says: 'set spec.admin.scheme to HTTPS, or remove serverName',
-  },
-  {
-    what: 'a client certificate without HTTPS',
-    change: { clientCertificateSecretRef: { name: 'client' } },
-    field: 'clientCertificateSecretRef',
-    says: 'set spec.admin.scheme to HTTPS, or remove clientCertificateSecretRef',
+    what: 'a CA in both a Secret and a ConfigMap',
+    change: { scheme: 'HTTPS', caSecretRef: { name: 'ca' }, caConfigMapRef: { name: 'ca' } },
+    field: 'caConfigMapRef',
+    says: 'cannot be used together with caSecretRef',
   },
   {
     what: 'a server name with another placeholder',

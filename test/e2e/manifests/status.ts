@@ -10,6 +10,7 @@ const memberStatus = {
   statefulSet: 'arc-reader',
   ordinal: 3,
   live: false,
+  version: '26.06.3',
   verdict: 'Removing',
   reason: 'RemovingVoter',
   since: now,

@@ -36,6 +36,8 @@ import {
   lostThroughKills,
   lostWhileScaling,
 } from './48-lost-disks.ts';
+import { alarm } from './etcd-alarm.ts';
+import { otherKeys } from './etcd-other-keys.ts';
 import { peerTls } from './etcd-peer-tls.ts';
 import { secured } from './etcd-secured.ts';
 import { listFromReplicas, preStopHook, preUpgradeJob, readdingScript } from './etcd-charts.ts';
@@ -46,7 +48,7 @@ const first = [leaderGoes, quorumLost, downAndUp];
 const siblings = [ungracefulScaleDown, gracefulLeave, inRangePods, rollingRestart, thereAndBack];
 
 const own = [fixedPeerList, lostDisk, lostDiskReplaced, secured, voteFirst];
-const ownSiblings = [admitted, addingThemselves, leaderLast, notPermitted, lostDiskAdmitted];
+const ownSiblings = [alarm, otherKeys, admitted, addingThemselves, leaderLast, notPermitted, lostDiskAdmitted];
 
 /** Every version has a start of its own for a pod without data. */
 const ofDisks = [lostDisksReplaced, lostThreeTimes, plannedDownAndUp];

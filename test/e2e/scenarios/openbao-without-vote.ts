@@ -7,7 +7,9 @@ const token = 'canary-0123456789-0123456789';
 export const withoutVote = scenario('a pod comes back after its removal, Ready and without a vote', async (scene) => {
   await scene.token('root', token);
   const operator = scene.operator();
-  const store = await scene.store(4, { tokenSecret: 'root', played: { access: { 'x-vault-token': token } } });
+  // After a certificate reload, no node reports its own address.
+  const played = { flags: ['--reloaded'], access: { 'x-vault-token': token } };
+  const store = await scene.store(4, { tokenSecret: 'root', played });
   await operator;
   const tokenSecretRef = { name: 'root', key: 'bootstrap-token' };
   const raft = await scene.raftCluster({ admin: { tokenSecretRef } });

@@ -26,7 +26,8 @@ export const comesBack = scenario('a pod comes back after its removal, with a pa
   ]);
   const operator = scene.operator();
   const store = await scene.store(4, {
-    played: { usersSecret: 'arc', access: { authorization: `Basic ${pair}` } },
+    // The version that its chart installs.
+    played: { flags: ['--rqlite-release=v9.1.3'], usersSecret: 'arc', access: { authorization: `Basic ${pair}` } },
   });
   await operator;
   const raft = await scene.raftCluster({ admin: { passwordSecretRef: { name: secret, key: 'rqlitePassword' } } });

@@ -45,6 +45,7 @@ describe('a view', () => {
         memberId: '1',
         name: 'etcd-1',
         clusterName: '1000',
+        version: '3.7.3',
         role: 'Follower',
         leaderId: '2',
         term: 7n,
@@ -64,6 +65,29 @@ describe('a view', () => {
         records: new Map(),
       },
     });
+  });
+
+  const alarmOf = async (errors: readonly string[]) => {
+    const result = await read(follower({ status: { errors } }));
+    return result.kind === 'view' ? result.view.alarm : result;
+  };
+
+  test.each([
+    [['memberID:255 alarm:NOSPACE '], /^etcd raised the NOSPACE alarm on member ff and rejects writes\. .*disarm`\.$/],
+    [['memberID:255  alarm:NOSPACE', 'memberID:16 alarm:NOSPACE'], /NOSPACE alarm on member 10, ff and/],
+    [['etcdserver: no leader', 'alarm:CORRUPT '], /^etcd raised the CORRUPT alarm and rejects reads and writes\./],
+    [
+      ['memberID:1 alarm:NOSPACE', 'memberID:2 alarm:CORRUPT'],
+      /CORRUPT alarm on member 2 .* NOSPACE alarm on member 1 /,
+    ],
+    [['memberID:1 alarm:FUTURE'], /^etcd raised the FUTURE alarm on member 1\. /],
+  ])('names the alarms in %j', async (errors, message) => expect(await alarmOf(errors)).toMatch(message));
+
+  test('has no alarm for another error, whatever its text', async () => {
+    expect(await alarmOf(['etcdserver: no leader'])).toBeUndefined();
+    const text = fc.string().filter((each) => !each.includes('alarm:'));
+    const property = fc.asyncProperty(fc.array(text), async (errors) => expect(await alarmOf(errors)).toBeUndefined());
+    await fc.assert(property, { numRuns: 50, seed: 1 });
   });
 
   test('of a leader names itself', async () =>

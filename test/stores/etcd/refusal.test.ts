@@ -50,6 +50,11 @@ test('whether the credentials may remove stays open while nobody answers', async
   expect(await driver.mayRemove(nodeOf(etcd))).toEqual({ kind: 'unknown', message: 'late' });
 });
 
+test('without credentials, an etcd that lets anybody read but has users forbids removals', async () => {
+  const etcd = new PlayedEtcd(() => answered(500, { code: 2, message: 'auth: user name is empty' }));
+  expect(await driver.mayRemove(nodeOf(etcd))).toEqual({ kind: 'forbidden' });
+});
+
 test('a learner among the members has no vote, and what is asked is given up with the round', async () => {
   const header = { cluster_id: '4096', member_id: '1', raft_term: '7' };
   const members = [

@@ -139,7 +139,7 @@ test('a token of its own is sent as it is', async () => {
 test.each([
   ['15-auth, remove_nonRoot', 'forbidden'],
   ['15-auth, remove_badToken', 'unauthorized'],
-  ['15-auth, remove_noToken', 'unauthorized'],
+  ['15-auth, remove_noToken', 'forbidden'],
   ['05-remove-already-removed, viaLeader', 'unknown'],
 ])('%s: %s to remove', async (name, kind) =>
   expect(await driver.mayRemove(nodeOf(new PlayedEtcd(() => recordingOf(name).answer)))).toMatchObject({ kind }),
@@ -148,7 +148,7 @@ test.each([
 test.each([
   ['auth: permission denied', 'forbidden'],
   ['auth: invalid auth token', 'unauthorized'],
-  ['auth: user name is empty', 'unauthorized'],
+  ['auth: user name is empty', 'forbidden'],
 ])('3.5 words it otherwise: "%s" is %s', async (message, kind) =>
   expect(await driver.mayRemove(nodeOf(new PlayedEtcd(() => answered(500, { code: 2, message }))))).toEqual({ kind }),
 );

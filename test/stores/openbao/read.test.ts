@@ -79,7 +79,13 @@ describe('a view', () => {
     };
     const node = nodeOf(script);
     expect(await driver.read(node)).toMatchObject({
-      view: { memberId: 'openbao-1', name: 'openbao-1', leaderId: 'openbao-0', configuration: { length: 5 } },
+      view: {
+        memberId: 'openbao-1',
+        name: 'openbao-1',
+        version: '2.6.2',
+        leaderId: 'openbao-0',
+        configuration: { length: 5 },
+      },
     });
     expect(node.http.paths).not.toContain('/v1/sys/config/state/sanitized');
   });
@@ -93,6 +99,47 @@ describe('a view', () => {
     const view = result.kind === 'view' ? result.view : undefined;
     expect(view).toMatchObject({ role: 'Follower', leaderId: null, leaderContact: null });
   });
+});
+
+describe('a node that does not name itself', () => {
+  const sanitized = 'sys/config/state/sanitized';
+  const idOf = async (cluster_addr: string, addresses: readonly string[], pod = 'openbao-1') => {
+    const servers = addresses.map((address, n) => ({ node_id: `id${n}`, address, leader: n === 0, voter: true }));
+    const script = { ...standby, [raft]: listing(servers), [sanitized]: answered(200, { data: { cluster_addr } }) };
+    const result = await driver.read(nodeOf(script, { pod }));
+    return result.kind === 'view' ? result.view.memberId : result;
+  };
+  const chart = [0, 1, 2].map((n) => `openbao-${n}.openbao-internal:8201`);
+
+  test.each([
+    ['http://openbao-2.openbao-internal:8201', 'openbao-2.openbao-internal:8201'],
+    ['HTTPS://OpenBao-2.openbao-internal:8201/', 'OpenBao-2.openbao-internal:8201'],
+    ['https://openbao-2.openbao-internal:443', 'openbao-2.openbao-internal:443'],
+    ['https://openbao-2.openbao-internal', 'openbao-2.openbao-internal'],
+    ['https://[fd00::7]:8201', '[fd00::7]:8201'],
+  ])('is the member with its cluster address %s, whichever pod was asked', async (own, address) =>
+    expect(await idOf(own, [...chart.slice(0, 2), address])).toBe('id2'),
+  );
+
+  test.each([
+    ['was set in the environment and lost in a reload', ''],
+    ['is a placeholder in the file that the environment overrides', 'https://0.0.0.0:8201'],
+    ['is a template that the environment set', 'https://{{ GetPrivateIP }}:8201'],
+  ])('is the member at its pod’s address if its cluster address %s', async (_, own) => {
+    expect(await idOf(own, chart)).toBe('id1');
+    expect(await idOf(own, ['10.0.0.5:8201', '10.0.0.70:8201', '10.0.0.7:8201'])).toBe('id2');
+  });
+
+  test('is the member named after its pod if no address tells', async () =>
+    expect(await idOf('', ['a.example:8201', 'b.example:8201'], 'id1')).toBe('id1'));
+
+  test.each([
+    ['its cluster address is no member’s', 'https://openbao-4.openbao-internal:8201', chart],
+    ['no member is at its pod', '', ['openbao-10.openbao-internal:8201']],
+    ['two members may be at its pod', '', [...chart, 'openbao-1.elsewhere:8201']],
+  ])('is not guessed if %s', async (_, own, addresses) =>
+    expect(await idOf(own, addresses)).toMatchObject({ kind: 'failed', failure: 'invalid' }),
+  );
 });
 
 describe('a sign of life', () => {
@@ -176,7 +223,7 @@ describe('no view', () => {
       'no member has its address',
       { 'sys/config/state/sanitized': answered(200, { data: { cluster_addr: 'https://10.0.0.9:8201' } }) },
       'invalid',
-      /^no member has the address/,
+      /^no member has the cluster address/,
     ],
     ['it lists a member twice', { [raft]: twice() }, 'invalid', /lists an id twice/],
   ];

@@ -32,6 +32,24 @@ const read = async (answer: HttpAnswer | Error, more = {}): Promise<ReadResult> 
   driver.read(nodeOf(() => answer, more));
 
 describe('a view', () => {
+  test('of a version before 10.0, which capitalizes the suffrage, counts the same voters', async () => {
+    const older = nodes.map((node, n) => ({ ...node, suffrage: ['Voter', 'Staging', 'Nonvoter'][n] }));
+    expect(await read(own(200, { ...store, nodes: older }))).toMatchObject({
+      view: { configuration: [{ suffrage: 'Voter' }, { suffrage: 'Staging' }, { suffrage: 'Nonvoter' }] },
+    });
+  });
+
+  test.each([
+    {},
+    { 'x-rqlite-version': '' },
+    { 'x-rqlite-version': 'v1\u001b[0m' },
+    { 'x-rqlite-version': '1'.repeat(65) },
+  ])('has no version with the headers %j', async (headers) => {
+    const result = await read(answered(200, store, headers));
+    expect(result).toMatchObject({ kind: 'view' });
+    expect(result).not.toHaveProperty('view.version');
+  });
+
   test('of a follower', async () =>
     expect(await read(own(200, store))).toEqual({
       kind: 'view',
@@ -39,6 +57,7 @@ describe('a view', () => {
         memberId: 'rqlite-0',
         name: 'rqlite-0',
         clusterName: '',
+        version: '10.2.7',
         role: 'Follower',
         leaderId: 'rqlite-1',
         term: 7n,

@@ -39,6 +39,8 @@ export function stall(context: Context): Finding | undefined {
   const { facts, settings, memory, now, traits } = context;
   const conflict = conflictIn(facts, settings);
   if (conflict !== undefined) return stalled('TargetConflict', conflict);
+  const alarm = context.state.leader?.view.alarm;
+  if (alarm !== undefined) return stalled('StoreAlarm', alarm);
   if (facts.mayRemove === 'unsupported') {
     return stalled('StoreUnsupported', mayNotRemove.unsupported(traits));
   }

@@ -1,3 +1,4 @@
+import { isTested } from '../../../api/stores.ts';
 import { isToReturn, notLive } from '../../assess/not-live.ts';
 import type { Findings } from './findings.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -14,7 +15,22 @@ interface Parts {
  * What people see first, `kubectl get raft`: the reason of the first that is not well; while all are, what is going on. A
  * cluster that is stalled is not ready. Whatever it says, it names the voters that are to come back.
  */
-export function readiness(findings: Findings, { health, sync, stalled, reconciling }: Parts): Finding {
+export function readiness(findings: Findings, parts: Parts): Finding {
+  const finding = summary(findings, parts);
+  const untested = untestedVersions(findings);
+  return untested === undefined ? finding : { ...finding, message: `${finding.message} ${untested}` };
+}
+
+function untestedVersions({ context: { judgement, settings } }: Findings): string | undefined {
+  const { store } = settings;
+  const versions = new Set(judgement.views.flatMap(({ view }) => view.version ?? []));
+  const untested = [...versions].filter((version) => !isTested(store, version)).toSorted();
+  if (untested.length === 0) return undefined;
+  const range = `${store.versions.oldest} to ${store.versions.newest}`;
+  return `${store.name} ${untested.join(', ')} is outside the tested range (${range}): see docs/stores/README.md.`;
+}
+
+function summary(findings: Findings, { health, sync, stalled, reconciling }: Parts): Finding {
   const missing = missingVoters(findings);
   const unwell = [health, sync].find(({ status }) => status !== 'True');
   const finding = unwell ?? (stalled && ({ ...stalled, status: 'False' } as const)) ?? reconciling;

@@ -43,7 +43,7 @@ func (n *Node) startRqlite() error {
 	}
 	api, err := rqlite.Start(rqlite.Options{
 		NodeID: o.NodeID, BindAddr: o.HTTPAddr, TLSCert: o.TLSCert, TLSKey: o.TLSKey,
-		Users: users, Core: core, Peers: others, Faults: n.faults, Requests: n.requests,
+		Release: o.RqliteRelease, Users: users, Core: core, Peers: others, Faults: n.faults, Requests: n.requests,
 	})
 	if err != nil {
 		return err

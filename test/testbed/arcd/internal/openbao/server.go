@@ -25,6 +25,8 @@ type Options struct {
 	ClusterID string
 	// APIAddress is where clients reach this node.
 	APIAddress string
+	// Reloaded: after SIGHUP the sanitized configuration is the file alone, without what the environment set.
+	Reloaded bool
 	// TLSCert and TLSKey are PEM files; both empty means plain HTTP.
 	TLSCert, TLSKey string
 	// Token may do everything, ReadToken may not remove.
@@ -118,6 +120,9 @@ func (s *Server) decide(c *call) delivery.Answer {
 	case "sys/storage/raft/configuration":
 		return s.configuration(c)
 	case "sys/config/state/sanitized":
+		if s.options.Reloaded {
+			return ok(delivery.Fields{"api_addr": "", "cluster_addr": ""})
+		}
 		return ok(delivery.Fields{"api_addr": s.options.APIAddress, "cluster_addr": "https://" + s.options.Core.Address()})
 	case "sys/capabilities-self":
 		return s.capabilities(c)

@@ -29,6 +29,10 @@ type Options struct {
 	AdminToken, ReadToken     string
 	// UsersFile has rqlite's users; without it nobody is asked who he is.
 	UsersFile string
+	// RqliteRelease is the version that a node which plays rqlite reports and imitates.
+	RqliteRelease string
+	// Reloaded plays an OpenBao that has read its configuration file again.
+	Reloaded bool
 	// Auth says whether a token is asked for.
 	Auth        bool
 	ControlAddr string
@@ -90,6 +94,8 @@ func Parse(args []string, environment func(string) string, usage io.Writer) (Opt
 	flags.StringVar(&o.ReadToken, "read-token", "", "`token` that is valid but not admin; the admin token comes from ARC_AUTH_BOOTSTRAP_TOKEN only")
 	flags.StringVar(&auth, "auth", "", "`on|off`: ask for a token (default on when a token is set)")
 	flags.StringVar(&o.UsersFile, "users", "", "`file` with the users of rqlite, as it takes by -auth")
+	flags.StringVar(&o.RqliteRelease, "rqlite-release", "v10.2.7", "`version` of rqlite to report; before v10 the suffrage is capitalized")
+	flags.BoolVar(&o.Reloaded, "reloaded", false, "OpenBao after SIGHUP: addresses from the environment are missing from its sanitized configuration")
 	flags.StringVar(&o.ControlAddr, "control-addr", "", "`address` of the control port; empty: none")
 	flags.StringVar(&o.RequestLog, "request-log", "", "`file` to append one JSON line a request to")
 	flags.StringVar(&o.CoordinatorAddr, "coordinator-addr", ":9100", "`address` for joins, heartbeats and leaves")

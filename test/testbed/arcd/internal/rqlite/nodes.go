@@ -65,7 +65,7 @@ func (s *Server) reach(ctx context.Context, member consensus.Member, timeout tim
 		return node
 	}
 	took := time.Since(asked)
-	node.APIAddress, node.Version, node.Reachable, node.Leads = apiAddress, version, true, member.ID == leader
+	node.APIAddress, node.Version, node.Reachable, node.Leads = apiAddress, s.options.Release, true, member.ID == leader
 	node.Seconds, node.Duration = took.Seconds(), took.String()
 	return node
 }

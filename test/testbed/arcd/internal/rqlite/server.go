@@ -18,8 +18,6 @@ import (
 )
 
 const (
-	// version is the release of rqlite whose answers are given.
-	version = "v10.2.7"
 	// defaultTimeout is how long rqlite waits for other nodes if the client does not say.
 	defaultTimeout = 30 * time.Second
 )
@@ -27,6 +25,8 @@ const (
 // Options describe one API server.
 type Options struct {
 	NodeID, BindAddr string
+	// Release is the version of rqlite whose answers are given.
+	Release string
 	// TLSCert and TLSKey are PEM files; both empty means plain HTTP.
 	TLSCert, TLSKey string
 	Users           Users
@@ -82,7 +82,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		c.member, c.isValid = memberIn(r.Body)
 		s.log(c, requestlog.Received, 0)
 	}
-	w.Header().Set("X-Rqlite-Version", version)
+	w.Header().Set("X-Rqlite-Version", s.options.Release)
 	decided := s.decide(c)
 	s.port.Send(w, r, decided, func(phase requestlog.Phase, status int) { s.log(c, phase, status) })
 }

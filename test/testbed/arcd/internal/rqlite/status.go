@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftcluster.dev/testbed/arcd/internal/consensus"
 	"raftcluster.dev/testbed/arcd/internal/delivery"
@@ -81,14 +82,14 @@ func (s *Server) store(bend func(faults.Raft) faults.Raft) delivery.Fields {
 	return delivery.Fields{
 		"addr": core.Address(), "node_id": raft.NodeID, "open": delivery.Fields{}, "ready": raft.LeaderID != "",
 		"leader": delivery.Fields{"addr": raft.LeaderAddr, "node_id": raft.LeaderID},
-		"nodes":  servers(raft.Members), "raft": figures(raft, slices.ContainsFunc(raft.Members, isMember)),
+		"nodes":  s.servers(raft.Members), "raft": figures(raft, slices.ContainsFunc(raft.Members, isMember)),
 	}
 }
 
-func servers(members []consensus.Member) []delivery.Fields {
+func (s *Server) servers(members []consensus.Member) []delivery.Fields {
 	all := []delivery.Fields{}
 	for _, member := range slices.SortedFunc(slices.Values(members), func(a, b consensus.Member) int { return cmp.Compare(a.ID, b.ID) }) {
-		all = append(all, delivery.Fields{"id": member.ID, "addr": member.Address, "suffrage": member.Suffrage})
+		all = append(all, delivery.Fields{"id": member.ID, "addr": member.Address, "suffrage": s.suffrage(member)})
 	}
 	return all
 }
@@ -108,4 +109,13 @@ func figure(text string) any {
 		return number
 	}
 	return text
+}
+
+// suffrage is in lower case since v10.0.0. Before, it was what hashicorp/raft prints.
+func (s *Server) suffrage(member consensus.Member) string {
+	major, _, _ := strings.Cut(strings.TrimPrefix(s.options.Release, "v"), ".")
+	if number, err := strconv.Atoi(major); err == nil && number < 10 {
+		return strings.ToUpper(member.Suffrage[:1]) + member.Suffrage[1:]
+	}
+	return member.Suffrage
 }

@@ -1,0 +1,45 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { cluster } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
+
+const conditionOf = (world: Cluster, wanted: string) => world.status.conditions?.find(({ type }) => type === wanted);
+
+function running(...versions: readonly string[]): Cluster {
+  const world = cluster().set('arc').voters(3);
+  versions.forEach((version, ordinal) => world.answers(`arc-${ordinal}`, { version }));
+  world.pass();
+  return world;
+}
+
+describe('the version of the store', () => {
+  test('is shown for each member that reports one', () => {
+    const world = running('26.05.1', '26.06.3');
+    expect(world.status.members?.map(({ version }) => version)).toEqual(['26.05.1', '26.06.3', undefined]);
+    expect(conditionOf(world, 'Ready')?.message).not.toContain('tested');
+  });
+
+  test('is named once if it is outside the tested range, and the cluster stays Ready', () =>
+    expect(conditionOf(running('99.01.1', '26.06.3', '99.01.1'), 'Ready')).toMatchObject({
+      status: 'True',
+      reason: 'Healthy',
+      message: expect.stringMatching(/\. Arc 99\.01\.1 is outside the tested range \(26\.05 to [\d.]+\): see docs/),
+    }));
+
+  test('does not change the status from one poll to the next', () => {
+    const world = running('dev', '99.01.1', '26.06.3');
+    const { status } = world;
+    expect(world.pass().status).toEqual(status);
+  });
+});
+
+test('an alarm of the store makes the cluster Stalled and not Ready, until it is disarmed', () => {
+  const world = cluster().set('arc').voters(3);
+  const alarm = 'The store is full.';
+  world.answers('arc-0', { alarm }).pass();
+  expect(conditionOf(world, 'Ready')).toMatchObject({ status: 'False', reason: 'StoreAlarm', message: alarm });
+  expect(conditionOf(world, 'Stalled')).toMatchObject({ status: 'True', reason: 'StoreAlarm', message: alarm });
+  expect(conditionOf(world, 'QuorumHealthy')).toMatchObject({ status: 'True' });
+  world.answers('arc-0', {}).pass();
+  expect(conditionOf(world, 'Ready')).toMatchObject({ status: 'True', reason: 'Healthy' });
+});
