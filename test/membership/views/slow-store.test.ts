@@ -1,0 +1,49 @@
+import { expect, test } from '@jest/globals';
+
+import { slowStore } from '../../../src/membership/views/slow-store.ts';
+import { settled } from '../checks/row.ts';
+import type { Cluster } from '../cluster.ts';
+
+/** The leader, the followers and the leader again, each taking `duration` milliseconds, with the last ending now. */
+function respondingIn(duration: number, world: Cluster = settled()): Cluster {
+  const read = (pod: string, step: number) => world.reading(pod, (step - 3) * duration, (step - 2) * duration);
+  const followers = new Set(world.readings().flatMap(({ pod }) => (pod === 'arc-0' ? [] : pod)));
+  world.round = () => [read('arc-0', 0), ...[...followers].map((pod) => read(pod, 1)), read('arc-0', 2)];
+  return world;
+}
+
+function conditionOf(world: Cluster, type: string) {
+  world.pass();
+  return world.status.conditions?.find((condition) => condition.type === type);
+}
+
+test('reads that fit the fence block nothing', () => {
+  expect(conditionOf(respondingIn(660), 'RemovalBlocked')).toMatchObject({ status: 'False' });
+});
+
+test('reads that miss the fence block the removal, and the status gives the measured times', () => {
+  const world = respondingIn(700);
+  expect(conditionOf(world, 'RemovalBlocked')).toMatchObject({
+    reason: 'AdminUnreachable',
+    message: expect.stringMatching(/too slow: reading its members took 2\.1s, and pod arc-0 alone took 0\.7s\./),
+  });
+  expect(conditionOf(world, 'QuorumHealthy')).toMatchObject({ status: 'True' });
+});
+
+test('responses too old to show a quorum are reported as slow, not as a disagreement', () => {
+  expect(conditionOf(respondingIn(1500), 'QuorumHealthy')).toMatchObject({
+    status: 'Unknown',
+    reason: 'AdminUnreachable',
+    message: expect.stringContaining('took 4.5s'),
+  });
+});
+
+test('a long round of quick responses is not blamed on the store', () => {
+  const world = settled();
+  expect(slowStore([world.reading('arc-0', 0, 5), world.reading('arc-1', 5000, 5005)])).toBeUndefined();
+});
+
+test('a pod that does not respond is not slow', () => {
+  const world = settled().hangs('arc-1');
+  expect(slowStore([world.reading('arc-1', 0, 5000)])).toBeUndefined();
+});
