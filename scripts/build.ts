@@ -161,7 +161,7 @@ const { outputFiles } = await build({
 });
 // V8 would keep every character in two bytes.
 const strange = /[^\n]{0,40}[^\0-\x7f]/.exec(outputFiles.find(({ path }) => path.endsWith('operator.js'))?.text ?? '');
-if (strange) throw new Error(`dist/operator.js is to be ASCII, for its size in memory: ${strange[0]}`);
+if (strange) throw new Error(`dist/operator.js must be ASCII to keep its memory use low: ${strange[0]}`);
 // Whoever starts the operator meanwhile gets the old bundle or the new one.
 mkdirSync('dist', { recursive: true });
 for (const { path, contents } of outputFiles) {

@@ -26,12 +26,12 @@ const wrong = pages.flatMap((page) => {
       .map(([, link = '', anchor]) => `${page}: there is no heading ${link}#${anchor}`),
     ...shellBlocks(text).flatMap((block) => {
       const { status, stderr } = spawnSync('sh', ['-n'], { input: block, encoding: 'utf8' });
-      return status === 0 ? [] : [`${page}: a shell cannot read ${block}${stderr}`];
+      return status === 0 ? [] : [`${page}: shell syntax error in ${block}${stderr}`];
     }),
   ];
 });
 wrong.push(...withoutPlayer(), ...deadCitations());
-console.log(wrong.length === 0 ? `${pages.length} pages promise nothing that is not there` : wrong.join('\n'));
+console.log(wrong.length === 0 ? `${pages.length} pages checked: all commands and links exist` : wrong.join('\n'));
 process.exitCode = wrong.length === 0 ? 0 : 1;
 
 /** Messages, CRD descriptions, manifests and comments cite pages by their path. */

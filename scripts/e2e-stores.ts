@@ -35,7 +35,7 @@ function storiesOf(store: string, etcd = ''): Step {
   const results = join(folder, `${store}.json`);
   const tests = ['--testPathPatterns', 'test/e2e/e2e\\.test', '--testNamePattern', `^${store}, `];
   return {
-    name: `${store}: end-to-end stories`,
+    name: `${store}: end-to-end scenarios`,
     command: 'jest',
     args: ['--ci', '--selectProjects', 'e2e', '--runInBand', '--json', `--outputFile=${results}`, ...tests],
     env: {

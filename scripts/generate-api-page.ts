@@ -26,7 +26,7 @@ ${table(rows('status', properties.status))}
 }
 
 function table(lines: readonly string[]): string {
-  return `| field | type | meaning | must |\n| --- | --- | --- | --- |\n${lines.join('\n')}`;
+  return `| Field | Type | Description | Must |\n| --- | --- | --- | --- |\n${lines.join('\n')}`;
 }
 
 function rows(path: string, schema: StructuralSchema): string[] {
@@ -69,7 +69,7 @@ function length(of: string, low: number | undefined, high: number | undefined): 
 }
 
 function listRule(schema: StructuralSchema): string[] {
-  if (schema['x-kubernetes-list-type'] === 'set') return ['hold no two alike'];
+  if (schema['x-kubernetes-list-type'] === 'set') return ['have unique items'];
   const keys = schema['x-kubernetes-list-map-keys'];
-  return keys ? [`hold no two of the same ${keys.join(', ')}`] : [];
+  return keys ? [`have a unique ${keys.join(', ')}`] : [];
 }

@@ -10,9 +10,9 @@ export function metricsPage(): string {
 
 # Metrics
 
-\`/metrics\` on port 8080 (\`--metrics-address\`; \`0\` switches it off) serves these, in Prometheus' text format. Every replica serves it; only the one that leads reports how RaftClusters are. No label holds a member id, and the series of a RaftCluster end with it.
+\`/metrics\` on port 8080 (\`--metrics-address\`; \`0\` disables it) serves these metrics in the Prometheus text format. Every replica serves the endpoint, but only the leader exports RaftCluster metrics. No label contains a member ID, and the series of a RaftCluster are removed when it is deleted.
 
-| metric | kind | labels | meaning |
+| Metric | Type | Labels | Description |
 | --- | --- | --- | --- |
 ${rows.join('\n')}
 `;

@@ -9,9 +9,9 @@ export function reasonsPage(): string {
 
 # Reasons
 
-Every verdict, condition and event carries one of these ${rows.length} reasons, and nothing else. The message beside it names the pod, the number or the time.
+Every verdict, condition and event has one of these ${rows.length} reasons. Its message adds the pods, numbers and times.
 
-| reason | what is so | what to do |
+| Reason | Meaning | What to do |
 | --- | --- | --- |
 ${rows.join('\n')}
 `;

@@ -51,7 +51,9 @@ const files = {
 const { values } = parseArgs({ options: { check: { type: 'boolean', default: false } } });
 const drifted = await update(values.check);
 if (values.check && drifted.length > 0) {
-  process.stderr.write(`Not what is generated; run "make generate":\n${drifted.map((path) => `  ${path}\n`).join('')}`);
+  process.stderr.write(
+    `Generated files are out of date. Run "make generate":\n${drifted.map((path) => `  ${path}\n`).join('')}`,
+  );
   process.exitCode = 1;
 }
 

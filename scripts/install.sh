@@ -3,7 +3,7 @@
 set -eu
 installed=node_modules/.installed-package-lock.json
 cmp -s package-lock.json "$installed" && exit 0
-echo 'installing the packages of package-lock.json: about half a minute'
+echo 'Installing npm packages (about 30 seconds)'
 # What was fetched once need not be asked for again: the lock holds the hash of each package.
 npm ci --prefer-offline --loglevel=error
 cp package-lock.json "$installed"

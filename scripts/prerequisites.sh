@@ -15,24 +15,24 @@ at_least() {
 node() {
   version=$(command node --version 2>/dev/null | sed 's/^v//')
   if [ -z "$version" ] || ! at_least "$version" 20; then
-    lacks "Node.js 20 or newer is needed (${version:-none} is here): https://nodejs.org/en/download, or the package nodejs of your system. It only installs the packages; Node.js 24 itself comes with them."
+    lacks "Node.js 20 or newer is required (found: ${version:-none}): https://nodejs.org/en/download, or your system's nodejs package. It is only used to install the npm packages, which include Node.js 24."
   fi
   version=$(npm --version 2>/dev/null)
   if [ -z "$version" ] || ! at_least "$version" 10; then
-    lacks "npm 10 or newer is needed (${version:-none} is here): it comes with Node.js."
+    lacks "npm 10 or newer is required (found: ${version:-none}): it comes with Node.js."
   fi
 }
 
 go() {
   version=$(command go env GOVERSION 2>/dev/null | sed 's/^go//')
   if [ -z "$version" ] || ! at_least "$version" 1.26; then
-    lacks "Go 1.26 or newer is needed (${version:-none} is here), to build the Kubernetes control plane and the Raft store that the demo and the end-to-end tests run on: https://go.dev/dl"
+    lacks "Go 1.26 or newer is required (found: ${version:-none}), to build the Kubernetes control plane and the Raft store that the demo and the end-to-end tests run on: https://go.dev/dl"
   fi
 }
 
 linux() {
   if [ "$(uname -s)" != Linux ]; then
-    lacks "Linux is needed for the demo and the end-to-end tests ($(uname -s) is here): every pod has an address of its own in 127.0.0.0/8."
+    lacks "Linux is required for the demo and the end-to-end tests (found: $(uname -s)), because each pod gets its own address in 127.0.0.0/8."
   elif ! command -v setpriv >/dev/null; then
     printf 'Without setpriv (package util-linux) processes may outlive a test that is killed with SIGKILL.\n' >&2
   fi
@@ -40,7 +40,7 @@ linux() {
 
 namespaces() {
   if ! unshare --map-root-user --net ip link set lo up >/dev/null 2>&1; then
-    lacks "A network namespace cannot be set up: that takes unshare (package util-linux), ip (package iproute2), and root or user namespaces."
+    lacks "Cannot create a network namespace. This requires unshare (package util-linux), ip (package iproute2), and root or user namespaces."
   fi
 }
 

@@ -7,7 +7,7 @@ import { runSteps } from './steps/run-steps.ts';
 
 const [, , asked = ''] = process.argv;
 const chosen = parts.filter(({ name }) => asked === '' || name === asked);
-if (chosen.length === 0) throw new RangeError(`PART is one of ${parts.map(({ name }) => name).join(', ')}`);
+if (chosen.length === 0) throw new RangeError(`PART must be one of ${parts.map(({ name }) => name).join(', ')}`);
 
 console.log('What `make test` does not cover:');
 for (const { name, covers } of chosen) console.log(`  ${name.padEnd(12)}${covers}`);

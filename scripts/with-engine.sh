@@ -23,10 +23,10 @@ install() {
 
 # Why there can be none; empty: there can.
 obstacle() {
-  if [ "$(uname -s)" != Linux ]; then echo 'none answers, and one is brought up on Linux only'
-  elif [ "$(id -u)" != 0 ]; then echo 'none answers, and only root can bring one up'
+  if [ "$(uname -s)" != Linux ]; then echo 'none is running, and starting one is only supported on Linux'
+  elif [ "$(id -u)" != 0 ]; then echo 'none is running, and starting one requires root'
   elif installed; then return
-  elif ! command -v apt-get >/dev/null; then echo 'none answers, and there is no apt-get to install one'
+  elif ! command -v apt-get >/dev/null; then echo 'none is running, and apt-get is not available to install one'
   elif ! { install || { apt-get update -qq >/dev/null 2>&1 && install; }; }; then echo 'apt-get cannot install docker.io'
   fi
 }

@@ -1,102 +1,104 @@
-# -- For a chart that has this one as a part, with `condition: raftcluster-operator.enabled`: `false` installs nothing.
+# -- Set to `false` to install nothing. For use as a subchart with `condition: raftcluster-operator.enabled`.
 enabled: true
 
 image:
-  # -- Where the image is. The chart of a release names the release's; from a clone, build one and push it to your registry.
+  # -- Image repository. Released charts set it. If you install from a clone, build the image and push it to your
+  # registry.
   repository: raftcluster-operator
-  # -- Default: the chart's appVersion.
+  # -- Image tag. Defaults to the appVersion of the chart.
   tag: ''
-  # -- `sha256:…`: exactly this image, whatever the tag.
+  # -- Image digest (`sha256:…`). Takes precedence over the tag.
   digest: ''
-  # -- `Never` where the image was loaded into the nodes by hand.
+  # -- Image pull policy. Use `Never` if you loaded the image onto the nodes manually.
   pullPolicy: IfNotPresent
-  # -- Secrets for the registry, by name: `[regcred]`, or as in a pod, `[{name: regcred}]`.
+  # -- Image pull Secrets, as `[regcred]` or `[{name: regcred}]`.
   pullSecrets: []
 
-# -- One acts; the others wait for its Lease. With one, the next starts when the first is gone; with 0 nothing is looked at or
-# removed until there is one again.
+# -- Number of operator replicas. One is active and the others are standbys. With 1, a replacement starts after the old
+# pod is gone. With 0, nothing is monitored or removed.
 replicas: 2
 
-# -- Look after the release's namespace only, with a Role in place of ClusterRoles.
+# -- Watch only the release namespace, and use a Role instead of ClusterRoles.
 namespaced: false
 
-# -- `debug`, `info`, `warn` or `error`.
+# -- Log level: `debug`, `info`, `warn` or `error`.
 logLevel: info
 
 leaderElection:
-  # -- How long the other replicas wait for one that renews its Lease no more; longer, like the next two, where the API server
-  # needs seconds for an answer: `60s`, `40s`, `5s`. Default: the operator's, `15s`.
+  # -- How long standby replicas wait before taking over an unrenewed Lease. Default: `15s`. If the API server takes
+  # seconds to respond, set this and the next two values to `60s`, `40s` and `5s`.
   leaseDuration: ''
-  # -- How long a replica acts without having renewed. Default: `10s`.
+  # -- How long the leader stays active without renewing the Lease. Default: `10s`.
   renewDeadline: ''
-  # -- The pause between two tries. Default: `2s`.
+  # -- Interval between attempts to acquire or renew the Lease. Default: `2s`.
   retryPeriod: ''
 
 proxy:
-  # -- `HTTPS_PROXY`: the proxy on the way to the API server. Pods are always asked directly.
+  # -- `HTTPS_PROXY` for requests to the API server. Requests to store pods never use a proxy.
   httpsProxy: ''
-  # -- `NO_PROXY`: whom to reach without it, as a text or a list: `[10.96.0.0/12, .example.com]`.
+  # -- `NO_PROXY`, as a string or a list: `[10.96.0.0/12, .example.com]`.
   noProxy: ''
 
 crds:
-  # -- Install and upgrade the CRD with the release. It stays when the release goes, or all RaftClusters would go with it.
-  # With `namespaced`, only one release in the cluster can own it.
+  # -- Install and upgrade the CRD with the release. It is kept on uninstall, because deleting it would delete all
+  # RaftClusters. With `namespaced`, only one release in the cluster can own it.
   enabled: true
 
 rbac:
-  # -- Let the operator read Secrets, one by one, by the names that specs hold. Without it, grant `get` on the token Secrets
-  # by Roles of your own.
+  # -- Allow the operator to `get` Secrets by name. If false, grant `get` on the Secrets referenced in `spec.admin` with
+  # your own Roles.
   readSecrets: true
   # -- Deprecated: the default role includes `list`.
   listFallback: false
-  # -- Let the operator change the size of StatefulSets, for RaftClusters with `spec.replicas` (docs/guides/scaling.md).
+  # -- Allow the operator to scale StatefulSets. Required for `spec.replicas` (docs/guides/scaling.md).
   scaleStatefulSets: false
-  # -- Let the operator look at the claims and volumes of the whole cluster, for RaftClusters with
-  # `spec.removal.lostDisks: Remove` (docs/guides/lost-disks.md).
+  # -- Allow the operator to read PVCs and PersistentVolumes cluster-wide. Required for `spec.removal.lostDisks: Remove`
+  # (docs/guides/lost-disks.md).
   readVolumes: false
 
 scaleDownGuard:
-  # -- Install the policies that judge scale-downs, for the whole cluster (docs/guides/scale-down-guard.md). They do nothing but in
-  # namespaces with the label `raftcluster.dev/scale-down-guard=enabled`.
+  # -- Install the cluster-wide admission policies that check scale-downs (docs/guides/scale-down-guard.md). They only
+  # apply in namespaces labelled `raftcluster.dev/scale-down-guard=enabled`.
   enabled: false
 
 priorityClass:
-  # -- Make the PriorityClass `raftcluster-operator` and use it: dead voters come when nodes are lost and room is short. Not
-  # with `namespaced`.
+  # -- Create and use the PriorityClass `raftcluster-operator`, so that the operator is still scheduled when nodes fail
+  # and capacity is short. Ignored with `namespaced`.
   create: true
-  # -- Use this one instead.
+  # -- Name of an existing PriorityClass to use instead.
   name: ''
 
 networkPolicy:
-  # -- Allow what the operator needs in a network that allows nothing that is not named.
+  # -- Create a NetworkPolicy that allows the traffic of the operator, for default-deny networks.
   enabled: false
-  # -- `spec.admin.port` of your RaftClusters; those of Arc, etcd, rqlite, OpenBao and Weaviate unless you say otherwise.
+  # -- The `spec.admin.port` values of your RaftClusters. Defaults to the ports of Arc, etcd, rqlite, OpenBao and
+  # Weaviate.
   storePorts: [8000, 2379, 4001, 8200, 7001]
-  # -- Where the API server listens: as a Service, and behind it. minikube: 8443, k3s: 6444, MicroK8s: 16443.
+  # -- Service port and target port of the API server. minikube: 8443, k3s: 6444, MicroK8s: 16443.
   apiServerPorts: [443, 6443]
-  # -- Who may scrape the metrics, as the `from` of a rule: `[{namespaceSelector: …}]`. Default: whoever reaches the pods.
+  # -- Peers that may scrape metrics, as a NetworkPolicy `from` list: `[{namespaceSelector: …}]`. Default: all.
   metricsFrom: []
 
 podMonitor:
-  # -- Add a PodMonitor, so that Prometheus scrapes every replica. Wants the CRDs of the Prometheus operator.
+  # -- Create a PodMonitor that scrapes every replica. Requires the Prometheus Operator CRDs.
   enabled: false
-  # -- More labels of it: those by which your Prometheus chooses what it scrapes.
+  # -- Extra labels, to match the `podMonitorSelector` of your Prometheus.
   labels: {}
 
 alerts:
-  # -- Add a PrometheusRule with the alerts of docs/guides/monitoring.md. Wants the CRDs of the Prometheus operator.
+  # -- Create a PrometheusRule with the alerts (docs/guides/monitoring.md). Requires the Prometheus Operator CRDs.
   enabled: false
-  # -- More labels of it: those by which your Prometheus chooses its rules.
+  # -- Extra labels, to match the `ruleSelector` of your Prometheus.
   labels: {}
 
 dashboard:
-  # -- Add a ConfigMap with the dashboard for Grafana (docs/guides/monitoring.md).
+  # -- Create a ConfigMap with the Grafana dashboard (docs/guides/monitoring.md).
   enabled: false
-  # -- Labels of it: those for which Grafana's sidecar for dashboards looks.
+  # -- Labels that the Grafana dashboard sidecar selects.
   labels: { grafana_dashboard: '1' }
 
-# -- No CPU limit; where a quota wants one, set `limits.cpu: 500m`. The memory
-# is enough for 10,000 RaftClusters (docs/performance.md).
+# -- Container resources. There is no CPU limit: if a quota requires one, set `limits.cpu: 500m`. The memory limit is
+# enough for 10,000 RaftClusters (docs/performance.md).
 resources:
   requests:
     cpu: 20m
@@ -105,24 +107,24 @@ resources:
     memory: 512Mi
 
 ui:
-  # -- Serve the status page (docs/guides/status-page.md) on port 8082 inside each pod, for `kubectl port-forward` and nobody else.
+  # -- Serve the status page (docs/guides/status-page.md) on port 8082, reachable only through `kubectl port-forward`.
   enabled: false
 
-# -- More variables; `RAFTCLUSTER_…` sets a flag of the operator. Not `NODE_OPTIONS`: with other flags than its own the image
-# does without its compile cache.
+# -- Extra environment variables. `RAFTCLUSTER_…` variables set operator flags. Avoid `NODE_OPTIONS`: different Node.js
+# flags disable the compile cache of the image.
 extraEnv: []
 
-# -- Besides `kubernetes.io/os: linux`.
+# -- Node selector, in addition to `kubernetes.io/os: linux`.
 nodeSelector: {}
 
-# -- Of the operator's pods.
+# -- Tolerations for the operator pods.
 tolerations: []
 
-# -- In place of the default: preferably on different nodes and in different zones.
+# -- Affinity. Replaces the default, which prefers different nodes and zones.
 affinity: {}
 
-# -- Of the operator's pods, besides those of the chart.
+# -- Extra annotations for the operator pods.
 podAnnotations: {}
 
-# -- Of the operator's pods, besides those of the chart.
+# -- Extra labels for the operator pods.
 podLabels: {}

@@ -1,4 +1,4 @@
-# What config/rbac grants in all namespaces, in this one alone.
+# The permissions of config/rbac, limited to one namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -26,7 +26,7 @@ rules:
     resources: [events]
     verbs: [create, patch]
 ---
-# Without a namespace, the subject is the ServiceAccount of the namespace that this is applied to.
+# The subject has no namespace, so it defaults to the namespace that this is applied to.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

@@ -1,13 +1,13 @@
-# etcd as a StatefulSet of your own: three pods make the cluster, and each that you add later adds itself, as one does that
-# lost its disk, once you have taken its old member out. The image needs a shell beside etcd and etcdctl, which the official one
-# lacks.
+# etcd as a plain StatefulSet. The first three pods bootstrap the cluster, and later pods add themselves. So does a pod
+# that lost its volume, once you have removed its old member. The image needs etcd, etcdctl and a shell, which the
+# official image lacks.
 apiVersion: v1
 kind: Service
 metadata:
   name: etcd
 spec:
   clusterIP: None
-  # Members have to find each other before they are Ready.
+  # Members must be able to resolve each other before they are Ready.
   publishNotReadyAddresses: true
   selector:
     app: etcd
@@ -25,7 +25,7 @@ spec:
   serviceName: etcd
   replicas: 3
   podManagementPolicy: Parallel
-  # Never Delete: docs/stores/etcd.md says why.
+  # Never use Delete here. See docs/stores/etcd.md.
   persistentVolumeClaimRetentionPolicy:
     whenScaled: Retain
     whenDeleted: Retain
@@ -46,13 +46,13 @@ spec:
             - |
               listed() { etcdctl --command-timeout=2s member list "$@"; }
               if [ ! -d /var/lib/etcd/data/member/wal ]; then
-                # Without data. Nobody answers the first pods while they make the cluster, nor a second member that was added
-                # to a single one and has yet to start; etcd 3.6 shows it all the same.
+                # No data yet. The cluster does not respond during bootstrap, or while a second member that was added to
+                # a single one has not started (etcd 3.6 still lists it).
                 until members=$(listed) || [ "$POD_INDEX" -lt "$INITIAL_SIZE" ] || members=$(listed --consistency=s); do
                   sleep 1
                 done
                 me=$(echo "$members" | grep -F "$PEER_URL" || true)
-                # Whoever has run is listed with the address for clients.
+                # A member that has run before is listed with its client URL.
                 if [ -n "$(echo "$me" | awk -F ', ' '{ print $5 }')" ]; then
                   echo "The disk is empty, but a member has run here. Take it out: etcdctl member remove ${me%%,*}" >&2
                   exit 1
@@ -61,8 +61,8 @@ spec:
                   members=$(echo "$members" | awk -F ', ' '{ split($4, host, "[/.]+"); print host[2] "=" $4 }' | paste -sd ,)
                   export ETCD_INITIAL_CLUSTER="$members" ETCD_INITIAL_CLUSTER_STATE=existing
                 elif [ -n "$members" ] && [ -z "$me" ]; then
-                  # Not one of those that make the cluster, who are listed from the beginning, and may come late: it adds
-                  # itself, and the answer says who the others are. An answer that was lost is looked up by the next start.
+                  # Not a bootstrap member (those are listed from the start, and may come late). Add this pod, and read
+                  # its peers from the response. If the response is lost, the next start looks it up.
                   until added=$(etcdctl member add "$POD_NAME" --peer-urls="$PEER_URL" 2>&1); do
                     echo "$added" >&2
                     case $added in *"already exists"*) exit 1 ;; esac
@@ -74,7 +74,7 @@ spec:
               exec etcd "$@"
             - start
           args:
-            # The operator finds a member's pod by this name.
+            # The operator maps members to pods by this name.
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/etcd/data
             - --listen-client-urls=http://0.0.0.0:2379
@@ -127,5 +127,5 @@ spec:
   members:
     - statefulSet: etcd
   removal:
-    # Change it to Automatic when `kubectl describe raft etcd` shows the plan that you expect.
+    # Change to Automatic once `kubectl describe raft etcd` shows the plan that you expect.
     mode: Observe

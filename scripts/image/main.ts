@@ -23,7 +23,7 @@ const { values } = parseArgs({
 });
 const host = hostArchitecture();
 const architecture = (values.architecture ?? host) as Architecture;
-if (!(architecture in cpuOf)) throw new Error(`--architecture is one of ${Object.keys(cpuOf).join(', ')}`);
+if (!(architecture in cpuOf)) throw new Error(`--architecture must be one of ${Object.keys(cpuOf).join(', ')}`);
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly version: string };
 const suffix = architecture === host ? '' : `-${architecture}`;
 const image = `raftcluster-operator:${version}${suffix}`;
@@ -64,8 +64,9 @@ function compareWithAnother(): void {
   execFileSync('node', ['scripts/build.ts'], { stdio: 'ignore' });
   const again = build(other);
   docker('image', 'rm', other);
-  if (again.join() !== layers.join()) throw new Error(`the second time other layers came out:\n${again.join('\n')}`);
-  console.log('made twice: the same layers');
+  if (again.join() !== layers.join())
+    throw new Error(`the build is not reproducible, the second run produced other layers:\n${again.join('\n')}`);
+  console.log('reproducible: two builds produced the same layers');
 }
 
 function debianBases(): readonly string[] {

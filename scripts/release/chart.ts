@@ -16,11 +16,11 @@ export async function packageChart(target: string, repository: string): Promise<
     const chart = join(folder, NAME);
     cpSync(`charts/${NAME}`, chart, { recursive: true });
     const values = readFileSync(join(chart, 'values.yaml'), 'utf8');
-    if (!values.includes(IMAGE)) throw new Error('values.yaml does not say where the image is');
+    if (!values.includes(IMAGE)) throw new Error('values.yaml has no image repository');
     writeFileSync(join(chart, 'values.yaml'), values.replace(IMAGE, `\n  repository: ${repository}\n`));
     const said = execFileSync(helm, ['package', chart, '--destination', target], { encoding: 'utf8' });
     const [path] = /[^ ]+\.tgz/.exec(said) ?? [];
-    if (path === undefined) throw new Error(`helm package says of no file where it is: ${said}`);
+    if (path === undefined) throw new Error(`cannot find the chart file in the output of helm package: ${said}`);
     return path;
   } finally {
     rmSync(folder, { recursive: true });

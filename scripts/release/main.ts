@@ -46,7 +46,7 @@ for (const name of readdirSync(FOLDER)) {
   console.log(`${FOLDER}/${name}: ${(statSync(join(FOLDER, name)).size / 1e6).toFixed(2)} MB`);
 }
 if (missing !== undefined) {
-  console.error(`The images are missing, so this is no whole release: ${missing}`);
+  console.error(`The release is incomplete because the images are missing: ${missing}`);
   process.exitCode = 1;
 }
 

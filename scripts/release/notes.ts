@@ -7,6 +7,6 @@ export function notesOf(changelog: string, version: string, orUnreleased: boolea
   const section = (name: string) => sections.find((text) => text.startsWith(`[${name}]`));
   const found = section(version) ?? (orUnreleased ? section('Unreleased') : undefined);
   const notes = found?.slice(found.indexOf('\n')).trim();
-  if (!notes) throw new Error(`CHANGELOG.md says nothing under “## [${version}]”`);
+  if (!notes) throw new Error(`CHANGELOG.md has no entries under “## [${version}]”`);
   return `${notes}\n`;
 }

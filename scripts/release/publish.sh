@@ -11,7 +11,7 @@ image=$repository:$version
 cd "$(dirname "$0")/../../dist/release"
 
 sha256sum --check --quiet SHA256SUMS
-grep -qF "image: $image" install.yaml || { echo "install.yaml names another image than $image" >&2 && exit 1; }
+grep -qF "image: $image" install.yaml || { echo "install.yaml does not reference the image $image" >&2 && exit 1; }
 if [ -n "${REGISTRY_TOKEN:-}" ]; then
   printf %s "$REGISTRY_TOKEN" | docker login --username "$REGISTRY_USER" --password-stdin "${repository%%/*}"
 fi

@@ -24,7 +24,7 @@ export async function runSteps(steps: readonly Step[]): Promise<number> {
   console.log(`\n${times}`);
   for (const { name, elapsed, output = '' } of unsteady) {
     console.log(
-      `\nUNSTEADY, to be mended: failed after ${duration(elapsed)}, passed alone: ${name}\n${reasonIn(output)}`,
+      `\nUNSTEADY (flaky): failed after ${duration(elapsed)}, passed when run alone: ${name}\n${reasonIn(output)}`,
     );
   }
   for (const { name, elapsed, output = '' } of failures) {
@@ -49,7 +49,7 @@ async function tryAlone(
     const step = steps.find(({ name }) => name === result.name);
     const isReal = step?.waits === true || step?.real === true;
     if (result.output === undefined || !isReal || !mayBeTheMachine(result.output)) continue;
-    console.log(`once more, alone: ${step.name}`);
+    console.log(`retrying alone: ${step.name}`);
     const alone = await runStep(step);
     if (alone.failed === 0) unsteady.push(result);
     results[index] = {
@@ -86,7 +86,8 @@ async function runAll(steps: readonly Step[]): Promise<readonly Result[]> {
       const [step] = waiting.splice(next, 1);
       if (step) running.set(step, begin(step));
     }
-    if (running.size === 0) throw new Error(`these wait for each other: ${waiting.map(({ name }) => name).join(', ')}`);
+    if (running.size === 0)
+      throw new Error(`these steps depend on each other: ${waiting.map(({ name }) => name).join(', ')}`);
     await Promise.race(running.values());
   }
   return results;

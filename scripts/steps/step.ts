@@ -58,7 +58,7 @@ export async function runStep(step: Step): Promise<Result> {
   if (failed > 0) console.log(output.trimEnd());
   const [style, mark] = failed > 0 ? (['red', '✗'] as const) : (['green', '✓'] as const);
   print(style, mark, step.name, `${summary(step, counted)}${duration(elapsed)}`);
-  if (failed > 0) console.log(`  It was: ${[step.command, ...step.args].join(' ')}\n`);
+  if (failed > 0) console.log(`  Command: ${[step.command, ...step.args].join(' ')}\n`);
   return { ...counted, failed, name: step.name, elapsed, processor, ...(failed > 0 && { output }) };
 }
 

@@ -14,7 +14,7 @@ export function timesOf(results: readonly Result[], elapsed: number): string {
   const rows = [
     ['processor', 'wall', 'step'],
     ...sorted.map((result) => [duration(result.processor), duration(result.elapsed), result.name]),
-    [duration(processor), duration(elapsed), `all of it: ${cores} processors, ${busy(processor, elapsed, cores)} busy`],
+    [duration(processor), duration(elapsed), `total: ${cores} CPUs, ${busy(processor, elapsed, cores)} busy`],
   ];
   return rows
     .map(([first = '', second = '', name]) => `${first.padStart(13)} ${second.padStart(13)}  ${name}`)

@@ -51,8 +51,8 @@ export class ArcStore implements Store {
   }
 
   async show(screen: Screen): Promise<void> {
-    screen.text('The voters, asked from the nodes of the store themselves:');
+    screen.text('The voters, as reported by each node of the store:');
     screen.gap();
-    for (const [node, ids] of await this.voters()) screen.output(`${node} says  ${ids.join('  ')}`);
+    for (const [node, ids] of await this.voters()) screen.output(`${node} reports  ${ids.join('  ')}`);
   }
 }

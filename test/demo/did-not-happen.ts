@@ -3,5 +3,5 @@ export class DidNotHappen extends Error {}
 
 /** Ends the demo with a message unless it is so. */
 export function happened(holds: boolean, what: string): asserts holds {
-  if (!holds) throw new DidNotHappen(`it did not happen that ${what}`);
+  if (!holds) throw new DidNotHappen(`expected that ${what}`);
 }

@@ -58,11 +58,11 @@ export class EtcdStore implements Store {
   /** As everybody looks at it who runs etcd. */
   async show(screen: Screen): Promise<void> {
     const [asked] = this.#running;
-    if (asked === undefined) throw new Error('no etcd runs');
+    if (asked === undefined) throw new Error('no etcd pod is running');
     const etcdctl = join(dirname(await buildEtcd('3.7', () => undefined)), 'etcdctl');
     const endpoint = `--endpoints=${asked.address}:${ETCD_PORTS.client}`;
     const { stdout } = await promisify(execFile)(etcdctl, [endpoint, 'member', 'list']);
-    screen.text('The members, as etcd itself lists them:');
+    screen.text('The members, as reported by etcd:');
     screen.gap();
     screen.command('etcdctl member list');
     screen.output(stdout.trimEnd());

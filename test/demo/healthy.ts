@@ -29,8 +29,8 @@ export async function showHealthy(stage: Stage): Promise<void> {
   await stage.store.show(screen);
   screen.gap();
   screen.text(
-    `Whatever happens, a RaftCluster that is new to the operator is only looked at for ${ONLY_LOOKED_AT / 1_000} s: a request of an operator before ` +
-      'this one might still take effect.',
+    `The operator makes no changes to a new RaftCluster for ${ONLY_LOOKED_AT / 1_000}s, because a request from a ` +
+      'previous operator process could still take effect.',
   );
   screen.gap();
   const until = created + ONLY_LOOKED_AT - SETTLING_DELAY;

@@ -24,33 +24,33 @@ export async function killInRange(stage: Stage): Promise<InRangeKill> {
   const { bed, screen, store } = stage;
   const { leader, members = [], voters = 0 } = await stage.status();
   const follower = members.findLast(({ id }) => id !== leader);
-  happened(follower !== undefined, 'somebody follows the leader');
+  happened(follower !== undefined, 'a follower exists');
   const pod = podOf(follower);
   const key = `${NAMESPACE}/${pod}` as const;
   const before = store.removals().length;
   screen.text(
-    `The process of ${pod} is killed and kept from starting for ${DEAD_FOR / 1_000} s, longer than the settling delay. To the store ` +
-      'it is as dead as the two before. But the StatefulSet wants it, so its vote must stay.',
+    `Now ${pod} is killed and kept down for ${DEAD_FOR / 1_000}s, longer than the removal delay. To the store it ` +
+      'looks like the two dead voters. But its pod is still desired, so the operator must keep its member.',
   );
   screen.gap();
   const watching = await watchRaft(stage);
   screen.command(`kill -9 ${bed.agent.pods.find((running) => running.key === key)?.pid}`);
   const began = Date.now();
   await bed.agent.killAndStayDown(key);
-  const dead = await screen.quietStep(`waiting until the operator sees that ${pod} is dead`, () =>
-    stage.untilStatus(`${pod} to be dead`, ({ liveVoters }) => liveVoters === voters - 1),
+  const dead = await screen.quietStep(`waiting for the operator to report ${pod} as not live`, () =>
+    stage.untilStatus(`${pod} to be reported as not live`, ({ liveVoters }) => liveVoters === voters - 1),
   );
   await watching.shows({ LIVE: String(voters - 1) });
-  await screen.countdown(`${pod} stays dead`, began + DEAD_FOR, () => sleep(began + DEAD_FOR - Date.now()));
+  await screen.countdown(`${pod} stays down`, began + DEAD_FOR, () => sleep(began + DEAD_FOR - Date.now()));
   screen.gap();
   await describeMember(stage, follower.id);
   const verdict = (await stage.status()).members?.find(({ id }) => id === follower.id)?.verdict;
   happened(verdict === 'Keep', `the verdict on ${pod} was Keep`);
-  happened(store.removals().length === before, `no removal was asked for while ${pod} was dead`);
+  happened(store.removals().length === before, `no removal was requested while ${pod} was down`);
   const deadFor = Date.now() - began;
   bed.agent.release(key);
   screen.gap();
-  screen.text(`It was kept. Now ${pod} may start again:`);
+  screen.text(`The member was kept. Now ${pod} starts again:`);
   screen.gap();
   const back = await screen.quietStep(`waiting until ${pod} is live again`, () =>
     stage.untilStatus(`${pod} to be live again`, (status) => isReady(status) && status.liveVoters === voters),
@@ -61,7 +61,7 @@ export async function killInRange(stage: Stage): Promise<InRangeKill> {
   screen.gap();
   await store.show(screen);
   const removals = store.removals().length - before;
-  happened(removals === 0, `no removal was asked for after ${pod} was killed`);
+  happened(removals === 0, `no removal was requested after ${pod} was killed`);
   const [toleranceMeanwhile = 0, toleranceAfter = 0] = [dead.faultTolerance, back.faultTolerance];
   return { pod, deadFor, removals, voters, toleranceMeanwhile, toleranceAfter };
 }

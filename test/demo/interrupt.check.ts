@@ -27,10 +27,10 @@ interface Moment {
 const CODES = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 };
 
 const moments: readonly Moment[] = [
-  { after: /dead voters go/, pause: 0, signal: 'SIGINT', toGroup: true, busy: false },
-  { after: /The stage is set/, pause: 700, signal: 'SIGINT', toGroup: true, busy: true },
-  { after: /kube-controller-manager run/, pause: 200, signal: 'SIGTERM', toGroup: false, busy: true },
-  { after: /says {2}arc-0/, pause: 0, signal: 'SIGINT', toGroup: false, busy: true },
+  { after: /remove dead voters/, pause: 0, signal: 'SIGINT', toGroup: true, busy: false },
+  { after: /Setup/, pause: 700, signal: 'SIGINT', toGroup: true, busy: true },
+  { after: /kube-controller-manager are running/, pause: 200, signal: 'SIGTERM', toGroup: false, busy: true },
+  { after: /reports {2}arc-0/, pause: 0, signal: 'SIGINT', toGroup: false, busy: true },
   { after: /statefulset.apps\/arc scaled/, pause: 100, signal: 'SIGHUP', toGroup: true, busy: true },
 ];
 

@@ -44,9 +44,9 @@ async function suggestions(): Promise<readonly string[]> {
   const lines: string[] = [];
   for await (const line of createInterface(demo.stdout)) {
     lines.push(line.trim());
-    if (!line.includes('Ctrl-C here')) continue;
+    if (!line.includes('Press Ctrl-C')) continue;
     demo.stdout.resume();
-    return lines.slice(lines.findIndex((each) => each.includes('It all keeps running')));
+    return lines.slice(lines.findIndex((each) => each.includes('The demo is still running')));
   }
   throw new Error(`the demo ended early:\n${lines.join('\n')}`);
 }

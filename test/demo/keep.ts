@@ -11,7 +11,7 @@ export async function keepRunning(stage: Stage): Promise<never> {
   await stage.kubectl('patch', 'raft', set, '--type=json', '-p', '[{"op":"remove","path":"/spec/replicas"}]');
   await store.allowRegrowth?.(screen);
   screen.gap();
-  screen.text('It all keeps running. In another terminal:');
+  screen.text('The demo is still running. In another terminal:');
   screen.gap();
   screen.output(
     [
@@ -22,24 +22,24 @@ export async function keepRunning(stage: Stage): Promise<never> {
   );
   screen.gap();
   const ideas = [
-    ['kubectl get raft,statefulset,pod', 'what there is'],
-    [`kubectl scale statefulset ${set} --replicas=${PODS}`, 'five again; their voters join'],
-    [`kubectl scale statefulset ${set} --replicas=3`, 'and two dead voters once more: pods are still killed'],
-    ['kubectl get raft --watch', 'how they settle and go'],
-    [`kubectl describe raft ${set}`, 'every member’s verdict and reason, and the events'],
-    [`kubectl delete pod ${set}-1`, 'in range: its voter stays'],
+    ['kubectl get raft,statefulset,pod', 'list the resources'],
+    [`kubectl scale statefulset ${set} --replicas=${PODS}`, 'scale up: the new pods join as voters'],
+    [`kubectl scale statefulset ${set} --replicas=3`, 'scale down: leaves two dead voters again'],
+    ['kubectl get raft --watch', 'watch the operator remove them'],
+    [`kubectl describe raft ${set}`, 'member verdicts, reasons and events'],
+    [`kubectl delete pod ${set}-1`, 'a desired pod: its voter is kept'],
     [
       `kubectl patch raft ${set} --type=merge -p '{"spec":{"removal":{"mode":"Observe"}}}'`,
-      'publish the plan, remove nothing',
+      'report the plan, remove nothing',
     ],
-    ['kubectl explain raft.spec --recursive', 'every field'],
-    [ground.logCommand, 'what the operator logs'],
+    ['kubectl explain raft.spec --recursive', 'list all fields'],
+    [ground.logCommand, 'follow the operator logs'],
   ] as const;
   for (const [command, meaning] of ideas) {
     const isLong = command.length >= COLUMN;
     screen.output(isLong ? `${command}\n${' '.repeat(COLUMN)}${meaning}` : `${command.padEnd(COLUMN)}${meaning}`);
   }
   screen.gap();
-  screen.text('Ctrl-C here stops it and removes every file.');
+  screen.text('Press Ctrl-C to stop the demo and delete its files.');
   return new Promise<never>(() => setInterval(() => undefined, 3_600_000));
 }

@@ -15,30 +15,30 @@ const screen = new Screen(process.stdout);
 const interruption = interruptible(screen);
 let stage: Stage | undefined;
 try {
-  screen.title('raftcluster-operator: dead voters go, live ones stay');
+  screen.title('raftcluster-operator: remove dead voters, keep live ones');
   screen.gap();
   screen.text(
-    'A Raft cluster of five pods is scaled down to three. The two that go leave their votes behind; the operator removes them. ' +
-      'The settling delay is 10 s here, so that you need not wait long; the default is 60 s.',
+    'This demo scales a Raft cluster from five pods to three. The two deleted pods remain as dead voters until ' +
+      'the operator removes them. The removal delay is 10s here, and 60s by default.',
   );
-  screen.chapter('The stage is set');
+  screen.chapter('Setup');
   screen.text(
     process.env['NODE'] === 'real'
-      ? 'On two real nodes: kubelet and containerd run every pod, the operator’s too.'
-      : 'On the process bed: the control plane is real, every pod is one process. As root on Linux, `make demo NODE=real` plays on two real nodes.',
+      ? 'Running on two real nodes: kubelet and containerd run every pod, including the operator.'
+      : 'The control plane is real, and each pod is a local process. As root on Linux, `make demo NODE=real` uses two real nodes.',
   );
   screen.gap();
   stage = await openStage(screen);
   await setStage(stage);
   screen.chapter('A healthy cluster');
   await showHealthy(stage);
-  screen.chapter('Scaled from five to three, without a goodbye');
+  screen.chapter('An ungraceful scale-down from five to three');
   const down = await scaleDown(stage);
-  screen.chapter('What must not happen');
+  screen.chapter('A pod that is down but still desired');
   const kill = await killInRange(stage);
-  screen.chapter('A size is asked for');
+  screen.chapter('Planned scaling with spec.replicas');
   const size = await askForSize(stage);
-  screen.chapter('What happened');
+  screen.chapter('Summary');
   for (const sentence of summary(down, kill, size)) {
     screen.text(sentence);
     screen.gap();
@@ -53,9 +53,9 @@ try {
 async function close({ bed }: Stage): Promise<void> {
   const { path } = bed.run;
   await screen.quietStep('stopping', () => bed.stop());
-  if (existsSync(path)) throw new Error(`${path} is still there`);
+  if (existsSync(path)) throw new Error(`${path} was not deleted`);
   screen.text(
-    `All of it is stopped again, after ${seconds(performance.now() - began)}. \`make demo KEEP=1\` leaves it running.`,
+    `Stopped after ${seconds(performance.now() - began)}. Use \`make demo KEEP=1\` to leave the cluster running.`,
   );
 }
 
@@ -65,6 +65,6 @@ async function fail(error: unknown): Promise<void> {
   if (error instanceof Error && error.cause instanceof Error) screen.output(error.cause.message);
   if (stage === undefined) return;
   screen.output(await stage.kubectl('get', 'raft', '-o', 'wide').catch(() => ''));
-  screen.output(`The end of the operator's log:\n${stage.ground.lastWords()}`);
+  screen.output(`Last lines of the operator log:\n${stage.ground.lastWords()}`);
   await stage.bed.stop();
 }

@@ -28,7 +28,7 @@ export async function processGround(say: (line: string) => void, images: BedOpti
       },
     },
     startOperator: {
-      says: 'the operator runs, with the token of its own ServiceAccount',
+      says: 'the operator is running with its own ServiceAccount',
       done: async () => {
         operator = await startOperator(bed, log, ended);
         const complete = (): boolean => readFileSync(log, 'utf8').includes('Caches are complete');
@@ -57,7 +57,7 @@ async function startOperator(bed: Bed, log: string, ended: AbortController): Pro
     env: { PATH: process.env['PATH'] ?? '', HOME: bed.run.folder('home') },
     log,
   });
-  const over = operator.exited.then(() => ended.abort(new DidNotHappen('the operator ended')));
+  const over = operator.exited.then(() => ended.abort(new DidNotHappen('the operator exited')));
   bed.onStop(async () => {
     await operator.stop(GRACE);
     await over;

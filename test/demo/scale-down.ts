@@ -24,8 +24,8 @@ export interface ScaleDown {
 export async function scaleDown(stage: Stage): Promise<ScaleDown> {
   const { screen } = stage;
   screen.text(
-    'Kubernetes stops the two pods with the highest ordinals. Here their processes are killed (SIGKILL), so that they cannot ' +
-      'leave the Raft cluster before they go.',
+    'Kubernetes deletes the two pods with the highest ordinals. Here they are killed with SIGKILL, so they ' +
+      'cannot leave the Raft cluster first.',
   );
   screen.gap();
   stage.bed.agent.ungraceful(NAMESPACE);
@@ -38,12 +38,13 @@ export async function scaleDown(stage: Stage): Promise<ScaleDown> {
   happened(last !== undefined && settling.faultTolerance === 0, 'the dead voters cost all of the fault tolerance');
   screen.gap();
   screen.text(
-    `The dead count on: ${settling.quorum} of ${settling.voters} votes are needed, and ${settling.liveVoters} voters are live. One more failure, and the ` +
-      'cluster has no leader. But someone may scale up again, so the operator waits:',
+    `Dead voters still count: quorum is ${settling.quorum} of ${settling.voters}, and only ${settling.liveVoters} ` +
+      'voters are live. One more failure would break quorum. The operator first waits for the removal delay, in ' +
+      'case you scale back up:',
   );
   screen.gap();
   await describeMember(stage, last.id);
-  happened(stage.store.removals().length === 0, 'nothing was removed before the settling delay was over');
+  happened(stage.store.removals().length === 0, 'nothing was removed during the removal delay');
   screen.gap();
   const healthy = await screen.countdown('settling', Date.parse(last.removableAt ?? ''), () =>
     stage.untilStatus(
@@ -69,7 +70,7 @@ function appear(stage: Stage): Promise<RaftClusterStatus> {
   const gone = PODS - REMAINING;
   return stage.screen.quietStep('waiting for the dead voters to appear', () =>
     stage.untilStatus(
-      `${gone} dead voters that settle`,
+      `${gone} dead voters in the removal delay`,
       ({ members = [], liveVoters }) =>
         liveVoters === REMAINING &&
         members.filter(({ live, reason }) => !live && reason === 'Settling').length === gone,
@@ -93,15 +94,15 @@ function facts(
       .map(({ member }) => member)
       .toSorted()
       .join(' and ') === names,
-    `the store was asked once for each of ${names}, and for nothing else`,
+    `the store received exactly one removal request for each of ${names}`,
   );
   happened(
     dead.every(({ id }) => proofs.some(({ member, result }) => member === id && result === 'Removed')),
-    `the removal of ${names} was proven`,
+    `the removal of ${names} was verified`,
   );
   happened(
     began.every((time, index) => index === 0 || time >= (proven[index - 1] ?? Number.POSITIVE_INFINITY)),
-    'each removal began after the one before was proven',
+    'each removal started after the previous one was verified',
   );
   happened(after.faultTolerance === 1, 'the fault tolerance is 1 again');
   return {

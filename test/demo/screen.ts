@@ -89,7 +89,7 @@ export class Screen {
   countdown<T>(what: string, until: number, work: () => Promise<T>): Promise<T> {
     return this.#signsOfLife(work, () => {
       const left = Math.round((until - Date.now()) / 1_000);
-      this.progress(left > 0 ? `${what}: ${left} s to go` : `${what}: any moment now`);
+      this.progress(left > 0 ? `${what}: ${left}s left` : `${what}: any moment now`);
     });
   }
 

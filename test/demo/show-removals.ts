@@ -3,10 +3,10 @@ import type { AskedRemoval } from './store.ts';
 
 /** Shows which removals the store was asked for. */
 export function showRemovals({ screen }: Stage, removals: readonly AskedRemoval[]): void {
-  screen.text('What the store was asked, from the log of its nodes:');
+  screen.text('Removal requests, from the logs of the store:');
   screen.gap();
   for (const { askedNode, member, receivedAt, answeredAt, request, status } of removals) {
-    const took = answeredAt === undefined ? 'no answer' : `${status} after ${Math.ceil(answeredAt - receivedAt)} ms`;
+    const took = answeredAt === undefined ? 'no response' : `${status} after ${Math.ceil(answeredAt - receivedAt)} ms`;
     const what = request.endsWith(member) ? request : `${request} (${member})`;
     screen.output(`${clock(receivedAt)}  ${askedNode}  ${what}  ${took}`);
   }

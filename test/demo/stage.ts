@@ -88,10 +88,10 @@ export class Stage {
 export async function openStage(screen: Screen): Promise<Stage> {
   const say = (line: string): void => (line.startsWith('starting') ? undefined : screen.progress(line));
   const isReal = process.env['NODE'] === 'real';
-  if (isReal && isEtcd) throw new Error('real nodes have no etcd for the demo: leave out NODE=real, or STORE=etcd');
+  if (isReal && isEtcd) throw new Error('the etcd demo does not run on real nodes: omit NODE=real or STORE=etcd');
   const ground = isReal
-    ? await screen.step('a control plane and two nodes run: kubelet and containerd', () => realGround(say))
-    : await screen.step('etcd, kube-apiserver and kube-controller-manager run', async () =>
+    ? await screen.step('a control plane and two nodes (kubelet, containerd) are running', () => realGround(say))
+    : await screen.step('etcd, kube-apiserver and kube-controller-manager are running', async () =>
         processGround(say, isEtcd ? { [etcdImage('3.7')]: await buildEtcd('3.7', say) } : {}),
       );
   const { bed } = ground;

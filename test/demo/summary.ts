@@ -9,12 +9,15 @@ export function summary(down: ScaleDown, kill: InRangeKill, size: WantedSize): r
   const order = down.removals.map(({ member }) => member).join(', then ');
   const asked = kill.removals === 0 ? 'no removal was' : `${kill.removals} removals were`;
   return [
-    `The StatefulSet went from ${down.from} pods to ${down.to} without a goodbye, which left the dead voters ${dead} in the ` +
-      `store’s configuration and a fault tolerance of ${down.toleranceWithDeadVoters}.`,
-    `Once they had settled, the operator removed ${order}, with ${down.removals.length} requests in all and each proven before the ` +
-      `next, in ${seconds(down.took)}, and the fault tolerance was ${down.toleranceAfter}.`,
-    `Then ${kill.pod}, which the StatefulSet wants, was dead for ${Math.round(kill.deadFor / 1_000)} s: ${asked} asked for, all ` +
-      `${kill.voters} voters stayed, and its return took the fault tolerance from ${kill.toleranceMeanwhile} back to ${kill.toleranceAfter}.`,
-    `Asked for ${size.to} ${size.to === 1 ? 'pod' : 'pods'}, the operator took the StatefulSet there from ${size.from} by itself, in ${seconds(size.took)}.`,
+    `Scaling from ${down.from} pods to ${down.to} left the dead voters ${dead} in the Raft configuration, and a ` +
+      `fault tolerance of ${down.toleranceWithDeadVoters}.`,
+    `After the removal delay, the operator removed ${order}, verifying each removal before the next. That took ` +
+      `${down.removals.length} requests and ${seconds(down.took)}, and raised the fault tolerance to ` +
+      `${down.toleranceAfter}.`,
+    `Then ${kill.pod} was down for ${Math.round(kill.deadFor / 1_000)}s while its pod was still desired: ${asked} ` +
+      `requested and all ${kill.voters} voters were kept. Its return raised the fault tolerance from ` +
+      `${kill.toleranceMeanwhile} to ${kill.toleranceAfter}.`,
+    `With spec.replicas set to ${size.to} ${size.to === 1 ? 'pod' : 'pods'}, the operator scaled the StatefulSet ` +
+      `down from ${size.from} in ${seconds(size.took)}.`,
   ];
 }

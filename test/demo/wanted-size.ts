@@ -22,8 +22,8 @@ export async function askForSize(stage: Stage): Promise<WantedSize> {
   const { voters: from = 0 } = await stage.status();
   const before = store.removals().length;
   screen.text(
-    'Until now the size was somebody else’s matter. Allowed to change it, the operator scales the StatefulSet itself: one pod at ' +
-      'a time, and never by a step that costs the quorum.',
+    'So far, kubectl scaled the StatefulSet directly. With one more permission, the operator can scale it ' +
+      'instead: one pod at a time, and only when the step keeps quorum.',
   );
   screen.gap();
   screen.command(`kubectl apply -f ${PERMISSION}`);
@@ -31,9 +31,9 @@ export async function askForSize(stage: Stage): Promise<WantedSize> {
   const watching = await watchRaft(stage);
   const began = performance.now();
   await stage.show('scale', `raft/${set}`, `--replicas=${to}`);
-  await screen.quietStep(`waiting until ${to} of ${from} are left`, () =>
+  await screen.quietStep(`waiting for the scale-down from ${from} to ${to}`, () =>
     stage.untilStatus(
-      `the size ${to} to be reached`,
+      `${to} replicas`,
       ({ voters, conditions = [] }) =>
         voters === to && conditions.some(({ type, status }) => type === 'Scaled' && status === 'True'),
     ),
@@ -47,7 +47,7 @@ export async function askForSize(stage: Stage): Promise<WantedSize> {
     .removals()
     .slice(before)
     .filter(({ status }) => status === 200).length;
-  happened(removals === from - to, `the store did ${from - to} removals`);
+  happened(removals === from - to, `the store performed ${from - to} removals`);
   screen.gap();
   await store.show(screen);
   return { from, to, removals, took };

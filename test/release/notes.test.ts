@@ -26,5 +26,5 @@ test('the notes of a release are what the changelog says of its version', () => 
 
 test('before the changelog has the version, a trial takes what is unreleased, and a release is refused', () => {
   expect(notesOf(changelog, '0.3.0', true)).toBe('- Something that comes.\n');
-  expect(() => notesOf(changelog, '0.3.0', false)).toThrow('CHANGELOG.md says nothing under “## [0.3.0]”');
+  expect(() => notesOf(changelog, '0.3.0', false)).toThrow('CHANGELOG.md has no entries under “## [0.3.0]”');
 });
