@@ -584,8 +584,7 @@ spec:
                     removedMembersStayOut:
                       description:
                         etcd only. Whether a pod stays out of the cluster when it restarts after its member was removed. Set false
-                        if its startup script adds the member again. If unset, the operator detects this while three or
-                        more voters remain. Scaling from two voters to one requires that removed members stay out.
+                        if its startup script adds the member again. Scaling from two voters to one requires true.
                       type: boolean
                     addMembers:
                       description:
@@ -923,6 +922,12 @@ spec:
                       description: When the StatefulSet was first observed with these replicas.
                       type: string
                       format: date-time
+                    stopsAt:
+                      description: The replicas at which a scale-down will stop short of spec.replicas. The Scaled condition says why.
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      format: int32
                     removedMembers:
                       description: What happened after a member was removed while its pod was still running.
                       type: object
@@ -937,7 +942,7 @@ spec:
                           type: string
                           maxLength: 253
                         comeBack:
-                          description: Whether a removed member was added again when its pod started.
+                          description: True if a removed member was added again when its pod started. False has no effect.
                           type: boolean
                     admission:
                       description: The learner addition or promotion in progress for a new pod.
@@ -1204,6 +1209,10 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 253
+                      podUid:
+                        description: UID of the pod that was running during a planned removal.
+                        type: string
+                        maxLength: 64
                 pendingRemovals:
                   description:
                     Removal requests that got no response and may still take effect, because the pod that received them has not

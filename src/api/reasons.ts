@@ -254,7 +254,7 @@ const texts = {
     cure: 'The message says what the step is waiting for.',
   },
   ScalingBlocked: {
-    meaning: 'The next step towards spec.replicas is unsafe or not permitted, and waiting will not change that.',
+    meaning: 'The next step towards spec.replicas is unsafe or not permitted, or has been waiting for ten minutes.',
     cure: 'Make the change that the message describes, or set spec.replicas to the current replicas of the StatefulSet.',
   },
   ScalingOverruled: {

@@ -51,7 +51,12 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
   const status = renderStatus(context, cluster, scaling);
 
   const { assessments, unsettled, next } = cluster;
-  const memory = { ...context.memory, unsettled, watched: scaling?.watched, upcoming: upcomingAfter(next, context) };
+  const memory = {
+    ...context.memory,
+    unsettled,
+    scalingWait: scaling?.scalingWait,
+    upcoming: upcomingAfter(next, context),
+  };
   return {
     status,
     action: action && observation.freshness === 'fresh' ? confirm(action, observation) : action,

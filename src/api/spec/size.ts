@@ -25,8 +25,7 @@ export const scaling = z
       .meta({
         description:
           'etcd only. Whether a pod stays out of the cluster when it restarts after its member was removed. Set ' +
-          'false if its startup script adds the member again. If unset, the operator detects this while three or ' +
-          'more voters remain. Scaling from two voters to one requires that removed members stay out.',
+          'false if its startup script adds the member again. Scaling from two voters to one requires true.',
       }),
     addMembers: z
       .boolean()

@@ -73,6 +73,11 @@ const finished = z.object({
         'The pod whose volume still holds data of the removed member, until a new member runs in it. Only set ' +
         'for stores whose removed members cannot rejoin with their old data.',
     }),
+  podUid: z
+    .string()
+    .max(64)
+    .optional()
+    .meta({ description: 'UID of the pod that was running during a planned removal.' }),
 });
 
 export const removals = z

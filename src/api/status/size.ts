@@ -13,6 +13,10 @@ export const scaling = z
     replicas: count.meta({ description: 'The replicas that the operator set, or initially observed.' }),
     startedAt: time.meta({ description: 'When the step started.' }),
     finishedAt: time.optional().meta({ description: 'When the StatefulSet was first observed with these replicas.' }),
+    stopsAt: count.optional().meta({
+      description:
+        'The replicas at which a scale-down will stop short of spec.replicas. The Scaled condition says why.',
+    }),
     removedMembers: z
       .object({
         revision: z
@@ -23,7 +27,9 @@ export const scaling = z
               'The controller-revision-hash of the pod on which this was observed. The result applies only to that ' +
               'revision.',
           }),
-        comeBack: z.boolean().meta({ description: 'Whether a removed member was added again when its pod started.' }),
+        comeBack: z
+          .boolean()
+          .meta({ description: 'True if a removed member was added again when its pod started. False has no effect.' }),
       })
       .optional()
       .meta({ description: 'What happened after a member was removed while its pod was still running.' }),

@@ -6,7 +6,7 @@ import { field } from '../../kube/kube-object.ts';
 import type { PodFacts, SetFacts } from '../../membership/model/observation.ts';
 import { startupIn } from './pod-template.ts';
 import { releaseIn } from './releases.ts';
-import { endsSoon, newestRun } from './runs.ts';
+import { endsSoon } from './runs.ts';
 import { selectorText } from './selector-text.ts';
 
 /** What is kept of each watched object: what decisions need, and no more. */
@@ -55,6 +55,9 @@ export function projectSet(object: KubeObject): CachedSet {
     partition: numberOr(field(field(strategy, 'rollingUpdate'), 'partition'), 0),
     revision: textOr(field(status, 'updateRevision'), undefined),
     claims: claimsIn(field(spec, 'volumeClaimTemplates')),
+    ...(field(field(spec, 'persistentVolumeClaimRetentionPolicy'), 'whenScaled') === 'Delete' && {
+      deletesClaims: true,
+    }),
     selector: selectorText(field(spec, 'selector')),
     ...(startup && { startup }),
     ...(release && { release }),
@@ -74,7 +77,6 @@ export function projectPod(object: KubeObject): CachedPod {
   const owner = ownerReferences.find(({ controller, kind }) => controller === true && kind === 'StatefulSet');
   const ip = field(field(object, 'status'), 'podIP');
   const subdomain = field(field(object, 'spec'), 'subdomain');
-  const run = newestRun(field(object, 'status'));
   return {
     name,
     namespace,
@@ -88,7 +90,6 @@ export function projectPod(object: KubeObject): CachedPod {
     revision: sharedOr(labels?.['controller-revision-hash'], undefined),
     ready: isReady(field(field(object, 'status'), 'conditions')),
     ...(endsSoon(field(object, 'status')) && { endsSoon: true }),
-    ...(run && { run }),
   };
 }
 

@@ -1,5 +1,4 @@
 import { field } from '../../kube/kube-object.ts';
-import type { Run } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 
 /**
@@ -24,19 +23,6 @@ function endedSoon(container: unknown): boolean {
   const last = field(field(container, 'lastState'), 'terminated');
   const [start, end] = [timeIn(last, 'startedAt'), timeIn(last, 'finishedAt')];
   return start !== undefined && end !== undefined && end - start <= shortRun;
-}
-
-/** Of several containers nobody knows which is the store's. */
-export function newestRun(podStatus: unknown): Run | undefined {
-  const containers = field(podStatus, 'containerStatuses');
-  const [container, ...others] = Array.isArray(containers) ? (containers as readonly unknown[]) : [];
-  if (others.length > 0) return undefined;
-  const state = field(container, 'state');
-  const running = timeIn(field(state, 'running'), 'startedAt');
-  if (running !== undefined) return { startedAt: running, hasEnded: false };
-  const last = field(state, 'terminated') ?? field(field(container, 'lastState'), 'terminated');
-  const ended = timeIn(last, 'startedAt');
-  return ended === undefined ? undefined : { startedAt: ended, hasEnded: true };
 }
 
 function timeIn(state: unknown, name: string): number | undefined {

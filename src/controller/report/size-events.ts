@@ -7,6 +7,7 @@ const action = 'Scale';
 export function sizeEventsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   return [
     ...oneWay(before, after),
+    ...limited(before, after),
     ...stepBegun(before, after),
     ...sizeReached(before, after),
     ...sizeContested(before, after),
@@ -30,12 +31,24 @@ function requestedIn({ scaling }: RaftClusterStatus, set: string, replicas: numb
   return scaling?.statefulSet === set ? Math.min(scaling.wanted, replicas) : replicas;
 }
 
+/** Raised before the first step of a scale-down that cannot reach `spec.replicas`. */
+function limited(before: RaftClusterStatus, after: RaftClusterStatus): StatusEvent[] {
+  const stopsAt = after.scaling?.stopsAt;
+  const scaled = after.conditions?.find(({ type }) => type === 'Scaled');
+  if (stopsAt === undefined || stopsAt === before.scaling?.stopsAt || !scaled) return [];
+  return [{ type: 'Warning', reason: 'ScalingBlocked', action, note: scaled.message }];
+}
+
 function stepBegun({ scaling: before }: RaftClusterStatus, { scaling: after }: RaftClusterStatus): StatusEvent[] {
   if (after?.from === undefined || after.startedAt === before?.startedAt) return [];
   const { statefulSet, from, replicas, wanted } = after;
-  const why =
-    replicas < from && wanted >= from ? 'its last pod did not start, and comes anew' : `spec.replicas is ${wanted}`;
-  const note = `StatefulSet ${statefulSet} goes from ${from} to ${replicas} pods, since ${why}.`;
+  const isTowards = Math.sign(wanted - from) === replicas - from;
+  const detour =
+    replicas < from
+      ? 'to recreate its last pod, whose member was removed'
+      : 'to restore a pod that became a voter again';
+  const why = isTowards ? `because spec.replicas is ${wanted}` : detour;
+  const note = `Scaling StatefulSet ${statefulSet} from ${from} to ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} ${why}.`;
   return [{ type: 'Normal', reason: replicas < from ? 'ScalingDown' : 'ScalingUp', action, note }];
 }
 

@@ -29,6 +29,7 @@ export interface PromoteLearner extends LearnerChange {
 /** Has no record: a repeated or late transfer costs no more than an election. */
 export interface TransferLeadership extends LeaderRequest {
   readonly kind: 'TransferLeadership';
+  readonly preflight: Replicas;
   readonly to: string;
 }
 
@@ -53,6 +54,7 @@ export interface OldClaims {
 }
 
 interface LearnerChange extends LeaderRequest {
+  readonly preflight: Replicas;
   readonly pod: string;
   /** The replicas of the StatefulSet, this pod included. */
   readonly to: number;
@@ -62,7 +64,7 @@ interface LearnerChange extends LeaderRequest {
 /** An action that is sent to the store's leader. */
 export interface LeaderRequest {
   readonly leader: { readonly pod: string; readonly podUid: string; readonly memberId: string };
-  /** The scaling step that this action is part of. A dry run of it must pass first. */
+  /** The scaling step that this action is part of. A dry run of it must pass first, which also proves the permission to scale. */
   readonly preflight?: Replicas | undefined;
 }
 

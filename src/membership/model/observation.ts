@@ -119,6 +119,8 @@ export interface SetFacts {
   readonly revision: string | undefined;
   /** Names of its volume claim templates: a pod's claim is called by one of them and the pod. */
   readonly claims: readonly string[];
+  /** Its PVCs are deleted with the pods that a scale-down deletes. */
+  readonly deletesClaims?: boolean;
   /** Absent: the pod template does not show it. Never a fact for a removal. */
   readonly startup?: Startup | undefined;
   /** Which pods are its own, as a label selector in text. */
@@ -147,15 +149,6 @@ export interface PodFacts {
   readonly revision: string | undefined;
   /** A container of it has been started again and again, and ended soon each time. Never a fact for a removal. */
   readonly endsSoon?: boolean;
-  /** The newest run of its only container; undefined: it has several, or none has begun. Never a fact for a removal. */
-  readonly run?: Run | undefined;
-}
-
-/** From the start of a container to its end. */
-export interface Run {
-  /** By its node's clock, milliseconds: to be compared with other runs of the pod only. */
-  readonly startedAt: number;
-  readonly hasEnded: boolean;
 }
 
 /** What the rule must know about a store, apart from its answers. Times in milliseconds. */

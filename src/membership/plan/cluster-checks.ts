@@ -8,13 +8,12 @@ import { hasLostDisk } from '../checks/disk-checks.ts';
 import { conflictIn } from '../checks/identity-checks.ts';
 import { quietness } from '../checks/pace-checks.ts';
 import type { Refusal } from '../checks/refusal.ts';
-import { podName } from '../model/observation.ts';
 import { leavingPod } from '../state/leaving.ts';
 import type { Target } from '../state/target.ts';
 import { quorum } from '../views/quorum.ts';
 import { blocked, fromRemoval, waiting } from './check.ts';
 import type { CheckTable, Step } from './check.ts';
-import { lastPodOf, nextPodOf } from './scaling-context.ts';
+import { lastPodOf, nextPodOf, podsNotLive } from './scaling-context.ts';
 import type { ScalingContext } from './scaling-context.ts';
 
 /** The operator is allowed to act. Every action begins with these. */
@@ -38,7 +37,9 @@ function notDeleting(_: Step, { context: { facts } }: ScalingContext): Refusal |
 }
 
 function automatic(_: Step, { context: { settings } }: ScalingContext): Refusal | undefined {
-  return settings.automatic ? undefined : blocked('spec.removal.mode is Observe.');
+  return settings.automatic
+    ? undefined
+    : blocked('spec.removal.mode is Observe. Set it to Automatic to allow scaling.');
 }
 
 /** The API server or the store did not refuse this step a moment ago. */
@@ -67,7 +68,7 @@ export function nothingInFlight(_: Step, { context }: ScalingContext): Refusal |
 export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal | undefined {
   const { assessments, next, set, context } = scaling;
   const { facts, settings, judgement } = context;
-  if (next?.kind === 'leftover') return waiting(`What the store still keeps of ${next.id} is cleaned up first.`);
+  if (next?.kind === 'leftover') return waiting(`The store's leftover records of ${next.id} must be cleaned up first.`);
   // The learner that was added for the pod of this step has no pod yet, and is not leaving.
   const coming = to > set.replicas && settings.size?.addsMembers === true ? nextPodOf(set) : undefined;
   const learners = judgement.configuration.filter(
@@ -80,19 +81,19 @@ export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal
       !isToReturn(target, { facts, settings }) &&
       !isComing(target),
   );
-  return leaving && waiting(`${labelOf(leaving.target)} is still a member: ${outlookOf(leaving)}`);
+  return leaving && waiting(`${labelOf(leaving.target)} is still a member. ${outlookOf(leaving)}`);
 }
 
 /** No StatefulSet of the spec is shrinking or rolling, and its controller has observed its spec. */
 function setsStable(_: Step, { context: { facts, settings, trust } }: ScalingContext): Refusal | undefined {
   for (const target of settings.targets) {
     const set = knownSet(target, facts);
-    if (!set || set.deleting) return waiting(`StatefulSet ${target.set} does not exist, or is being deleted.`);
+    if (!set || set.deleting) return waiting(`StatefulSet ${target.set} does not exist or is being deleted.`);
     const isSeen = set.observedGeneration >= set.generation && trust.get(set.name)?.uid === set.uid;
     // A pod whose member was removed cannot start, so it would hold up a rolling update until it is deleted.
     const isRolling = rollingIn(set, facts.pods) > 0 && lastPodOf(set) !== leavingPod(facts, settings);
     if (!isSeen || isShrinking(set, facts.pods) || isRolling)
-      return waiting(`StatefulSet ${set.name} does not stand still yet.`);
+      return waiting(`StatefulSet ${set.name} is still being updated.`);
   }
   return undefined;
 }
@@ -102,28 +103,21 @@ function noLostDisk(_: Step, { assessments, context }: ScalingContext): Refusal 
   const lost = assessments.find(
     ({ target, refusal: { reason } }) => reason === 'MayHaveLostDisk' || hasLostDisk(target, context),
   );
-  return lost && waiting(`${labelOf(lost.target)} may have lost its disk: ${lost.refusal.message}`);
+  return lost && waiting(`${labelOf(lost.target)} may have lost its volume. See its entry in status.members.`);
 }
 
 /** Every desired pod is a live member. */
-export function allLive(_: Step, { context, assessments, absentees }: ScalingContext): Refusal | undefined {
-  const { facts, settings } = context;
-  const live = new Set(assessments.filter((member) => member.live).map(({ target }) => target.pod));
-  for (const target of settings.targets) {
-    const set = knownSet(target, facts);
-    for (let ordinal = set?.start ?? 0; set && ordinal < set.start + set.replicas; ordinal++) {
-      const pod = podName(set.name, ordinal);
-      if (live.has(pod)) continue;
-      const why = absentees.find((absentee) => absentee.pod === pod)?.message;
-      return waiting(`${pod} is no live member yet.${why === undefined ? '' : ` ${why}`}`);
-    }
-  }
-  return undefined;
+export function allLive(_: Step, scaling: ScalingContext): Refusal | undefined {
+  const [pod] = podsNotLive(scaling);
+  if (pod === undefined) return undefined;
+  const why = scaling.absentees.find((absentee) => absentee.pod === pod)?.message;
+  return waiting(`Pod ${pod} is not a live member yet.${why === undefined ? '' : ` ${why}`}`);
 }
 
 /** Quorum holds even if the new voter never starts. A single voter cannot meet that, so it is exempt. */
 export function quorumAfterJoin(_: Step, { context: { judgement } }: ScalingContext): Refusal | undefined {
   const { voters, liveVoters } = judgement;
-  if (voters.length === 1 || liveVoters.length >= quorum(voters.length + 1)) return undefined;
-  return waiting('Too few voters are live for another one to join.');
+  const needed = quorum(voters.length + 1);
+  if (voters.length === 1 || liveVoters.length >= needed) return undefined;
+  return waiting(`Only ${liveVoters.length} of ${voters.length} voters are live. Adding a voter requires ${needed}.`);
 }

@@ -36,9 +36,9 @@ export function contestOf(
   const needed = quorum(voters.length);
   if (left.length >= needed) return undefined;
   const message =
-    `${nameOf(manager)} gave StatefulSet ${set.name} ${replicas} replicas before, and may do so again, in one step: ` +
-    `${left.length} of ${voters.length} voters would be left, ${needed} are needed. Install the scale-down guard ` +
-    'and set spec.scaleDownGuard to Enforce, or give it the same number as spec.replicas, and then: ' +
+    `${nameOf(manager)} previously scaled StatefulSet ${set.name} to ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} and may do so again in one step. ` +
+    `That would leave ${left.length} of ${voters.length} voters, and quorum needs ${needed}. Install the scale-down guard ` +
+    'and set spec.scaleDownGuard to Enforce, or configure that tool with the value of spec.replicas and run: ' +
     requestCommand(facts.cluster, settings.namespace);
   return { status: 'True', reason: 'SizeOwnedElsewhere', message };
 }

@@ -4,7 +4,7 @@ import { planAddLearner } from './actions/add-learner.ts';
 import { planPromoteLearner } from './actions/promote-learner.ts';
 import { planRemoveLearner } from './actions/remove-learner.ts';
 import type { Outcome } from './check.ts';
-import { nextPodOf } from './scaling-context.ts';
+import { lastMember, nextPodOf } from './scaling-context.ts';
 import type { ScalingContext } from './scaling-context.ts';
 
 /**
@@ -16,7 +16,7 @@ export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | un
   const { settings, facts, traits, state, judgement } = context;
   const { admitting: leader } = state;
   const isEnabled = settings.size?.addsMembers === true && traits.admits === true;
-  if (!isEnabled || desired < set.replicas || !leader) return undefined;
+  if (!isEnabled || !leader || (desired < set.replicas && !isNeededFirst(scaling))) return undefined;
   const to = set.replicas;
   const members = assessments.flatMap((member) => {
     const { place } = member.target;
@@ -39,4 +39,13 @@ export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | un
   const pod = nextPodOf(set);
   const isNext = desired > set.replicas && assessments.every(({ target }) => target.pod !== pod);
   return isNext ? planAddLearner({ pod, to: to + 1 }, leader, scaling) : undefined;
+}
+
+/** A step down gives up a live voter only after every pod that stays has become one. Any other pod can go right away. */
+function isNeededFirst(scaling: ScalingContext): boolean {
+  const { set, desired, assessments } = scaling;
+  const last = lastMember(scaling);
+  const voters = new Set(assessments.filter(({ suffrage }) => suffrage === 'Voter').map(({ target }) => target.pod));
+  const staying = Array.from({ length: desired }, (_, index) => podName(set.name, set.start + index));
+  return last?.suffrage === 'Voter' && last.live && staying.some((pod) => !voters.has(pod));
 }

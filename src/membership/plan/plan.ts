@@ -10,9 +10,9 @@ export interface Plan {
   readonly scaling: ScalingPlan | undefined;
 }
 
-/** Chooses at most one action. Removing a dead member comes before any scaling. */
+/** Chooses at most one action. Removing a dead member comes before scaling, unless scaling restores a member's pod. */
 export function plan(cluster: ClusterAssessment, holder: string): Plan {
   const { next, context } = cluster;
   const scaling = planScaling(cluster, holder);
-  return { action: next ? planRemoval(next, context, holder) : scaling?.action, scaling };
+  return { action: next && !scaling?.isUrgent ? planRemoval(next, context, holder) : scaling?.action, scaling };
 }

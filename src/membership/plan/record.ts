@@ -7,27 +7,32 @@ import type { Scale } from '../model/action.ts';
 import type { SizeRecord } from '../model/records.ts';
 import type { ScalingContext } from './scaling-context.ts';
 
-/** The record as it is after an observation. */
+/** The scaling record after an observation. */
 export interface Continued {
   readonly record: SizeRecord;
-  /** Somebody else gave the set a size that is neither where a step of ours led nor the wanted one. */
+  /** Another client set the replicas, to neither the result of the last step nor `spec.replicas`. */
   readonly isForeign: boolean;
 }
 
-/** A new wish, another set, or a person who asks for a look, makes whatever size there is the start. */
+/** After a change of `spec.replicas`, a new StatefulSet or a requested reconcile, scaling starts from the current size. */
 export function continueRecord(
   set: SetFacts,
   { replicas: wanted }: Size,
-  { facts: { cluster }, now }: Pick<Context, 'facts' | 'now'>,
+  context: Pick<Context, 'facts' | 'memory' | 'now'>,
 ): Continued {
+  const { cluster } = context.facts;
   const { scaling, lastHandledReconcileAt } = cluster.status;
   const isAsked = cluster.requestedAt !== undefined && cluster.requestedAt !== lastHandledReconcileAt;
   const isKnown = scaling?.statefulSet === set.name && scaling.uid === set.uid;
-  const known = isKnown ? withRelease(scaling, set, isAsked) : undefined;
-  const at = formatMilliTime(now.wall);
+  const known = isKnown ? withRelease(current(scaling, context), set, isAsked) : undefined;
+  const at = formatMilliTime(context.now.wall);
   if (known?.replicas === set.replicas) return ours({ ...known, wanted, finishedAt: known.finishedAt ?? at });
-  // The step that was begun may still be on its way.
-  if (known?.finishedAt === undefined && known?.from === set.replicas) return ours({ ...known, wanted });
+  if (known?.finishedAt === undefined && known?.from === set.replicas) {
+    if (mayStillApply(known, set, wanted, context)) return ours({ ...known, wanted });
+    // If the StatefulSet reaches that size later, another client has scaled it.
+    const { from: replicas, ...closed } = known;
+    return ours({ ...closed, wanted, replicas, finishedAt: at });
+  }
   if (known?.wanted === wanted && set.replicas !== wanted && !isAsked) {
     // Should the set return to where our step led, then by somebody else's doing.
     const { from: _, ...record } = known;
@@ -36,6 +41,26 @@ export function continueRecord(
   const { name: statefulSet, uid, replicas } = set;
   const found = { statefulSet, uid, wanted, replicas, startedAt: at, finishedAt: at, ...learntIn(known) };
   return ours(withRelease(found, set));
+}
+
+/** Without `stopsAt`, which is worked out anew, and without a learner change that can no longer take effect. */
+function current(stored: SizeRecord, { memory }: Pick<Context, 'memory'>): SizeRecord {
+  const { admission, stopsAt: _, ...record } = stored;
+  return admission && memory.admission?.isOver === false ? { ...record, admission } : record;
+}
+
+/** How long a withdrawn step may take to show in the StatefulSet. Covers the fence and a stale cache. Milliseconds. */
+const stepLifetime = 30_000;
+
+/** Whether a step that has not shown in the StatefulSet was neither refused nor withdrawn some time ago. */
+function mayStillApply(
+  { replicas: to, startedAt }: SizeRecord,
+  { replicas: from }: SetFacts,
+  desired: number,
+  { memory: { refusedStep }, now }: Pick<Context, 'memory' | 'now'>,
+): boolean {
+  if (refusedStep?.to === to && refusedStep.until > now.monotonic) return false;
+  return Math.sign(desired - from) === to - from || startedAt > formatMilliTime(now.wall - stepLifetime);
 }
 
 /** What the next record takes over. */
@@ -50,10 +75,19 @@ function ours(record: SizeRecord): Continued {
 
 /** The action that scales the StatefulSet to `to`, with the record that is stored before it. */
 export function stepTo(to: number, { set, record: known, context }: ScalingContext): Scale {
-  const { statefulSet, uid, wanted } = known;
+  const { statefulSet, uid, wanted, stopsAt } = known;
   const { replicas: from } = set;
   const startedAt = formatMilliTime(context.now.wall);
-  const record = { statefulSet, uid, wanted, from, replicas: to, startedAt, ...learntIn(known) };
+  const record = {
+    statefulSet,
+    uid,
+    wanted,
+    from,
+    replicas: to,
+    startedAt,
+    ...learntIn(known),
+    ...(stopsAt !== undefined && { stopsAt }),
+  };
   return { kind: 'Scale', set: statefulSet, from, to, record };
 }
 

@@ -1,5 +1,6 @@
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
+import { knownSet } from '../assess/min-safe-replicas/margin.ts';
 import { podName } from '../model/observation.ts';
 import type { SetFacts } from '../model/observation.ts';
 import type { SizeRecord } from '../model/records.ts';
@@ -33,4 +34,15 @@ export function lastMember({ set, assessments }: ScalingContext): Assessment | u
     return place?.set === set.name && podName(place.set, place.ordinal) === lastPodOf(set);
   });
   return own.find(({ live }) => live) ?? own[0];
+}
+
+/** The pods that the StatefulSets of the spec should have, and that are not live members. */
+export function podsNotLive({ context: { facts, settings }, assessments }: ScalingContext): readonly string[] {
+  const live = new Set(assessments.filter((member) => member.live).map(({ target }) => target.pod));
+  return settings.targets
+    .flatMap((target) => knownSet(target, facts) ?? [])
+    .flatMap(({ name, start, replicas }) =>
+      Array.from({ length: replicas }, (_, index) => podName(name, start + index)),
+    )
+    .filter((pod) => !live.has(pod));
 }

@@ -25,7 +25,7 @@ export const stepDownChecks = [
 function minVotersMet(_: Step, { context: { judgement, settings } }: ScalingContext): Refusal | undefined {
   const { length: voters } = judgement.voters;
   if (voters >= settings.minVoters) return undefined;
-  return blocked(`There are ${voters} voters; spec.removal.minVoters is ${settings.minVoters}.`);
+  return blocked(`The cluster has ${voters} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
 }
 
 function unprotected({ to }: Step, scaling: ScalingContext): Refusal | undefined {
@@ -40,7 +40,7 @@ function minVotersKept(_: Step, scaling: ScalingContext): Refusal | undefined {
   const left = judgement.voters.length - 1;
   if (member?.suffrage !== 'Voter' || left >= settings.minVoters) return undefined;
   const who = labelOf(member.target);
-  return blocked(`Without ${who}, ${left} voters are left; spec.removal.minVoters is ${settings.minVoters}.`);
+  return blocked(`Removing ${who} would leave ${left} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
 }
 
 /** A step down whose removal would be blocked must not start. */

@@ -6,8 +6,8 @@ import { planScaleDown } from './actions/scale-down.ts';
 import { leadershipMovable, planTransferLeadership } from './actions/transfer-leadership.ts';
 import { blocked, firstFailure } from './check.ts';
 import type { CheckTable, MemberStep, Outcome } from './check.ts';
-import { staysOut } from './removed-members.ts';
-import { lastMember, lastPodOf } from './scaling-context.ts';
+import { wasReadded } from './removed-members.ts';
+import { lastMember } from './scaling-context.ts';
 import type { ScalingContext } from './scaling-context.ts';
 
 /** When a member is removed before its pod. If one of these fails, the pod is deleted first instead. */
@@ -36,30 +36,47 @@ export function planStepDown(scaling: ScalingContext): Outcome {
   return planRemoveLiveMember(step, scaling);
 }
 
-function exitsWhenRemoved(_: MemberStep, { context: { traits } }: ScalingContext): Refusal | undefined {
-  return traits.endsWhenRemoved ? undefined : blocked('');
-}
-
-function memberLive({ member }: MemberStep): Refusal | undefined {
-  return member.live ? undefined : blocked('');
+/** Why this cluster can never go from two voters to one as it is configured. Undefined if it can. */
+export function whyTwoVotersStay(scaling: ScalingContext): string | undefined {
+  const { traits, settings } = scaling.context;
+  if (!traits.endsWhenRemoved) return podFirstOnly;
+  return whyReadded(scaling) ?? (settings.size?.removedMembersStayOut === true ? undefined : notConfirmed);
 }
 
 const field = 'spec.scaling.removedMembersStayOut';
 
-function notReadded(_: MemberStep, { set, record, context }: ScalingContext): Refusal | undefined {
-  if (staysOut(lastPodOf(set), record, context) !== false) return undefined;
-  return blocked(
-    `a removed member is added again here when its pod starts; once that is not so any more, set ${field} to true.`,
-  );
+const podFirstOnly =
+  'This store can remove a member only after its pod has stopped, and one of two voters has no quorum to do that.';
+
+const notConfirmed =
+  'Going from two voters to one loses quorum if a start script adds the removed member again. ' +
+  `If yours never does, set ${field} to true.`;
+
+function exitsWhenRemoved(_: MemberStep, { context: { traits } }: ScalingContext): Refusal | undefined {
+  return traits.endsWhenRemoved ? undefined : blocked(podFirstOnly);
+}
+
+function memberLive({ member }: MemberStep): Refusal | undefined {
+  return member.live ? undefined : blocked('The member is not live.');
+}
+
+function notReadded(_: MemberStep, scaling: ScalingContext): Refusal | undefined {
+  const cause = whyReadded(scaling);
+  return cause === undefined ? undefined : blocked(cause);
+}
+
+/** What the operator has seen overrides what the spec says. */
+function whyReadded(scaling: ScalingContext): string | undefined {
+  if (wasReadded(scaling))
+    return `A removed member added itself again when its pod restarted. Fix the start script, roll out the StatefulSet, and set ${field} to true.`;
+  if (scaling.context.settings.size?.removedMembersStayOut !== false) return undefined;
+  return `${field} is false. Set it to true once no start script adds a removed member again.`;
 }
 
 /** If the second of two voters adds itself again and then stops, quorum is lost. */
-function knownToStayOut({ member }: MemberStep, { set, record, context }: ScalingContext): Refusal | undefined {
+function knownToStayOut({ member }: MemberStep, { context }: ScalingContext): Refusal | undefined {
   const isOneOfTwo = member.suffrage === 'Voter' && context.judgement.voters.length === 2;
-  if (!isOneOfTwo || staysOut(lastPodOf(set), record, context) !== undefined) return undefined;
-  return blocked(
-    `can go only where a removed member stays out, which is not known here; if no start script adds it again, set ${field} to true.`,
-  );
+  return isOneOfTwo && context.settings.size?.removedMembersStayOut !== true ? blocked(notConfirmed) : undefined;
 }
 
 /** One failure is not enough: the operator may have been stopped before it sent the request. */
@@ -69,5 +86,5 @@ function notRejectedTwice({ member }: MemberStep, { context: { facts, now } }: S
     ({ member: id, planned, result, finishedAt }) =>
       id === member.target.id && planned && result === 'NotRemoved' && finishedAt > from,
   );
-  return second && blocked(`its vote stayed when it was to go; the store answered: ${second.answer}.`);
+  return second && blocked(`Removing the member failed twice in the last hour. The store responded: ${second.answer}.`);
 }

@@ -8,22 +8,30 @@ import type { Finished, SizeRecord } from '../model/records.ts';
  * That is so while a smaller size is wanted, and where pods come only with a place that the operator gives them.
  */
 export function leavingPod(
-  facts: Pick<Facts, 'cluster' | 'sets'>,
+  facts: Pick<Facts, 'cluster' | 'sets' | 'pods'>,
   settings: Pick<Settings, 'size'>,
 ): string | undefined {
-  return takenVote(facts, settings)?.pod;
+  return plannedRemoval(facts, settings)?.pod;
 }
 
-/** The removal of its member. */
-export function takenVote(
-  { cluster, sets }: Pick<Facts, 'cluster' | 'sets'>,
+/** The removal of that pod's member. It says nothing about a pod that a later scale-up created under the same name. */
+export function plannedRemoval(
+  { cluster: { status }, sets, pods }: Pick<Facts, 'cluster' | 'sets' | 'pods'>,
   { size }: Pick<Settings, 'size'>,
 ): Finished | undefined {
   const set = size && sets.get(size.set);
-  if (!size || typeof set !== 'object' || (size.replicas >= set.replicas && size.addsMembers !== true))
-    return undefined;
-  const pod = podName(set.name, set.start + set.replicas - 1);
-  return cluster.status.removals?.findLast((removal) => removal.planned && removal.pod === pod);
+  if (!size || typeof set !== 'object') return undefined;
+  const name = podName(set.name, set.start + set.replicas - 1);
+  const removal = status.removals?.findLast(({ planned, pod }) => planned && pod === name);
+  if (!removal) return undefined;
+  const pod = pods.get(name);
+  const isSamePod = typeof pod === 'object' && pod.uid === removal.podUid;
+  if (size.replicas >= set.replicas) return size.addsMembers === true && isSamePod ? removal : undefined;
+  // An eviction or a rolling update may replace the pod before the step down deletes it.
+  const { scaling } = status;
+  const isNotScaledSince = scaling !== undefined && scaling.startedAt <= removal.startedAt;
+  const isStepOpen = scaling?.from === set.replicas && scaling.finishedAt === undefined;
+  return isSamePod || isNotScaledSince || isStepOpen ? removal : undefined;
 }
 
 /** The sets as they are to be once `spec.replicas` is reached, where that takes pods away. */

@@ -28,8 +28,8 @@ export interface Memory {
   readonly admission?: { readonly startedAt: string; readonly until: number; readonly isOver: boolean } | undefined;
   /** Members that have a place without a vote and have never run: since when this process has seen that, by id. */
   readonly awaited: ReadonlyMap<string, number>;
-  /** The pod whose vote went before it, and when the newest run of its only container began then, by its node's clock. */
-  readonly watched?: { readonly podUid: string; readonly startedAt: number | undefined } | undefined;
+  /** Since when scaling to `desired` replicas has been waiting for something that time alone does not end. */
+  readonly scalingWait?: { readonly desired: number; readonly since: number } | undefined;
   /** The last leader that was asked to hand over, and when. */
   readonly handOver?: { readonly from: string; readonly at: number } | undefined;
   /** Since when something has been looking wrong, which is looked at more often than the poll. */

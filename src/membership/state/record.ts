@@ -98,6 +98,7 @@ function finish(
 ): Finished {
   const finishedAt = formatMilliTime(scene.now.wall);
   const pod = result === 'Removed' ? podLeftBehind(member, scene) : undefined;
+  const running = planned && pod !== undefined ? scene.facts.pods.get(pod) : undefined;
   const finished = { member, startedAt, finishedAt, result, answer: answerOf(flight), evidence: clipped(evidence) };
   return {
     ...finished,
@@ -106,6 +107,7 @@ function finish(
     ...(lostDisk !== undefined && { lostDisk }),
     ...(result === 'Removed' && dataExpiresAt !== undefined && { dataExpiresAt }),
     ...(pod !== undefined && { pod }),
+    ...(typeof running === 'object' && { podUid: running.uid }),
   };
 }
 

@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import { pod, statefulSet } from '../fakes/objects.ts';
@@ -9,7 +9,12 @@ const condition = (world: World) => world.status().conditions?.find(({ type }) =
 
 /** Five voters of a store to which the operator adds members; the spec wants six. */
 function adding(): World {
-  const world = World.healthy({ store: { type: 'Etcd' }, replicas: 6, scaling: { addMembers: true } });
+  const world = World.healthy({
+    store: { type: 'Etcd' },
+    admin: { port: 8000 },
+    replicas: 6,
+    scaling: { addMembers: true },
+  });
   Object.assign(world.store.traits, { admits: true });
   return world;
 }
@@ -39,6 +44,48 @@ test('nobody gets a place for a pod that may not come', async () => {
   await world.pass();
   await world.pass();
   expect([world.store.admitted, condition(world)?.reason]).toEqual([[], 'ScalingBlocked']);
+});
+
+describe('without the permission to scale, nothing is sent to the store for a pod that exists already', () => {
+  function withSixthPod(): World {
+    const world = adding();
+    world.apply(statefulSet({ replicas: 6, generation: 2 }));
+    world.apply(pod('arc-5'));
+    return world;
+  }
+
+  async function expectBlocked(world: World): Promise<void> {
+    const admitted = [...world.store.admitted];
+    world.kube.before = ({ resource }) => {
+      if (resource === 'statefulsets/scale') throw new KubeError('forbidden', 'me cannot update resource "x"');
+    };
+    await world.pass();
+    await world.pass();
+    expect([world.store.admitted, world.store.sent]).toEqual([admitted, []]);
+    expect(condition(world)).toMatchObject({
+      reason: 'ScalingBlocked',
+      message: expect.stringMatching(/rbac-scaling/),
+    });
+  }
+
+  test('not to add its learner', async () => expectBlocked(withSixthPod()));
+
+  test('not to promote its learner', async () => {
+    const world = withSixthPod();
+    await world.pass();
+    expect(world.store.admitted).toHaveLength(1);
+    await expectBlocked(world);
+  });
+
+  test('not to remove a learner that never started', async () => {
+    const world = withSixthPod();
+    world.store.reading = (id) =>
+      id === 'arc-5' ? { kind: 'failed', failure: 'unreachable', message: 'down' } : undefined;
+    await world.pass();
+    await world.pass();
+    await world.clock.advance(601_000);
+    await expectBlocked(world);
+  });
 });
 
 test('what the store refuses is told, and asked for again after a while', async () => {

@@ -102,7 +102,7 @@ describe('nothing is scaled when the caches say yes, but', () => {
 describe('a refusal of the API server', () => {
   test.each([
     ['of the permission', 'forbidden', 'cannot update resource "statefulsets/scale"', /install config\/rbac-scaling/],
-    ['by a policy', 'invalid', 'RaftCluster arc: the floor is 5', /Blocked.*: RaftCluster arc: the floor is 5/],
+    ['by a policy', 'invalid', 'RaftCluster arc: the floor is 5', /Blocked.* RaftCluster arc: the floor is 5/],
   ] as const)('%s is told, and asked again after a while', async (_, code, message, expected) => {
     const world = World.healthy({ replicas: 3 });
     beforeScale(world, () => {
@@ -201,4 +201,25 @@ test('a step whose answer was lost is not taken twice', async () => {
   world.apply(pod('arc-4', { deletionTimestamp: '2027-01-01T00:00:00Z' }));
   await world.pass();
   expect(sizeOf(world)).toBe(4);
+});
+
+test('a step that was refused and withdrawn is not confused with the same change by another client', async () => {
+  const world = World.healthy({ replicas: 4 });
+  beforeScale(world, () => {
+    throw new KubeError('forbidden', 'me cannot update resource "x"');
+  });
+  await world.pass();
+  await world.pass();
+  world.kube.before = undefined;
+  world.apply(raftCluster({ spec: { replicas: 5 }, metadata: { generation: 2 }, status: world.status() }));
+  await world.pass();
+  world.scale(4);
+  await world.pass();
+  expect([sizeOf(world), condition(world)?.reason]).toEqual([4, 'ScalingOverruled']);
+});
+
+test('a scale-down that will stop early is announced by a warning before its first step', async () => {
+  const world = World.healthy({ replicas: 1 });
+  await world.pass();
+  expect(world.reasons).toEqual(['Healthy', 'ScalingBlocked', 'ScalingDown']);
 });

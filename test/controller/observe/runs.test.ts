@@ -22,17 +22,3 @@ test.each([
 ])('of a pod whose container %s is kept whether it ends soon after each start', (_, status, expected) => {
   expect(projectPod({ ...pod('arc-0'), status }).endsSoon).toBe(expected);
 });
-
-const at = (startedAt: string) => ({ startedAt });
-const [first, second] = ['2027-01-31T12:00:00Z', '2027-01-31T12:05:00Z'];
-const run = (startedAt: string, hasEnded: boolean) => ({ startedAt: Date.parse(startedAt), hasEnded });
-
-test.each([
-  ['runs', [{ state: { running: at(second) }, lastState: { terminated: at(first) } }], run(second, false)],
-  ['has ended', [{ state: { terminated: at(second) } }], run(second, true)],
-  ['waits for its next start', [{ state: { waiting: {} }, lastState: { terminated: at(first) } }], run(first, true)],
-  ['has yet to start', [{ state: { waiting: {} }, lastState: {} }], undefined],
-  ['is one of several', [{ state: { running: at(first) } }, { state: { running: at(first) } }], undefined],
-])('of a pod whose container %s the newest run is kept, if it is clear', (_, containerStatuses, expected) => {
-  expect(projectPod({ ...pod('arc-0'), status: { containerStatuses } }).run).toEqual(expected);
-});

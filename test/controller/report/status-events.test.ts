@@ -198,10 +198,10 @@ describe('of sizes', () => {
 
   test('each step tells why it is taken', () => {
     expect(told({}, { scaling: { ...scaling, from: 3, replicas: 4 } })).toEqual([
-      'Normal ScalingUp StatefulSet arc goes from 3 to 4 pods, since spec.replicas is 4.',
+      'Normal ScalingUp Scaling StatefulSet arc from 3 to 4 replicas because spec.replicas is 4.',
     ]);
     expect(told({}, { scaling: { ...scaling, from: 4, replicas: 3 } })).toEqual([
-      'Normal ScalingDown StatefulSet arc goes from 4 to 3 pods, since its last pod did not start, and comes anew.',
+      'Normal ScalingDown Scaling StatefulSet arc from 4 to 3 replicas to recreate its last pod, whose member was removed.',
     ]);
   });
 

@@ -20,7 +20,10 @@ async function growing(scene: Scene, addsItself: boolean): Promise<void> {
   await raft.settledAs({ voters: ids(size), tolerance: Math.floor((size - 1) / 2) }, store);
   const seconds = Math.round((performance.now() - startedAt) / 1000);
   // Whoever made the StatefulSet, by server-side apply, gave it one pod, and would do so again.
-  const contested = { reason: 'SizeOwnedElsewhere', message: /^testbed gave StatefulSet arc 1 replicas before/ };
+  const contested = {
+    reason: 'SizeOwnedElsewhere',
+    message: /^testbed previously scaled StatefulSet arc to 1 replica/,
+  };
   await raft.conditionIs('SizeContested', contested);
   // The field belongs to whoever changed it last: to take it out of the manifest changes nothing then.
   await store.applyWithoutSize();

@@ -19,7 +19,7 @@ export async function toSize(scene: Scene, replicas: number): Promise<void> {
 export const voteFirst = scenario(
   '47f: five members become one while a client writes and the guard looks on',
   async (scene) => {
-    const { store, raft } = await scene.healthy(5, enforced);
+    const { store, raft } = await scene.healthy(5, { ...enforced, scaling: { removedMembersStayOut: true } });
     await guard(scene);
     await scene.suite.permit('rbac-scaling');
     raft.changedByOthers();
@@ -40,7 +40,6 @@ export const voteFirst = scenario(
     expect([first.tolerance, second.tolerance]).toEqual([1, 0]);
     expect(Math.max(first.outage, second.outage)).toBeLessThan(longestOutage);
     scene.expectDeletes(['arc-4', 'arc-3', 'arc-2', 'arc-1'].map((member) => ({ member, status: 200 })));
-    expect(raft.status.scaling?.removedMembers?.comeBack).toBe(false);
     raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed', 'arc-2 Removed', 'arc-1 Removed']);
   },
 );

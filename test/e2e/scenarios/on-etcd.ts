@@ -26,6 +26,7 @@ import { downThroughKills, upThroughKills } from './47-killed.ts';
 import { leaderLast } from './47-leader-last.ts';
 import { notPermitted } from './47-not-permitted.ts';
 import { planned } from './47-planned.ts';
+import { failedRestart, failedScaleUp, overruledAndRestored, returnsDuringLastStep } from './47-taken-back.ts';
 import { voteFirst } from './47-vote-first.ts';
 import { lostDiskAdmitted } from './48-admitted.ts';
 import { keptVolume } from './48-kept-volume.ts';
@@ -65,6 +66,10 @@ const more = [
   lostDiskBySample,
   lostDiskFixedPeers,
   leftOverMember,
+  overruledAndRestored,
+  failedRestart,
+  returnsDuringLastStep,
+  failedScaleUp,
   keptVolume,
   lostWhileScaling,
   lostThroughKills,

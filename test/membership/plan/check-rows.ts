@@ -1,6 +1,6 @@
 import type { Cluster } from '../cluster.ts';
 import { sharded } from '../sharded.ts';
-import { takeVote, toOne, wanting } from './expelling.ts';
+import { toOne, wanting } from './expelling.ts';
 import { adding, change, place } from './learner-worlds.ts';
 
 /** One way to fail a check. `given` starts from a cluster of five pods that passes the whole table; `to` is its step. */
@@ -54,38 +54,38 @@ export const rows = {
   leaderVerified: [(world) => withStatus(world, { term: '99' }).hangs('arc-1'), /^none ScalingWaits: .*term 99/],
   nothingInFlight: [
     (world) => remembering(world, { quietUntil: world.monotonic + 1000 }),
-    /^none ScalingWaits: .*may still take effect/,
+    /^none ScalingWaits: .*previous operator process/,
   ],
   noPendingRemoval: [(world) => world.member('arc-7'), /^none ScalingWaits: .*arc-7 \(\w+\) is still a member/],
-  setsStable: [(world) => world.event('arc', { generation: 2 }), /^none ScalingWaits: .*does not stand still/],
+  setsStable: [(world) => world.event('arc', { generation: 2 }), /^none ScalingWaits: .*is still being updated/],
   noLostDisk: [
     (world) => world.pod('arc-2', { endsSoon: true }).hangs('arc-2'),
-    /^none ScalingWaits: .*may have lost its disk/,
+    /^none ScalingWaits: .*may have lost its volume/,
   ],
-  allLive: [(world) => world.hangs('arc-1'), /^none ScalingWaits: .*arc-1 is no live member/],
-  quorumAfterJoin: [withBareQuorum, /^none ScalingWaits: .*Too few voters are live for another one/],
+  allLive: [(world) => world.hangs('arc-1'), /^none ScalingWaits: .*arc-1 is not a live member/],
+  quorumAfterJoin: [withBareQuorum, /^none ScalingWaits: .*Adding a voter requires/],
   templateCanJoin: [
     (world) => world.set('arc', { startup: { kind: 'bootstraps' } }),
     /^none ScalingBlocked: .*arc-5 would start a second cluster/,
   ],
 
-  minVotersMet: [(world) => world.spec({ removal: { minVoters: 6 } }), /^none ScalingBlocked: .*There are 5 voters/],
+  minVotersMet: [(world) => world.spec({ removal: { minVoters: 6 } }), /^none ScalingBlocked: .*has 5 voters/],
   unprotected: [(world) => world.set('arc', { protectedOrdinals: [4] }), /^none ScalingBlocked: .*is protected/],
-  minVotersKept: [(world) => world.spec({ removal: { minVoters: 5 } }), /^none ScalingBlocked: .*4 voters are left/],
+  minVotersKept: [(world) => world.spec({ removal: { minVoters: 5 } }), /^none ScalingBlocked: .*would leave 4 voters/],
   dataKept: [(world) => sharded(world, ...Array<string>(5).fill('2.0')), /^none ScalingBlocked: .*could destroy/],
-  leaderCanStop: [(world) => world.leader('arc-4').hangs('arc-1'), /^none ScalingWaits: .*arc-1 is no live member/],
+  leaderCanStop: [(world) => world.leader('arc-4').hangs('arc-1'), /^none ScalingWaits: .*arc-1 is not a live member/],
   budget: [
     (world) => withStatus(world.spec({ removal: { maxPerHour: 1 } }), { removals: [finished(world, 'x', 'Removed')] }),
     /^none ScalingWaits: .*maxPerHour is 1/,
   ],
 
   notOneOfTwo: [() => wanting(1, 2), /^none ScalingBlocked: .*one of two voters/],
-  minSafeReplicas: [(world) => world.hangs('arc-1', 'arc-2'), /^none ScalingWaits: .*Too few voters are live for one/],
-  minSafePublished: [justRemoved, /^none ScalingWaits: .*published first/],
-  restartObserved: [
-    () => takeVote(wanting(1, 3).pod('arc-2', { run: { startedAt: 1, hasEnded: false } }), 'arc-2'),
-    /^none ScalingWaits: .*when it has started again/,
+  minSafeReplicas: [
+    (world) => world.hangs('arc-1', 'arc-2'),
+    /^none ScalingWaits: .*Too few voters are live to delete/,
   ],
+  minSafePublished: [justRemoved, /^none ScalingWaits: .*reach the scale-down guard/],
+  notJoining: [() => wanting(1, 2).notMember('arc-1').hangs('arc-1'), /^none ScalingWaits: .*has not joined/],
 
   identity: [
     (world) => change(world, 'arc-4', { address: 'arc-3.arc.db.svc:9200' }),
@@ -101,9 +101,9 @@ export const rows = {
   ],
   quorumWithoutMember: [
     (world) => world.terminating('arc-1').terminating('arc-2'),
-    /^none ScalingWaits: .*Too few voters are live for arc-4/,
+    /^none ScalingWaits: .*Too few voters are live to remove arc-4/,
   ],
-  noTransferInFlight: [(world) => transferRequested(world, 0), /^none ScalingWaits: .*hands over first/],
+  noTransferInFlight: [(world) => transferRequested(world, 0), /^none ScalingWaits: .*transfer .* in progress/],
 
   exitsWhenRemoved: [
     (world) => {
@@ -124,18 +124,23 @@ export const rows = {
   ],
   leadershipMovable: [(world) => transferRequested(world, 6000), /^Scale /],
 
+  setNotDeleting: [(world) => world.event('arc', { deleting: true }), /^none ScalingWaits/],
+  notDecommissioned: [(world) => world.spec({ decommission: ['arc-5'] }), /^none ScalingWaits: .*still a member/],
+  notNewLearner: [(world) => place(world, 'arc-5'), /^none ScalingWaits: .*still a member/],
+  volumeRetained: [(world) => world.set('arc', { deletesClaims: true }), /^none ScalingWaits: .*still a member/],
+
   peerUrlKnown: [
     (world) => change(world, 'arc-2', { peerUrl: 'http://10.0.0.7:2380' }),
     /^none ScalingBlocked: .*peer URL/,
   ],
-  learnerLive: [(world) => world.hangs('arc-4'), /^none ScalingWaits: .*is to start/],
+  learnerLive: [(world) => world.hangs('arc-4'), /^none ScalingWaits: .*is not running yet/],
   lastPod: [
     () => {
       const world = place(adding(5, 5), 'arc-1');
       world.pass();
       return world.after(601_000);
     },
-    /^none ScalingWaits: .*is to start/,
+    /^none ScalingBlocked: .*is not running yet/,
   ],
-  startOverdue: [(world) => remembering(world, { awaited: new Map() }), /^none ScalingWaits: .*is to start/],
+  startOverdue: [(world) => remembering(world, { awaited: new Map() }), /^none ScalingWaits: .*is not running yet/],
 } as const satisfies Readonly<Record<string, Row>>;

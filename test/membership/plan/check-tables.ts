@@ -3,6 +3,7 @@ import type { LearnerStep } from '../../../src/membership/plan/actions/add-learn
 import { promoteLearnerChecks } from '../../../src/membership/plan/actions/promote-learner.ts';
 import { removeLearnerChecks } from '../../../src/membership/plan/actions/remove-learner.ts';
 import { removeLiveMemberChecks } from '../../../src/membership/plan/actions/remove-live-member.ts';
+import { restorableChecks, restorePodChecks } from '../../../src/membership/plan/actions/restore-pod.ts';
 import { scaleDownChecks } from '../../../src/membership/plan/actions/scale-down.ts';
 import { scaleUpChecks } from '../../../src/membership/plan/actions/scale-up.ts';
 import { transferLeadershipChecks } from '../../../src/membership/plan/actions/transfer-leadership.ts';
@@ -50,6 +51,11 @@ function withOverdueLearner(): Cluster {
   return world.after(601_000);
 }
 
+const withListedMember = () =>
+  wanting(6)
+    .set('arc', { claims: ['data'] })
+    .member('arc-5');
+
 export const tables: readonly TableCase[] = [
   {
     title: 'scale up',
@@ -60,9 +66,25 @@ export const tables: readonly TableCase[] = [
     by: 1,
   },
   {
+    title: 'member can return',
+    table: restorableChecks,
+    names: ['setNotDeleting', 'notDecommissioned', 'notNewLearner', 'volumeRetained'],
+    passing: withListedMember,
+    outcome: /^Scale ScalingUp: .*Restoring pod arc-5/,
+    by: 1,
+  },
+  {
+    title: 'restore a pod',
+    table: restorePodChecks,
+    names: [...permission, 'nothingInFlight'],
+    passing: withListedMember,
+    outcome: /^Scale ScalingUp: .*Restoring pod arc-5/,
+    by: 1,
+  },
+  {
     title: 'scale down',
     table: scaleDownChecks,
-    names: [...stepDown, 'notOneOfTwo', 'minSafeReplicas', 'minSafePublished', 'restartObserved'],
+    names: [...stepDown, 'notOneOfTwo', 'notJoining', 'minSafeReplicas', 'minSafePublished'],
     passing: () => wanting(4, 5, { removedMembersStayOut: false }),
     outcome: /^Scale ScalingDown/,
     by: -1,

@@ -57,17 +57,18 @@ function outcomeIn(world: Cluster): string {
   return `${action?.kind ?? 'none'} ${scaled(world)?.reason}: ${scaled(world)?.message}`;
 }
 
-/** Runs one check alone. Its member is the learner, or else the last one that has a pod. */
+/** Runs one check alone. Its member is the learner, or else that of the pod that the step concerns. */
 function call({ table, by }: TableCase, name: string, world: Cluster) {
   const cluster = assess(world.context());
   const { facts, settings } = cluster.context;
   const [set, [target], { size }] = [facts.sets.get('arc'), settings.targets, settings];
-  const members = cluster.assessments.filter(({ refusal }) => refusal.reason !== 'Settling');
+  const members = cluster.assessments;
   const check = table.find(([each]) => each === name)?.[1];
   if (typeof set !== 'object' || !target || !size || !check) throw new Error(`cannot call ${name}`);
+  const pod = by > 0 ? nextPodOf(set) : lastPodOf(set);
   const member =
     members.find(({ suffrage }) => suffrage !== 'Voter') ??
-    members.find(({ target: { pod } }) => pod === lastPodOf(set)) ??
+    members.find((each) => each.target.pod === pod) ??
     members[0];
   if (!member) throw new Error('there is no member');
   const found = { statefulSet: set.name, uid: set.uid, wanted: size.replicas, replicas: set.replicas, startedAt: '' };
@@ -79,5 +80,5 @@ function call({ table, by }: TableCase, name: string, world: Cluster) {
     record: world.status.scaling ?? found,
     holder: '',
   };
-  return check({ to: set.replicas + by, member, pod: by > 0 ? nextPodOf(set) : lastPodOf(set) }, scaling);
+  return check({ to: set.replicas + by, member, pod }, scaling);
 }

@@ -27,11 +27,11 @@ const warning = (world: Cluster) => {
 test('a release that would put back a size without a quorum is warned of, and the cluster stays ready', () => {
   const world = grownFrom(3);
   expect(warning(world)).toBe(
-    'True SizeOwnedElsewhere: helm gave StatefulSet arc 3 replicas before, and may do so again, in one step: 3 of 7 voters would be left, 4 are needed. Install the scale-down guard and set spec.scaleDownGuard to Enforce, or give it the same number as spec.replicas, and then: kubectl annotate --overwrite raft/arc -n db raftcluster.dev/requestedAt="$(date +%s)"',
+    'True SizeOwnedElsewhere: helm previously scaled StatefulSet arc to 3 replicas and may do so again in one step. That would leave 3 of 7 voters, and quorum needs 4. Install the scale-down guard and set spec.scaleDownGuard to Enforce, or configure that tool with the value of spec.replicas and run: kubectl annotate --overwrite raft/arc -n db raftcluster.dev/requestedAt="$(date +%s)"',
   );
   const ready = world.status.conditions?.filter(({ type }) => ['Ready', 'Scaled'].includes(type));
   expect(ready?.map(({ status, reason }) => `${status} ${reason}`)).toEqual(['True Healthy', 'True SizeReached']);
-  expect(warning(grownFrom(3, 'kube-controller-manager'))).toMatch(/: An autoscaler gave /);
+  expect(warning(grownFrom(3, 'kube-controller-manager'))).toMatch(/: An autoscaler previously scaled /);
 });
 
 test('it is not warned of a size that leaves a quorum, nor where the guard refuses it', () => {
@@ -82,7 +82,7 @@ test('once it has cost the quorum, the way back is that of any lost quorum', () 
   expect(scaled).toMatchObject({
     reason: 'ScalingOverruled',
     message: expect.stringMatching(
-      /it is left so\. Quorum is lost: 3 of 7 voters respond .* kubectl scale statefulset\/arc .*--replicas=/,
+      /does not revert this\. Quorum is lost: 3 of 7 voters respond .* kubectl scale statefulset\/arc .*--replicas=/,
     ),
   });
 });

@@ -38,7 +38,7 @@ test('a size is left to others while the spec names none', () => {
 describe('on the way down', () => {
   test('one pod goes, and the next once its vote is gone, after 5 s in place of the settling delay', () => {
     const world = wanting(3);
-    expect(said(world)).toBe('False ScalingDown: StatefulSet arc goes from 5 to 3 pods, one at a time: to 4 now.');
+    expect(said(world)).toBe('False ScalingDown: Scaling StatefulSet arc from 5 to 3 replicas. Deleting pod arc-4.');
     expect(walk(world)).toBe('5→4');
     expect(world.pass().removal).toBeUndefined();
     expect(world.after(300).verdictOn('arc-4')).toBe('Waiting Settling');
@@ -46,8 +46,8 @@ describe('on the way down', () => {
     expect(world.after(10_100).verdictOn('arc-4')).toBe('Removing RemovingVoter, to be removed');
     expect(world.status.scaling).toMatchObject({ from: 5, replicas: 4, wanted: 3, finishedAt: expect.any(String) });
     expect(walk(world)).toBeUndefined();
-    expect(said(world)).toMatch(/^False ScalingWaits: .* It waits: arc-4 is still a member: /);
-    expect(said(world.notMember('arc-4'))).toMatch(/What the store still keeps of arc-4 is cleaned up first\.$/);
+    expect(said(world)).toMatch(/^False ScalingWaits: .* arc-4 is still a member\. /);
+    expect(said(world.notMember('arc-4'))).toMatch(/leftover records of arc-4 must be cleaned up first\.$/);
     expect(walk(world.keepsNoRecords())).toBe('4→3');
     world.notMember('arc-3');
     expect(said(world)).toBe('True SizeReached: StatefulSet arc has 3 pods, each a live member.');
@@ -80,16 +80,14 @@ describe('on the way down', () => {
   });
 
   test('of two voters none is taken: the other could not take its vote', () => {
-    expect(said(wanting(1, 2))).toMatch(/^False ScalingBlocked: .* It cannot go on: Of two voters none can be spared/);
+    expect(said(wanting(1, 2))).toMatch(/^False ScalingBlocked: .* arc-1 is one of two voters/);
   });
 
   test('nobody goes who may not', () => {
     const protects = wanting(3).set('arc', { protectedOrdinals: [4] });
     expect(said(protects)).toMatch(/ScalingBlocked: .* arc-4 is protected/);
     expect(said(wanting(3).spec({ removal: { minVoters: 5 } }))).toMatch(/ScalingBlocked: .*minVoters is 5/);
-    expect(said(wanting(3).spec({ removal: { minVoters: 6 } }))).toMatch(
-      /ScalingBlocked: .*There are 5 voters; .* is 6/,
-    );
+    expect(said(wanting(3).spec({ removal: { minVoters: 6 } }))).toMatch(/ScalingBlocked: .*has 5 voters, .* is 6/);
     expect(said(wanting(3).spec({ removal: { mode: 'Observe' } }))).toMatch(/ScalingBlocked: .*mode is Observe/);
   });
 
@@ -104,12 +102,14 @@ describe('on the way down', () => {
     const one = { member: 'x', startedAt, finishedAt: startedAt, result: 'Removed' as const, answer: '', evidence: '' };
     const spent = wanting(3).spec({ removal: { maxPerHour: 1 } });
     spent.status = { ...spent.status, removals: [one] };
-    expect(said(spent)).toMatch(/ScalingWaits: .* It waits: Hourly limit reached: 1 voter removals in the last hour/);
+    expect(said(spent)).toMatch(/ScalingWaits: .* Hourly limit reached: 1 voter removals in the last hour/);
     expect(spent.pass().wakeAt).toBeLessThanOrEqual(spent.monotonic + 1_800_000);
   });
 
   test('nobody goes while too few voters are live', () => {
-    expect(said(wanting(3).hangs('arc-1', 'arc-2'))).toMatch(/ScalingWaits: .* Too few voters are live for one to go/);
+    expect(said(wanting(3).hangs('arc-1', 'arc-2'))).toMatch(
+      /ScalingWaits: .* Too few voters are live to delete pod arc-4/,
+    );
     expect(walk(wanting(3).hangs('arc-1'))).toBe('5→4');
   });
 
@@ -124,20 +124,22 @@ describe('on the way up', () => {
     const world = wanting(3, 1);
     expect(walk(world)).toBe('1→2');
     expect(walk(world)).toBeUndefined();
-    expect(said(world)).toMatch(/It waits: arc-1 is no live member yet\. clustering is off$/);
+    expect(said(world)).toMatch(/Pod arc-1 is not a live member yet\. clustering is off$/);
     world.voters(2);
     expect(walk(world)).toBe('2→3');
-    expect(said(world)).toMatch(/^False ScalingWaits: StatefulSet arc wants 3 pods\. arc-2 is no live member yet/);
+    expect(said(world)).toMatch(
+      /^False ScalingWaits: StatefulSet arc is scaled to 3 pods, but .* Pod arc-2 is not a live member yet/,
+    );
     expect(said(world.voters(3))).toMatch(/^True SizeReached/);
   });
 
   test('nobody joins where one more that does not come up would cost the quorum', () => {
     const world = wanting(4, 3).member('elsewhere').member('other');
-    expect(said(world)).toMatch(/It waits: Too few voters are live for another one to join/);
+    expect(said(world)).toMatch(/Only 3 of 5 voters are live/);
   });
 
   test('a wanted pod that is gone is waited for', () => {
-    expect(said(wanting(4, 3).pod('arc-2', 'absent').hangs('arc-2'))).toMatch(/arc-2 is no live member yet\.$/);
+    expect(said(wanting(4, 3).pod('arc-2', 'absent').hangs('arc-2'))).toMatch(/arc-2 is not a live member yet\.$/);
   });
 });
 
@@ -156,11 +158,15 @@ describe('no step is taken', () => {
         world.memory = { ...world.memory, quietUntil: world.monotonic + 1000 };
         return world;
       },
-      /It waits: /,
+      /previous operator process/,
     ],
-    ['while a set rolls', (world) => world.event('arc', { rolling: 1 }), /arc does not stand still yet/],
-    ['while a set shrinks', (world) => world.event('arc', { statusReplicas: 6 }), /arc does not stand still yet/],
-    ['before its controller has seen the newest spec', (world) => world.event('arc', { generation: 2 }), /stand still/],
+    ['while a set rolls', (world) => world.event('arc', { rolling: 1 }), /arc is still being updated/],
+    ['while a set shrinks', (world) => world.event('arc', { statusReplicas: 6 }), /arc is still being updated/],
+    [
+      'before its controller has seen the newest spec',
+      (world) => world.event('arc', { generation: 2 }),
+      /is still being updated/,
+    ],
     ['for a set that is being deleted', (world) => world.event('arc', { deleting: true }), /is being deleted/],
     [
       'beside an older RaftCluster of the same set',
@@ -185,7 +191,7 @@ describe('no step is taken', () => {
     const world = wanting(4).pod('arc-2', { endsSoon: true }).hangs('arc-2');
     const { traits, holder } = world.environment;
     world.environment = { holder, traits: { ...traits, lostDisk: () => 'How it gets its vote back.' } };
-    expect(said(world)).toMatch(/arc-2 may have lost its disk/);
+    expect(said(world)).toMatch(/arc-2 may have lost its volume/);
   });
 
   test('for a while after the API server refused one, and then again', () => {
@@ -216,7 +222,7 @@ describe('a size that somebody else gives', () => {
     const world = overruled();
     expect(world.pass().step).toBeUndefined();
     expect(condition(world)?.message).toMatch(
-      /^Somebody else gave StatefulSet arc 5 replicas, while spec.replicas is 3; .* kubectl scale raft\/arc -n db --replicas=5/,
+      /^Another client scaled StatefulSet arc to 5 replicas, but spec.replicas is 3\. .*`kubectl scale raft\/arc -n db --replicas=5/,
     );
     const types = world.status.conditions?.map(({ type, status, reason }) => `${type} ${status} ${reason}`);
     expect(types).toContain('Stalled True ScalingOverruled');

@@ -9,9 +9,9 @@ describe('a leader whose pod goes next', () => {
   test('hands over to the first pod, and then loses its vote', () => {
     const world = led(2, 3);
     expect(next(world)).toBe('arc-2 hands over to arc-0');
-    expect(scaled(world)?.message).toMatch(/arc-2 leads, and hands over first/);
+    expect(scaled(world)?.message).toMatch(/Transferring leadership away from arc-2/);
     world.memory = { ...world.memory, handOver: { from: world.id('arc-2'), at: world.monotonic } };
-    expect(said(world)).toMatch(/ScalingWaits: .* arc-2 \(\w+\) leads, and hands over first/);
+    expect(said(world)).toMatch(/ScalingWaits: .* transfer from arc-2 \(\w+\) is in progress/);
     expect(next(world.leader('arc-0'))).toBe('vote of arc-2');
   });
 
@@ -27,10 +27,10 @@ describe('a leader whose pod goes next', () => {
     expect(next(late)).toBe('arc-2 hands over to arc-0');
     const last = stubborn(led(1, 2));
     last.monotonic = 6000;
-    expect(said(last)).toMatch(/ScalingBlocked: .* it leads, and nobody else came to lead/);
+    expect(said(last)).toMatch(/ScalingBlocked: .* transferring leadership failed/);
   });
 
   test('stays while somebody is missing who may have lost its disk', () => {
-    expect(said(led(4, 5).hangs('arc-1'))).toMatch(/ScalingWaits: .* arc-1 is no live member yet/);
+    expect(said(led(4, 5).hangs('arc-1'))).toMatch(/ScalingWaits: .* arc-1 is not a live member yet/);
   });
 });

@@ -29,17 +29,15 @@ test('a pod gets its place, comes, and gets its vote; then the next one does', (
     leader: { pod: 'arc-0' },
     preflight: { to: 4 },
   });
-  expect(said(world)).toBe(
-    'False ScalingUp: StatefulSet arc is to have 5 pods, each with a vote: arc-3 gets its place now.',
-  );
+  expect(said(world)).toBe('False ScalingUp: Scaling StatefulSet arc from 3 to 5 replicas. Adding arc-3 as a learner.');
   expect(next(place(begin(world), 'arc-3'))).toBe('3→4');
   expect(world.status.scaling?.admission).toBeUndefined();
   expect(world.after(300).verdictOn('arc-3')).toBe('Waiting Settling');
   expect(world.status.members?.at(-1)?.message).toMatch(/has not been created yet\. Keeping its member for 60s/);
   expect(next(begin(world))).toBeUndefined();
-  expect(said(world)).toMatch(/It waits: arc-3 \(.*\) has a place without a vote, and is to start\.$/);
+  expect(said(world)).toMatch(/Learner arc-3 \(.*\) is not running yet\.$/);
   expect(next(starts(world, 'arc-3'))).toBe('promotion of arc-3');
-  expect(said(world)).toMatch(/arc-3 gets its vote now\.$/);
+  expect(said(world)).toMatch(/Promoting learner arc-3 to voter\.$/);
   begin(world).member('arc-3');
   change(world, 'arc-3', { peerUrl: urlOf('arc-3') });
   expect(next(world)).toBe('announcement of arc-4');
@@ -82,7 +80,7 @@ describe('nobody gets a vote', () => {
   test('while one more that fails would cost the quorum', () => {
     const world = starts(place(adding(4, 4).notMember('arc-3'), 'arc-3'), 'arc-3').hangs('arc-1');
     expect(next(world)).toBeUndefined();
-    expect(said(world)).toMatch(/Too few voters are live for another one to join/);
+    expect(said(world)).toMatch(/Only 2 of 3 voters are live/);
   });
 
   test('where others add the members', () => {
@@ -98,7 +96,7 @@ describe('what was asked for may still take effect', () => {
   test('so nothing else is sent until it is seen, or can no more', () => {
     const world = begin(adding(4));
     expect(next(world)).toBeUndefined();
-    expect(said(world)).toMatch(/It waits: Waiting for a learner to be added or promoted\.$/);
+    expect(said(world)).toMatch(/Waiting for a learner to be added or promoted\.$/);
     expect(next(world.after(17_000))).toBeUndefined();
     expect(next(world.after(2000))).toBe('announcement of arc-3');
   });
@@ -136,9 +134,9 @@ describe('a pod that never starts', () => {
     const world = stuck();
     expect(next(world.after(599_000))).toBeUndefined();
     expect(next(world.after(2000))).toBe('removal of arc-3');
-    expect(said(world)).toMatch(/arc-3 did not start, and its place is taken back\.$/);
+    expect(said(world)).toMatch(/Removing learner arc-3, which did not start within 10 minutes\.$/);
     takeVote(world, 'arc-3');
-    expect(said(world)).toMatch(/arc-3 did not start; its pod comes anew: to 3 now\.$/);
+    expect(said(world)).toMatch(/Pod arc-3 must be recreated .* Deleting pod arc-3\.$/);
     lower(world);
     world.pvcs.set('data-arc-3', { createdAt: 0 });
     const { learner } = world.pass();
@@ -195,7 +193,7 @@ test('a pod that somebody else has made gets its place as well', () => {
 test('the first pod of a set has nobody whose address it could have', () => {
   const world = adding(1).foreignSet('other', { replicas: 3 }).set('more', { replicas: 0 });
   world.spec({ scaling: { addMembers: true, statefulSet: 'more' } });
-  expect(said(world)).toMatch(/ScalingBlocked: .*peer URL of more-0 does not follow/);
+  expect(said(world)).toMatch(/ScalingBlocked: .*peer URL of more-0 cannot be derived/);
 });
 
 test('a place that is there already is not asked for again, whoever holds it', () => {
@@ -212,5 +210,5 @@ test.each([
     const url = member.name === 'arc-2' ? peerUrl : own;
     return { ...member, ...(url !== undefined && { peerUrl: url }) };
   });
-  expect(said(world)).toMatch(/ScalingBlocked: .*peer URL of arc-3 does not follow/);
+  expect(said(world)).toMatch(/ScalingBlocked: .*peer URL of arc-3 cannot be derived/);
 });

@@ -8,5 +8,5 @@ test('a size that was reached stays so while somebody is away, until another one
   expect(said(world.hangs('arc-1'))).toBe('True SizeReached: StatefulSet arc has 3 pods.');
   expect(said(world.hangs('arc-1', 'arc-2'))).toBe('True SizeReached: StatefulSet arc has 3 pods.');
   world.spec({ replicas: 4 }).event('arc', { replicas: 4, statusReplicas: 4, generation: 2, observedGeneration: 2 });
-  expect(said(world)).toMatch(/^False ScalingWaits: StatefulSet arc wants 4 pods\./);
+  expect(said(world)).toMatch(/^False ScalingWaits: StatefulSet arc is scaled to 4 pods, but/);
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
+import type { Cluster } from '../cluster.ts';
 import { lower, next, said, scaled, takeVote, toOne, wanting } from './expelling.ts';
-
-const run = (startedAt: number, hasEnded: boolean) => ({ run: { startedAt, hasEnded } });
+import { change } from './learner-worlds.ts';
 
 describe('of two voters', () => {
   test('one goes where a person says that a removed member stays out', () => {
@@ -15,9 +15,11 @@ describe('of two voters', () => {
 
   test('none goes where nobody knows that, nor where one came back', () => {
     expect(said(wanting(1, 2))).toMatch(
-      /ScalingBlocked: .* one of two voters, and can go only where .* set spec\.scaling\.removedMembersStayOut to true/,
+      /ScalingBlocked: .* one of two voters\. .* set spec\.scaling\.removedMembersStayOut to true/,
     );
-    expect(said(wanting(1, 2, { removedMembersStayOut: false }))).toMatch(/ScalingBlocked: .* is added again here/);
+    expect(said(wanting(1, 2, { removedMembersStayOut: false }))).toMatch(
+      /ScalingBlocked: .*removedMembersStayOut is false/,
+    );
   });
 
   test('the guard is told that one can be spared before the set is lowered', () => {
@@ -25,87 +27,87 @@ describe('of two voters', () => {
     world.send();
     world.notMember('arc-1').hangs('arc-1').after(1000);
     const { wakeAt } = world.pass();
-    expect(scaled(world)?.message).toMatch(/is published first/);
+    expect(scaled(world)?.message).toMatch(/must reach the scale-down guard/);
     expect(wakeAt).toBeLessThanOrEqual(world.now().monotonic + 100);
     expect(next(world)).toBe('2→1');
   });
 });
 
-describe('whether removed members stay out is learnt on the way to one', () => {
-  /** The vote of the last of three pods is gone, and its container runs as it did. */
-  const asked = () => {
-    const world = wanting(1, 3).pod('arc-2', run(1, false));
-    return takeVote(world, 'arc-2');
-  };
+/** The member of `pod` is listed again under a new id, as after `etcdctl member add`. */
+function readded(world: Cluster, pod: string): Cluster {
+  return change(world.member(`${pod}~2`), `${pod}~2`, { name: pod, neverRan: true });
+}
 
-  test('from a container that has started again and ended again', () => {
-    const world = asked();
-    expect(said(world)).toMatch(/ScalingWaits: .* whether it stays so shows when it has started again/);
-    expect(next(world.pod('arc-2', run(1, true)))).toBeUndefined();
-    expect(next(world.pod('arc-2', run(2, false)))).toBeUndefined();
-    world.pod('arc-2', run(2, true)).pass();
-    expect(world.status.scaling).toMatchObject({ removedMembers: { revision: 'old', comeBack: false } });
-    expect(next(lower(world))).toBe('vote of arc-1');
-  });
-
-  test('of another template it says nothing', () => {
-    const world = asked();
-    world.pod('arc-2', run(2, true)).pass();
-    expect(said(lower(world).pod('arc-1', { revision: 'newer' }))).toMatch(/which is not known here/);
-  });
-
-  test('from a member that is listed again: then pods go first', () => {
-    const world = asked().member('arc-2~2');
-    world.configuration = world.configuration.map((member) =>
-      member.id === 'arc-2~2' ? { ...member, name: 'arc-2', neverRan: true } : member,
-    );
-    expect(next(world)).toBe('3→2');
-    expect(world.status.scaling).toMatchObject({ removedMembers: { comeBack: true } });
-    lower(world).notMember('arc-2~2');
-    expect(said(world)).toMatch(/ScalingBlocked: .* a removed member is added again here/);
-  });
-
-  test('also by an operator that has just come', () => {
-    const world = asked().member('arc-2~2');
-    world.memory = { ...world.memory, watched: undefined };
-    world.configuration = world.configuration.map((member) =>
-      member.id === 'arc-2~2' ? { ...member, name: 'arc-2', neverRan: true } : member,
-    );
-    world.pass();
-    expect(world.status.scaling).toMatchObject({ removedMembers: { comeBack: true } });
-  });
-
-  test('never from a pod that was wanted again meanwhile: its member is to be there', () => {
-    const world = lower(takeVote(wanting(2, 3).pod('arc-2', run(1, false)), 'arc-2')).spec({ replicas: 3 });
-    world
-      .scale('arc', 3)
-      .event('arc', { statusReplicas: 3 })
-      .pod('arc-2', { uid: 'another', ...run(5, false) });
-    world.member('arc-2~2');
-    world.configuration = world.configuration.map((member) =>
-      member.id === 'arc-2~2' ? { ...member, name: 'arc-2' } : member,
-    );
-    world.spec({ replicas: 1 }).pass();
+describe('that removed members stay out is never inferred', () => {
+  test('from a pod that fails to start after its removal, however often', () => {
+    const world = takeVote(wanting(1, 3).pod('arc-2', { endsSoon: true }), 'arc-2');
+    expect(said(lower(world))).toMatch(/ScalingBlocked: .*set spec\.scaling\.removedMembersStayOut to true/);
     expect(world.status.scaling?.removedMembers).toBeUndefined();
   });
 
-  test('also while it is not proven for a moment who leads', () => {
-    const world = asked();
-    world.hangs('arc-0').hangs('arc-1').after(100).pass();
-    world.answers('arc-0', {}).answers('arc-1', {}).pod('arc-2', run(2, true)).after(1000).pass();
-    expect(world.pass().status.scaling).toMatchObject({ removedMembers: { comeBack: false } });
+  test('from what an earlier version stored', () => {
+    const world = wanting(1, 2);
+    storeLesson(world, false);
+    expect(said(world)).toMatch(/ScalingBlocked: .*set spec\.scaling\.removedMembersStayOut to true/);
   });
+});
 
-  test('in vain where it does not start again, or has several containers', () => {
-    const world = asked();
-    expect(next(world)).toBeUndefined();
-    expect(next(world.after(60_000))).toBe('3→2');
-    const several = takeVote(wanting(1, 3), 'arc-2');
-    expect(next(several)).toBe('3→2');
-  });
+function storeLesson(world: Cluster, comeBack: boolean): void {
+  const scaling = world.pass().status.scaling;
+  world.status = { ...world.status, scaling: scaling && { ...scaling, removedMembers: { revision: 'old', comeBack } } };
+}
 
-  test('by nobody who wants two', () => {
-    const world = takeVote(wanting(2, 3).pod('arc-2', run(1, false)), 'arc-2');
+describe('a removed member that is listed again', () => {
+  test('makes pods go first and stops at two, whatever the spec says', () => {
+    const world = readded(takeVote(wanting(1, 3, toOne), 'arc-2'), 'arc-2');
     expect(next(world)).toBe('3→2');
+    expect(world.status.scaling).toMatchObject({ removedMembers: { comeBack: true } });
+    lower(world).notMember('arc-2~2');
+    expect(said(world)).toMatch(/ScalingBlocked: .*A removed member added itself again/);
+  });
+
+  test('says nothing about another template', () => {
+    const world = wanting(1, 2, toOne);
+    storeLesson(world, true);
+    expect(next(world)).toBeUndefined();
+    expect(next(world.pod('arc-1', { revision: 'new' }))).toBe('vote of arc-1');
+  });
+
+  test('says nothing if its pod was scaled up again meanwhile', () => {
+    const world = lower(takeVote(wanting(2, 3), 'arc-2')).spec({ replicas: 3 });
+    world.pass();
+    world.scale('arc', 3).event('arc', { statusReplicas: 3 }).pod('arc-2', { uid: 'another' });
+    readded(world, 'arc-2').spec({ replicas: 1 }).pass();
+    expect(world.status.scaling?.removedMembers).toBeUndefined();
+  });
+});
+
+describe('the step from two pods to one', () => {
+  const lowered = () => lower(takeVote(wanting(1, 2, toOne).set('arc', { claims: ['data'] }), 'arc-1'));
+
+  test('is undone without a leader if the member returns, and is not tried again', () => {
+    const world = readded(lowered(), 'arc-1').leader(undefined);
+    const { step } = world.pass();
+    expect(step).toMatchObject({ from: 1, to: 2, oldData: undefined, record: { removedMembers: { comeBack: true } } });
+    expect(scaled(world)?.message).toMatch(/arc-1 became a voter while it was being deleted/);
+
+    world.status = { ...world.status, scaling: step?.record };
+    world.scale('arc', 2).event('arc', { statusReplicas: 2 }).pod('arc-1', { uid: 'another', revision: 'new' });
+    world.notMember('arc-1~2').member('arc-1').answers('arc-1', {}).leader('arc-0');
+    expect(said(world)).toMatch(/ScalingBlocked: .*A removed member added itself again/);
+  });
+
+  test('is undone if a pod that had no member joins while it is deleted', () => {
+    const world = lower(wanting(1, 2).member('arc-1', 'Nonvoter').hangs('arc-1'));
+    const { step } = change(world.member('arc-1'), 'arc-1', { neverRan: true }).pass();
+    expect(step).toMatchObject({ from: 1, to: 2 });
+    expect(step?.record.removedMembers).toBeUndefined();
+  });
+
+  test('is not undone for a stale list with the removed member, or after another client took it', () => {
+    expect(next(lowered().member('arc-1'))).toBeUndefined();
+    const world = wanting(1, 2).set('arc', { claims: ['data'] });
+    world.pass();
+    expect(next(world.scale('arc', 1))).toBeUndefined();
   });
 });

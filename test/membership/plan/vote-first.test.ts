@@ -8,7 +8,7 @@ describe('the vote of a live member goes before its pod', () => {
   test('then the set is lowered, and the next pod follows at once', () => {
     const world = wanting(3);
     expect(said(world)).toBe(
-      'False ScalingDown: StatefulSet arc goes from 5 to 3 pods, one at a time: the vote of arc-4 goes first.',
+      'False ScalingDown: Scaling StatefulSet arc from 5 to 3 replicas. Removing member arc-4 before its pod is deleted.',
     );
     expect(next(world)).toBe('vote of arc-4');
     takeVote(world, 'arc-4');
@@ -117,7 +117,7 @@ describe('it stays', () => {
     [
       'while too few others are live',
       wanting(2, 3).hangs('arc-1'),
-      /ScalingWaits: .* Too few voters are live for arc-2/,
+      /ScalingWaits: .* Too few voters are live to remove arc-2/,
     ],
     [
       'where the credentials may not remove',

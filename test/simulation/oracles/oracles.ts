@@ -5,6 +5,7 @@ import { Looks } from './looks.ts';
 import { Requests } from './requests.ts';
 import { Sends } from './sends.ts';
 import { Steps } from './steps.ts';
+import { TakenBack } from './taken-back.ts';
 import type { Violation } from './violation.ts';
 import { Writes } from './writes.ts';
 
@@ -23,6 +24,7 @@ export class Oracles {
     this.sends = new Sends(world, this.history, looks, tell);
     void new Steps(world, looks, tell);
     void new Admissions(world, looks, tell);
+    void new TakenBack(world, tell);
     void new Writes(world, tell);
     void new Requests(world, this.history, tell);
   }

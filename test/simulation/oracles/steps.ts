@@ -1,6 +1,7 @@
 import { protectedOrdinals } from '../../../src/api/spec.ts';
 import type { Exchange } from '../engine/exchange.ts';
 import type { SetObject } from '../kubernetes/storage/objects-of.ts';
+import { votersOf } from '../store/raft/configuration.ts';
 import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
 import { isQuorate, longestLook } from './looks.ts';
@@ -71,7 +72,11 @@ export class Steps {
     // A pod whose place was taken back goes, to come anew.
     const pod = `${name}-${start + to}`;
     const isAnew = spec?.scaling?.addMembers === true && to < from && this.#hasNoMember(pod);
-    if (Math.abs(wanted - to) >= Math.abs(wanted - from) && !isAnew) this.#tell(`${step}, and ${wanted} is wanted`);
+    // The pod of the last step down has become one of two voters, and is brought back.
+    const voters = votersOf(this.#world.store.committed).map(({ id }) => this.#world.store.podOf(id));
+    const isUndo = to > from && voters.length === 2 && voters.includes(`${name}-${start + from}`);
+    if (Math.abs(wanted - to) >= Math.abs(wanted - from) && !isAnew && !isUndo)
+      this.#tell(`${step}, and ${wanted} is wanted`);
   }
 
   /** Without the pod that goes, a quorum stays; and it may go. */

@@ -98,6 +98,7 @@ import {
   plannedClockJumps,
 } from './sizes/47-admitted.ts';
 import { plannedBesidePipeline, plannedBySleeper } from './sizes/47-others.ts';
+import { takenBack } from './sizes/47-taken-back.ts';
 import {
   keptDisk,
   lostDisk,
@@ -237,6 +238,7 @@ export const scenarios: readonly Scenario[] = [
   plannedClockJumps,
   plannedBySleeper,
   plannedBesidePipeline,
+  ...takenBack,
   lostDisk,
   lostDiskOfLeader,
   keptDisk,

@@ -4,8 +4,10 @@ import type { Violation } from '../oracles/violation.ts';
 import { World } from '../world/world.ts';
 import { diskTrouble } from './classes/disks.ts';
 import { weatherOf } from './classes/network.ts';
+import { scalingTrouble } from './classes/scaling.ts';
 import { heal } from './classes/store.ts';
 import { wantedSize } from './classes/users.ts';
+import { expectDesiredSize } from './desired-size.ts';
 import { calm, expectRest } from './rest.ts';
 import { shapeOf } from './shape.ts';
 import type { Shape } from './shape.ts';
@@ -34,6 +36,16 @@ export interface SeedOptions {
   readonly only?: ReadonlySet<number>;
 }
 
+/** Endings after which scaling is not expected to continue. */
+const beyondRepair: ReadonlySet<string> = new Set([
+  'the store lost what was committed',
+  'quorum lost',
+  'no leader',
+  'split brain',
+  'a set is missing',
+  'hibernating',
+]);
+
 /** Milliseconds within which the first thing happens. */
 const soon = 3_000;
 
@@ -50,7 +62,7 @@ export async function runSeed(seed: number, { only }: SeedOptions = {}): Promise
   await world.pass(world.random.fork('begin').between(1_000, 20_000));
   const begin = world.now;
   const happened = new Set<number>();
-  for (let number = 0; number < shape.events + shape.sizes + shape.disks; number++) {
+  for (let number = 0; number < shape.events + shape.sizes + shape.disks + shape.scalings; number++) {
     // Drawn before it is known whether it happens: leaving one out must not change the others.
     const chance = random.fork(`trouble ${number}`);
     // First somebody does something, so that there is something to do for the operator while all the rest happens.
@@ -74,6 +86,8 @@ export async function runSeed(seed: number, { only }: SeedOptions = {}): Promise
     weatherOf(world).calm();
     calm(world, stage);
     end = await expectRest(world, oracles, isBroken, seed % 200 === 0);
+    if (!beyondRepair.has(end)) await expectDesiredSize(world, oracles);
+    if (isBroken()) end = 'violated';
   }
   for (const operator of world.operators) operator.crash();
   const { hash } = trace;
@@ -91,7 +105,8 @@ export async function runSeed(seed: number, { only }: SeedOptions = {}): Promise
   };
 }
 
-function troubleOf(number: number, { events, sizes }: Shape, chance: Seeded): Trouble {
+function troubleOf(number: number, { events, sizes, disks }: Shape, chance: Seeded): Trouble {
+  if (number >= events + sizes + disks) return scalingTrouble;
   if (number >= events + sizes) return diskTrouble;
   if (number >= events) return wantedSize;
   return number === 0 ? drawDeed(chance) : drawTrouble(chance);

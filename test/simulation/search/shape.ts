@@ -15,6 +15,8 @@ export interface Shape {
   readonly sizes: number;
   /** And how many times a disk is lost, or seems to be. */
   readonly disks: number;
+  /** And how many times a scale-down is taken back, or meets a pod without a member. */
+  readonly scalings: number;
 }
 
 /** Drawn from the seed: small clusters of one or two sets, so that little room is left for luck. */
@@ -72,6 +74,7 @@ export function shapeOf(seed: number, random: Seeded): Shape {
     events: random.whole(3, 10),
     sizes: isAnnounced ? sizes + 1 : sizes,
     disks,
+    scalings: random.fork('scalings').chance(isAnnounced ? 0.5 : 0.15) ? 1 : 0,
   };
 }
 

@@ -36,17 +36,17 @@ export function planAddLearner(step: LearnerStep, leader: CountedView, scaling: 
   const refusal = firstFailure(isNext ? addNextLearnerChecks : addLearnerChecks, step, scaling);
   if (refusal) return refusal;
   const peerUrl = peerUrlIn(pod, scaling);
-  const preflight = isNext && { preflight: { set: set.name, to, oldData: oldClaims(scaling) } };
-  const request = { pod, to, leader: recipient(leader), record: withLearnerChange({ pod }, scaling), ...preflight };
+  const preflight = { set: set.name, to, oldData: isNext ? oldClaims(scaling) : undefined };
+  const request = { pod, to, leader: recipient(leader), record: withLearnerChange({ pod }, scaling), preflight };
   return {
     action: peerUrl === undefined ? undefined : { kind: 'AddLearner', ...request, peerUrl },
-    message: `${pod} gets its place now.`,
+    message: `Adding ${pod} as a learner.`,
   };
 }
 
 function peerUrlKnown({ pod }: LearnerStep, scaling: ScalingContext): Refusal | undefined {
   if (peerUrlIn(pod, scaling) !== undefined) return undefined;
-  return blocked(`The peer URL of ${pod} does not follow from those of the others: add its member yourself.`);
+  return blocked(`The peer URL of ${pod} cannot be derived from those of the other members. Add its member manually.`);
 }
 
 function peerUrlIn(pod: string, { set, context: { judgement, settings } }: ScalingContext): string | undefined {

@@ -27,8 +27,16 @@ export function planPromoteLearner(
   const { id: member } = step.member.target;
   const record = withLearnerChange({ pod, member }, scaling);
   return {
-    action: { kind: 'PromoteLearner', pod, to, leader: recipient(leader), record, member },
-    message: `${pod} gets its vote now.`,
+    action: {
+      kind: 'PromoteLearner',
+      pod,
+      to,
+      leader: recipient(leader),
+      record,
+      member,
+      preflight: { set: scaling.set.name, to },
+    },
+    message: `Promoting learner ${pod} to voter.`,
   };
 }
 
@@ -38,5 +46,5 @@ function learnerLive(step: MemberStep, { context: { judgement } }: ScalingContex
 }
 
 export function awaitingStart({ member }: MemberStep, until?: number): Refusal {
-  return waiting(`${labelOf(member.target)} has a place without a vote, and is to start.`, until);
+  return waiting(`Learner ${labelOf(member.target)} is not running yet.`, until);
 }

@@ -6,8 +6,7 @@ import { leaderVerified, nothingInFlight, permissionChecks } from '../cluster-ch
 import { lastPodOf } from '../scaling-context.ts';
 import type { ScalingContext } from '../scaling-context.ts';
 import { awaitingStart } from './promote-learner.ts';
-import { ofMember, removableChecks } from './remove-live-member.ts';
-import { planRemoval } from '../remove-member.ts';
+import { ofMember, removableChecks, removalIn } from './remove-live-member.ts';
 
 /** How long a pod may take to start for the first time. Milliseconds. */
 const startPatience = 600_000;
@@ -24,11 +23,10 @@ export const removeLearnerChecks = [
 
 /** Removes a learner that never started. etcd allows one learner at a time, and another pod may need to be one. */
 export function planRemoveLearner(step: MemberStep, scaling: ScalingContext): Outcome {
-  const { set, context, holder } = scaling;
   return (
     firstFailure(removeLearnerChecks, step, scaling) ?? {
-      action: planRemoval(step.member.target, context, holder),
-      message: `${lastPodOf(set)} did not start, and its place is taken back.`,
+      action: removalIn(step, scaling),
+      message: `Removing learner ${lastPodOf(scaling.set)}, which did not start within ${startPatience / 60_000} minutes.`,
     }
   );
 }

@@ -5,6 +5,7 @@ import { backoff } from '../../checks/pace-checks.ts';
 import type { Refusal } from '../../checks/refusal.ts';
 import type { Clause } from '../../checks/removal-checks.ts';
 import { led } from '../../checks/store-checks.ts';
+import type { RemoveMember } from '../../model/action.ts';
 import { quorum } from '../../views/quorum.ts';
 import { firstFailure, fromRemoval, waiting } from '../check.ts';
 import type { Check, CheckTable, MemberStep, Outcome } from '../check.ts';
@@ -28,14 +29,20 @@ export const removeLiveMemberChecks = [
 
 /** Removes the member of the last pod while that pod still runs. */
 export function planRemoveLiveMember(step: MemberStep, scaling: ScalingContext): Outcome {
-  const refusal = firstFailure(removeLiveMemberChecks, step, scaling);
-  if (refusal) return refusal;
-  const { set, context, holder } = scaling;
-  const removal = planRemoval(step.member.target, context, holder);
-  return {
-    action: removal && { ...removal, preflight: { set: set.name, to: step.to } },
-    message: `the vote of ${lastPodOf(set)} goes first.`,
-  };
+  return (
+    firstFailure(removeLiveMemberChecks, step, scaling) ?? {
+      action: removalIn(step, scaling),
+      message: `Removing member ${lastPodOf(scaling.set)} before its pod is deleted.`,
+    }
+  );
+}
+
+export function removalIn(
+  { member, to }: MemberStep,
+  { set, context, holder }: ScalingContext,
+): RemoveMember | undefined {
+  const removal = planRemoval(member.target, context, holder);
+  return removal && { ...removal, preflight: { set: set.name, to } };
 }
 
 export function ofMember(check: Clause): Check<MemberStep> {
@@ -48,5 +55,5 @@ function quorumWithoutMember({ member }: MemberStep, { context }: ScalingContext
   const margin = safeMargin(context);
   if (margin && margin.live.size - 1 >= quorum(margin.voters.length - 1 + margin.joining) + margin.rolling)
     return undefined;
-  return waiting(`Too few voters are live for ${labelOf(member.target)} to go.`);
+  return waiting(`Too few voters are live to remove ${labelOf(member.target)} safely.`);
 }

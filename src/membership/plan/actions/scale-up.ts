@@ -3,6 +3,7 @@ import type { CheckTable, Outcome } from '../check.ts';
 import { allLive, leaderVerified, permissionChecks, quorumAfterJoin, stabilityChecks } from '../cluster-checks.ts';
 import { oldClaims, templateCanJoin } from '../old-claims.ts';
 import { stepTo } from '../record.ts';
+import { nextPodOf } from '../scaling-context.ts';
 import type { ScalingContext } from '../scaling-context.ts';
 
 export const scaleUpChecks = [
@@ -20,7 +21,7 @@ export function planScaleUp(scaling: ScalingContext): Outcome {
   return (
     firstFailure(scaleUpChecks, { to }, scaling) ?? {
       action: { ...stepTo(to, scaling), oldData: oldClaims(scaling) },
-      message: `to ${to} now.`,
+      message: `Creating pod ${nextPodOf(scaling.set)}.`,
     }
   );
 }

@@ -27,7 +27,7 @@ export function planTransferLeadership(step: MemberStep, leader: CountedView, sc
   const preflight = { set: scaling.set.name, to: step.to };
   return {
     action: to === undefined ? undefined : { kind: 'TransferLeadership', leader: recipient(leader), to, preflight },
-    message: `${lastPodOf(scaling.set)} leads, and hands over first.`,
+    message: `Transferring leadership away from ${lastPodOf(scaling.set)}.`,
   };
 }
 
@@ -37,13 +37,13 @@ export function leadershipMovable(step: MemberStep, scaling: ScalingContext): Re
   const age = now.monotonic - requestedAt(step, scaling);
   if (judgement.leader?.view.memberId !== step.member.target.id || age < electionTime) return undefined;
   if (age >= retryAfter && successorOf(step, scaling) !== undefined) return undefined;
-  return blocked('it leads, and nobody else came to lead.');
+  return blocked('The member is the leader, and transferring leadership failed. The operator retries every 5 minutes.');
 }
 
 function noTransferInFlight(step: MemberStep, scaling: ScalingContext): Refusal | undefined {
   const until = requestedAt(step, scaling) + electionTime;
   if (scaling.context.now.monotonic >= until) return undefined;
-  return waiting(`${labelOf(step.member.target)} leads, and hands over first.`, until);
+  return waiting(`A leadership transfer from ${labelOf(step.member.target)} is in progress.`, until);
 }
 
 /** When this member was last asked to transfer leadership, in monotonic milliseconds. */

@@ -18,7 +18,7 @@ export function concludeConditions(findings: Findings): Condition[] {
   const failing = stall(context);
   const going = failing ? undefined : (reconciliation(findings) ?? resizing(findings.scaling));
   // Of a size that cannot be reached a person has to hear, but the cluster is well.
-  const isStuck = going !== undefined && going.reason === findings.scaling?.finding.reason && findings.scaling.isStuck;
+  const isStuck = going !== undefined && (going.reason === 'ScalingBlocked' || going.reason === 'ScalingOverruled');
   const [reconciling, stalled] = isStuck
     ? [undefined, going]
     : [going, failing ?? (going ? undefined : (dataAtRisk(findings) ?? blindness(context)))];
@@ -45,7 +45,8 @@ export function concludeConditions(findings: Findings): Condition[] {
 }
 
 function resizing(scaling: ScalingPlan | undefined): Finding | undefined {
-  return scaling && scaling.finding.status !== 'True' ? { ...scaling.finding, status: 'True' } : undefined;
+  if (!scaling || scaling.finding.status === 'True' || scaling.finding.reason === 'Hibernating') return undefined;
+  return { ...scaling.finding, status: 'True' };
 }
 
 /** `conditions` with one of them set to what was found now; undefined: it does not apply. */

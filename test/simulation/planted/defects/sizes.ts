@@ -1,5 +1,6 @@
 import type { Defect } from '../defect.ts';
 
+const scaling = 'src/membership/plan/scaling.ts';
 const scaleDown = 'src/membership/plan/actions/scale-down.ts';
 const scaleUp = 'src/membership/plan/actions/scale-up.ts';
 const clusterChecks = 'src/membership/plan/cluster-checks.ts';
@@ -11,6 +12,38 @@ export const sizes: readonly Defect[] = [
   dropped('minSafeReplicas', scaleDown, 'a pod is deleted while another voter hangs', '47e'),
   dropped('noPendingRemoval', clusterChecks, 'two votes are missing at once', '47'),
   dropped('allLive', scaleUp, 'pods are created faster than they become members', '47b'),
+  {
+    name: 'taken back: a listed member is not restored',
+    why: 'the step up waits until the member has been removed, and the pod then cannot start on its data',
+    edits: [
+      { file: scaling, find: 'isUndo || desired > set.replicas ? planRestorePod', replace: 'isUndo ? planRestorePod' },
+    ],
+    likely: '47za',
+  },
+  {
+    name: 'taken back: pods that stay are not added before a step down',
+    why: 'the step down waits for a member that is added only after the step down',
+    edits: [{ file: 'src/membership/plan/learners.ts', find: ' && !isNeededFirst(scaling)', replace: '' }],
+    likely: '47zc',
+  },
+  {
+    name: 'taken back: an old removal applies to a new pod',
+    why: 'the operator deletes a pod that the user has just asked for',
+    edits: [{ file: 'src/membership/state/leaving.ts', find: '=== true && isSamePod', replace: '=== true' }],
+    likely: '47zd',
+  },
+  {
+    name: 'taken back: the step to one pod is not undone',
+    why: 'a member that added itself again has no pod, and quorum stays lost',
+    edits: [{ file: scaling, find: 'isUndo || desired > set.replicas', replace: 'desired > set.replicas' }],
+    likely: '47ze',
+  },
+  {
+    name: 'taken back: no progress deadline',
+    why: 'scaling waits forever for a pod that cannot start, and nothing is Stalled',
+    edits: [{ file: 'src/membership/plan/progress.ts', find: 'deadline = 600_000', replace: 'deadline = 600_000_000' }],
+    likely: '47zf',
+  },
   {
     name: 'sizes of others fought over',
     why: 'two tools that want two sizes never end',
@@ -40,7 +73,7 @@ export const sizes: readonly Defect[] = [
     why: 'a pipeline puts its own size back in one step, and the quorum is gone before anybody has heard of it',
     edits: [
       {
-        file: 'src/membership/plan/scaling.ts',
+        file: scaling,
         find: 'contested: contestOf(set, record, context)',
         replace: 'contested: undefined',
       },

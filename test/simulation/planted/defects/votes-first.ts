@@ -46,8 +46,8 @@ export const votesFirst: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/state/leaving.ts',
-        find: 'removal.planned && removal.pod === pod',
-        replace: 'removal.planned && removal.pod === `${pod}?`',
+        find: 'planned && pod === name',
+        replace: 'planned && pod === `${name}?`',
       },
     ],
     likely: '47h',

@@ -51,7 +51,7 @@ export const plannedBesidePipeline = scenario(
     await stage.condition('Scaled', { reason: 'SizeReached', message: /has 4 pods/ }, longest);
     await stage.condition('SizeContested', {
       reason: 'SizeOwnedElsewhere',
-      message: /^helm gave StatefulSet arc 2 replicas before.* 2 of 4 voters would be left, 3 are needed/,
+      message: /^helm previously scaled StatefulSet arc to 2 replicas.* leave 2 of 4 voters, and quorum needs 3/,
     });
     stage.expect(stage.status.faultTolerance === 1, 'nothing is wrong yet');
     await stage.polls(1);
@@ -60,7 +60,8 @@ export const plannedBesidePipeline = scenario(
     stage.store.ungraceful();
     stage.users.scale(cluster, 2, 'helm');
     await stage.condition('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
-    const wayOut = /left so\. .* To restore their pods, run: kubectl scale statefulset\/arc -n arc --replicas=4$/;
+    const wayOut =
+      /does not revert this\. .* To restore their pods, run: kubectl scale statefulset\/arc -n arc --replicas=4$/;
     await stage.condition('Scaled', { status: 'False', reason: 'ScalingOverruled', message: wayOut });
     stage.scale(4);
     await stage.settled({ voters: ids(4) });

@@ -9,7 +9,7 @@ export const plannedDown = scenario('47', 'spec.replicas wants 3 of 5 pods', {},
   await stage.healthy();
   stage.store.ungraceful();
   stage.users.wantSize(cluster, 3);
-  await stage.condition('Scaled', { status: 'False', reason: 'ScalingDown', message: /from 5 to 3 pods/ });
+  await stage.condition('Scaled', { status: 'False', reason: 'ScalingDown', message: /from 5 to 3 replicas/ });
   await stage.condition('Scaled', { reason: 'SizeReached' }, longest);
   await stage.settled({ voters: ids(3) });
   stage.expectDeletes(['arc-4', 'arc-3']);
@@ -43,7 +43,8 @@ export const plannedTooDeep = scenario('47c', 'spec.replicas wants 1 pod of 3', 
   await stage.healthy();
   stage.store.ungraceful();
   stage.users.wantSize(cluster, 1);
-  await stage.condition('Stalled', { reason: 'ScalingBlocked', message: /Of two voters none can be spared/ }, longest);
+  await stage.condition('Scaled', { status: 'False', reason: 'ScalingDown', message: /will stop at 2 replicas/ });
+  await stage.condition('Stalled', { reason: 'ScalingBlocked', message: /is one of two voters/ }, longest);
   await stage.polls(3);
   await stage.settled({ voters: ids(2) });
   stage.expectDeletes(['arc-2']);

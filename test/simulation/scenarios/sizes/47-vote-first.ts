@@ -3,6 +3,7 @@ import { cluster } from '../../world/world.ts';
 import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';
 import type { Stage } from '../stage.ts';
+import { removes } from '../status-writes.ts';
 
 /** Longer than any step. Milliseconds. */
 const longest = 600_000;
@@ -31,29 +32,29 @@ export const plannedToOne = scenario(
     await stage.healthy({ leader: 'arc-4' });
     const tolerance = leastTolerance(stage);
     stage.users.wantSize(cluster, 3);
-    await stage.condition('Scaled', { status: 'False', reason: 'ScalingDown', message: /from 5 to 3 pods/ });
+    await stage.condition('Scaled', { status: 'False', reason: 'ScalingDown', message: /from 5 to 3 replicas/ });
     await sized(stage);
     stage.expect(tolerance() >= 1, 'one voter could fail all the time');
-    stage.users.wantSize(cluster, 1);
+    stage.users.wantSize(cluster, 1, 'arc', { removedMembersStayOut: true });
     await sized(stage);
     await stage.settled({ voters: ids(1) });
     stage.expect(tolerance() >= 0, 'there was a quorum all the time');
     stage.expectDeletes(['arc-4', 'arc-3', 'arc-2', 'arc-1']);
-    const { removedMembers } = stage.status.scaling ?? {};
-    stage.expect(removedMembers?.comeBack === false, 'it was learnt that removed members stay out');
   },
 );
 
 export const plannedAddedAgain = scenario(
   '47g',
-  'spec.replicas wants 1 pod of 3, and start scripts add removed members again',
-  { replicas: 3, store: 'Etcd' },
+  'spec.replicas wants 1 pod of 3, and a removed member adds itself again although the spec says otherwise',
+  { replicas: 3, store: 'Etcd', spec: { scaling: { removedMembersStayOut: true } } },
   async (stage) => {
     await stage.healthy();
     const tolerance = leastTolerance(stage);
     stage.store.addsRemoved();
+    // The container restarts before the operator can delete the pod.
+    stage.once('answered', removes('arc-2'), ({ process }) => process.stand(10_000));
     stage.users.wantSize(cluster, 1);
-    await stage.condition('Stalled', { reason: 'ScalingBlocked', message: /is added again here/ }, longest);
+    await stage.condition('Stalled', { reason: 'ScalingBlocked', message: /added itself again/ }, longest);
     await stage.settled({ voters: ids(2) });
     stage.expectDeletes(['arc-2', 'arc-2~2']);
     stage.expect(tolerance() >= 0, 'there was a quorum all the time');
@@ -99,7 +100,11 @@ export const plannedBackAgain = scenario(
 export const plannedThereAndBack = scenario(
   '47v',
   'spec.replicas wants 2 pods of 3, 3 again, and then 1: who came back was wanted',
-  { store: 'Etcd', sets: [{ name: 'arc', replicas: 3, dropsScaled: true }] },
+  {
+    store: 'Etcd',
+    sets: [{ name: 'arc', replicas: 3, dropsScaled: true }],
+    spec: { scaling: { removedMembersStayOut: true } },
+  },
   async (stage) => {
     await stage.healthy();
     for (const replicas of [2, 3, 1]) {

@@ -1,0 +1,82 @@
+import type { Assessment } from '../../assess/assessment.ts';
+import type { Refusal } from '../../checks/refusal.ts';
+import { isTakenByUs } from '../../state/leaving.ts';
+import { firstFailure, waiting } from '../check.ts';
+import type { CheckTable, MemberStep, Outcome } from '../check.ts';
+import { nothingInFlight, permissionChecks } from '../cluster-checks.ts';
+import { oldClaims } from '../old-claims.ts';
+import { stepTo } from '../record.ts';
+import { nextPodOf } from '../scaling-context.ts';
+import type { ScalingContext } from '../scaling-context.ts';
+
+/** When the next pod can return as the member that is still listed for it. Otherwise that member is removed first. */
+export const restorableChecks = [
+  ['setNotDeleting', setNotDeleting],
+  ['notDecommissioned', notDecommissioned],
+  ['notNewLearner', notNewLearner],
+  ['volumeRetained', volumeRetained],
+] as const satisfies CheckTable<MemberStep>;
+
+/** The member list does not change, so this needs neither a leader nor live members. It may be what restores quorum. */
+export const restorePodChecks = [
+  ...permissionChecks,
+  ['nothingInFlight', nothingInFlight],
+] as const satisfies CheckTable;
+
+/** Scales up to bring back the pod of a member that is still listed. Undefined if there is no such member. */
+export function planRestorePod(scaling: ScalingContext): Outcome | undefined {
+  const to = scaling.set.replicas + 1;
+  const member = membersOfNextPod(scaling).find(
+    (each) => firstFailure(restorableChecks, { to, member: each }, scaling) === undefined,
+  );
+  if (!member) return undefined;
+  // A member that never ran has no data of its own, so an existing PVC is that of an earlier member.
+  const oldData = neverRan(member, scaling) && !isUndoDue(scaling) ? oldClaims(scaling) : undefined;
+  return (
+    firstFailure(restorePodChecks, { to }, scaling) ?? {
+      action: { ...stepTo(to, scaling), oldData },
+      message: `Restoring pod ${nextPodOf(scaling.set)}, whose member is still listed.`,
+    }
+  );
+}
+
+/** The operator's last step deleted a pod that has since become one of two voters. Without that pod there is no quorum. */
+export function isUndoDue(scaling: ScalingContext): boolean {
+  const { set, record, context } = scaling;
+  const { facts, settings, judgement, traits } = context;
+  if (judgement.voters.length !== 2 || !isTakenByUs(set, set.start + set.replicas, settings.size, record)) return false;
+  // A removed member may still list itself while it stops.
+  const isRemoved = (id: string) =>
+    !traits.rejoins &&
+    facts.cluster.status.removals?.some(({ member, result }) => member === id && result === 'Removed');
+  return membersOfNextPod(scaling).some(({ target: { id } }) => judgement.voters.includes(id) && !isRemoved(id));
+}
+
+function membersOfNextPod({ set, assessments }: ScalingContext): readonly Assessment[] {
+  return assessments.filter(({ target }) => target.pod === nextPodOf(set));
+}
+
+function setNotDeleting(_: MemberStep, { set }: ScalingContext): Refusal | undefined {
+  return set.deleting ? waiting('The StatefulSet is being deleted.') : undefined;
+}
+
+function notDecommissioned({ member }: MemberStep): Refusal | undefined {
+  return member.target.intent === 'open' ? waiting('The member is listed in spec.decommission.') : undefined;
+}
+
+/** A learner that was added ahead of its pod belongs to an ordinary step up. */
+function notNewLearner({ member }: MemberStep, scaling: ScalingContext): Refusal | undefined {
+  return member.suffrage !== 'Voter' && neverRan(member, scaling) ? waiting('The member is a new learner.') : undefined;
+}
+
+/** Where a member id belongs to a volume, a pod with an empty one cannot start, or rejoins without acknowledged writes. */
+function volumeRetained({ member }: MemberStep, scaling: ScalingContext): Refusal | undefined {
+  const { set, context } = scaling;
+  const isRetained = set.claims.length > 0 && set.deletesClaims !== true;
+  if (isRetained || !context.traits.lostDisk || neverRan(member, scaling)) return undefined;
+  return waiting('The volume of the member was deleted with its pod.');
+}
+
+function neverRan({ target }: Assessment, { context: { judgement } }: ScalingContext): boolean {
+  return judgement.configuration.some((member) => member.id === target.id && member.neverRan === true);
+}

@@ -1,0 +1,113 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { cluster } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
+import { next, said, scaled, toOne, wanting } from './expelling.ts';
+
+const stalled = ({ status }: Cluster) => status.conditions?.find(({ type }) => type === 'Stalled');
+
+/** The `Stalled` message once nothing has changed for ten minutes. */
+function afterDeadline(world: Cluster): string | undefined {
+  world.pass();
+  world.after(599_000).pass();
+  expect([scaled(world)?.reason, stalled(world)]).toEqual(['ScalingWaits', undefined]);
+  world.after(1000).pass();
+  expect(stalled(world)?.reason).toBe('ScalingBlocked');
+  return stalled(world)?.message;
+}
+
+describe('after ten minutes without progress, Stalled names', () => {
+  test('a pod that does not become a live member, and scaling continues once it does', () => {
+    const world = wanting(5, 3).hangs('arc-2');
+    expect(afterDeadline(world)).toMatch(/no progress for 10 minutes\. .*: kubectl describe pod arc-2 -n db$/);
+    expect(next(world.answers('arc-2', {}))).toBe('3→4');
+  });
+
+  test('the StatefulSet of a pod that is not created', () => {
+    const world = wanting(3, 3).notMember('arc-2').pod('arc-2', 'absent');
+    expect(afterDeadline(world)).toMatch(/pod arc-2 is not created: kubectl describe statefulset arc -n db$/);
+  });
+
+  test('the cause, if every pod is live', () => {
+    const world = wanting(4, 3).member('elsewhere').member('other');
+    expect(afterDeadline(world)).toMatch(/Only 3 of 5 voters are live.*kubectl describe raft arc -n db$/);
+  });
+});
+
+test('the ten minutes begin again when spec.replicas changes', () => {
+  const world = wanting(5, 3).hangs('arc-2');
+  afterDeadline(world);
+  expect(said(world.spec({ replicas: 4 }))).toMatch(/^False ScalingWaits/);
+});
+
+describe('taking back a scale-up from one pod whose second pod cannot join', () => {
+  const failed = () => wanting(1, 2).notMember('arc-1').hangs('arc-1');
+  const command = '`kubectl scale statefulset/arc -n db --replicas=1`';
+
+  test('is blocked with the command to run, at once if the pod is crash-looping', () => {
+    expect(afterDeadline(failed())).toContain(`If it cannot add itself, run ${command}.`);
+    expect(said(failed().pod('arc-1', { endsSoon: true }))).toMatch(/^False ScalingBlocked/);
+  });
+
+  test('says how to get past the guard', () => {
+    const world = failed().spec({ scaleDownGuard: 'Enforce' });
+    expect(said(world)).toContain(`set spec.scaleDownGuard to Warn, run ${command}`);
+  });
+});
+
+describe('a StatefulSet that is scaled to 0', () => {
+  function asleep(): Cluster {
+    const world = wanting(3, 3);
+    world.pass();
+    return world.scale('arc', 0).event('arc', { statusReplicas: 0 });
+  }
+
+  test('is hibernating, which is neither Stalled nor Reconciling', () => {
+    const world = asleep();
+    expect(said(world)).toMatch(/^Unknown Hibernating: .*kubectl scale statefulset\/arc -n db --replicas=3$/);
+    expect(world.status.conditions?.filter(({ type }) => ['Stalled', 'Reconciling'].includes(type))).toEqual([]);
+    expect(world.asks('now').pass().action).toBeUndefined();
+    expect(said(world.scale('arc', 3).event('arc', { statusReplicas: 3 }))).toMatch(/^True SizeReached/);
+  });
+
+  test('resumes with a pod for every member, and scales from there', () => {
+    const world = asleep().spec({ replicas: 2 });
+    expect(said(world)).toMatch(/--replicas=3$/);
+    expect(next(world.scale('arc', 3).event('arc', { statusReplicas: 3 }))).toBe('vote of arc-2');
+  });
+
+  test('starts with spec.replicas if no member is known', () => {
+    expect(said(cluster().set('arc', { replicas: 0 }).spec({ replicas: 5 }))).toMatch(/Hibernating: .*--replicas=5$/);
+  });
+
+  test('beside one that runs is overruled, and is kept by unsetting spec.replicas', () => {
+    const world = cluster().set('arc').voters(3).set('reader', { replicas: 1 }).member('reader-0', 'Nonvoter');
+    world.spec({ replicas: 1, scaling: { statefulSet: 'reader' } }).pass();
+    expect(said(world.scale('reader', 0))).toContain(
+      `patch raft/arc -n db --type=merge -p '{"spec":{"replicas":null}}'`,
+    );
+  });
+});
+
+describe('a scale-down that cannot reach spec.replicas says so before its first step', () => {
+  const arc = () => cluster().set('arc', { replicas: 5, statusReplicas: 5 }).voters(5).spec({ replicas: 1 });
+
+  test.each<[string, () => Cluster, number, RegExp]>([
+    ['a store that stops at two', arc, 2, /only after its pod has stopped/],
+    ['etcd without removedMembersStayOut', () => wanting(1), 2, /set spec.scaling.removedMembersStayOut to true/],
+    ['minVoters', () => arc().spec({ removal: { minVoters: 3 } }), 3, /minVoters is 3/],
+    ['a protected ordinal', () => arc().set('arc', { protectedOrdinals: [3] }), 4, /Ordinal 3 is protected/],
+  ])('%s', (_, given, stopsAt, cause) => {
+    const world = given();
+    expect(said(world)).toMatch(new RegExp(`^False ScalingDown: .*Scaling will stop at ${stopsAt} replicas\\.`));
+    expect(scaled(world)?.message).toMatch(cause);
+    expect(world.status.scaling).toMatchObject({ replicas: 5, stopsAt });
+  });
+
+  test('and no longer once the limit is lifted', () => {
+    const world = wanting(1);
+    world.pass();
+    expect(said(world.spec({ scaling: toOne }))).not.toMatch(/will stop/);
+    expect(world.status.scaling?.stopsAt).toBeUndefined();
+  });
+});
