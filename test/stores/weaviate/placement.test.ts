@@ -1,9 +1,11 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
+import { join } from 'node:path';
 import { HttpError } from '../../../src/ports/http-error.ts';
 import type { HttpAnswer } from '../../../src/ports/http.ts';
 import { readPlacement } from '../../../src/stores/weaviate/placement.ts';
 import { nodeOf, session } from '../node-with-user.ts';
+import { readRecordings } from '../recorded.ts';
 import { answered } from '../scripted-http.ts';
 
 const shardsOf = (collection: string) => `/v1/replication/sharding-state?collection=${collection}`;
@@ -85,4 +87,21 @@ test('is unknown for any other sharding state', async () => {
     }),
     { numRuns: 200, seed: 1 },
   );
+});
+
+const recorded = readRecordings(join(import.meta.dirname, 'recordings', '1.39.0.jsonl'));
+const unknown = (cause: RegExp) => ({ kind: 'unknown', cause: expect.stringMatching(cause) });
+
+// One node with RBAC. Its shards: one of a plain collection, one active tenant and one inactive tenant.
+test.each([
+  ['documented permissions', { kind: 'known', shards: new Map([['weaviate-0', 3]]) }],
+  ['no collections', { kind: 'known', shards: new Map() }],
+  ['replica movement disabled', unknown(/REPLICA_MOVEMENT_ENABLED/)],
+  ['no key', unknown(/requires a valid API key/)],
+  ['key for some collections', unknown(/on all collections/)],
+  ['key without read_replicate', unknown(/read_replicate/)],
+])('as recorded from Weaviate 1.39.0: %s', async (situation, expected) => {
+  const responses = recorded.filter(({ name }) => name === situation);
+  const node = nodeOf((request) => responses.find(({ path }) => path === request.path)?.answer ?? new Error('missing'));
+  expect(await readPlacement(node, node)).toMatchObject(expected);
 });
