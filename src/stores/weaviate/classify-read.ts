@@ -4,24 +4,24 @@ import type { AdminNode } from '../driver.ts';
 import { failed } from '../read-failure.ts';
 import { describe } from './refusal.ts';
 
-/** Why an answer other than 200 to `GET /nodes/statistics` is no view. */
+/** Classifies a response to `GET /nodes/statistics` whose status is not 200. */
 export function classifyRefusedRead(answer: HttpAnswer, node: AdminNode): ReadResult {
   const refusal = describe(answer, node);
   switch (answer.status) {
     case 401:
-      return failed('unauthorized', `${refusal}; ${cureOf(node)}`);
+      return failed('unauthorized', `${refusal}. ${remedyFor(node)}`);
     case 500:
     case 502:
     case 503:
     case 504:
       return failed('unreachable', refusal);
     default:
-      return failed('invalid', `${refusal}; is spec.admin.port Weaviate’s CLUSTER_DATA_BIND_PORT?`);
+      return failed('invalid', `${refusal}. Set spec.admin.port to Weaviate’s CLUSTER_DATA_BIND_PORT`);
   }
 }
 
-function cureOf({ session }: AdminNode): string {
+function remedyFor({ session }: AdminNode): string {
   return session
-    ? 'are user and password those of CLUSTER_BASIC_AUTH_USERNAME and CLUSTER_BASIC_AUTH_PASSWORD?'
-    : 'its cluster API wants a user: set spec.admin.passwordSecretRef, and username unless the Secret has it';
+    ? 'Check that the credentials match CLUSTER_BASIC_AUTH_USERNAME and CLUSTER_BASIC_AUTH_PASSWORD'
+    : 'Weaviate’s cluster API requires authentication. Set spec.admin.passwordSecretRef, and spec.admin.username if the Secret has no username key';
 }

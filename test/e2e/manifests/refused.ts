@@ -272,6 +272,12 @@ export const refused: readonly Refused[] = [
   ...adminFields,
   ...removalFields,
   ...decommissions,
+  {
+    what: 'a REST API of Arc',
+    change: { admin: { restApi: {} } },
+    field: 'spec.admin.restApi',
+    says: 'only supported for Weaviate',
+  },
   ...sizes,
   {
     what: 'a token for rqlite',

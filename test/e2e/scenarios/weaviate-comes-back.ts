@@ -19,7 +19,11 @@ export const comesBack = scenario('a pod comes back after its removal, with the 
   const store = await scene.store(4, { weaviate: { basicAuthSecret: secret, access } });
   await operator;
   const raft = await scene.raftCluster();
-  await raft.conditionIs('QuorumHealthy', { status: 'Unknown', reason: 'AdminUnauthorized', message: /wants a user/ });
+  await raft.conditionIs('QuorumHealthy', {
+    status: 'Unknown',
+    reason: 'AdminUnauthorized',
+    message: /requires authentication/,
+  });
   await raft.apply({ admin: { passwordSecretRef: { name: secret } } });
   await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);
 

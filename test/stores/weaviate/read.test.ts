@@ -108,12 +108,12 @@ describe('no view', () => {
   const { raft: _, ...starting } = statistics;
   test.each<[string, HttpAnswer | Error, string, RegExp]>([
     ['it is starting', answered(200, starting), 'unreachable', /^it is starting/],
-    ['a user is wanted', unauthorized, 'unauthorized', /^answered 401; .*spec\.admin\.passwordSecretRef/],
+    ['a user is wanted', unauthorized, 'unauthorized', /^answered 401\. .*spec\.admin\.passwordSecretRef/],
     ['it fails', answered(500, 'oops'), 'unreachable', /^answered 500: oops$/],
     ['a proxy finds nobody', answered(503, 'no healthy upstream'), 'unreachable', /^answered 503: no healthy/],
     ['a proxy gets no sense out of it', answered(502, ''), 'unreachable', /^answered 502$/],
     ['a proxy waited for too long', answered(504, ''), 'unreachable', /^answered 504$/],
-    ['it is the port of its users', answered(404, { code: 404 }), 'invalid', /CLUSTER_DATA_BIND_PORT\?$/],
+    ['it is the port of its users', answered(404, { code: 404 }), 'invalid', /CLUSTER_DATA_BIND_PORT$/],
     ['it hangs', new HttpError('timeout', 'no answer in time'), 'timeout', /^no answer in time$/],
     ['it is another program', answered(200, '<html>'), 'invalid', /not JSON/],
   ])('when %s', async (_what, answer, failure, message) =>
@@ -123,11 +123,11 @@ describe('no view', () => {
   test('when the password is wrong, and nothing of the Secret is shown', async () => {
     expect(await read(unauthorized, { session })).toMatchObject({
       failure: 'unauthorized',
-      message: expect.stringMatching(/^answered 401; are user and password those of CLUSTER_BASIC_AUTH_USERNAME/),
+      message: expect.stringMatching(/^answered 401\. Check that the credentials match CLUSTER_BASIC_AUTH_USERNAME/),
     });
     const pair = Buffer.from('operator:pass word').toString('base64');
     const repeated = await read(answered(400, `Basic ${pair}, operator, pass word`), { session });
-    expect(repeated).toMatchObject({ message: expect.stringMatching(/^answered 400: Basic \*\*\*, \*\*\*, \*\*\*;/) });
+    expect(repeated).toMatchObject({ message: expect.stringMatching(/^answered 400: Basic \*\*\*, \*\*\*, \*\*\*\./) });
   });
 
   test.each([
