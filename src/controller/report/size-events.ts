@@ -1,3 +1,4 @@
+import { counted } from '../../api/counted.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StatusEvent } from './status-event.ts';
 
@@ -48,7 +49,7 @@ function stepBegun({ scaling: before }: RaftClusterStatus, { scaling: after }: R
       ? 'to recreate its last pod, whose member was removed'
       : 'to restore a pod that became a voter again';
   const why = isTowards ? `because spec.replicas is ${wanted}` : detour;
-  const note = `Scaling StatefulSet ${statefulSet} from ${from} to ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} ${why}.`;
+  const note = `Scaling StatefulSet ${statefulSet} from ${from} to ${counted(replicas, 'replica')} ${why}.`;
   return [{ type: 'Normal', reason: replicas < from ? 'ScalingDown' : 'ScalingUp', action, note }];
 }
 

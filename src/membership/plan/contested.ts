@@ -1,3 +1,4 @@
+import { counted } from '../../api/counted.ts';
 import { requestCommand } from '../../api/request.ts';
 import type { Context } from '../state/context.ts';
 import { placeOf } from '../model/identity.ts';
@@ -36,7 +37,7 @@ export function contestOf(
   const needed = quorum(voters.length);
   if (left.length >= needed) return undefined;
   const message =
-    `${nameOf(manager)} previously scaled StatefulSet ${set.name} to ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} and may do so again in one step. ` +
+    `${nameOf(manager)} previously scaled StatefulSet ${set.name} to ${counted(replicas, 'replica')} and may do so again in one step. ` +
     `That would leave ${left.length} of ${voters.length} voters, and quorum needs ${needed}. Install the scale-down guard ` +
     'and set spec.scaleDownGuard to Enforce, or configure that tool with the value of spec.replicas and run: ' +
     requestCommand(facts.cluster, settings.namespace);

@@ -1,3 +1,4 @@
+import { counted } from '../../api/counted.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import { knownSet } from '../assess/min-safe-replicas/margin.ts';
 import type { Finding } from '../model/finding.ts';
@@ -90,10 +91,6 @@ function reported(
     return { action: outcome.action, finding: { status: 'False', reason, message: `Scaling ${details}` } };
   const message = `${outcome.verdict === 'Blocked' ? 'Cannot scale' : 'Waiting to scale'} ${details}`;
   return { finding: { status: 'False', reason: outcome.reason, message }, until: outcome.until };
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 /** When a StatefulSet with the desired replicas counts as scaled. */

@@ -203,6 +203,9 @@ describe('of sizes', () => {
     expect(told({}, { scaling: { ...scaling, from: 4, replicas: 3 } })).toEqual([
       'Normal ScalingDown Scaling StatefulSet arc from 4 to 3 replicas to recreate its last pod, whose member was removed.',
     ]);
+    expect(told({}, { scaling: { ...scaling, wanted: 1, from: 1, replicas: 2 } })).toEqual([
+      'Normal ScalingUp Scaling StatefulSet arc from 1 to 2 replicas to restore a pod that became a voter again.',
+    ]);
   });
 
   test('that a tool may put its own back is told once', () => {

@@ -124,6 +124,13 @@ export const rows = {
   ],
   leadershipMovable: [(world) => transferRequested(world, 6000), /^Scale /],
 
+  listedNow: [
+    (world) => {
+      world.pass();
+      return world.hangs('arc-0', 'arc-1', 'arc-2', 'arc-3', 'arc-4');
+    },
+    /^none ScalingWaits/,
+  ],
   setNotDeleting: [(world) => world.event('arc', { deleting: true }), /^none ScalingWaits/],
   notDecommissioned: [(world) => world.spec({ decommission: ['arc-5'] }), /^none ScalingWaits: .*still a member/],
   notNewLearner: [(world) => place(world, 'arc-5'), /^none ScalingWaits: .*still a member/],

@@ -68,7 +68,7 @@ export const tables: readonly TableCase[] = [
   {
     title: 'member can return',
     table: restorableChecks,
-    names: ['setNotDeleting', 'notDecommissioned', 'notNewLearner', 'volumeRetained'],
+    names: ['listedNow', 'setNotDeleting', 'notDecommissioned', 'notNewLearner', 'volumeRetained'],
     passing: withListedMember,
     outcome: /^Scale ScalingUp: .*Restoring pod arc-5/,
     by: 1,

@@ -145,6 +145,14 @@ describe('a pod that never starts', () => {
     });
   });
 
+  test('is Stalled from its second attempt on, although the operator keeps trying', () => {
+    const world = lower(takeVote(stuck().after(601_000), 'arc-3'));
+    world.pass();
+    world.scale('arc', 4).event('arc', { statusReplicas: 4 }).pod('arc-3', { uid: 'another' });
+    expect(said(place(world, 'arc-3'))).toMatch(/^False ScalingBlocked: .*kubectl describe pod arc-3 -n db$/);
+    expect(next(world.after(601_000))).toBe('removal of arc-3');
+  });
+
   test('keeps it where the time that others wrote down seems long ago', () => {
     const world = stuck();
     const long = '2020-01-01T00:00:00Z';

@@ -56,8 +56,7 @@ describe('taking back a scale-up from one pod whose second pod cannot join', () 
 });
 
 describe('a StatefulSet that is scaled to 0', () => {
-  function asleep(): Cluster {
-    const world = wanting(3, 3);
+  function asleep(world = wanting(3, 3)): Cluster {
     world.pass();
     return world.scale('arc', 0).event('arc', { statusReplicas: 0 });
   }
@@ -74,6 +73,10 @@ describe('a StatefulSet that is scaled to 0', () => {
     const world = asleep().spec({ replicas: 2 });
     expect(said(world)).toMatch(/--replicas=3$/);
     expect(next(world.scale('arc', 3).event('arc', { statusReplicas: 3 }))).toBe('vote of arc-2');
+  });
+
+  test('counts only its own members', () => {
+    expect(said(asleep(wanting(3, 3).member('elsewhere')))).toMatch(/--replicas=3$/);
   });
 
   test('starts with spec.replicas if no member is known', () => {

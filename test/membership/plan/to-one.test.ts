@@ -66,6 +66,12 @@ describe('a removed member that is listed again', () => {
     expect(said(world)).toMatch(/ScalingBlocked: .*A removed member added itself again/);
   });
 
+  test('is remembered by the revision of the StatefulSet while the pod is missing', () => {
+    const world = wanting(1, 3, toOne).set('arc', { revision: 'old' });
+    storeLesson(world, true);
+    expect(said(world.pod('arc-2', 'absent').hangs('arc-2'))).toMatch(/will stop at 2 .*added itself again/);
+  });
+
   test('says nothing about another template', () => {
     const world = wanting(1, 2, toOne);
     storeLesson(world, true);

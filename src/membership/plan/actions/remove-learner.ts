@@ -1,6 +1,6 @@
 import { budget } from '../../checks/pace-checks.ts';
 import type { Refusal } from '../../checks/refusal.ts';
-import { firstFailure } from '../check.ts';
+import { blocked, firstFailure } from '../check.ts';
 import type { CheckTable, MemberStep, Outcome } from '../check.ts';
 import { leaderVerified, nothingInFlight, permissionChecks } from '../cluster-checks.ts';
 import { lastPodOf } from '../scaling-context.ts';
@@ -36,7 +36,15 @@ function lastPod(step: MemberStep, { set }: ScalingContext): Refusal | undefined
   return step.member.target.pod === lastPodOf(set) ? undefined : awaitingStart(step);
 }
 
-function startOverdue(step: MemberStep, { context: { memory, now } }: ScalingContext): Refusal | undefined {
-  const until = Number(memory.awaited.get(step.member.target.id)) + startPatience;
-  return now.monotonic >= until ? undefined : awaitingStart(step, until);
+/** The operator keeps retrying, but from the second attempt on it reports that the pod needs attention. */
+function startOverdue(step: MemberStep, { context }: ScalingContext): Refusal | undefined {
+  const { facts, settings, memory, now } = context;
+  const { id, pod } = step.member.target;
+  const until = Number(memory.awaited.get(id)) + startPatience;
+  if (now.monotonic >= until) return undefined;
+  const refusal = awaitingStart(step, until);
+  const earlier = facts.cluster.status.removals?.findLast((removal) => removal.pod === pod);
+  if (!earlier?.planned || earlier.suffrage !== 'Nonvoter') return refusal;
+  const remedy = `Its pod already failed to start once. Find out why: kubectl describe pod ${pod} -n ${settings.namespace}`;
+  return blocked(`${refusal.message} ${remedy}`, until);
 }

@@ -11,6 +11,7 @@ import type { ScalingContext } from '../scaling-context.ts';
 
 /** When the next pod can return as the member that is still listed for it. Otherwise that member is removed first. */
 export const restorableChecks = [
+  ['listedNow', listedNow],
   ['setNotDeleting', setNotDeleting],
   ['notDecommissioned', notDecommissioned],
   ['notNewLearner', notNewLearner],
@@ -54,6 +55,12 @@ export function isUndoDue(scaling: ScalingContext): boolean {
 
 function membersOfNextPod({ set, assessments }: ScalingContext): readonly Assessment[] {
   return assessments.filter(({ target }) => target.pod === nextPodOf(set));
+}
+
+/** The last known members are not enough. After a restore from backup, the old pods would form a second cluster. */
+function listedNow({ member }: MemberStep, { context: { judgement } }: ScalingContext): Refusal | undefined {
+  const isListed = judgement.configuration.some(({ id }) => id === member.target.id);
+  return isListed ? undefined : waiting('No pod that responds lists the member.');
 }
 
 function setNotDeleting(_: MemberStep, { set }: ScalingContext): Refusal | undefined {

@@ -46,7 +46,6 @@ function notJoining(step: Step, scaling: ScalingContext): Refusal | undefined {
   const { facts, settings, judgement } = context;
   if (judgement.voters.length > 1 || lastMember(scaling) || !minSafeReplicas(step, scaling)) return undefined;
   const pod = lastPodOf(set);
-  if (pod === leavingPod(facts, settings)) return undefined;
   const namespace = `-n ${settings.namespace}`;
   const scale = `\`kubectl scale statefulset/${set.name} ${namespace} --replicas=${step.to}\``;
   const message =

@@ -1,5 +1,6 @@
 import { labelOf } from '../../../api/label.ts';
 import type { Refusal } from '../../checks/refusal.ts';
+import type { TransferLeadership } from '../../model/action.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { CountedView } from '../../views/leadership.ts';
 import { blocked, firstFailure, waiting } from '../check.ts';
@@ -23,12 +24,11 @@ export const transferLeadershipChecks = [
 export function planTransferLeadership(step: MemberStep, leader: CountedView, scaling: ScalingContext): Outcome {
   const refusal = firstFailure(transferLeadershipChecks, step, scaling);
   if (refusal) return refusal;
-  const to = successorOf(step, scaling);
   const preflight = { set: scaling.set.name, to: step.to };
-  return {
-    action: to === undefined ? undefined : { kind: 'TransferLeadership', leader: recipient(leader), to, preflight },
-    message: `Transferring leadership away from ${lastPodOf(scaling.set)}.`,
-  };
+  const [action] = successorsOf(step, scaling).map(
+    (to): TransferLeadership => ({ kind: 'TransferLeadership', leader: recipient(leader), to, preflight }),
+  );
+  return { action, message: `Transferring leadership away from ${lastPodOf(scaling.set)}.` };
 }
 
 /** The member is not the leader, or another voter can take over and no recent transfer has failed. */
@@ -36,7 +36,7 @@ export function leadershipMovable(step: MemberStep, scaling: ScalingContext): Re
   const { judgement, now } = scaling.context;
   const age = now.monotonic - requestedAt(step, scaling);
   if (judgement.leader?.view.memberId !== step.member.target.id || age < electionTime) return undefined;
-  if (age >= retryAfter && successorOf(step, scaling) !== undefined) return undefined;
+  if (age >= retryAfter && successorsOf(step, scaling).length > 0) return undefined;
   return blocked('The member is the leader, and transferring leadership failed. The operator retries every 5 minutes.');
 }
 
@@ -51,13 +51,12 @@ function requestedAt({ member }: MemberStep, { context: { memory } }: ScalingCon
   return memory.handOver?.from === member.target.id ? memory.handOver.at : -Infinity;
 }
 
-/** The live voter with the lowest ordinal whose pod is not terminating. */
-function successorOf({ member }: MemberStep, { assessments, context }: ScalingContext): string | undefined {
+/** The other live voters whose pods are not terminating, lowest ordinal first. */
+function successorsOf({ member }: MemberStep, { assessments, context }: ScalingContext): readonly string[] {
   const { lasting } = context.judgement;
-  const [successor] = assessments
+  return assessments
     .flatMap(({ target: { id, place } }) =>
       place && id !== member.target.id && lasting.has(id) ? { id, ...place } : [],
     )
-    .toSorted((a, b) => a.ordinal - b.ordinal);
-  return successor?.id;
+    .toSorted((a, b) => a.ordinal - b.ordinal).map(({ id }) => id);
 }
