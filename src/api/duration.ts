@@ -17,7 +17,7 @@ export function parseDuration(text: string): number {
 }
 
 function readDuration(text: string): number {
-  if (!durationPattern.test(text)) throw new RangeError(`"${text}" is no duration such as 60s, 5m or 1m30s`);
+  if (!durationPattern.test(text)) throw new RangeError(`"${text}" is not a duration such as 60s, 5m or 1m30s`);
   return (text.match(/[0-9]+[hms]/g) ?? [])
     .map((part) => Number(part.slice(0, -1)) * (milliseconds[part.slice(-1)] ?? Number.NaN))
     .reduce((sum, part) => sum + part, 0);

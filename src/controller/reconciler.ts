@@ -80,7 +80,7 @@ export class Reconciler {
     if (!cluster) return this.#forget(key, namespace, name);
     const { status, metadata } = cluster;
     if ('invalid' in status) {
-      logs.of(key).error({}, `Nothing is done: ${status.invalid}`);
+      logs.of(key).error({}, `Skipping reconcile because the status is invalid: ${status.invalid}`);
       return whenSomethingHappens;
     }
     if (metadata.deletionTimestamp !== undefined) return whenSomethingHappens;

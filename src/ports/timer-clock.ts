@@ -23,7 +23,7 @@ export abstract class TimerClock implements Clock {
   deadline(delay: number, parent?: AbortSignal): Deadline {
     const controller = new AbortController();
     const timer = this.after(delay, () => {
-      controller.abort(new DOMException(`Not done within ${delay} ms`, 'TimeoutError'));
+      controller.abort(new DOMException(`Timed out after ${delay} ms`, 'TimeoutError'));
     });
     const abort = (): void => controller.abort(parent?.reason);
     if (parent?.aborted === true) abort();

@@ -88,6 +88,7 @@ test('every list says how two appliers share it', () => {
     'status.disks[].volumes': 'map',
     'status.leftovers': 'map',
     'status.decommissioned': 'set',
+    'status.pendingRemovals': 'atomic',
     'status.removals': 'atomic',
     'status.conditions': 'map',
   });

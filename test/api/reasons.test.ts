@@ -14,5 +14,7 @@ test.each(reasons)('%s has a name that a condition may carry, a meaning, and a c
 test('docs/reference/reasons.md explains every reason once', async () => {
   const page = await readFile(new URL('../../docs/reference/reasons.md', import.meta.url), 'utf8');
   expect(reasonsPage()).toContain(`these ${reasons.length} reasons`);
-  expect(page.match(/^\| `[A-Za-z]+`/gm)?.map((row) => row.slice(3, -1))).toEqual([...reasons].toSorted());
+  expect(page.match(/^\| `[A-Za-z]+`/gm)?.map((row) => row.slice(3, -1))).toEqual(
+    reasons.toSorted((a, b) => a.localeCompare(b, 'en')),
+  );
 });

@@ -8,7 +8,7 @@ import { gallery, sourceOf } from './gallery.ts';
 
 const file = 'docs/pictures/status-page.png';
 /** Of a file that everyone who clones the repository gets. Bytes. */
-const most = 60_000;
+const most = 100_000;
 
 const browser = await startChromium();
 if (typeof browser === 'string') throw new Error(browser);
@@ -19,7 +19,7 @@ const cluster = { ...settling, metadata: { ...settling.metadata, namespace: 'sho
 const server = new ReadOnlyServer(statusPage(sourceOf([cluster])), console.error);
 try {
   const port = await server.listen({ host: '127.0.0.1', port: 0 });
-  const page = await browser.newPage({ viewport: { width: 760, height: 560 }, colorScheme: 'light' });
+  const page = await browser.newPage({ viewport: { width: 820, height: 570 }, colorScheme: 'light' });
   await page.goto(`http://127.0.0.1:${port}/shop/arc`);
   const picture = await page.screenshot();
   if (picture.length > most) throw new Error(`the picture has ${picture.length} bytes`);

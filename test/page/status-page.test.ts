@@ -132,6 +132,11 @@ describe('the page of a RaftCluster', () => {
     expect(marked('healthy', { podState })).toEqual(['arc-1 pod terminating']);
   });
 
+  test('calls no member the leader while there is none', () => {
+    expect(page('quorum-lost')).toMatch(/ arc-0 live Keep: /);
+    expect(ask('/', {}, [state('quorum-lost')]).text).not.toContain('arc-0 leader');
+  });
+
   test('counts down from load to load, and does not say what is over', () => {
     expect(page('settling', { now: () => shownAt + 4000 })).toContain('waiting, 5s left');
     expect(page('settling', { now: () => shownAt + 60_000 })).toContain('arc-3 pod gone rechecking now');

@@ -62,7 +62,7 @@ test('nothing is published when a file has changed since its checksum', () => {
 });
 
 test('nor when the manifests name another image', () => {
-  expect(publish('registry.example.com/other').stderr).toContain('install.yaml names another image');
+  expect(publish('registry.example.com/other').stderr).toContain('install.yaml does not reference the image');
   expect(calls()).toEqual([]);
 });
 

@@ -247,5 +247,5 @@ function sameWish(cluster: ReadableCluster, object: KubeObject | undefined): Rea
 }
 
 function behind(what: string): StartOver {
-  return new StartOver(`${what} is not as the watch has delivered it yet`);
+  return new StartOver(`${what} has changed and the cache has not caught up yet`);
 }

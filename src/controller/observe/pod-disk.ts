@@ -26,7 +26,10 @@ export function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): re
   });
   const other = volumes.flatMap((volume) => Object.keys(volume).filter((key) => key !== 'name' && !known.has(key)))[0];
   if (other !== undefined)
-    return { unknown: `pod ${pod} may write to a volume of the kind ${other}, which cannot be told apart`, isLasting };
+    return {
+      unknown: `pod ${pod} may write to a volume of type ${other}, which the operator cannot identify`,
+      isLasting,
+    };
   return claims.length > 0 ? claims : { unknown: `pod ${pod} has no PersistentVolume`, isLasting };
 }
 
@@ -53,7 +56,7 @@ export function podDisk(pod: KubeObject, bound: readonly BoundClaim[], wall: num
     storage: storageOf(field(object, 'spec')) ?? '',
   }));
   const odd = volumes.find(({ storage }) => storage === '' || storage.length > limits.text);
-  if (odd) return { unknown: `PersistentVolume ${odd.name} does not tell where its data lies`, isLasting };
+  if (odd) return { unknown: `the backing storage of PersistentVolume ${odd.name} cannot be identified`, isLasting };
   if (volumes.length > limits.volumes) return { unknown: `pod ${pod.metadata.name} has too many volumes`, isLasting };
   return { podUid: pod.metadata.uid, volumes, doubt: bound.flatMap((each) => doubtOf(pod, each, wall) ?? [])[0] };
 }
@@ -90,17 +93,17 @@ function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): 
   const spec = field(claim, 'spec');
   const sources = [field(spec, 'dataSource'), field(spec, 'dataSourceRef'), claim.metadata.labels?.[restoredBy]];
   if (sources.some((source) => source !== undefined))
-    return `PersistentVolumeClaim ${claim.metadata.name} was made from a snapshot, a copy or a backup`;
+    return `PersistentVolumeClaim ${claim.metadata.name} was created from a snapshot, clone or backup`;
   const isItsOwn = field(field(field(volume, 'spec'), 'claimRef'), 'uid') === claim.metadata.uid;
   const madeAt = timeIn(claim.metadata, 'creationTimestamp') ?? Infinity;
   // Of an administrator, say: somebody may have kept or moved the data on it.
   if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < madeAt)
-    return `PersistentVolume ${volume.metadata.name} was not made for this claim, but was there before`;
+    return `PersistentVolume ${volume.metadata.name} existed before its PVC`;
   const restarts = storeContainersOf(pod).map((container) => Number(field(container, 'restartCount') ?? 0));
   const times = runsOf(pod).flatMap((run) => [timeIn(run, 'startedAt') ?? [], timeIn(run, 'finishedAt') ?? []].flat());
   const newest = Math.max(wall, timeIn(pod.metadata, 'creationTimestamp') ?? Infinity, ...times);
   const isSeen = newest - madeAt <= (Math.min(...restarts) + 1) * longestRound;
-  return isSeen ? undefined : 'it has been in use while nobody looked';
+  return isSeen ? undefined : 'it was in use while the operator was not watching';
 }
 
 /**

@@ -62,7 +62,7 @@ function whyAbsent(name: string, reading: Reading | undefined): Found {
   }
   return result.view.name === name
     ? { why: 'Joining', message: 'The pod has clustering enabled, but the leader does not list it as a member.' }
-    : { why: 'OtherId', message: `The pod calls itself ${result.view.name}, not ${name}.` };
+    : { why: 'OtherId', message: `The pod reports the ID ${result.view.name}, not ${name}.` };
 }
 
 /** A desired pod that does not respond may be unable to start. One that responds may be running on a removed member's data. */

@@ -109,9 +109,10 @@ export function settled(target: Target, context: Context): Refusal | undefined {
   const until = absenceTimer.since + delay;
   if (now.monotonic >= until) return undefined;
   const isAwaited = judgement.configuration.some(({ id, neverRan }) => id === target.id && neverRan === true);
+  const field = delay === settings.delay ? ' (spec.removal.delay)' : '';
   const message = isAwaited
     ? `The pod has not been created yet. Keeping its member for ${delay / 1000}s.`
-    : `${target.formerDisk ? 'Volume was lost' : 'Pod was deleted'}. Waiting ${delay / 1000}s (spec.removal.delay) before removing its member.`;
+    : `${target.formerDisk ? 'Volume was lost' : 'Pod was deleted'}. Waiting ${delay / 1000}s${field} before removing its member.`;
   return refuse('Waiting', 'Settling', message, until);
 }
 

@@ -21,7 +21,7 @@ export const memberStates: Readonly<Record<MemberState, string>> = {
 /** While it is not known how many are live, who is not called live is not known to be dead. */
 export function memberStateOf(member: Member, { leader, liveVoters }: RaftClusterStatus): MemberState {
   if (member.verdict === 'Removing') return 'removing';
-  if (member.live && [member.id, member.name].includes(leader)) return 'leader';
+  if (member.live && leader !== undefined && [member.id, member.name].includes(leader)) return 'leader';
   if (member.live) return member.verdict === 'Blocked' ? 'doubtful' : 'live';
   if (member.verdict === 'Waiting') return 'waiting';
   if (member.verdict === 'Blocked') return 'blocked';

@@ -90,7 +90,7 @@ test('a claim that goes with the pod is called by both', async () => {
 
 test.each<[what: string, served: Served, unknown: RegExp]>([
   ['no claim', { 'pods/etcd-1': pod({ emptyDir: {} }) }, /has no PersistentVolume/],
-  ['a volume of another kind', { 'pods/etcd-1': pod({ nfs: {} }) }, /of the kind nfs/],
+  ['a volume of another kind', { 'pods/etcd-1': pod({ nfs: {} }) }, /of type nfs/],
   [
     'a claim that is not bound',
     { 'persistentvolumeclaims/data-etcd-1': object('a', 'b', { spec: {} }) },
@@ -101,7 +101,7 @@ test.each<[what: string, served: Served, unknown: RegExp]>([
   [
     'storage that cannot be told apart',
     { 'persistentvolumes/pvc-1': object('pvc-1', 'u', { spec: { nfs: {} } }) },
-    /does not tell/,
+    /cannot be identified/,
   ],
   ['an API server that is slow', { 'persistentvolumes/pvc-1': 'timeout' }, /timeout/],
   ['no permission', { 'persistentvolumes/pvc-1': 'forbidden' }, /apply config\/rbac-disks.*rbac\.readVolumes/],
@@ -129,7 +129,7 @@ function withFolder(...mounts: readonly object[]): object {
 test('a volume to which no container may write holds no data', async () => {
   const known = { volumes: [{ name: 'pvc-1' }] };
   expect(await diskOf({ 'pods/etcd-1': withFolder({ readOnly: true }) })).toMatchObject(known);
-  const unknown = { unknown: expect.stringMatching(/may write to a volume of the kind hostPath/) };
+  const unknown = { unknown: expect.stringMatching(/may write to a volume of type hostPath/) };
   expect(await diskOf({ 'pods/etcd-1': withFolder({ readOnly: true }, {}) })).toMatchObject(unknown);
   expect(await diskOf({ 'pods/etcd-1': withFolder() })).toMatchObject(unknown);
 });
@@ -138,7 +138,7 @@ test('a volume to which no container may write holds no data', async () => {
 const ended = (restartCount: number, minutes: number) =>
   pod(undefined, { containerStatuses: [{ restartCount, lastState: { terminated: { finishedAt: after(minutes) } } }] });
 
-const inUse = 'it has been in use while nobody looked';
+const inUse = 'it was in use while the operator was not watching';
 const filled = { volumeName: 'pvc-1', dataSource: { kind: 'VolumeSnapshot' } };
 
 test.each<[what: string, doubt: RegExp, served: Served]>([
@@ -155,12 +155,12 @@ test.each<[what: string, doubt: RegExp, served: Served]>([
   ],
   [
     'it was filled from a snapshot',
-    /^PersistentVolumeClaim data-etcd-1 was made from a snapshot/,
+    /^PersistentVolumeClaim data-etcd-1 was created from a snapshot/,
     { 'persistentvolumeclaims/data-etcd-1': object('data-etcd-1', 'claim-uid', { spec: filled }) },
   ],
   [
     'Velero has restored it',
-    /^PersistentVolumeClaim data-etcd-1 was made from .* a backup/,
+    /^PersistentVolumeClaim data-etcd-1 was created from .* backup/,
     {
       'persistentvolumeclaims/data-etcd-1': {
         ...claim,
@@ -170,7 +170,7 @@ test.each<[what: string, doubt: RegExp, served: Served]>([
   ],
   [
     'its volume was there before its claim',
-    /^PersistentVolume pvc-1 was not made for this claim/,
+    /^PersistentVolume pvc-1 existed before its PVC/,
     {
       'persistentvolumes/pvc-1': {
         ...volume,
@@ -180,7 +180,7 @@ test.each<[what: string, doubt: RegExp, served: Served]>([
   ],
   [
     'its volume is another claim’s',
-    /^PersistentVolume pvc-1 was not made for this claim/,
+    /^PersistentVolume pvc-1 existed before its PVC/,
     { 'persistentvolumeclaims/data-etcd-1': object('a', 'other', { spec: { volumeName: 'pvc-1' } }) },
   ],
 ])('a disk may hold data when %s', async (_, doubt, served) => {

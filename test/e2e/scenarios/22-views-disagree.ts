@@ -84,7 +84,7 @@ export const removedRunsOn = {
 
     // It said goodbye, so the others let it go; its process and its pod go on.
     await store.node('arc-3').leave();
-    await raft.absenteeIs('arc-3', 'Joining', /the leader’s configuration does not list it/);
+    await raft.absenteeIs('arc-3', 'Joining', /the leader does not list it as a member/);
     const missing = {
       status: 'False',
       reason: 'MemberMissing',

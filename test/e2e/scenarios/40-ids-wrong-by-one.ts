@@ -9,9 +9,9 @@ export const idsWrongByOne = scenario('40: the memberId template is wrong by one
   await store.everyNodeLists(voters);
   await scene.operator();
   const raft = await scene.raftCluster();
-  const calls = /calls itself arc-1/;
+  const calls = /reports the ID arc-1/;
   await raft.conditionIs('Ready', { status: 'Unknown', reason: 'IdentityMismatch', message: calls });
-  await raft.absenteeIs('arc-3', 'OtherId', /calls itself arc-4, not arc-3/);
+  await raft.absenteeIs('arc-3', 'OtherId', /reports the ID arc-4, not arc-3/);
 
   store.ungraceful();
   await store.scaleTo(4);

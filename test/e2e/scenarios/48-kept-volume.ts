@@ -50,7 +50,7 @@ export const keptVolume = scenario(
 
     await scene.suite.kubectl(['delete', 'pv', volume, '--wait=false']);
     await startOnOthers(scene, 'arc-1');
-    const wasThere = /may hold data: PersistentVolume stock-of-\S+ was not made for this claim, but was there before/;
+    const wasThere = /may hold data: PersistentVolume stock-of-\S+ existed before its PVC/;
     await healthy.raft.verdictIs('arc-1', 'Keep', 'MayHaveLostDisk', wasThere);
     await scene.pollsLater();
     scene.expectDeletes([]);

@@ -42,7 +42,7 @@ describe('on the way down', () => {
     expect(walk(world)).toBe('5→4');
     expect(world.pass().removal).toBeUndefined();
     expect(world.after(300).verdictOn('arc-4')).toBe('Waiting Settling');
-    expect(world.status.members?.at(-1)?.message).toMatch(/Waiting 5s/);
+    expect(world.status.members?.at(-1)?.message).toMatch(/Waiting 5s before/);
     expect(world.after(10_100).verdictOn('arc-4')).toBe('Removing RemovingVoter, to be removed');
     expect(world.status.scaling).toMatchObject({ from: 5, replicas: 4, wanted: 3, finishedAt: expect.any(String) });
     expect(walk(world)).toBeUndefined();

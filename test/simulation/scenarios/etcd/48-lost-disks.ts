@@ -233,6 +233,6 @@ export const movedByHand = scenario(
     const before = stage.pods.find('arc-1')?.metadata.uid;
     volumes.forget(stage.pods.startOnAnother('arc-1'));
     stage.pods.startOn('arc-1', moved);
-    await staysMeanwhile(stage, before, /PersistentVolume pv-snapshot-of-arc-1 was not made for this claim/);
+    await staysMeanwhile(stage, before, /PersistentVolume pv-snapshot-of-arc-1 existed before its PVC/);
   },
 );

@@ -17,11 +17,11 @@ export const idsWrongByOne = scenario(
     await stage.world.formed();
     stage.world.apply();
     stage.startOperator();
-    await stage.condition('Ready', { status: 'Unknown', reason: 'IdentityMismatch', message: /calls itself arc-1/ });
+    await stage.condition('Ready', { status: 'Unknown', reason: 'IdentityMismatch', message: /reports the ID arc-1/ });
     await stage.shows('arc-3 as an absentee', ({ absentees = [] }) =>
       absentees.some(
         ({ pod, why, message }) =>
-          pod === 'arc-3' && why === 'OtherId' && /calls itself arc-4, not arc-3/.test(message),
+          pod === 'arc-3' && why === 'OtherId' && /reports the ID arc-4, not arc-3/.test(message),
       ),
     );
     stage.store.ungraceful();

@@ -27,11 +27,11 @@ export const oneTemplateWrong = scenario(
     await stage.store.leadBy('arc-0');
     stage.world.apply();
     stage.startOperator();
-    await stage.verdict('more-2', 'Blocked', 'IdentityMismatch', /Pod more-\d calls itself more-\d/, 60_000);
+    await stage.verdict('more-2', 'Blocked', 'IdentityMismatch', /Pod more-\d reports the ID more-\d/, 60_000);
     stage.store.ungraceful();
     stage.scale(1, 'more');
     await stage.polls(12);
-    await stage.verdict('more-2', 'Blocked', 'IdentityMismatch', /Pod more-0 calls itself more-1/);
+    await stage.verdict('more-2', 'Blocked', 'IdentityMismatch', /Pod more-0 reports the ID more-1/);
     stage.expectDeletes([]);
     stage.expectRemovals();
   },

@@ -6,7 +6,7 @@ export const minVoters = scenario('1c', '5→3, and four voters are to stay', op
   await stage.healthy();
   stage.store.ungraceful();
   stage.scale(3);
-  await stage.verdict('arc-3', 'Blocked', 'MinVoters', /3 voters are left; spec.removal.minVoters is 4/);
+  await stage.verdict('arc-3', 'Blocked', 'MinVoters', /reduce the voters to 3, below spec.removal.minVoters \(4\)/);
   await stage.condition('RemovalBlocked', { reason: 'MinVoters' });
   await stage.polls(6);
   stage.expectDeletes(['arc-4']);
