@@ -12,7 +12,7 @@ import { lastKnownVoters } from '../views/last-known.ts';
 export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
   return (
     `The operator re-reads the Secrets within ${longestLockout(settings) / 1000}s. To re-read them now, run: ` +
-    `${requestCommand(cluster, settings.namespace)}`
+    requestCommand(cluster, settings.namespace)
   );
 }
 

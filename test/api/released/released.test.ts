@@ -47,9 +47,9 @@ describe('after a rollback the first version understands', () => {
     expect(seen.some(({ removal }) => removal !== undefined)).toBe(true);
     expect(seen.at(-1)?.removals).toHaveLength(2);
     // It reads neither whose a term was nor who received a request.
-    const unread = ['status.leaderPodUid: is dropped', 'status.removal.receiverUid: is dropped'];
+    const unread = new Set(['status.leaderPodUid: is dropped', 'status.removal.receiverUid: is dropped']);
     const found = seen.flatMap((status) => misfits(schema.status, status, 'status'));
-    expect(found.filter((misfit) => !unread.includes(misfit))).toEqual([]);
+    expect(found.filter((misfit) => !unread.has(misfit))).toEqual([]);
   });
 });
 
