@@ -12,7 +12,7 @@ export class OperatorExecutable {
   readonly path: string;
   readonly #run = new RunFolder();
 
-  private constructor(bundled: string) {
+  constructor(bundled: string) {
     const own = this.#run.file('operator.mjs');
     copyFileSync(bundled, own);
     const command = [process.execPath, ...nodeFlags, own].map((word) => `'${word}'`).join(' ');

@@ -1,0 +1,96 @@
+import { dirname } from 'node:path';
+import { expect } from '@jest/globals';
+
+import type { RaftClusterSpec, RaftClusterStatus } from '../../../src/api/raftcluster.ts';
+import { requestAnnotation } from '../../../src/api/request.ts';
+import type { Bed } from '../../testbed/bed.ts';
+import type { KubeObject } from '../../testbed/kube-object.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { helm } from '../chart/helm.ts';
+import type { HelmPlace } from '../chart/helm.ts';
+import { chart } from '../chart/rendered.ts';
+import { followPage } from '../harness/follow-page.ts';
+import { accepted } from '../manifests/accepted.ts';
+import { documents } from '../manifests/kubectl.ts';
+import { manifest } from '../manifests/manifest.ts';
+import { GuardedStore, isReady } from './guarded-store.ts';
+import { Installation } from './installation.ts';
+import { operatorImage } from './operator-image.ts';
+
+const page = 'docs/guides/rollback.md';
+const release = 'raftcluster-operator';
+/** Holds RaftClusters that use every spec field between them. Their StatefulSets do not exist. */
+const specimens = 'specimens';
+const raftClusters = { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster', namespace: specimens };
+const patience = { timeout: 90_000, interval: 250 };
+
+interface RaftCluster extends KubeObject {
+  readonly spec: RaftClusterSpec;
+  readonly status: RaftClusterStatus;
+}
+
+/** Follows the rollback guide to the released operator, then puts the current operator on the released CRD. */
+export async function rollBack(bed: Bed, place: HelmPlace, releasedCrds: string): Promise<void> {
+  const operator = new Installation(bed, 'raftcluster-system');
+  const run = (...args: readonly string[]) => helm(place, ...args, '-n', operator.namespace, '--wait', '--timeout=90s');
+  const environment = ['--set-json', `extraEnv=${JSON.stringify(operator.environment)}`];
+  await Promise.all([run('install', release, chart, '--create-namespace', ...environment), operator.identify()]);
+  const store = await GuardedStore.start(bed, 'rollback', 4);
+  await store.guard();
+  await store.becomes('four voters', (status) => status.voters === 4 && isReady(status));
+  await bed.namespace(specimens);
+  const input = documents(accepted.map(({ change }, index) => manifest(`accepted-${index}`, change)));
+  expect(await bed.kubectl(['apply', '-n', specimens, '-f', '-'], { input })).toMatchObject({ code: 0 });
+  const specs = await reconciledSpecs(bed);
+
+  await followPage(bed, page, '1. Set Weaviate RaftClusters to Observe', (script) => script);
+  const observed = specs.map((spec) =>
+    spec.store.type === 'Weaviate' ? { ...spec, removal: { ...spec.removal, mode: 'Observe' } } : spec,
+  );
+  expect(observed).not.toEqual(specs);
+  await followPage(bed, page, '2. Change the image', (script) => `PATH=${dirname(place.file)}:$PATH\n${script}`);
+  await onlyImage(operator, 'previous');
+  await rewriteStatuses(bed, operator);
+  expect(await reconciledSpecs(bed)).toEqual(observed);
+  await store.scaleTo(3);
+  await store.becomes('three voters', (status) => status.voters === 3 && isReady(status));
+
+  await operator.kubectl('apply', '--server-side', '--force-conflicts', '-k', releasedCrds);
+  await waitUntil('the released CRD to hide newer spec fields', patience, async () => {
+    expect(await reconciledSpecs(bed)).not.toEqual(observed);
+    return true;
+  });
+  await operator.kubectl('set', 'image', `deployment/${release}`, '-n', operator.namespace, `*=${operatorImage}`);
+  const warning = await waitUntil('a warning', patience, async () => {
+    const selector = '--field-selector=reason=CRDOutdated,type=Warning';
+    return (await operator.kubectl('get', 'events', '-n', store.namespace, selector, '--no-headers')) || undefined;
+  });
+  expect(warning).toContain('Upgrade the CRD');
+}
+
+/** The specs, once every status describes the latest generation. */
+function reconciledSpecs(bed: Bed): Promise<readonly RaftClusterSpec[]> {
+  return waitUntil('every RaftCluster to be reconciled', patience, async () => {
+    const all = await bed.kube.list<RaftCluster>(raftClusters);
+    const isCurrent = all.every(({ metadata, status }) => status.observedGeneration === metadata.generation);
+    return isCurrent && all.map(({ spec }) => spec);
+  });
+}
+
+/** Makes the running operator write every status. */
+async function rewriteStatuses(bed: Bed, operator: Installation): Promise<void> {
+  await operator.kubectl('annotate', 'raft', '--all', '-n', specimens, `${requestAnnotation}=now`);
+  await waitUntil('every status to be written', patience, async () => {
+    const all = await bed.kube.list<RaftCluster>(raftClusters);
+    return all.every(({ status }) => status.lastHandledReconcileAt === 'now');
+  });
+}
+
+/** Helm waits for the new pods, not for the old ones to stop. */
+async function onlyImage(operator: Installation, tag: string): Promise<void> {
+  await waitUntil(`only pods of the image ${tag}`, patience, async () => {
+    const path = '-o=jsonpath={.items[*].spec.containers[*].image}';
+    const images = await operator.kubectl('get', 'pods', '-n', operator.namespace, path);
+    return images.split(' ').every((image) => image.endsWith(`:${tag}`));
+  });
+}
