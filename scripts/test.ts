@@ -122,10 +122,10 @@ const steps: readonly Step[] = [
     waits: true,
   },
   {
-    name: 'simulation: the scenarios of the removal rule',
+    name: 'simulation: scenarios',
     command: 'node',
     args: ['test/simulation/scenarios/main.ts'],
-    // Seed 1 is played and listened to by `what its stories tell people`.
+    // Seed 1 is played and listened to by `golden events, logs and statuses`.
     env: { SEED: '2,3' },
     count: saidAtTheEnd,
   },
@@ -136,7 +136,7 @@ const steps: readonly Step[] = [
     shown: /^\d+ seeds from/,
   },
   {
-    name: 'simulation: people who scale at will, held back by the scale-down guard',
+    name: 'simulation: random scaling against the scale-down guard',
     command: 'node',
     args: ['test/simulation/guarded/main.ts', '--seeds=150'],
     count: saidAtTheEnd,
@@ -148,13 +148,13 @@ const steps: readonly Step[] = [
     count: saidAtTheEnd,
   },
   {
-    name: 'workflows of the forge',
+    name: 'GitHub workflows',
     command: 'node',
     args: ['scripts/actionlint.ts'],
     shown: /^(building|downloading) /,
   },
   {
-    name: 'go vet arcd, and what is around etcd',
+    name: 'go vet: arcd and the etcd helpers',
     command: 'sh',
     args: ['-c', 'go vet ./... && go -C ../etcd vet ./...'],
     ...arcd,
@@ -170,7 +170,7 @@ const steps: readonly Step[] = [
     real: true,
   },
   {
-    name: 'simulation: what its stories tell people',
+    name: 'simulation: golden events, logs and statuses',
     command: 'node',
     args: ['test/simulation/told/main.ts'],
     count: saidAtTheEnd,
@@ -185,7 +185,7 @@ const steps: readonly Step[] = [
     after: [binaries.name],
   },
   {
-    name: 'dashboard: Prometheus understands its expressions',
+    name: 'dashboard: valid PromQL',
     command: 'node',
     args: ['test/dashboard/expressions.check.ts'],
     count: saidAtTheEnd,
@@ -204,7 +204,7 @@ const steps: readonly Step[] = [
 
 const [, , asked = ''] = process.argv;
 const wanted = steps.filter(({ name }) => new RegExp(asked).test(name));
-if (wanted.length === 0) throw new RangeError(`no step is called ${asked}`);
+if (wanted.length === 0) throw new RangeError(`no step matches ${asked}`);
 const needed = new Set(wanted.flatMap(({ after = [] }) => after));
 process.exitCode = await runSteps(steps.filter((step) => wanted.includes(step) || needed.has(step.name)));
 

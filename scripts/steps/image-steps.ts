@@ -10,7 +10,7 @@ const hasEngine =
 export const imageSteps: readonly Step[] = hasEngine
   ? [
       {
-        name: 'image: made twice, the same layers',
+        name: 'image: reproducible build',
         command: 'node',
         args: ['scripts/image/main.ts', '--twice'],
         shown: /^(raftcluster-operator|dist)/,

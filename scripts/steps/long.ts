@@ -21,19 +21,20 @@ export const parts: readonly Part[] = [
   {
     name: 'bed',
     covers:
-      'Arc’s, rqlite’s and OpenBao’s recorded answers, all end-to-end stories, Kubernetes 1.31 to 1.37, Helm 3, etcd 3.5 to 3.7, Weaviate, the simulation against real parts, a real cluster',
+      'recorded Arc, rqlite and OpenBao responses, all end-to-end scenarios, Kubernetes 1.31 to 1.37, Helm 3, ' +
+      'etcd 3.5 to 3.7, Weaviate, simulation conformance, a real cluster',
     steps: [
-      { name: 'Arc’s recorded answers', command: 'node', args: ['test/stores/arc/fixtures/compare.ts'] },
-      { name: 'rqlite’s recorded answers', command: 'node', args: ['test/stores/rqlite/fixtures/compare.ts'] },
-      { name: 'OpenBao’s recorded answers', command: 'node', args: ['test/stores/openbao/fixtures/compare.ts'] },
+      { name: 'recorded Arc responses', command: 'node', args: ['test/stores/arc/fixtures/compare.ts'] },
+      { name: 'recorded rqlite responses', command: 'node', args: ['test/stores/rqlite/fixtures/compare.ts'] },
+      { name: 'recorded OpenBao responses', command: 'node', args: ['test/stores/openbao/fixtures/compare.ts'] },
       { name: 'npm install from the git URL', command: 'node', args: ['test/release/git-install.check.ts'] },
       counting('Kubernetes 1.31 to 1.37, Helm 3', 'scripts/e2e-versions.ts'),
-      { name: 'end-to-end tests: all stories', command: 'make', args: ['e2e', 'ONLY=e2e/e2e.test'] },
-      counting('etcd 3.5, 3.6 and 3.7: end-to-end stories', 'scripts/e2e-stores.ts', '3.5', '3.6', '3.7'),
+      { name: 'end-to-end tests: all scenarios', command: 'make', args: ['e2e', 'ONLY=e2e/e2e.test'] },
+      counting('etcd 3.5, 3.6 and 3.7: end-to-end scenarios', 'scripts/e2e-stores.ts', '3.5', '3.6', '3.7'),
       counting('the etcd demo: its suggested commands', 'test/demo/keep.check.ts'),
-      counting('rqlite: end-to-end stories', 'scripts/e2e-stores.ts', 'rqlite'),
-      counting('OpenBao: end-to-end stories', 'scripts/e2e-stores.ts', 'openbao'),
-      counting('Weaviate: end-to-end stories', 'scripts/e2e-stores.ts', 'weaviate'),
+      counting('rqlite: end-to-end scenarios', 'scripts/e2e-stores.ts', 'rqlite'),
+      counting('OpenBao: end-to-end scenarios', 'scripts/e2e-stores.ts', 'openbao'),
+      counting('Weaviate: end-to-end scenarios', 'scripts/e2e-stores.ts', 'weaviate'),
       counting('etcd’s contract: 3.5', 'test/stores/etcd/contract/contract.check.ts', '3.5'),
       counting('etcd’s contract: 3.6', 'test/stores/etcd/contract/contract.check.ts', '3.6'),
       {
@@ -55,13 +56,14 @@ export const parts: readonly Part[] = [
   {
     name: 'search',
     covers:
-      'random seeds from 501 on, 10,000 seeds of the scale-down guard, stale caches, lost notifications, crashes at every point and second ones',
+      'random seeds from 501, 10,000 seeds of the scale-down guard, stale caches, lost watch events, single and ' +
+      'double crashes at every step',
     steps: [
       counting('random seeds', `${SIMULATION}/search/random.ts`, '--from=501', '--seeds=4500'),
       counting('random seeds of the day', `${SIMULATION}/search/random.ts`, '--from=today', '--seeds=300'),
       counting('scale-down guard: 10,000 random seeds', `${SIMULATION}/guarded/main.ts`, '--seeds=10000'),
       withSmallest('stale caches', [`${SIMULATION}/stale/main.ts`], ['--only=3']),
-      withSmallest('notifications that never come', [`${SIMULATION}/unobserved/main.ts`], ['--only=8a']),
+      withSmallest('lost watch events', [`${SIMULATION}/unobserved/main.ts`], ['--only=8a']),
       withSmallest(
         'crashes at every point, and pairs of them',
         [`${SIMULATION}/crash/main.ts`, '--pairs'],
@@ -71,15 +73,15 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'exhaustive',
-    covers: 'every interleaving in small scopes, and every history under the lowest safe size',
+    covers: 'every interleaving in small clusters, and every history for minSafeReplicas',
     steps: [
       withSmallest('small scopes', [`${SIMULATION}/exhaustive/main.ts`], ['3,1,0']),
-      counting('the lowest safe size', `${SIMULATION}/exhaustive/min-safe-replicas.ts`),
+      counting('minSafeReplicas', `${SIMULATION}/exhaustive/min-safe-replicas.ts`),
     ],
   },
   {
     name: 'planted',
-    covers: 'that the searches find each of the defects that are planted, one at a time',
+    covers: 'the searches find every planted defect',
     steps: [withSmallest('planted defects', [`${SIMULATION}/planted/main.ts`], ['--only=clause quorum dropped'])],
   },
 ];

@@ -12,15 +12,15 @@ const say = (line: string): void =>
 
 try {
   const cluster = await startCluster({ say, images: [operatorImage()] });
-  say('its nodes are Ready');
+  say('the nodes are Ready');
   await installOperator(cluster);
-  say('the operator is installed (kubectl apply -k config/default), and both its replicas are Ready');
+  say('the operator is installed (kubectl apply -k config/default) and both replicas are Ready');
   const { stdout } = await cluster.kubectl(['get', 'nodes,pods', '--all-namespaces', '-o', 'wide']);
   console.log(`\n${stdout}`);
   if (process.env['KEEP'] === '1') await keep(cluster);
   await cluster.stop();
-  if (existsSync(cluster.run.path)) throw new Error(`${cluster.run.path} is still there`);
-  say('all of it is stopped again; `make cluster KEEP=1` leaves it running');
+  if (existsSync(cluster.run.path)) throw new Error(`${cluster.run.path} was not deleted`);
+  say('stopped. Use `make cluster KEEP=1` to leave the cluster running');
 } catch (error) {
   console.error(error);
   process.exitCode = 1;
@@ -30,14 +30,14 @@ try {
 function keep({ adminKubeconfig, controlPlane, run }: Cluster): Promise<never> {
   console.log(
     [
-      'It keeps running. In another terminal, as root:',
+      'The cluster is still running. In another terminal, as root:',
       '',
       `  export KUBECONFIG=${adminKubeconfig}`,
       `  export PATH=${dirname(controlPlane.kubectl)}:$PATH`,
       '  kubectl get nodes,pods --all-namespaces',
       '',
       `The logs of kubelet, containerd and the control plane are in ${run.path}.`,
-      'Ctrl-C here stops it and takes everything away.',
+      'Press Ctrl-C to stop the cluster and delete its files.',
     ].join('\n'),
   );
   return new Promise<never>(() => setInterval(() => undefined, 3_600_000));

@@ -19,7 +19,7 @@ export async function cachedFolder(name: string, say: Say, fill: Fill): Promise<
   const ending = new AbortController();
   const filled = whileLocked(
     `${ready}.lock`,
-    (owner) => say(`waiting for process ${owner}, which builds the same`),
+    (owner) => say(`waiting for process ${owner}, which is running the same build`),
     ending.signal,
     () => fillAside(ready, fill, ending.signal),
   );

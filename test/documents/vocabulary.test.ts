@@ -1,0 +1,56 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { expect, test } from '@jest/globals';
+
+import { reasonTexts } from '../../src/api/reasons.ts';
+import { helpText } from '../../src/options.ts';
+import { metricCatalogue } from '../../src/telemetry/metric-catalogue.ts';
+
+const root = join(import.meta.dirname, '../..');
+
+/** Words that Kubernetes users would have to translate, each with the term to write instead. */
+const replacements: Readonly<Record<string, string>> = {
+  'gone for good': 'dead, or permanently gone',
+  'settling delay': 'removal delay',
+  'is wanted': 'is desired',
+  'is no member': 'is not a member',
+  'calls itself': 'reports the ID',
+  proven: 'verified',
+  afresh: 'uncached',
+  anew: 'again',
+  clause: 'safety check',
+  nobody: 'the actual subject',
+  somebody: 'another client, or you',
+  'a person': 'you',
+};
+
+function avoidedIn(text: string): readonly string[] {
+  return Object.entries(replacements)
+    .filter(([words]) => new RegExp(`\\b${words.replaceAll(' ', '[\\s#]+')}\\b`, 'i').test(text))
+    .map(([words, better]) => `"${words}": write ${better}`);
+}
+
+function read(pattern: string): string {
+  return globSync(pattern, { cwd: root })
+    .map((path) => readFileSync(join(root, path), 'utf8'))
+    .join('\n');
+}
+
+test.each([
+  ['the CRD', () => read('crds/raftclusters.yaml')],
+  ['the reasons', () => JSON.stringify(reasonTexts)],
+  ['the metrics', () => JSON.stringify(metricCatalogue)],
+  ['the flags', helpText],
+  ['the manifests, alerts and dashboard', () => read('config/*/*.{yaml,json}')],
+  ['the chart values and notes', () => read('charts/*/{values.yaml,templates/NOTES.txt}')],
+  ['the recorded status messages', () => read('test/{e2e,cluster}/golden/*.txt').replaceAll(/^#.*$/gm, '')],
+])('standard terms are used in %s', (_, textOf) => {
+  const text = textOf();
+  expect(text).not.toBe('');
+  expect(avoidedIn(text)).toEqual([]);
+});
+
+test('an avoided phrase is found across the lines of a comment', () => {
+  expect(avoidedIn('# Gone for\n  # good')).toEqual(['"gone for good": write dead, or permanently gone']);
+});
