@@ -26,8 +26,7 @@ export function createWeaviateDriver(): StoreDriver {
       longestAct: 15_000,
       leavesRecords: false,
       data: { kind: 'shards', removalEffect },
-      lacksRemoval:
-        'While Weaviate reports to Sentry, it has no endpoint to remove members: switch SENTRY_ENABLED off for that.',
+      lacksRemoval: 'Weaviate has no endpoint to remove members while Sentry is enabled. Unset SENTRY_ENABLED.',
     },
     read,
     readPlacement,
@@ -41,7 +40,7 @@ async function read(node: AdminNode): Promise<ReadResult> {
   const answer = await node.http.send(toBasicRequest(node, 'GET', statisticsPath));
   if (answer.status !== 200) return classifyRefusedRead(answer, node);
   const statistics = decodeStatistics(answer.body);
-  if (statistics === undefined) return failed('unreachable', 'it is starting: its Raft is not running yet');
+  if (statistics === undefined) return failed('unreachable', 'Weaviate is starting and Raft is not running yet');
   return { kind: 'view', view: { ...toView(statistics), ...(await readVersion(node)) } };
 }
 
@@ -55,7 +54,7 @@ async function readVersion(node: AdminNode): Promise<{ version?: string }> {
   }
 }
 
-/** Weaviate asks nobody who he is before it removes a member. Whether it can at all shows a removal of nobody. */
+/** A request without a body removes nothing, and shows whether the endpoint exists and accepts the credentials. */
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   const answer = await node.http.send(toBasicRequest(node, 'GET', removalPath));
   if (answer.status === 400 && reasonOf(answer) === 'request body is empty') return { kind: 'allowed' };

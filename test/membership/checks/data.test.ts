@@ -1,7 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { needsPlacement } from '../../../src/membership/checks/data-checks.ts';
+import { dataSafe, needsPlacement } from '../../../src/membership/checks/data-checks.ts';
 import { newMemory } from '../../../src/membership/state/memory.ts';
+import { memberTargets } from '../../../src/membership/state/target.ts';
 import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { accepted, departureOf, holding, placed, sharded } from '../sharded.ts';
@@ -61,6 +62,13 @@ describe('accepted data loss', () => {
     const world = restartOperator(gone()).settled();
     expect(world.verdictOn(id)).toBe(blocked);
     expect(messageOf(world, id)).not.toContain('kubectl scale');
+  });
+
+  test('is not offered for a member whose pod exists', () => {
+    const context = withShards(settled(5)).context();
+    const messages = memberTargets(context).map((target) => dataSafe(target, context)?.message);
+    expect(messages.at(-1)).toMatch(/^Removing arc-4 could destroy data/);
+    expect(messages.at(-1)).not.toContain('acceptDataLoss');
   });
 
   test('has no ID in stores that keep all data in the Raft log', () => expect(departureOf(settled())).toBeUndefined());

@@ -107,7 +107,7 @@ describe('no view', () => {
   const unauthorized = recordingOf('03-remove-unknown-id, listNoAuth').answer;
   const { raft: _, ...starting } = statistics;
   test.each<[string, HttpAnswer | Error, string, RegExp]>([
-    ['it is starting', answered(200, starting), 'unreachable', /^it is starting/],
+    ['it is starting', answered(200, starting), 'unreachable', /^Weaviate is starting/],
     ['a user is wanted', unauthorized, 'unauthorized', /^answered 401\. .*spec\.admin\.passwordSecretRef/],
     ['it fails', answered(500, 'oops'), 'unreachable', /^answered 500: oops$/],
     ['a proxy finds nobody', answered(503, 'no healthy upstream'), 'unreachable', /^answered 503: no healthy/],
