@@ -17,8 +17,9 @@ export function lostDiskOf(target: Target, context: Context): string | undefined
   if (!traits.lostDisk || !state.committed || pod === undefined || !isToReturn(target, context)) return undefined;
   if (!isCrashLooping(pod, facts)) return undefined;
   const member = judgement.configuration.find((listed) => listed.id === id);
-  // A member that never ran has no volume to lose.
-  if (!member || member.neverRan === true || whyNotLive(member, context) === undefined) return undefined;
+  // A member that never ran has no volume to lose. A learner's pod often crash-loops until the moment it is added.
+  if (member?.suffrage !== 'Voter' || member.neverRan === true) return undefined;
+  if (whyNotLive(member, context) === undefined) return undefined;
   const inNamespace = `-n ${settings.namespace}`;
   const check = `Pod ${pod} is crash-looping and may have lost its volume. Check \`kubectl logs ${inNamespace} ${pod} --previous\` (${runbook}).`;
   const set = place && facts.sets.get(place.set);

@@ -56,8 +56,7 @@ export class EtcdUser {
       if (status.voters === voters && status.liveVoters === voters) return true;
       for (const message of messagesIn(status)) {
         await this.#editTemplate(message);
-        const due =
-          performance.now() < aMinuteLater ? message.replace(/If it has not joined after a minute.*/, '') : message;
+        const due = this.#applicable(message, performance.now() >= aMinuteLater);
         for (const command of commandsIn(due)) {
           if (done.has(command)) continue;
           await this.run(command, 'status');
@@ -120,6 +119,13 @@ export class EtcdUser {
   async #status(): Promise<RaftClusterStatus> {
     const { suite, namespace } = this.#scene;
     return (await suite.bed.kube.get<RaftClusterObject>({ ...raftClusters, namespace, name: 'arc' })).status ?? {};
+  }
+
+  /** A message without the instructions whose conditions do not hold. The log lines are those of the runbook. */
+  #applicable(message: string, isLate: boolean): string {
+    const [, pod] = /Pod (\S+) is crash-looping and may have lost its volume/.exec(message) ?? [];
+    if (pod !== undefined && !/The disk is empty|already been bootstrapped|tocommit/.test(this.logOf(pod))) return '';
+    return isLate ? message : message.replace(/If it has not joined after a minute.*/, '');
   }
 
   async #editTemplate(message: string): Promise<void> {

@@ -43,6 +43,15 @@ test('it is said since when that is so, pass after pass', () => {
   expect(rowOf(world.after(60_000))?.since).toBe(since);
 });
 
+test('a learner whose pod crash-looped until it was added is not advised to be removed', () => {
+  const world = provenBy('vouched', () => cluster().set('etcd').voters(2).member('etcd-2', 'Nonvoter'));
+  const row = rowOf(world.hangs('etcd-2').pod('etcd-2', { endsSoon: true }));
+  expect(row).toMatchObject({
+    reason: 'InRange',
+    message: expect.stringMatching(/restarted repeatedly\. Check its log\.$/),
+  });
+});
+
 const others: readonly (readonly [when: string, world: () => Cluster])[] = [
   ['its pod runs', () => ending().pod('etcd-2', { endsSoon: false })],
   ['it has no pod', () => ending().pod('etcd-2', 'absent')],

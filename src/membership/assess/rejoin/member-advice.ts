@@ -14,6 +14,9 @@ export function memberAdvice({ target, suffrage, refusal, live }: Assessment, co
   if (leftOver !== undefined || !place || !isToReturn(target, context)) return leftOver;
   if (live) return suffrage === 'Voter' ? undefined : promotionAdvice(id, place, context);
   const neverRan = context.judgement.configuration.some((member) => member.id === id && member.neverRan === true);
-  const advice = neverRan ? rejoinAdvice(place, context) : undefined;
-  return advice?.cause !== 'Unverified' || isCrashLooping(String(pod), context.facts) ? advice?.message : undefined;
+  const isCrashing = isCrashLooping(String(pod), context.facts);
+  if (!neverRan)
+    return isCrashing && suffrage !== 'Voter' ? `Pod ${pod} has restarted repeatedly. Check its log.` : undefined;
+  const advice = rejoinAdvice(place, context);
+  return advice?.cause !== 'Unverified' || isCrashing ? advice?.message : undefined;
 }
