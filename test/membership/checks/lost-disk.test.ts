@@ -181,7 +181,7 @@ test('people hear of what keeps it, and no step towards a size is taken meanwhil
   });
   expect(conditions.find(({ type }) => type === 'Scaled')).toMatchObject({
     reason: 'ScalingWaits',
-    message: expect.stringContaining('lost its disk'),
+    message: expect.stringContaining('may have lost its volume'),
   });
 });
 
