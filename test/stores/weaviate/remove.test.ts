@@ -115,7 +115,7 @@ test.each([
 test('where it cannot, the cure is named', () => {
   const { lacksRemoval } = driver.traits;
   expect(mayNotRemove.unsupported(driver.traits)).toBe(lacksRemoval);
-  expect(lacksRemoval).toMatch(/switch SENTRY_ENABLED off/);
+  expect(lacksRemoval).toMatch(/Unset SENTRY_ENABLED/);
   const { lacksRemoval: _, ...others } = driver.traits;
   expect(mayNotRemove.unsupported(others)).toMatch(/upgrade the store/);
 });
