@@ -1,5 +1,4 @@
 import type { Socket } from 'node:net';
-import { TLSSocket } from 'node:tls';
 import { Client, errors, type buildConnector, type Dispatcher } from 'undici';
 import type { Clock, Timer } from '../ports/clock.ts';
 import type { HttpRequest } from '../ports/http.ts';
@@ -120,24 +119,21 @@ export class Connection {
   }
 
   #connect(client: Client, to: buildConnector.Options, callback: buildConnector.Callback): void {
-    // A session is offered once. A successful handshake brings the next one.
-    const session = this.#session;
-    this.#keepSession(undefined);
     const onConnect: buildConnector.Callback = (...result) => {
-      const [, socket] = result;
+      const [error, socket] = result;
+      // The session may be why the handshake failed. After a timeout it stays: full handshakes would add to the overload.
+      if (error && !(error instanceof errors.ConnectTimeoutError)) this.#keepSession(undefined);
       if (socket && client === this.#client) {
         this.#socket = socket;
         // Actions never resume a session, so each verifies the server's current certificate.
-        if (this.#isForPolls) this.#collectSession(socket, session);
+        if (this.#isForPolls) this.#collectSessions(socket);
       }
       callback(...result);
     };
-    this.connector.connect(to, onConnect, session);
+    this.connector.connect(to, onConnect, this.#session);
   }
 
-  #collectSession(socket: Socket, offered: Buffer | undefined): void {
-    // TLS 1.2 issues no new session when it resumes one.
-    if (socket instanceof TLSSocket && socket.isSessionReused()) this.#keepSession(offered);
+  #collectSessions(socket: Socket): void {
     socket.on('session', (session: Buffer) => {
       if (socket === this.#socket) this.#keepSession(session);
     });

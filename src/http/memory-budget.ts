@@ -13,7 +13,7 @@ const costs = {
 } as const;
 
 /** The share of the memory limit that is planned for. The rest absorbs bursts and garbage. */
-const plannedShare = 0.85;
+const plannedShare = 0.75;
 /** Enough for a dozen RaftClusters under any limit. */
 const smallestBudget = 4 * MiB;
 /** A plain connection is cheap to reopen, so more of them are not worth their memory. */

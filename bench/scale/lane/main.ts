@@ -52,6 +52,8 @@ async function play(): Promise<{ readonly figures: Figures; readonly late: reado
   const begun = await untilAllLookedAt(operator, clusters, now());
   const answering = await probed(livezPath, settling);
   const resting = await atRest(operator, rest);
+  // On an overloaded machine the later phases may never finish.
+  console.error(`${who} at rest: ${JSON.stringify({ ...begun, ...resting, load: loadavg()[0] })}`);
   const scraped = await scrape(livezPath);
   const one = Array.from({ length: Math.min(single, clusters) }, (_, index) => index);
   const { late, figures } = await scaledDown(operator, { clusters: one, to: 4, every: 125 });
