@@ -1,17 +1,8 @@
-import type { Situation } from './situation.ts';
-import { jsonPatch, label, mergePatch, remove, removeMany, replace, restart, scale, scaleSubresource } from './ways.ts';
-import { create, serverSideApply, strategicPatch } from './ways.ts';
-import type { Way } from './ways.ts';
-
-/** What somebody asks for in a situation, and what becomes of it. */
-export interface Row {
-  readonly what: string;
-  readonly given?: Situation;
-  readonly asks: Way;
-  readonly answer: 'allowed' | 'warned' | 'refused';
-  /** In what the person reads. */
-  readonly says?: string;
-}
+import { deletions, hibernation, recreations } from './lifecycle-rows.ts';
+import { rollouts } from './rollout-rows.ts';
+import type { Row } from './row.ts';
+import { jsonPatch, label, mergePatch, replace, restart, scale, scaleSubresource } from './ways.ts';
+import { serverSideApply, strategicPatch } from './ways.ts';
 
 /** Five voters, the floor is 3. */
 const ways: readonly Row[] = [
@@ -191,117 +182,6 @@ const ordinals: readonly Row[] = [
   },
 ];
 
-const rolling = (rollingUpdate: object) => ({ type: 'RollingUpdate', rollingUpdate });
-const withTemplate = (replicas: number) => mergePatch({ replicas, template: true });
-
-/** One update scales down and starts a rollout. */
-const rollouts: readonly Row[] = [
-  {
-    what: '5 to 3 with a template',
-    asks: withTemplate(3),
-    answer: 'refused',
-    says: 'starts a rollout, which stops 1 of the remaining pods at a time. Change only the replicas first, with `kubectl scale statefulset/arc -n guarded --replicas=3`',
-  },
-  { what: 'Warn: 5 to 3 with a template', given: { mode: 'Warn' }, asks: withTemplate(3), answer: 'warned' },
-  { what: '5 to 4 with a template', asks: withTemplate(4), answer: 'allowed' },
-  { what: '5 to 2 with a template', asks: withTemplate(2), answer: 'refused', says: 'is now 3, without the rollout' },
-  { what: '5 to 6 with a template', given: { floor: 5 }, asks: withTemplate(6), answer: 'allowed' },
-  { what: 'a template without a status', given: { status: 'none' }, asks: withTemplate(5), answer: 'allowed' },
-  { what: 'kubectl replace with 3 and the same template', asks: replace(3), answer: 'allowed' },
-  { what: 'server-side apply of 3 and the same template', asks: serverSideApply(3), answer: 'allowed' },
-  {
-    what: '5 to 4 with a template while the voter below is down',
-    given: { down: [3] },
-    asks: withTemplate(4),
-    answer: 'refused',
-  },
-  {
-    what: '5 to 3 with a template, both voters down',
-    given: { down: [3, 4] },
-    asks: withTemplate(3),
-    answer: 'refused',
-  },
-  {
-    what: '5 to 3 with a template, both members removed by a hook',
-    given: { live: 3, voters: 3 },
-    asks: withTemplate(3),
-    answer: 'allowed',
-  },
-  {
-    what: '5 to 4 with a template, members unknown',
-    given: { status: 'no members' },
-    asks: withTemplate(4),
-    answer: 'refused',
-  },
-  { what: 'a template for a set that can go entirely', given: { floor: 0 }, asks: withTemplate(1), answer: 'allowed' },
-  {
-    what: 'start up by 2 with a template',
-    asks: mergePatch({ start: 2, template: true }),
-    answer: 'refused',
-    says: 'Change only ordinals.start and the replicas first.',
-  },
-  ...[
-    { to: 3, updateStrategy: { type: 'OnDelete' }, answer: 'allowed' as const },
-    { to: 3, updateStrategy: rolling({ partition: 3 }), answer: 'allowed' as const },
-    { to: 3, updateStrategy: rolling({ partition: 2 }), answer: 'refused' as const },
-    { to: 4, updateStrategy: rolling({ maxUnavailable: 2 }), answer: 'refused' as const },
-    { to: 4, updateStrategy: rolling({ maxUnavailable: '50%' }), answer: 'refused' as const },
-    { to: 4, updateStrategy: rolling({ maxUnavailable: '49%' }), answer: 'allowed' as const },
-    { to: 3, updateStrategy: rolling({ maxUnavailable: '1%' }), answer: 'refused' as const },
-  ].map(({ to, updateStrategy, answer }) => ({
-    what: `5 to ${to} with a template and ${JSON.stringify(updateStrategy)}`,
-    given: { updateStrategy },
-    asks: withTemplate(to),
-    answer,
-  })),
-  {
-    what: '5 to 3 with a lower partition',
-    given: { updateStrategy: rolling({ partition: 5 }) },
-    asks: mergePatch({ replicas: 3, updateStrategy: rolling({ partition: 0 }) }),
-    answer: 'refused',
-  },
-];
-
-const annotations = { 'raftcluster.dev/allow-hibernation': 'true' };
-const suspended = { spec: { suspend: true } };
-
-const hibernation: readonly Row[] = [
-  {
-    what: 'how to hibernate',
-    asks: scale(0),
-    answer: 'refused',
-    says: 'To hibernate the cluster, first run `kubectl patch',
-  },
-  { what: 'hibernation', given: { annotations, ...suspended }, asks: scale(0), answer: 'allowed' },
-  { what: 'hibernation by a patch', given: { annotations, ...suspended }, asks: withTemplate(0), answer: 'allowed' },
-  { what: 'hibernation to 1', given: { annotations, ...suspended }, asks: scale(1), answer: 'refused' },
-  { what: 'hibernation without suspend', given: { annotations }, asks: scale(0), answer: 'refused' },
-  { what: 'hibernation without the annotation', given: suspended, asks: scale(0), answer: 'refused' },
-  { what: 'kubectl delete before hibernation', given: { annotations, ...suspended }, asks: remove(), answer: 'warned' },
-];
-
-const orphaned = true;
-
-const recreations: readonly Row[] = [
-  {
-    what: 'recreated smaller',
-    given: { orphaned },
-    asks: create(2),
-    answer: 'warned',
-    says: 'Creating StatefulSet arc with replicas: 2 risks the quorum',
-  },
-  {
-    what: 'Warn: recreated smaller',
-    given: { orphaned, mode: 'Warn' },
-    asks: create(4),
-    answer: 'warned',
-    says: '-4. Change',
-  },
-  { what: 'Off: recreated smaller', given: { orphaned, mode: 'Off' }, asks: create(2), answer: 'allowed' },
-  { what: 'recreated with the same ordinals', given: { orphaned, start: 2 }, asks: create(5), answer: 'allowed' },
-  { what: 'created before any status', given: { orphaned, status: 'none' }, asks: create(1), answer: 'allowed' },
-];
-
 const messages: readonly Row[] = [
   {
     what: '7 to 3',
@@ -337,48 +217,6 @@ const messages: readonly Row[] = [
     answer: 'refused',
     says: `-n guarded --type=merge -p '{"spec":{"scaleDownGuard":"Off"}}'`,
   },
-];
-
-const deletions: readonly Row[] = [
-  { what: 'kubectl delete', asks: remove(), answer: 'warned', says: 'StatefulSet arc stops all its pods (5)' },
-  {
-    what: 'kubectl delete, foreground',
-    asks: remove('foreground'),
-    answer: 'warned',
-    says: 'Recreate the StatefulSet',
-  },
-  { what: 'Warn: kubectl delete', given: { mode: 'Warn' }, asks: remove(), answer: 'warned', says: 'count is now 3' },
-  { what: 'Off: kubectl delete', given: { mode: 'Off' }, asks: remove(), answer: 'allowed' },
-  {
-    what: 'kubectl delete that leaves the pods',
-    asks: remove('orphan'),
-    answer: 'warned',
-    says: 'leaves its pods running. Recreating it with fewer than 3 replicas',
-  },
-  {
-    what: 'kubectl delete of a set whose volumes go with it',
-    given: { dropsVolumes: true },
-    asks: remove(),
-    answer: 'warned',
-    says: 'PVCs are deleted with the pods',
-  },
-  {
-    what: 'kubectl delete without a status',
-    given: { status: 'none' },
-    asks: remove(),
-    answer: 'warned',
-    says: 'has not written a status yet',
-  },
-  {
-    what: 'kubectl delete of ordinals from 2',
-    given: { start: 2 },
-    asks: remove(),
-    answer: 'warned',
-    says: 'too few live voters',
-  },
-  { what: 'a request to delete many sets', asks: removeMany, answer: 'warned', says: 'Deleting StatefulSet arc ' },
-  { what: 'kubectl delete of a set without voters', given: { floor: 0, live: 0 }, asks: remove(), answer: 'allowed' },
-  { what: 'kubectl delete of a set without pods', given: { replicas: 0 }, asks: remove(), answer: 'allowed' },
 ];
 
 const outside: readonly Row[] = [

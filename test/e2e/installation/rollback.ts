@@ -77,12 +77,12 @@ function reconciledSpecs(bed: Bed): Promise<readonly RaftClusterSpec[]> {
   });
 }
 
-/** Makes the running operator write every status. */
+/** Makes the running operator write the status of every RaftCluster that is not suspended. */
 async function rewriteStatuses(bed: Bed, operator: Installation): Promise<void> {
   await operator.kubectl('annotate', 'raft', '--all', '-n', specimens, `${requestAnnotation}=now`);
   await waitUntil('every status to be written', patience, async () => {
     const all = await bed.kube.list<RaftCluster>(raftClusters);
-    return all.every(({ status }) => status.lastHandledReconcileAt === 'now');
+    return all.every(({ spec, status }) => spec.suspend || status.lastHandledReconcileAt === 'now');
   });
 }
 
