@@ -1,9 +1,6 @@
-import { placeOf } from '../model/identity.ts';
-import { podName } from '../model/observation.ts';
-import type { SizeRecord } from '../model/records.ts';
-import { plannedRemoval } from '../state/leaving.ts';
-import { isUndoDue } from './actions/restore-pod.ts';
-import { lastPodOf } from './scaling-context.ts';
+import type { Finished, SizeRecord } from '../model/records.ts';
+import { isTakenByUs, plannedRemoval } from '../state/leaving.ts';
+import { lastPodOf, nextPodOf } from './scaling-context.ts';
 import type { ScalingContext } from './scaling-context.ts';
 
 /**
@@ -24,16 +21,17 @@ export function withReaddedMember(scaling: ScalingContext): SizeRecord {
 }
 
 function revisionThatReadded(scaling: ScalingContext): string | undefined {
-  const { set, desired, context } = scaling;
-  const { facts, settings, judgement } = context;
-  if (isUndoDue(scaling)) return facts.cluster.status.removals?.at(-1)?.planned ? set.revision : undefined;
+  const { set, desired, record, assessments, context } = scaling;
+  const { facts, settings } = context;
+  const successorOf = ({ member, pod }: Finished) =>
+    assessments.find(({ target }) => target.pod === pod && target.id !== member);
+  // The pod may add itself while it terminates. A learner there may be one that the operator added.
+  const deleted = facts.cluster.status.removals?.findLast(({ planned, pod }) => planned && pod === nextPodOf(set));
+  const isDeletedByUs = isTakenByUs(set, set.start + set.replicas, settings.size, record);
+  if (deleted && isDeletedByUs && successorOf(deleted)?.suffrage === 'Voter') return set.revision;
   const removal = plannedRemoval(facts, settings);
   const pod = facts.pods.get(lastPodOf(set));
   // Unless the pod is to go, it is meant to become a member again.
   if (!removal || typeof pod !== 'object' || desired >= set.replicas) return undefined;
-  const isListed = judgement.configuration.some(({ id, name }) => {
-    const place = placeOf(name, settings);
-    return id !== removal.member && place !== undefined && podName(place.set, place.ordinal) === pod.name;
-  });
-  return isListed ? pod.revision : undefined;
+  return successorOf(removal) && pod.revision;
 }

@@ -25,8 +25,8 @@ export const overruledAndRestored = scenario(
   },
 );
 
-export const failedRestart = scenario('47zg: a script that re-adds its member fails at first', async (scene) => {
-  const etcd = { startup: 'readdsItself', readdFailures: 2 } as const;
+export const failedRestart = scenario('47zg: a script that re-adds its member fails to start', async (scene) => {
+  const etcd = { startup: 'readdsItself', readdFailures: 100 } as const;
   const { store, raft, user } = await withData(scene, 3, {}, { etcd });
   await user.run('kubectl scale raft/arc --replicas=1');
   await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /set \S+removedMembersStayOut to true/ });

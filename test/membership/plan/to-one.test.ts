@@ -66,6 +66,12 @@ describe('a removed member that is listed again', () => {
     expect(said(world)).toMatch(/ScalingBlocked: .*A removed member added itself again/);
   });
 
+  test('while its pod terminates also stops at two', () => {
+    const world = readded(lower(takeVote(wanting(1, 3, toOne), 'arc-2')), 'arc-2');
+    world.pass();
+    expect(said(world.notMember('arc-2~2'))).toMatch(/ScalingBlocked: .*A removed member added itself again/);
+  });
+
   test('is remembered by the revision of the StatefulSet while the pod is missing', () => {
     const world = wanting(1, 3, toOne).set('arc', { revision: 'old' });
     storeLesson(world, true);

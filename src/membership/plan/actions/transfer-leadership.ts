@@ -25,9 +25,12 @@ export function planTransferLeadership(step: MemberStep, leader: CountedView, sc
   const refusal = firstFailure(transferLeadershipChecks, step, scaling);
   if (refusal) return refusal;
   const preflight = { set: scaling.set.name, to: step.to };
-  const [action] = successorsOf(step, scaling).map(
-    (to): TransferLeadership => ({ kind: 'TransferLeadership', leader: recipient(leader), to, preflight }),
-  );
+  const [action] = successorsOf(step, scaling).map((to): TransferLeadership => ({
+    kind: 'TransferLeadership',
+    leader: recipient(leader),
+    to,
+    preflight,
+  }));
   return { action, message: `Transferring leadership away from ${lastPodOf(scaling.set)}.` };
 }
 
@@ -58,5 +61,6 @@ function successorsOf({ member }: MemberStep, { assessments, context }: ScalingC
     .flatMap(({ target: { id, place } }) =>
       place && id !== member.target.id && lasting.has(id) ? { id, ...place } : [],
     )
-    .toSorted((a, b) => a.ordinal - b.ordinal).map(({ id }) => id);
+    .toSorted((a, b) => a.ordinal - b.ordinal)
+    .map(({ id }) => id);
 }

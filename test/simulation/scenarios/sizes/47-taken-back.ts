@@ -97,9 +97,9 @@ const returnsDuringLastStep = scenario(
     await stage.healthy();
     const { sets } = stage.world.kubernetes;
     // The pod outlives the step long enough to restart, and the operator sees nothing until quorum is lost.
+    sets.stop();
     stage.once('sending', sizes(1), () => {
       stage.store.addsRemoved();
-      sets.stop();
       stage.world.timeline.after(pause, () => sets.start());
     });
     stage.once('answered', sizes(1), ({ process }) => process.stand(2 * pause));
