@@ -1,5 +1,5 @@
 import { ordinalIn } from '../views/answers.ts';
-import { memberIdOf, namedPlaces, placesOf, podInAddress } from '../model/identity.ts';
+import { memberIdOf, namedPlaces, namingAdvice, placesOf, podInAddress } from '../model/identity.ts';
 import type { Facts, Place } from '../model/observation.ts';
 import { podName } from '../model/observation.ts';
 import { refuse } from './refusal.ts';
@@ -80,9 +80,7 @@ function misread(place: Place, { settings, judgement, trust }: Context): Refusal
 
 /** What is wrong, and the cure: no template gives an id that ends in the number of a process. */
 export function misnaming(pod: string, name: string, template: string): string {
-  const said =
-    `Pod ${pod} reports the ID ${name}, which does not match spec.members[].memberId "${template}". Correct the ` +
-    'template.';
+  const said = `Pod ${pod} reports the ID ${name}, which does not match spec.members[].memberId "${template}". ${namingAdvice(pod, name)}`;
   if (!name.startsWith(`${pod}-`) || !/^\d+$/.test(name.slice(pod.length + 1))) return said;
   return (
     `${said} If the trailing number changes on every start, no template can match: set the node ID of the store to ` +

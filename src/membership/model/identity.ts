@@ -95,3 +95,12 @@ export function podInAddress(member: Pick<Member, 'address'>, settings: Settings
   const set = /^(.+)-(?:0|[1-9]\d*)$/.exec(label)?.[1];
   return set !== undefined && settings.targets.some((target) => target.set === set) ? label : undefined;
 }
+
+/** What to do about a pod whose member has this name. Every template contains the ordinal, so without it none can fit. */
+export function namingAdvice(pod: string, name: string): string {
+  const dash = pod.lastIndexOf('-') + 1;
+  return name.includes(pod.slice(dash)) || name.startsWith(pod.slice(0, dash))
+    ? 'Correct the template.'
+    : 'No template can match that, and the peer address does not name the pod. Name each member after its pod, or ' +
+        'advertise the DNS name of the pod as its peer address.';
+}

@@ -57,7 +57,7 @@ function dataKept(_: Step, scaling: ScalingContext): Refusal | undefined {
 function leaderCanStop(step: Step, scaling: ScalingContext): Refusal | undefined {
   const { traits, judgement } = scaling.context;
   const isLeader = judgement.leader?.view.memberId === lastMember(scaling)?.target.id;
-  return traits.lostDisk && isLeader ? allLive(step, scaling) : undefined;
+  return traits.idBoundToVolume && isLeader ? allLive(step, scaling) : undefined;
 }
 
 /** The member must be removable right away. Otherwise it would count as a dead voter until the budget allows. */

@@ -3,7 +3,7 @@ import type { Judgement } from './judgement.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { labelIn, nameOf } from '../model/names.ts';
-import { placeOf } from '../model/identity.ts';
+import { namingAdvice, placeOf } from '../model/identity.ts';
 import { lastKnownVoters } from './last-known.ts';
 
 /** Something that keeps the cluster as a whole from being relied on. */
@@ -64,11 +64,12 @@ export function whyUnknown(facts: Facts, settings: Settings, judgement: Judgemen
   const missing = missingSets(facts, settings);
   if (missing !== undefined) return missing;
   if (isHibernating(facts, settings)) return problem('Hibernating', 'All StatefulSets of the cluster are scaled to 0.');
-  if (judgement.strangers.length > 0 && judgement.views.length === 0) {
+  const [stranger] = judgement.strangers;
+  if (stranger && judgement.views.length === 0) {
     const names = judgement.strangers.map(({ pod, view }) => `pod ${pod} reports the ID ${view.name}`);
     return problem(
       'IdentityMismatch',
-      `No pod matches spec.members[].memberId: ${names.join(', ')}. Correct the template.`,
+      `No pod matches spec.members[].memberId: ${names.join(', ')}. ${namingAdvice(stranger.pod, stranger.view.name)}`,
     );
   }
   const unmanaged = unmanagedLeader(settings, judgement);

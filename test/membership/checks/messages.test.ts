@@ -29,6 +29,11 @@ const messages: readonly (readonly [name: string, expected: string, given: () =>
     () => settled().answers('arc-1', { memberId: 'arc-9' }),
   ],
   [
+    'a name that no template can give',
+    'Pod arc-1 reports the ID worker-b, which does not match spec.members[].memberId "{pod}". No template can match that, and the peer address does not name the pod. Name each member after its pod, or advertise the DNS name of the pod as its peer address.',
+    () => settled().answers('arc-1', { memberId: 'worker-b' }),
+  ],
+  [
     'an older RaftCluster',
     'StatefulSet arc is already managed by the older RaftCluster old. Delete one of the two RaftClusters, or remove the StatefulSet from one.',
     () => settled().facts({ rivals: [{ name: 'old', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),

@@ -190,7 +190,7 @@ describe('no step is taken', () => {
   test('while a member may have lost its disk', () => {
     const world = wanting(4).pod('arc-2', { endsSoon: true }).hangs('arc-2');
     const { traits, holder } = world.environment;
-    world.environment = { holder, traits: { ...traits, lostDisk: () => 'How it gets its vote back.' } };
+    world.environment = { holder, traits: { ...traits, idBoundToVolume: true } };
     expect(said(world)).toMatch(/arc-2 may have lost its volume/);
   });
 
