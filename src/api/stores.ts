@@ -21,7 +21,7 @@ export const stores = {
       servers: ['3.5.35', '3.6.16', '3.7.3'],
       recordings: ['3.5.35', '3.6.16', '3.7.3'],
     },
-    auth: { token: true, password: true, username: 'root', removalRight: 'the role root in etcd' },
+    auth: { token: true, password: true, username: 'root', removalRight: 'the root role in etcd' },
     capabilities: { rejoins: false, endsWhenRemoved: true, admits: true, idBoundToVolume: true },
   },
   Rqlite: {
@@ -29,7 +29,7 @@ export const stores = {
     port: 4001,
     data: 'raftLog',
     versions: { oldest: '8.0', newest: '10.2', servers: [], recordings: ['10.2.7'] },
-    auth: { token: false, password: true, username: '_system_rqlite', removalRight: 'the permission remove in rqlite' },
+    auth: { token: false, password: true, username: '_system_rqlite', removalRight: 'the remove permission in rqlite' },
     capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
   },
   OpenBao: {
@@ -40,7 +40,7 @@ export const stores = {
     auth: {
       token: true,
       password: false,
-      removalRight: 'the capability update on sys/storage/raft/remove-peer in OpenBao',
+      removalRight: 'the update capability on sys/storage/raft/remove-peer in OpenBao',
     },
     capabilities: { rejoins: false, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
   },

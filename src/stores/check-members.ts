@@ -9,7 +9,7 @@ export function checkMembers(members: readonly Member[], where: string): void {
   const refuse = (why: string): never => {
     throw new InvalidAnswer(`${where} ${why}`);
   };
-  if (new Set(members.map(({ id }) => id)).size < members.length) refuse('lists an id twice');
+  if (new Set(members.map(({ id }) => id)).size < members.length) refuse('lists an ID twice');
   if (new Set(members.map(({ address }) => address)).size < members.length) refuse('lists an address twice');
   if (!members.some(({ suffrage }) => suffrage === 'Voter')) refuse('has no voter');
 }

@@ -20,7 +20,7 @@ interface AdminApi extends Omit<StoreDriver, 'traits' | 'remove'> {
 /** A store whose row puts data outside the Raft log must say what a removal does to it. */
 type DataTraits<Kind> = Kind extends 'raftLog' ? unknown : { readonly data: DataLocation & { readonly kind: Kind } };
 
-export const invalidId = 'not sent: the store’s API cannot address this member ID';
+export const invalidId = 'not sent: the API of the store cannot address this member ID';
 
 const invalidToken =
   'the token contains a line break or another character that is not allowed in an HTTP header. Check its Secret';

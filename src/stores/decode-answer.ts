@@ -9,7 +9,7 @@ import { parseStrictJson } from './strict-json.ts';
 export function decodeAnswer<Schema extends z.ZodType>(schema: Schema, body: Uint8Array): z.output<Schema> {
   const result = schema.safeParse(parseJson(body));
   if (result.success) return result.data;
-  const [first] = result.error.issues.map(({ path, message }) => `${path.join('.') || 'the answer'}: ${message}`);
+  const [first] = result.error.issues.map(({ path, message }) => `${path.join('.') || 'response'}: ${message}`);
   throw new InvalidAnswer(first);
 }
 
@@ -18,6 +18,6 @@ function parseJson(body: Uint8Array): unknown {
     return parseStrictJson(body);
   } catch {
     // The cause quotes the body.
-    throw new InvalidAnswer('the answer is not JSON in UTF-8 with every key once');
+    throw new InvalidAnswer('the response is not valid UTF-8 JSON, or has a duplicate key');
   }
 }

@@ -8,11 +8,11 @@ import { InvalidAnswer } from './invalid-answer.ts';
  */
 export function describeFailure(error: unknown): string {
   if (error instanceof HttpError || error instanceof InvalidAnswer) return error.message;
-  return `no answer: ${error instanceof Error ? error.name : typeof error}`;
+  return `request failed: ${error instanceof Error ? error.name : typeof error}`;
 }
 
 /** An answer in words for a message: its status and what the server gave as its `reason`, without `secrets`. */
 export function describeRefusal(status: number, reason: string, ...secrets: readonly (string | undefined)[]): string {
   const words = excerpt(reason, ...secrets);
-  return words === '' ? `answered ${status}` : `answered ${status}: ${words}`;
+  return words === '' ? `HTTP ${status}` : `HTTP ${status}: ${words}`;
 }

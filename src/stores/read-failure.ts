@@ -27,7 +27,8 @@ const tlsAdvice: Readonly<Record<TlsProblem, string>> = {
   clientCertificateMissing: 'Set spec.admin.clientCertificateSecretRef',
   clientCertificateRejected:
     'Set spec.admin.clientCertificateSecretRef to a valid certificate from a CA the store trusts',
-  clientCertificateUnreadable: 'Check tls.crt and tls.key in the Secret of spec.admin.clientCertificateSecretRef',
+  clientCertificateUnreadable:
+    'Check the certificate and private key in the Secret of spec.admin.clientCertificateSecretRef',
 };
 
 const failures: Readonly<Record<HttpErrorCode, ReadFailure>> = {

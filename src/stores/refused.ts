@@ -6,7 +6,7 @@ export class Refused extends Error {
   readonly answer: HttpAnswer;
 
   constructor(answer: HttpAnswer) {
-    super(`answered ${answer.status}`);
+    super(`HTTP ${answer.status}`);
     this.answer = answer;
   }
 }

@@ -42,7 +42,7 @@ const traits: Readonly<Record<Proof, StoreTraits>> = {
     rejoins: false,
     endsWhenRemoved: true,
     idBoundToVolume: true,
-    removalRight: 'the role root in etcd',
+    removalRight: 'the root role in etcd',
     ...advice,
   },
 };

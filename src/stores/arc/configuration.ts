@@ -38,7 +38,7 @@ function readConfiguration(text: string): readonly Member[] {
     if (members.length === mostMembers) throw refused(`has more than ${mostMembers} members`);
     server.lastIndex = at + 1;
     const match = text[at] === (at === 0 ? '[' : ' ') ? server.exec(text) : null;
-    if (match === null) throw refused(`cannot be read from its member ${members.length + 1} on`);
+    if (match === null) throw refused(`cannot be parsed at member ${members.length + 1}`);
     members.push(toMember(match));
     at = server.lastIndex;
   } while (text[at] !== ']' || at < text.length - 1);

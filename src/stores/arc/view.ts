@@ -68,6 +68,6 @@ function checkMembership(configuration: readonly Member[], { membership }: RaftA
 function recordsOf({ nodes }: ClusteredAnswer): ReadonlyMap<string, MemberRecord> {
   const records = new Map<string, MemberRecord>();
   for (const { id, last_heartbeat } of nodes) records.set(id, { lastHeard: last_heartbeat });
-  if (records.size < nodes.length) throw new InvalidAnswer('nodes: lists an id twice');
+  if (records.size < nodes.length) throw new InvalidAnswer('nodes: lists an ID twice');
   return records;
 }

@@ -44,7 +44,7 @@ const token = z.object({
   token: z
     .string()
     .max(16_384)
-    .regex(/^[\x21-\x7e]+$/, 'is no token'),
+    .regex(/^[\x21-\x7e]+$/, 'is not a valid token'),
 });
 
 /** 3.5 passes some reasons on as its inner parts word them. */

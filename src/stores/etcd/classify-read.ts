@@ -11,7 +11,10 @@ export function classifyFailure(error: unknown, node: AdminNode): ReadResult {
   if (error instanceof Refused) return failed(failures[meaningOf(error.answer)], describe(error.answer, node));
   // What gRPC alone answers to HTTP/1.1 is none.
   if (error instanceof HttpError && error.code === 'protocol')
-    return failed('invalid', `${error.message}; does etcd serve HTTP elsewhere (--listen-client-http-urls)?`);
+    return failed(
+      'invalid',
+      `${error.message}. If etcd has --listen-client-http-urls, set spec.admin.port to that port`,
+    );
   return error instanceof TooOld ? failed('unsupported', error.message) : classifyReadError(error);
 }
 

@@ -49,8 +49,8 @@ function classifySuccess({ body }: HttpAnswer, memberId: string): RemovalAnswer 
   try {
     const { members } = decodeMembers(body);
     if (members.every(({ ID }) => ID !== memberId)) return { kind: 'removed' };
-    return { kind: 'unknown', message: 'answered 200, but still lists the member' };
+    return { kind: 'unknown', message: 'HTTP 200, but the response still lists the member' };
   } catch (error) {
-    return { kind: 'unknown', message: `answered 200: ${describeFailure(error)}` };
+    return { kind: 'unknown', message: `HTTP 200: ${describeFailure(error)}` };
   }
 }

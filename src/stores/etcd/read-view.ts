@@ -44,7 +44,7 @@ function checkVersion({ version }: StatusAnswer): void {
   const [, major, minor] = /^(\d{1,4})\.(\d{1,4})\./.exec(version) ?? [];
   const isOld = Number(major) < 3 || (Number(major) === 3 && Number(minor) < 5);
   if (major === undefined || isOld)
-    throw new TooOld(`this is etcd ${excerpt(version)}; the oldest that can be asked is 3.5`);
+    throw new TooOld(`etcd ${excerpt(version)} is not supported. Upgrade to 3.5 or newer`);
 }
 
 async function listMembers(

@@ -69,7 +69,7 @@ export function describe(answer: HttpAnswer, { token, session }: AdminNode): str
   const secrets = [token, session?.password, session?.token];
   const refusal = describeRefusal(answer.status, reasonOf(answer), ...secrets);
   const cure = cureOf(answer);
-  return cure === undefined ? refusal : `${refusal}; ${cure}`;
+  return cure === undefined ? refusal : `${refusal}. ${cure}`;
 }
 
 function cureOf(answer: HttpAnswer): string | undefined {
@@ -79,15 +79,18 @@ function cureOf(answer: HttpAnswer): string | undefined {
 }
 
 const brokenGateway =
-  'etcd’s JSON gateway cannot speak to etcd itself: it uses the server certificate as a client, so that needs the usage ' +
-  'clientAuth as well';
+  'The JSON gateway of etcd cannot connect to etcd. Add the clientAuth usage to the server certificate, which the ' +
+  'gateway uses as its client certificate';
 
 /** What a person can do about it, by how the reason begins. */
 const cures: readonly (readonly [string, string])[] = [
-  ['etcdserver: user name is empty', 'this etcd has users: set spec.admin.passwordSecretRef'],
-  ['etcdserver: authentication failed', 'is the password in the Secret that of spec.admin.username?'],
-  ['etcdserver: permission denied', 'the user needs the role root'],
-  ['CommonName of client', 'an etcd with users takes only client certificates without a common name'],
-  ['404 page not found', 'is the JSON gateway off (--enable-grpc-gateway), or on a port of its own (spec.admin.port)?'],
-  ['etcd received your request, but the Host', 'add the pods’ addresses to --host-whitelist, or use HTTPS'],
+  ['etcdserver: user name is empty', 'Authentication is enabled in etcd: set spec.admin.passwordSecretRef'],
+  ['etcdserver: authentication failed', 'Check the password in the Secret, and the username (spec.admin.username)'],
+  ['etcdserver: permission denied', 'Grant the user the root role in etcd'],
+  [
+    'CommonName of client',
+    'With authentication enabled, etcd needs a client certificate without a common name (docs/stores/etcd.md)',
+  ],
+  ['404 page not found', 'Enable the JSON gateway (--enable-grpc-gateway), or set spec.admin.port to its port'],
+  ['etcd received your request, but the Host', 'Add the pod addresses to --host-whitelist, or use HTTPS'],
 ];

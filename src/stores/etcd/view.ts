@@ -18,7 +18,7 @@ export function toView({ status, members, isConfirmed, records }: Answers): View
   const { header, leader = null, raftTerm, raftIndex, version, errors } = status;
   const configuration = members.map(toMember);
   if (new Set(configuration.map(({ id }) => id)).size < configuration.length)
-    throw new InvalidAnswer('members: lists an id twice');
+    throw new InvalidAnswer('members: lists an ID twice');
   return {
     memberId: header.member_id,
     name: configuration.find(({ id }) => id === header.member_id)?.name ?? '',
@@ -44,7 +44,9 @@ export function toView({ status, members, isConfirmed, records }: Answers): View
 export function checkSender({ header }: StatusAnswer, answer: MembersAnswer): void {
   const { cluster_id, member_id } = answer.header;
   if (header.member_id !== member_id || header.cluster_id !== cluster_id)
-    throw new InvalidAnswer('several members answer at the address of one pod: a proxy stands before them');
+    throw new InvalidAnswer(
+      'several members respond at the address of one pod. Set spec.admin.port to a port without a load-balancing proxy',
+    );
 }
 
 /**

@@ -14,26 +14,26 @@ export function classifyFailure(error: unknown, node: AdminNode): ReadResult {
     case 307:
       return failed(
         'unauthorized',
-        `${refusal}; it does not know the token, or says nothing of itself: disable_standby_reads is set, or it is Vault`,
+        `${refusal}. The standby redirected the request. Check that the token is valid and disable_standby_reads is off. Vault is not supported`,
       );
     case 400:
       return ownReasonOf(answer) === undefined
-        ? failed('invalid', `${refusal}; is spec.admin.scheme right?`)
-        : failed('forbidden', `${refusal}; the token has to be one that can be renewed`);
+        ? failed('invalid', `${refusal}. Check spec.admin.scheme`)
+        : failed('forbidden', `${refusal}. Use a renewable token`);
     case 403:
       return isUnknownToken(answer)
         ? failed('unauthorized', refusal)
-        : failed('forbidden', `${refusal}; its policy lacks a path that the operator reads`);
+        : failed('forbidden', `${refusal}. Add the paths in docs/stores/openbao.md to the policy of the token`);
     case 501:
-      return { kind: 'notClustered', message: 'it is not initialized' };
+      return { kind: 'notClustered', message: 'OpenBao is not initialized' };
     case 500:
       return ownReasonOf(answer) === undefined ? failed('invalid', refusal) : failed('unreachable', refusal);
     case 502:
     case 504:
       return failed('unreachable', refusal);
     case 503:
-      return failed('unreachable', 'it is sealed, or a proxy before it finds nobody');
+      return failed('unreachable', 'OpenBao is sealed, or a proxy in front of it has no backend');
     default:
-      return failed('invalid', `${refusal}; OpenBao does not answer so, is the port right?`);
+      return failed('invalid', `${refusal}. This is not an OpenBao response: check spec.admin.port`);
   }
 }

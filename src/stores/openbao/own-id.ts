@@ -17,7 +17,10 @@ export async function findOwnId(node: AdminNode, servers: readonly ServerAnswer[
   const own = endpointOf(answer.data.cluster_addr);
   const claimed = own && servers.find(({ address }) => endpointOf(address)?.host === own.host);
   if (claimed) return claimed.node_id;
-  if (own && !placeholders.has(own.hostname)) throw new InvalidAnswer('no member has the cluster address of this node');
+  if (own && !placeholders.has(own.hostname))
+    throw new InvalidAnswer(
+      'no member has the cluster address of this node. It may have been removed, or may not have joined yet',
+    );
   const [only, another] = servers.filter((server) => isAtPod(server, node));
   if (only && !another) return only.node_id;
   throw new InvalidAnswer(

@@ -9,24 +9,24 @@ export function classifyRefusedRead(answer: HttpAnswer, node: AdminNode): ReadRe
   const refusal = describe(answer, node);
   switch (answer.status) {
     case 401:
-      return failed('unauthorized', `${refusal}; ${cureOf(node)}`);
+      return failed('unauthorized', `${refusal}. ${cureOf(node)}`);
     case 400:
       return reasonOf(answer).startsWith('Client sent an HTTP request to an HTTPS server')
-        ? failed('invalid', `${refusal}; set spec.admin.scheme to HTTPS`)
+        ? failed('invalid', `${refusal}. Set spec.admin.scheme to HTTPS`)
         : failed('invalid', refusal);
     case 500:
       return isOwn(answer) ? failed('unreachable', refusal) : failed('invalid', refusal);
     case 502:
     case 503:
     case 504:
-      return failed('unreachable', `${refusal}; rqlite does not answer so, a proxy before it may`);
+      return failed('unreachable', `${refusal}. The response probably came from a proxy in front of rqlite`);
     default:
-      return failed('invalid', `${refusal}; rqlite does not answer so, is the port right?`);
+      return failed('invalid', `${refusal}. This is not an rqlite response: check spec.admin.port`);
   }
 }
 
 /** rqlite refuses a wrong password and a missing permission alike. */
 function cureOf({ session }: AdminNode): string {
-  if (!session) return 'this rqlite has users: set spec.admin.username and spec.admin.passwordSecretRef';
-  return `has rqlite a user ${session.username} with the password in the Secret and the permission status?`;
+  if (!session) return 'Authentication is enabled in rqlite: set spec.admin.username and spec.admin.passwordSecretRef';
+  return `Check that rqlite user ${session.username} has the password in the Secret and the status permission`;
 }

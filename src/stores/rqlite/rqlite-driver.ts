@@ -37,7 +37,7 @@ async function read(node: AdminNode, closely = false): Promise<ReadResult> {
   const answer = await node.http.send(toBasicRequest(node, 'GET', statusPath));
   if (answer.status !== 200) return classifyRefusedRead(answer, node);
   const store = decodeStore(answer.body);
-  if (store === undefined) return failed('unreachable', 'it is starting: its store is not open yet');
+  if (store === undefined) return failed('unreachable', 'rqlite is still starting');
   const view = toView(store);
   // Only whom the leader reaches counts.
   const records = closely && view.role === 'Leader' ? await readRecords(node, view) : view.records;

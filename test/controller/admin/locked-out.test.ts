@@ -11,7 +11,7 @@ async function lockedOut(): Promise<World> {
   const world = World.healthy(spec);
   world.kube.put(secret('token', { token: 'old' }));
   world.store.reading = (_, { token }) =>
-    token === 'new' ? undefined : { kind: 'failed', failure: 'unauthorized', message: 'answered 401' };
+    token === 'new' ? undefined : { kind: 'failed', failure: 'unauthorized', message: 'HTTP 401' };
   void world.controller.run(world.stopping.signal);
   await world.clock.advance(600_000);
   return world;
@@ -21,7 +21,7 @@ test('who is locked out is told when the Secrets are read again, and how at once
   const world = await lockedOut();
   expect(ready(world)).toMatchObject({ status: 'Unknown', reason: 'AdminUnauthorized' });
   expect(ready(world)?.message).toMatch(
-    / answered 401\. The operator re-reads the Secrets within 10s\. To re-read them now, run: kubectl annotate --overwrite raft\/arc -n store raftcluster\.dev\/requestedAt="\$\(date \+%s\)"$/,
+    / HTTP 401\. The operator re-reads the Secrets within 10s\. To re-read them now, run: kubectl annotate --overwrite raft\/arc -n store raftcluster\.dev\/requestedAt="\$\(date \+%s\)"$/,
   );
   world.stopping.abort();
 });

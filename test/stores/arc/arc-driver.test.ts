@@ -64,7 +64,7 @@ describe('read', () => {
     expect(await driver.read(node)).toEqual({
       kind: 'failed',
       failure: 'unreachable',
-      message: 'no answer: TypeError',
+      message: 'request failed: TypeError',
     });
   });
 });

@@ -21,7 +21,11 @@ describe('a node that takes part in no cluster', () => {
     ],
     ['without a reason', { enabled: false }, 'not clustered'],
     ['with a reason that is no text', { enabled: false, reason: 7 }, 'not clustered'],
-    ['a coordinator without Raft', { ...clusterBody(), raft: { enabled: false } }, 'clustered, but without Raft'],
+    [
+      'a coordinator without Raft',
+      { ...clusterBody(), raft: { enabled: false } },
+      'clustering is enabled, but Raft is not',
+    ],
   ])('%s', (_, body, message) => expect(read(body)).toEqual({ kind: 'notClustered', message }));
 });
 
@@ -117,7 +121,7 @@ describe('a refusal', () => {
     ['a proxy without its upstream', 502, html, 'unreachable', /proxy/],
     ['an overloaded proxy', 503, 'no healthy upstream', 'unreachable', /503: no healthy upstream/],
     ['a slow proxy', 504, '', 'unreachable', /504/],
-    ['a redirect', 307, '', 'invalid', /^answered 307$/],
+    ['a redirect', 307, '', 'invalid', /^HTTP 307$/],
     ['success without a view', 204, '', 'invalid', /204/],
     ['success of another kind', 201, clusterBody(), 'invalid', /201/],
     ['too many requests', 429, '', 'invalid', /429/],

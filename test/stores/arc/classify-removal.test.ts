@@ -101,7 +101,7 @@ test.each([
 test('says what the store said, in one short line', () => {
   expect(classifyRemoval(answered(400, refused(selfRefusal)), id)).toEqual({
     kind: 'rejected',
-    message: 'answered 400: cannot remove self from cluster use graceful shutdown instead',
+    message: 'HTTP 400: cannot remove self from cluster use graceful shutdown instead',
   });
   const { message } = { message: '', ...classifyRemoval(answered(500, refused('x'.repeat(10_000))), id) };
   expect(message.length).toBeLessThan(130);

@@ -232,7 +232,7 @@ describe('no view', () => {
     ['a user is wanted', empty, 'unauthorized', /set spec\.admin\.passwordSecretRef$/],
     ['the gateway is off', answered(404, '404 page not found\n'), 'unsupported', /--enable-grpc-gateway/],
     ['the server certificate lacks clientAuth', answered(503, broken), 'tls', /the usage clientAuth/],
-    ['a proxy finds nobody', answered(503, '<html>no healthy upstream'), 'unreachable', /^answered 503: <html>/],
+    ['a proxy finds nobody', answered(503, '<html>no healthy upstream'), 'unreachable', /^HTTP 503: <html>/],
     ['it hangs', new HttpError('timeout', 'no answer in time'), 'timeout', /^no answer in time$/],
     ['it is another program', answered(200, '<html>'), 'invalid', /not JSON/],
     ['it is etcd 3.4', answered(200, { ...healthy, version: '3.4.37' }), 'unsupported', /etcd 3\.4\.37; .* 3\.5$/],
@@ -242,7 +242,7 @@ describe('no view', () => {
   );
 
   test.each([
-    ['an id twice', { members: [member('1'), member('1')] }, /lists an id twice/],
+    ['an id twice', { members: [member('1'), member('1')] }, /lists an ID twice/],
     ['an id that is a number', { members: [{ ...member('1'), ID: 1 }] }, /members\.0\.ID/],
     ['an id beyond 64 bits', { members: [member('18446744073709551616')] }, /beyond 64 bits/],
     ['no members', { members: [] }, /members/],

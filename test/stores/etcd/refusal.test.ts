@@ -41,7 +41,7 @@ test('a port that speaks no HTTP/1.1 is told with the flag that may have moved i
   expect(await driver.read(nodeOf(etcd))).toEqual({
     kind: 'failed',
     failure: 'invalid',
-    message: 'it does not speak HTTP; does etcd serve HTTP elsewhere (--listen-client-http-urls)?',
+    message: 'it does not speak HTTP. If etcd has --listen-client-http-urls, set spec.admin.port to that port',
   });
 });
 

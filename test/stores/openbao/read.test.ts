@@ -198,7 +198,7 @@ describe('no view', () => {
       'it cannot be renewed',
       { [renewal]: answerOf('14b-removed-active-still-claims-to-be-active, renewSelf', renewal) },
       'forbidden',
-      /invalid lease ID; the token has to be one that can be renewed/,
+      /invalid lease ID. Use a renewable token/,
     ],
     ['it wants TLS', { 'sys/health': answerOf('31-https, plainHttp', raft) }, 'invalid', /scheme right\?$/],
     [
@@ -207,15 +207,15 @@ describe('no view', () => {
       'unreachable',
       /not active/,
     ],
-    ['another program fails', { 'sys/health': answered(500, 'oops') }, 'invalid', /^answered 500: oops$/],
+    ['another program fails', { 'sys/health': answered(500, 'oops') }, 'invalid', /^HTTP 500: oops$/],
     [
       'it is sealed',
       { 'sys/health': answerOf('10-removed-restarts-old-data, healthWhileSealed', 'sys/health') },
       'unreachable',
       /^it is sealed/,
     ],
-    ['a proxy gets no sense out of it', { 'sys/health': answered(502, '') }, 'unreachable', /^answered 502$/],
-    ['a proxy waited for too long', { 'sys/health': answered(504, '') }, 'unreachable', /^answered 504$/],
+    ['a proxy gets no sense out of it', { 'sys/health': answered(502, '') }, 'unreachable', /^HTTP 502$/],
+    ['a proxy waited for too long', { 'sys/health': answered(504, '') }, 'unreachable', /^HTTP 504$/],
     ['the port is another’s', { 'sys/health': answered(404, '') }, 'invalid', /is the port right\?$/],
     ['it hangs', { 'sys/health': new HttpError('timeout', 'late') }, 'timeout', /^late$/],
     ['a write fails for no reason of its own', { [renewal]: answered(200, 'no JSON') }, 'invalid', /not JSON/],
@@ -225,13 +225,13 @@ describe('no view', () => {
       'invalid',
       /^no member has the cluster address/,
     ],
-    ['it lists a member twice', { [raft]: twice() }, 'invalid', /lists an id twice/],
+    ['it lists a member twice', { [raft]: twice() }, 'invalid', /lists an ID twice/],
   ];
   test.each(cases)('when %s', async (_, script, failure, message) =>
     expect(await read(script)).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
   );
 
-  test('when it is not initialized', async () =>
+  test('when OpenBao is not initialized', async () =>
     expect(await read({ 'sys/health': answered(501, '') })).toMatchObject({ kind: 'notClustered' }));
 
   test('when no header carries the token, which is not sent', async () => {
@@ -242,7 +242,7 @@ describe('no view', () => {
 
   test('and no token that the answer repeats', async () =>
     expect(await read({ 'sys/health': answered(418, 'a token is token') })).toMatchObject({
-      message: expect.stringMatching(/^answered 418: a \*\*\* is \*\*\*;/),
+      message: expect.stringMatching(/^HTTP 418: a \*\*\* is \*\*\*;/),
     }));
 });
 

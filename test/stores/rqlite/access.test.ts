@@ -73,7 +73,7 @@ test.each(users)('whether the recorded user "%s" may remove: %s', async (user, k
 
 test.each([
   ['nobody answers', new HttpError('timeout', 'late'), 'late'],
-  ['a proxy does', answered(405, 'no'), 'answered 405: no'],
+  ['a proxy does', answered(405, 'no'), 'HTTP 405: no'],
 ])('it stays open while %s', async (_, answer, message) =>
   expect(await driver.mayRemove(nodeOf(() => answer))).toEqual({ kind: 'unknown', message }),
 );

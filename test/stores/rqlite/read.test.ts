@@ -151,14 +151,14 @@ describe('no view', () => {
   const plain = recordingOf('31-https, plainHttpToHttpsPort').answer;
   test.each<[string, HttpAnswer | Error, string, RegExp]>([
     ['it is starting', closed, 'unreachable', /^it is starting/],
-    ['a user is wanted', unauthorized, 'unauthorized', /^answered 401; .*spec\.admin\.passwordSecretRef$/],
+    ['a user is wanted', unauthorized, 'unauthorized', /^HTTP 401; .*spec\.admin\.passwordSecretRef$/],
     ['it wants TLS', plain, 'invalid', /; set spec\.admin\.scheme to HTTPS$/],
-    ['it refuses for another reason', own(400, 'no'), 'invalid', /^answered 400: no$/],
+    ['it refuses for another reason', own(400, 'no'), 'invalid', /^HTTP 400: no$/],
     ['it is about to end', own(500, 'store stats: raft is already shutdown\n'), 'unreachable', /raft is already/],
-    ['another program fails', answered(500, 'oops'), 'invalid', /^answered 500: oops$/],
+    ['another program fails', answered(500, 'oops'), 'invalid', /^HTTP 500: oops$/],
     ['a proxy finds nobody', answered(503, '<html>no healthy upstream'), 'unreachable', /a proxy before it may$/],
-    ['a proxy gets no sense out of it', answered(502, ''), 'unreachable', /^answered 502; /],
-    ['a proxy waited for too long', answered(504, ''), 'unreachable', /^answered 504; /],
+    ['a proxy gets no sense out of it', answered(502, ''), 'unreachable', /^HTTP 502; /],
+    ['a proxy waited for too long', answered(504, ''), 'unreachable', /^HTTP 504; /],
     ['the port is another’s', answered(404, 'not here'), 'invalid', /is the port right\?$/],
     ['it hangs', new HttpError('timeout', 'no answer in time'), 'timeout', /^no answer in time$/],
     ['it wants a client certificate', new HttpError('tls', 'certificate required'), 'tls', /^certificate required$/],
@@ -170,17 +170,17 @@ describe('no view', () => {
   test('when the password is wrong, and the user is named', async () =>
     expect(await read(unauthorized, { session })).toMatchObject({
       failure: 'unauthorized',
-      message: expect.stringMatching(/^answered 401; has rqlite a user operator .* the permission status\?$/),
+      message: expect.stringMatching(/^HTTP 401; has rqlite a user operator .* the permission status\?$/),
     }));
 
   test('and no secret that the answer repeats', async () => {
     const pair = Buffer.from('operator:pass word').toString('base64');
     const result = await read(own(400, `Basic ${pair}, pass word`), { session });
-    expect(result).toMatchObject({ message: 'answered 400: Basic ***, ***' });
+    expect(result).toMatchObject({ message: 'HTTP 400: Basic ***, ***' });
   });
 
   test.each([
-    ['an id twice', { nodes: [nodes[0], nodes[0]] }, /nodes lists an id twice/],
+    ['an id twice', { nodes: [nodes[0], nodes[0]] }, /nodes lists an ID twice/],
     ['an address twice', { nodes: [nodes[0], { ...nodes[1], addr: nodes[0]?.addr }] }, /an address twice/],
     ['no voter', { nodes: [nodes[2]] }, /nodes has no voter/],
     ['an unknown suffrage', { nodes: [{ ...nodes[0], suffrage: 'witness' }] }, /suffrage/],
