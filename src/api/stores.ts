@@ -48,8 +48,8 @@ export const stores = {
     name: 'Weaviate',
     port: 7001,
     data: 'shards',
-    versions: { oldest: '1.25', newest: '1.39', servers: ['1.39.0'], recordings: ['1.35.2'] },
-    auth: { token: false, password: true, removalRight: 'the user of its cluster API' },
+    versions: { oldest: '1.25', newest: '1.39', servers: ['1.39.0'], recordings: ['1.35.2', '1.39.0'] },
+    auth: { token: false, password: true, removalRight: 'the credentials of the Weaviate cluster API' },
     capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
   },
 } as const satisfies Readonly<Record<string, Store>>;

@@ -13,6 +13,7 @@ export function describeFailure(error: unknown): string {
 
 /** An answer in words for a message: its status and what the server gave as its `reason`, without `secrets`. */
 export function describeRefusal(status: number, reason: string, ...secrets: readonly (string | undefined)[]): string {
-  const words = excerpt(reason, ...secrets);
+  // Without its full stop, since a sentence may follow.
+  const words = excerpt(reason, ...secrets).replace(/(?<!\.)\.$/, '');
   return words === '' ? `HTTP ${status}` : `HTTP ${status}: ${words}`;
 }

@@ -7,14 +7,15 @@ import { templateProblem } from './rejoin/template.ts';
 const runbook = 'docs/runbooks/lost-disk.md';
 
 /**
- * Advice for a member whose desired pod is crash-looping, in a store whose IDs belong to volumes (`StoreTraits.lostDisk`).
+ * Advice for a member whose desired pod is crash-looping, in a store whose IDs belong to volumes (`idBoundToVolume`).
  * A crash loop does not show its cause, so the user must check the log. The old member may be removed only while the others
  * have a verified quorum.
  */
 export function lostDiskOf(target: Target, context: Context): string | undefined {
   const { facts, settings, state, traits, judgement } = context;
   const { id, pod, place } = target;
-  if (!traits.lostDisk || !state.committed || pod === undefined || !isToReturn(target, context)) return undefined;
+  if (!traits.idBoundToVolume || !state.committed || pod === undefined || !isToReturn(target, context))
+    return undefined;
   if (!isCrashLooping(pod, facts)) return undefined;
   const member = judgement.configuration.find((listed) => listed.id === id);
   // A member that never ran has no volume to lose. A learner's pod often crash-loops until the moment it is added.
@@ -29,8 +30,9 @@ export function lostDiskOf(target: Target, context: Context): string | undefined
       ? templateProblem(set, place.ordinal, context)
       : undefined;
   if (problem !== undefined) return `${check} Do not remove its member yet. ${problem}`;
+  if (!traits.removeCommand) return check;
   return (
-    `${check} If the volume is lost, run \`${traits.lostDisk(id)} && kubectl delete pod ${pod} ${inNamespace}\` soon. ` +
+    `${check} If the volume is lost, run \`${traits.removeCommand(id)} && kubectl delete pod ${pod} ${inNamespace}\` soon. ` +
     'If not, keep the member and the volume, which may hold the only good copy.'
   );
 }
@@ -45,6 +47,6 @@ export function leftOverOf(
 ): string | undefined {
   const { configuration, live } = judgement;
   const isReplaced = configuration.some((other) => other.id !== id && other.name === name && live.has(other.id));
-  if (!traits.lostDisk || !state.committed || !isReplaced) return undefined;
-  return `Unless it runs elsewhere, this member is left over from a lost volume. Remove it with \`${traits.lostDisk(id)}\`.`;
+  if (!traits.removeCommand || !state.committed || !isReplaced) return undefined;
+  return `Unless it runs elsewhere, this member is left over from a lost volume. Remove it with \`${traits.removeCommand(id)}\`.`;
 }

@@ -165,8 +165,8 @@ export interface StoreTraits extends Partial<StoreCapabilities> {
   readonly removalRight: string;
   /** Why it may have no endpoint to remove members, and the cure, as a sentence. Absent: its version is too old. */
   readonly lacksRemoval?: string;
-  /** The command that removes a member, for a store whose member IDs cannot return without their volumes. */
-  readonly lostDisk?: (id: string) => string;
+  /** The command with which a user removes a member. Only for messages: no check depends on it. */
+  readonly removeCommand?: (id: string) => string;
   /** For a store whose pods must be added before they start. */
   readonly joining?: JoinAdvice;
 }

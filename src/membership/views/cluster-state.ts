@@ -1,3 +1,4 @@
+import { namingAdvice } from '../model/identity.ts';
 import type { CommitProof } from './commit-proof.ts';
 import type { View } from '../model/evidence.ts';
 import type { Judgement } from './judgement.ts';
@@ -131,8 +132,8 @@ function describeClaim(view: View): string {
 function unusableClaim(claim: CountedView, { strangers, former }: Judgement): Problem {
   const { pod, view } = claim;
   if (strangers.includes(claim)) {
-    const why = 'which does not match spec.members[].memberId. Correct the template';
-    return problem('IdentityMismatch', `Pod ${pod} is the leader, but reports the ID ${view.name}, ${why}.`);
+    const why = `which does not match spec.members[].memberId. ${namingAdvice(pod, view.name)}`;
+    return problem('IdentityMismatch', `Pod ${pod} is the leader, but reports the ID ${view.name}, ${why}`);
   }
   return former.includes(claim)
     ? problem('ViewsDisagree', `Pod ${pod} was the leader, but has since been replaced.`)

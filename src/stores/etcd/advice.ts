@@ -2,7 +2,7 @@ import type { StoreTraits } from '../../membership/model/observation.ts';
 
 /** The etcd commands and settings that status messages name. */
 export const advice = {
-  lostDisk: (id) => `etcdctl member remove ${id}`,
+  removeCommand: (id) => `etcdctl member remove ${id}`,
   joining: {
     joinSetting: '--initial-cluster-state=existing',
     peersSetting: '--initial-cluster',

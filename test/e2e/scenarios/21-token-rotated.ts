@@ -22,7 +22,7 @@ export const tokenRotated = scenario('21a: the token rotated over a scale-down',
   const refused = { status: 'Unknown', reason: 'AdminUnauthorized', message: /arc-0 \(and 4 more\): .*401/ } as const;
   await raft.conditionIs('QuorumHealthy', refused);
   await renewed.scaleTo(3);
-  await raft.verdictIs('arc-4', 'Blocked', 'AdminUnauthorized', /401.*is the token in the Secret one of this cluster/);
+  await raft.verdictIs('arc-4', 'Blocked', 'AdminUnauthorized', /401.*the Secret holds a token of this cluster/);
   await scene.pollsLater(2);
   await scene.show('the token is refused');
   await scene.suite.bed.kube.delete({ apiVersion: 'v1', kind: 'Secret', namespace: scene.namespace, name: 'admin' });

@@ -186,13 +186,13 @@ describe('no view', () => {
       'a standby does not know it',
       { [raft]: answered(307, '') },
       'unauthorized',
-      /disable_standby_reads is set, or it is Vault$/,
+      /disable_standby_reads is off\. Vault is not supported$/,
     ],
     [
       'its policy is too small',
       { [raft]: answerOf('30b-auth-without-forwarding, active withoutPermission', raft) },
       'forbidden',
-      /permission denied; its policy lacks/,
+      /permission denied\. Add the paths/,
     ],
     [
       'it cannot be renewed',
@@ -200,7 +200,12 @@ describe('no view', () => {
       'forbidden',
       /invalid lease ID. Use a renewable token/,
     ],
-    ['it wants TLS', { 'sys/health': answerOf('31-https, plainHttp', raft) }, 'invalid', /scheme right\?$/],
+    [
+      'it wants TLS',
+      { 'sys/health': answerOf('31-https, plainHttp', raft) },
+      'invalid',
+      /HTTPS server\. Check spec\.admin\.scheme$/,
+    ],
     [
       'it has lost its leader',
       { [raft]: answerOf('23-no-quorum-active-after-3s, probes', raft) },
@@ -212,13 +217,18 @@ describe('no view', () => {
       'it is sealed',
       { 'sys/health': answerOf('10-removed-restarts-old-data, healthWhileSealed', 'sys/health') },
       'unreachable',
-      /^it is sealed/,
+      /^OpenBao is sealed/,
     ],
     ['a proxy gets no sense out of it', { 'sys/health': answered(502, '') }, 'unreachable', /^HTTP 502$/],
     ['a proxy waited for too long', { 'sys/health': answered(504, '') }, 'unreachable', /^HTTP 504$/],
-    ['the port is another’s', { 'sys/health': answered(404, '') }, 'invalid', /is the port right\?$/],
+    ['the port is another’s', { 'sys/health': answered(404, '') }, 'invalid', /check spec\.admin\.port$/],
     ['it hangs', { 'sys/health': new HttpError('timeout', 'late') }, 'timeout', /^late$/],
-    ['a write fails for no reason of its own', { [renewal]: answered(200, 'no JSON') }, 'invalid', /not JSON/],
+    [
+      'a write fails for no reason of its own',
+      { [renewal]: answered(200, 'no JSON') },
+      'invalid',
+      /not valid UTF-8 JSON/,
+    ],
     [
       'no member has its address',
       { 'sys/config/state/sanitized': answered(200, { data: { cluster_addr: 'https://10.0.0.9:8201' } }) },
@@ -242,7 +252,7 @@ describe('no view', () => {
 
   test('and no token that the answer repeats', async () =>
     expect(await read({ 'sys/health': answered(418, 'a token is token') })).toMatchObject({
-      message: expect.stringMatching(/^HTTP 418: a \*\*\* is \*\*\*;/),
+      message: expect.stringMatching(/^HTTP 418: a \*\*\* is \*\*\*\./),
     }));
 });
 

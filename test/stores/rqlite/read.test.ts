@@ -150,19 +150,19 @@ describe('no view', () => {
   const unauthorized = recordingOf('30-auth, none GET /remove').answer;
   const plain = recordingOf('31-https, plainHttpToHttpsPort').answer;
   test.each<[string, HttpAnswer | Error, string, RegExp]>([
-    ['it is starting', closed, 'unreachable', /^it is starting/],
-    ['a user is wanted', unauthorized, 'unauthorized', /^HTTP 401; .*spec\.admin\.passwordSecretRef$/],
-    ['it wants TLS', plain, 'invalid', /; set spec\.admin\.scheme to HTTPS$/],
+    ['it is starting', closed, 'unreachable', /^rqlite is still starting/],
+    ['a user is wanted', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef$/],
+    ['it wants TLS', plain, 'invalid', /server\. Set spec\.admin\.scheme to HTTPS$/],
     ['it refuses for another reason', own(400, 'no'), 'invalid', /^HTTP 400: no$/],
     ['it is about to end', own(500, 'store stats: raft is already shutdown\n'), 'unreachable', /raft is already/],
     ['another program fails', answered(500, 'oops'), 'invalid', /^HTTP 500: oops$/],
-    ['a proxy finds nobody', answered(503, '<html>no healthy upstream'), 'unreachable', /a proxy before it may$/],
-    ['a proxy gets no sense out of it', answered(502, ''), 'unreachable', /^HTTP 502; /],
-    ['a proxy waited for too long', answered(504, ''), 'unreachable', /^HTTP 504; /],
-    ['the port is another’s', answered(404, 'not here'), 'invalid', /is the port right\?$/],
+    ['a proxy finds nobody', answered(503, '<html>no healthy upstream'), 'unreachable', /a proxy in front of rqlite$/],
+    ['a proxy gets no sense out of it', answered(502, ''), 'unreachable', /^HTTP 502\. /],
+    ['a proxy waited for too long', answered(504, ''), 'unreachable', /^HTTP 504\. /],
+    ['the port is another’s', answered(404, 'not here'), 'invalid', /check spec\.admin\.port$/],
     ['it hangs', new HttpError('timeout', 'no answer in time'), 'timeout', /^no answer in time$/],
     ['it wants a client certificate', new HttpError('tls', 'certificate required'), 'tls', /^certificate required$/],
-    ['it is another program', answered(200, '<html>'), 'invalid', /not JSON/],
+    ['it is another program', answered(200, '<html>'), 'invalid', /not valid UTF-8 JSON/],
   ])('when %s', async (_, answer, failure, message) =>
     expect(await read(answer)).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
   );
@@ -170,7 +170,7 @@ describe('no view', () => {
   test('when the password is wrong, and the user is named', async () =>
     expect(await read(unauthorized, { session })).toMatchObject({
       failure: 'unauthorized',
-      message: expect.stringMatching(/^HTTP 401; has rqlite a user operator .* the permission status\?$/),
+      message: expect.stringMatching(/^HTTP 401\. Check that rqlite user operator .* the status permission$/),
     }));
 
   test('and no secret that the answer repeats', async () => {

@@ -108,14 +108,14 @@ describe('no view', () => {
   const { raft: _, ...starting } = statistics;
   test.each<[string, HttpAnswer | Error, string, RegExp]>([
     ['it is starting', answered(200, starting), 'unreachable', /^Weaviate is starting/],
-    ['a user is wanted', unauthorized, 'unauthorized', /^answered 401\. .*spec\.admin\.passwordSecretRef/],
-    ['it fails', answered(500, 'oops'), 'unreachable', /^answered 500: oops$/],
-    ['a proxy finds nobody', answered(503, 'no healthy upstream'), 'unreachable', /^answered 503: no healthy/],
-    ['a proxy gets no sense out of it', answered(502, ''), 'unreachable', /^answered 502$/],
-    ['a proxy waited for too long', answered(504, ''), 'unreachable', /^answered 504$/],
+    ['a user is wanted', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef/],
+    ['it fails', answered(500, 'oops'), 'unreachable', /^HTTP 500: oops$/],
+    ['a proxy finds nobody', answered(503, 'no healthy upstream'), 'unreachable', /^HTTP 503: no healthy/],
+    ['a proxy gets no sense out of it', answered(502, ''), 'unreachable', /^HTTP 502$/],
+    ['a proxy waited for too long', answered(504, ''), 'unreachable', /^HTTP 504$/],
     ['it is the port of its users', answered(404, { code: 404 }), 'invalid', /CLUSTER_DATA_BIND_PORT$/],
     ['it hangs', new HttpError('timeout', 'no answer in time'), 'timeout', /^no answer in time$/],
-    ['it is another program', answered(200, '<html>'), 'invalid', /not JSON/],
+    ['it is another program', answered(200, '<html>'), 'invalid', /not valid UTF-8 JSON/],
   ])('when %s', async (_what, answer, failure, message) =>
     expect(await read(answer)).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
   );
@@ -123,15 +123,15 @@ describe('no view', () => {
   test('when the password is wrong, and nothing of the Secret is shown', async () => {
     expect(await read(unauthorized, { session })).toMatchObject({
       failure: 'unauthorized',
-      message: expect.stringMatching(/^answered 401\. Check that the credentials match CLUSTER_BASIC_AUTH_USERNAME/),
+      message: expect.stringMatching(/^HTTP 401\. Check that the credentials match CLUSTER_BASIC_AUTH_USERNAME/),
     });
     const pair = Buffer.from('operator:pass word').toString('base64');
     const repeated = await read(answered(400, `Basic ${pair}, operator, pass word`), { session });
-    expect(repeated).toMatchObject({ message: expect.stringMatching(/^answered 400: Basic \*\*\*, \*\*\*, \*\*\*\./) });
+    expect(repeated).toMatchObject({ message: expect.stringMatching(/^HTTP 400: Basic \*\*\*, \*\*\*, \*\*\*\./) });
   });
 
   test.each([
-    ['an id twice', { latestConfiguration: [members[0], members[0]] }, /lists an id twice/],
+    ['an id twice', { latestConfiguration: [members[0], members[0]] }, /lists an ID twice/],
     ['an address twice', { latestConfiguration: [members[0], { ...members[0], id: 'x' }] }, /an address twice/],
     ['no voter', { latestConfiguration: [members[1]] }, /has no voter/],
     ['an unknown suffrage', { latestConfiguration: [{ ...members[0], suffrage: 3 }] }, /suffrage/],

@@ -80,7 +80,7 @@ function notNewLearner({ member }: MemberStep, scaling: ScalingContext): Refusal
 function volumeRetained({ member }: MemberStep, scaling: ScalingContext): Refusal | undefined {
   const { set, context } = scaling;
   const isRetained = set.claims.length > 0 && set.deletesClaims !== true;
-  if (isRetained || !context.traits.lostDisk || neverRan(member, scaling)) return undefined;
+  if (isRetained || !context.traits.idBoundToVolume || neverRan(member, scaling)) return undefined;
   return waiting('The volume of the member was deleted with its pod.');
 }
 

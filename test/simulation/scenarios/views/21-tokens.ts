@@ -18,7 +18,7 @@ export const tokenRotated = scenario(
     const refused = { status: 'Unknown', reason: 'AdminUnauthorized', message: /arc-0 \(and 4 more\): .*401/ } as const;
     await stage.condition('QuorumHealthy', refused);
     stage.scale(3);
-    await stage.verdict('arc-4', 'Blocked', 'AdminUnauthorized', /401.*is the token in the Secret one of this cluster/);
+    await stage.verdict('arc-4', 'Blocked', 'AdminUnauthorized', /401.*the Secret holds a token of this cluster/);
     await stage.polls(4);
     stage.users.deleteSecret(adminSecret);
     await stage.condition('Ready', { status: 'Unknown', reason: 'AdminUnauthorized', message: /does not exist/ });
