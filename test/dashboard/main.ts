@@ -40,9 +40,9 @@ try {
   const worst = Date.now() / 1000;
   await draw(prometheus, { start, end: worst }, 'quorum-lost');
   assert.deepEqual(await pending(prometheus), ['RaftClusterQuorumLost db/stock']);
-  await told('it comes back', () => story.recover());
+  await told('quorum is restored', () => story.recover());
   await stillFor(prometheus, pause);
-  await told('the replica that leads dies', () => story.failOver());
+  await told('the leader replica is killed', () => story.failOver());
   await stillFor(prometheus, 2 * pause);
   await draw(prometheus, { start, end: Date.now() / 1000 }, 'whole-story');
   assert.deepEqual(await pending(prometheus), []);
@@ -90,7 +90,7 @@ async function draw(prometheus: Prometheus, span: Span, name: string): Promise<v
 async function photograph(svg: string, name: string, viewport: { width: number; height: number }): Promise<void> {
   const browser = await startChromium();
   if (typeof browser === 'string') {
-    console.log(`${name}.png is not made: ${browser}`);
+    console.log(`skipping ${name}.png: ${browser}`);
     return;
   }
   try {

@@ -34,5 +34,5 @@ export async function showHealthy(stage: Stage): Promise<void> {
   );
   screen.gap();
   const until = created + ONLY_LOOKED_AT - SETTLING_DELAY;
-  await screen.countdown('looking', until, () => sleep(until - Date.now()));
+  await screen.countdown('initial wait', until, () => sleep(until - Date.now()));
 }

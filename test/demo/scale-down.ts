@@ -46,7 +46,7 @@ export async function scaleDown(stage: Stage): Promise<ScaleDown> {
   await describeMember(stage, last.id);
   happened(stage.store.removals().length === 0, 'nothing was removed during the removal delay');
   screen.gap();
-  const healthy = await screen.countdown('settling', Date.parse(last.removableAt ?? ''), () =>
+  const healthy = await screen.countdown('removal delay', Date.parse(last.removableAt ?? ''), () =>
     stage.untilStatus(
       'the dead voters to be removed',
       // The proof comes before the end of the record where the request has yet to be answered.

@@ -1,7 +1,7 @@
 import { spansOf, wrapped } from './printed-line.ts';
 import type { PrintedLine, Span } from './printed-line.ts';
 
-const COLUMNS = 104;
+const COLUMNS = 106;
 const ROWS = 36;
 /** Pixels. */
 const LINE = 19;
