@@ -22,7 +22,6 @@ const arcd = { folder: 'test/testbed/arcd', env: { GOFLAGS: '-trimpath' } } as c
 const counted = '(membership|stores|controller)/';
 const wholly = [
   '--coverage',
-  '--coverageReporters=text-summary',
   '--coverageThreshold={"global":{"branches":100}}',
   ...['membership/**', 'stores/**', 'controller/execute/**'].map((path) => `--collectCoverageFrom=src/${path}`),
 ];
@@ -111,7 +110,7 @@ const steps: readonly Step[] = [
   ...checks,
   {
     ...jest('unit tests: rule, stores, controller', 'unit', '--testPathPatterns', `${tests}${counted}`, ...wholly),
-    shown: /^Jest: /,
+    shown: /^Jest: |\.ts +\|/,
   },
   jest('unit tests: all others', 'unit', '--testPathPatterns', `${tests}(?!${counted})`),
   {

@@ -84,7 +84,7 @@ describe('what is wrong is named', () => {
     [['--leader-elect-lease-duration=15'], /--leader-elect-lease-duration: must be a duration/],
     [['--leader-elect-lease-duration=10s'], /--leader-elect-lease-duration: must be longer than --leader-elect-renew/],
     [['--leader-elect-retry-period=9s'], /--leader-elect-renew-deadline: must be longer than 1.2 times/],
-    [['--leader-elect-retry-period=0s'], /not 0/],
+    [['--leader-elect-retry-period=0s'], /must not be 0/],
     [['--unknown'], /--unknown/],
     [['stray'], /stray/],
   ])('%j', (argv, message) => {
