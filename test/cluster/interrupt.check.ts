@@ -27,16 +27,16 @@ const before = leftOnMachine();
 const moments: readonly Moment[] = [
   { after: /starting the control plane/, pause: 500, signal: 'SIGINT' },
   { after: /starting the nodes/, pause: 3_000, signal: 'SIGTERM' },
-  { after: /both its replicas are Ready/, pause: 0, signal: 'SIGHUP' },
+  { after: /both replicas are Ready/, pause: 0, signal: 'SIGHUP' },
 ];
 for (const moment of moments) {
   await interrupt(moment);
   nothingIsLeft(`${moment.signal} after ${String(moment.after)}`);
 }
 
-await interrupt({ after: /both its replicas are Ready/, pause: 0, signal: 'SIGKILL' });
+await interrupt({ after: /both replicas are Ready/, pause: 0, signal: 'SIGKILL' });
 assert.notDeepEqual(leftOnMachine(), before, 'SIGKILL leaves something');
-await interrupt({ after: /both its replicas are Ready/, pause: 0, signal: 'SIGINT' });
+await interrupt({ after: /both replicas are Ready/, pause: 0, signal: 'SIGINT' });
 nothingIsLeft('the run after SIGKILL');
 rmdirSync(folder);
 
