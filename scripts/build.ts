@@ -83,7 +83,7 @@ const onlyTheMetrics: Plugin = {
   },
 };
 
-/** client-node's ways through a proxy: `kube-config.ts` refuses a cluster that asks for one before they are used. */
+/** Drops client-node's proxy agents. They are never used: requests to the API server take a proxy through `src/http`. */
 const noProxies: Plugin = {
   name: 'no-proxies-of-client-node',
   setup({ onResolve, onLoad }) {

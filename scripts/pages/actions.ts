@@ -9,8 +9,8 @@ import { withTable } from './generated-table.ts';
 /** One situation in which the operator takes an action. */
 interface Use {
   readonly what: string;
-  /** What a store must be capable of. Undefined: every store. */
-  readonly needs?: keyof Pick<StoreCapabilities, 'admits' | 'endsWhenRemoved' | 'idBoundToVolume'>;
+  /** What a store must be capable of, or that it keeps its data in shards. Undefined: every store. */
+  readonly needs?: keyof Pick<StoreCapabilities, 'admits' | 'endsWhenRemoved' | 'idBoundToVolume'> | 'shards';
   /** The spec fields that enable it, each with its value if only one will do. */
   readonly fields: readonly string[];
   /** The chart value under `rbac` that grants its extra permission. */
@@ -30,6 +30,11 @@ const uses: Record<Action['kind'], readonly [Use, ...Use[]]> = {
     { what: 'Remove a member whose pod was scaled away, or its leftover record', fields: [] },
     { what: 'Remove a decommissioned member', fields: ['spec.decommission'] },
     {
+      what: 'Remove a member although its shards will be lost',
+      needs: 'shards',
+      fields: ['spec.removal.acceptDataLoss'],
+    },
+    {
       what: 'Remove the member of a desired pod that lost its volume',
       needs: 'idBoundToVolume',
       fields: ['spec.removal.lostDisks: Remove'],
@@ -38,7 +43,10 @@ const uses: Record<Action['kind'], readonly [Use, ...Use[]]> = {
     { what: 'Remove a live member before its pod is scaled away', needs: 'endsWhenRemoved', ...scaling },
     { what: 'Remove a learner whose pod never started', ...addingMembers },
   ],
-  Scale: [{ what: 'Scale a StatefulSet up or down by one pod', ...scaling }],
+  Scale: [
+    { what: 'Scale a StatefulSet up or down by one pod', ...scaling },
+    { what: 'Scale up to restore the pod of a listed member, even without quorum', ...scaling },
+  ],
   TransferLeadership: [
     { what: 'Transfer leadership away from a departing member', needs: 'endsWhenRemoved', ...scaling },
   ],
@@ -64,7 +72,9 @@ export function conceptsPage(page: string, chartValues: string): string {
 
 function storesThat(capability: Use['needs']): string {
   if (capability === undefined) return 'All';
-  const capable = Object.values(stores).filter(({ capabilities }) => capabilities[capability]);
+  const capable = Object.values(stores).filter(({ capabilities, data }) =>
+    capability === 'shards' ? data === 'shards' : capabilities[capability],
+  );
   return capable.map(({ name }) => name).join(', ');
 }
 

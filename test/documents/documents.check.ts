@@ -91,6 +91,16 @@ async function byKubectl(reader: Reader): Promise<void> {
   reader.write('token.txt', `${token}\n`);
   await reader.follow(ARC);
   await reader.follow('docs/reference/rbac.md');
+  await reader.follow('docs/guides/tls-and-auth.md', 'TLS');
+  await kubectl(
+    'auth',
+    'can-i',
+    'get',
+    'configmaps/etcd-ca',
+    '-n',
+    STORE,
+    `--as=system:serviceaccount:${SYSTEM}:raftcluster-operator`,
+  );
   await reader.follow('docs/guides/status-page.md');
   await reader.follow('docs/troubleshooting.md');
   await reader.follow(INSTALLATION, 'Uninstall', 0);

@@ -4,6 +4,7 @@ export const players: Readonly<Record<string, string>> = {
   'docs/stores/arc.md': 'test/documents/documents.check.ts',
   'docs/guides/old-data.md': 'test/e2e/scenarios/etcd-charts.ts',
   'docs/guides/lost-disks.md': 'test/e2e/scenarios/48-kept-volume.ts',
+  'docs/guides/tls-and-auth.md': 'test/documents/documents.check.ts',
   'docs/installation.md': 'test/documents/documents.check.ts',
   'docs/guides/rollback.md': 'test/e2e/installation/rollback.ts',
   'docs/guides/scaling.md': 'test/e2e/scenarios/47-planned.ts',
