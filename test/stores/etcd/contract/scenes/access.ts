@@ -192,7 +192,7 @@ export const access: Scenes = {
   'certificates: a server that may not be a client as well is told by name': async (ground) => {
     const server = await secured(ground, { usages: ['serverAuth'] });
     const { failure, message } = await failureOf(server);
-    assert.deepEqual([failure, /the usage clientAuth/.test(message)], ['tls', true], message);
+    assert.deepEqual([failure, /the clientAuth usage/.test(message)], ['tls', true], message);
   },
 
   'certificates: with users, a common name in the client’s is told by name': async (ground) => {
