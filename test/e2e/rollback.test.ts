@@ -23,7 +23,11 @@ if (!hasReleasedCommit) console.info(`the rollback test is skipped: this clone d
       // The released CRD needs Kubernetes 1.34 or newer.
       const bed = await startBed({ images });
       const helm = { file, home: bed.run.folder('helm-home'), kubeconfig: bed.adminKubeconfig };
-      await rollBack(bed, helm, released.crds).finally(() => bed.stop());
+      try {
+        await rollBack(bed, helm, released.crds);
+      } finally {
+        await bed.stop();
+      }
     } finally {
       for (const each of [source, ...executables]) each.remove();
     }
