@@ -245,7 +245,7 @@ function oneOf<Kind extends keyof Specs>(yaml: string, kind: Kind): ChartObject 
 
 /** The port that the help of the operator promises. */
 function defaultPortOf(flag: string): number {
-  return Number(new RegExp(`${flag} .*default :(\\d+)`).exec(helpText())?.[1]);
+  return Number(new RegExp(`${flag} .*default: :(\\d+)`).exec(helpText())?.[1]);
 }
 
 interface Specs {
