@@ -14,7 +14,7 @@ export const passwordChanged = scenario(
     stage.store.acceptsPassword(changed);
     await stage.condition('QuorumHealthy', { status: 'Unknown', reason: 'AdminUnauthorized' });
     stage.scale(3);
-    await stage.verdict('arc-4', 'Blocked', 'AdminUnauthorized', /is the password in the Secret/);
+    await stage.verdict('arc-4', 'Blocked', 'AdminUnauthorized', /password in the Secret/);
     await stage.polls(4);
     stage.expectDeletes([]);
 
