@@ -48,9 +48,9 @@ export async function playCrash(task: CrashTask): Promise<CrashReport & Varied> 
  * Without row 19, whose stories are crashes of their own; 1c, in which one of two equal ghosts may go, whichever; 31b and 34b
  * and c, which end in the middle of something; 47x, where a new operator keeps a place for longer; and 41, where people scale
  * down once a minute whatever the operator says: a settling delay that begins anew with a new operator costs them the quorum,
- * as `ScaleDownSafe` warns.
+ * as `ScaleDownSafe` warns. 47g and 47ze pause the operator to decide a race, which a crash decides otherwise.
  */
-const leftOut = /^(1c|19[a-l]|31b|34[bc]|41|47x)$/;
+const leftOut = /^(1c|19[a-l]|31b|34[bc]|41|47(g|x|ze))$/;
 
 export const crashScenarios: readonly Scenario[] = [...scenarios, ...etcdsOwn].filter(
   ({ number }) => !leftOut.test(number),

@@ -52,10 +52,10 @@ export async function playUnobserved(task: UnobservedTask): Promise<UnobservedRe
 /**
  * Without row 19, the same story again and again; 29a to 29c, which withhold events of their own; 7, 26, 29f, 40c, 47b, 47d and
  * 48, where people wait until the operator tells of the very change that it does not see, or mean by two changes what none says
- * (an entry of `decommission` taken out and put back); and 23d, 47k, 47s, 47t and 47v, where the operator itself has to see the
- * one change before it makes the other.
+ * (an entry of `decommission` taken out and put back); and 23d, 47k, 47s, 47t, 47v and most of 47z, where the operator itself has
+ * to see the one change before it makes the other.
  */
-const leftOut = /^(7|19[a-l]|23d|26|29[a-cf]|40c|47[bdkstv]|48)$/;
+const leftOut = /^(7|19[a-l]|23d|26|29[a-cf]|40c|47[bdkstv]|47z[abdef]|48)$/;
 
 export const unobservedScenarios: readonly Scenario[] = [
   ...stories,
