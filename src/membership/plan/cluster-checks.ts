@@ -85,13 +85,16 @@ export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal
 }
 
 /** No StatefulSet of the spec is shrinking or rolling, and its controller has observed its spec. */
-function setsStable(_: Step, { context: { facts, settings, trust } }: ScalingContext): Refusal | undefined {
+function setsStable({ to }: Step, scaling: ScalingContext): Refusal | undefined {
+  const { facts, settings, trust } = scaling.context;
   for (const target of settings.targets) {
     const set = knownSet(target, facts);
     if (!set || set.deleting) return waiting(`StatefulSet ${target.set} does not exist or is being deleted.`);
     const isSeen = set.observedGeneration >= set.generation && trust.get(set.name)?.uid === set.uid;
-    // A pod whose member was removed cannot start, so it would hold up a rolling update until it is deleted.
-    const isRolling = rollingIn(set, facts.pods) > 0 && lastPodOf(set) !== leavingPod(facts, settings);
+    // A pod without a vote never becomes Ready. It holds up a rolling update until it is deleted, or added and promoted.
+    const unblocksRollout =
+      lastPodOf(set) === leavingPod(facts, settings) || (set === scaling.set && to === set.replicas);
+    const isRolling = rollingIn(set, facts.pods) > 0 && !unblocksRollout;
     if (!isSeen || isShrinking(set, facts.pods) || isRolling)
       return waiting(`StatefulSet ${set.name} is still being updated.`);
   }

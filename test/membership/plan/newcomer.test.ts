@@ -190,6 +190,13 @@ test('a pod whose old member was taken out gets a new place, wherever it is, and
   expect(next(starts(world.after(601_000), 'arc-1'))).toBe('promotion of arc-1');
 });
 
+test('a rolling update that waits for a pod without a vote does not keep it from being added and promoted', () => {
+  const world = adding(4, 4).notMember('arc-3').hangs('arc-3').event('arc', { rolling: 1 });
+  expect(world.pass().action?.kind).toBe('AddLearner');
+  expect(starts(place(world, 'arc-3'), 'arc-3').pass().action?.kind).toBe('PromoteLearner');
+  expect(adding(4, 3).event('arc', { rolling: 1 }).pass().action).toBeUndefined();
+});
+
 test('a pod that somebody else has made gets its place as well', () => {
   const world = adding(4, 4).notMember('arc-3').hangs('arc-3');
   const { learner } = world.pass();
