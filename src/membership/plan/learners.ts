@@ -6,6 +6,7 @@ import { planRemoveLearner } from './actions/remove-learner.ts';
 import type { Outcome } from './check.ts';
 import { lastMember, nextPodOf } from './scaling-context.ts';
 import type { ScalingContext } from './scaling-context.ts';
+import { planStepDown } from './step-down.ts';
 
 /**
  * With `spec.scaling.addMembers`, what a pod needs next in order to become a voter. `recreate`: the last pod has lost its
@@ -41,11 +42,12 @@ export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | un
   return isNext ? planAddLearner({ pod, to: to + 1 }, leader, scaling) : undefined;
 }
 
-/** A step down gives up a live voter only after every pod that stays has become one. Any other pod can go right away. */
+/** A step down gives up a live voter only after every pod that stays has become one. Any other pod goes first if it can. */
 function isNeededFirst(scaling: ScalingContext): boolean {
   const { set, desired, assessments } = scaling;
   const last = lastMember(scaling);
   const voters = new Set(assessments.filter(({ suffrage }) => suffrage === 'Voter').map(({ target }) => target.pod));
   const staying = Array.from({ length: desired }, (_, index) => podName(set.name, set.start + index));
-  return last?.suffrage === 'Voter' && last.live && staying.some((pod) => !voters.has(pod));
+  if (staying.every((pod) => voters.has(pod))) return false;
+  return last ? last.suffrage === 'Voter' && last.live : !('action' in planStepDown(scaling));
 }

@@ -95,6 +95,12 @@ describe('with addMembers, a pod that stays and has no member', () => {
     expect(next(world.member('arc-1'))).toBe('vote of arc-2');
   });
 
+  test('is added first if a single voter cannot spare even a last pod without a member', () => {
+    const world = adding(2, 3).notMember('arc-1').notMember('arc-2').hangs('arc-1', 'arc-2');
+    expect(world.pass().action).toMatchObject({ kind: 'AddLearner', pod: 'arc-1' });
+    expect(next(world.spec({ replicas: 1 }))).toBe('3→2');
+  });
+
   test('does not hold up deleting a last pod that is no live voter', () => {
     expect(next(adding(4, 6).notMember('arc-1').hangs('arc-1', 'arc-5'))).toBe('6→5');
     expect(next(adding(4, 6).notMember('arc-1').notMember('arc-5'))).toBe('6→5');

@@ -34,14 +34,22 @@ export function marginOf(company: Company, facts: Facts, settings: Settings): Ma
   }
   const next = leavingPod(facts, settings);
   const leaving = next !== undefined && !joined.has(next) ? next : undefined;
+  const notJoining = new Set([...neverAdded(sets, settings), ...(leaving ? [leaving] : [])]).difference(joined);
   return {
     voters: company.voters,
     live: company.live,
-    joining: wanted - joined.size - (leaving === undefined ? 0 : 1),
+    joining: wanted - joined.size - notJoining.size,
     leaving,
     rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts.pods), 0),
     minVoters: settings.minVoters,
   };
+}
+
+/** With `addMembers`, only the operator adds members, and it adds none beyond `spec.replicas`. */
+function neverAdded(sets: readonly SetFacts[], { size }: Settings): readonly string[] {
+  const set = sets.find(({ name }) => name === size?.set);
+  if (!set || size?.addsMembers !== true) return [];
+  return Array.from({ length: set.replicas }, (_, index) => podName(set.name, set.start + index)).slice(size.replicas);
 }
 
 /** What a StatefulSet wants, as the status says it. */
