@@ -1,3 +1,4 @@
+import { expectDesiredSize } from '../../search/desired-size.ts';
 import { cluster, namespace } from '../../world/world.ts';
 import { scenario } from '../scenario.ts';
 import type { Scenario } from '../scenario.ts';
@@ -58,6 +59,7 @@ const missingMemberBelow = scenario(
     await stage.until('arc-1 is removed by hand', () => stage.world.store.node('arc-1') === undefined);
     stage.pods.startEmpty('arc-1');
     stage.users.wantSize(cluster, 2);
+    await expectDesiredSize(stage.world, stage.oracles);
     await reaches(stage, 2);
     await stage.settled({ voters: ['arc-0', 'arc-1~2'] });
     // etcd may reject the first request, while the new voter has not published its name.
