@@ -23,7 +23,11 @@ export async function ask(port: number, path: string, body?: object): Promise<An
       response.on('error', () => resolve({ status: 0, text: '' }));
     });
     asking.on('timeout', () => asking.destroy());
-    asking.on('error', () => resolve({ status: 0, text: '' }));
+    asking.on('error', ({ code }: NodeJS.ErrnoException) => {
+      // The server may have closed the idle connection while this process was blocked.
+      const wasStale = asking.reusedSocket && !body && code === 'ECONNRESET';
+      resolve(wasStale ? ask(port, path) : { status: 0, text: '' });
+    });
     asking.end(body && JSON.stringify(body));
   });
 }
