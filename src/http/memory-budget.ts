@@ -2,7 +2,7 @@ import { totalmem } from 'node:os';
 
 const [KiB, MiB] = [2 ** 10, 2 ** 20];
 
-/** Resident bytes, rounded up from `make bench-scale` (docs/performance.md). */
+/** Resident bytes, with a margin. */
 const costs = {
   process: 100 * MiB,
   raftCluster: 16 * KiB,
