@@ -1,4 +1,3 @@
-import { hibernationAnnotation } from '../../../scripts/guard/facts.ts';
 import type { ClusterObject, SetObject } from '../kubernetes/storage/objects-of.ts';
 
 /** An update of a StatefulSet. */
@@ -14,7 +13,8 @@ export interface Update {
 export function isAdmitted({ metadata, spec, status }: ClusterObject, set: SetObject, update: Update): boolean {
   const [before, after] = [set.spec.replicas, update.replicas];
   if (spec.scaleDownGuard !== 'Enforce' || metadata.deletionTimestamp !== undefined || after >= before) return true;
-  if (after === 0 && spec.suspend && metadata.annotations?.[hibernationAnnotation] === 'true') return true;
+  if (after === 0 && spec.suspend && metadata.annotations?.['raftcluster.dev/allow-hibernation'] === 'true')
+    return true;
   const row = status?.statefulSets?.find(({ name }) => name === set.metadata.name);
   if (row === undefined || status?.observedGeneration !== metadata.generation || spec.suspend) return false;
   if ((row.uid !== undefined && row.uid !== set.metadata.uid) || row.replicas < before) return false;
