@@ -137,3 +137,16 @@ test('fresh reads that speak for somebody else stop it', async () => {
   await world.pass().catch(() => undefined);
   expect(world.store.admitted).toEqual([]);
 });
+
+test('a driver that cannot add learners gets no request, and no pod is created', async () => {
+  const world = adding();
+  const accessOf = world.accesses.of.bind(world.accesses);
+  world.accesses.of = async (...args) => {
+    const access = await accessOf(...args);
+    Object.assign(access.driver, { admit: undefined });
+    return access;
+  };
+  await world.pass();
+  await world.pass();
+  expect([world.store.admitted, sizeOf(world)]).toEqual([[], 5]);
+});

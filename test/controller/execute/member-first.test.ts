@@ -89,6 +89,16 @@ describe('a leader whose pod goes next', () => {
     expect([world.store.heirs, world.store.sent, sizeOf(world)]).toEqual([['arc-0'], [], 4]);
   });
 
+  test('is asked again at once if the request was not sent', async () => {
+    const world = led();
+    world.store.sendsTransfers = false;
+    await world.pass();
+    expect(world.store.heirs).toEqual([]);
+    world.store.sendsTransfers = true;
+    await world.pass();
+    expect(world.store.heirs).toEqual(['arc-0']);
+  });
+
   test('is not asked on facts that have grown old', async () => {
     const world = led();
     world.store.reading = async () => world.clock.sleep(1600);

@@ -223,3 +223,11 @@ test('a scale-down that will stop early is announced by a warning before its fir
   await world.pass();
   expect(world.reasons).toEqual(['Healthy', 'ScalingBlocked', 'ScalingDown']);
 });
+
+test('a StatefulSet whose version was not read is never scaled', async () => {
+  const world = World.healthy({ replicas: 3 });
+  const fresh = world.observer.fresh.bind(world.observer);
+  world.observer.fresh = async (...args) => ({ ...(await fresh(...args)), versions: new Map() });
+  await expect(world.pass()).rejects.toEqual(startOver);
+  expect(sizeOf(world)).toBe(5);
+});

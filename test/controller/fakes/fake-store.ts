@@ -22,8 +22,9 @@ export class FakeStore implements StoreDriver {
   /** Whom a leader was asked to hand over to; it does if it `handsOver`. */
   readonly heirs: string[] = [];
   handsOver = true;
+  sendsTransfers = true;
   readonly handOver: NonNullable<StoreDriver['handOver']> = async (_, member, mayStillSend) => {
-    if (!mayStillSend()) return { kind: 'notSent', message: 'too late' };
+    if (!this.sendsTransfers || !mayStillSend()) return { kind: 'notSent', message: 'too late' };
     this.heirs.push(member);
     if (!this.handsOver) return { kind: 'failed', message: 'not now' };
     this.leader = member;
