@@ -9,8 +9,8 @@ import type { MemoryBudget } from './memory-budget.ts';
 const lifetimes = {
   /** Two polls at the default interval. */
   poll: 150_000,
-  /** A poll socket that exceeds the budget still serves the next request of the same poll. */
-  overBudget: 100,
+  /** A poll socket that exceeds the budget still serves the rest of its reconcile, and the confirmation after it. */
+  overBudget: 1000,
   /** Longer than the fence, within which an action must follow the read that opened its socket. */
   action: 5000,
   /** Longer than the longest poll interval. */

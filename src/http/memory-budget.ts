@@ -12,8 +12,8 @@ const costs = {
   session: 1 * KiB,
 } as const;
 
-/** The share of the memory limit that is planned for. The rest absorbs bursts and garbage. */
-const plannedShare = 0.75;
+/** The share of the memory limit that is planned for. The rest absorbs garbage and the connections of a mass scale-down. */
+const plannedShare = 0.6;
 /** Enough for a dozen RaftClusters under any limit. */
 const smallestBudget = 4 * MiB;
 /** A plain connection is cheap to reopen, so more of them are not worth their memory. */
