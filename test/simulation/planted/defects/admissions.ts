@@ -14,6 +14,12 @@ export const admissions: readonly Defect[] = [
         find: "['learnerLive', learnerLive],",
         replace: '',
       },
+      // A learner that has not published its name yet never reaches that check.
+      {
+        file: 'src/membership/plan/learners.ts',
+        find: 'if (neverStarted && !judgement.live.has(id))',
+        replace: 'if (neverStarted && judgement.live === undefined)',
+      },
     ],
     likely: '47l',
   },
