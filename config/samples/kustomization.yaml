@@ -12,6 +12,7 @@ resources:
   - etcd-tls.yaml
   - rqlite.yaml
   - openbao.yaml
+  - vault.yaml
   - weaviate.yaml
   - weaviate-network-policy.yaml
   - ingress.yaml

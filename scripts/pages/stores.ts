@@ -23,6 +23,10 @@ const sources: Readonly<Record<StoreType, { readonly read: string; readonly diff
     read: '2.5.0 to 2.6.2 (chart default)',
     differences: 'None within the range. Before 2.5, standbys do not report their own state.',
   },
+  Vault: {
+    read: 'none',
+    differences: 'None within the range. Vault Enterprise is not supported.',
+  },
   Weaviate: {
     read: '1.25.0 to 1.39.0 (chart default: 1.38.2)',
     differences:

@@ -44,6 +44,19 @@ export const stores = {
     },
     capabilities: { rejoins: false, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
   },
+  Vault: {
+    name: 'Vault',
+    port: 8200,
+    data: 'raftLog',
+    versions: { oldest: '1.21', newest: '2.0', servers: ['1.21.4', '2.0.1'], recordings: ['1.21.4', '2.0.1'] },
+    auth: {
+      token: true,
+      password: false,
+      removalRight: 'the update capability on sys/storage/raft/remove-peer in Vault',
+    },
+    // A live standby seals itself for good when it sees its removal, even one that is rolled back. Its pod must stop first.
+    capabilities: { rejoins: false, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+  },
   Weaviate: {
     name: 'Weaviate',
     port: 7001,

@@ -5,6 +5,7 @@ import { createEtcdDriver } from './etcd/etcd-driver.ts';
 import { etcdStartup, runsEtcd } from './etcd/startup.ts';
 import { createOpenBaoDriver } from './openbao/openbao-driver.ts';
 import { createRqliteDriver } from './rqlite/rqlite-driver.ts';
+import { createVaultDriver } from './vault/vault-driver.ts';
 import { createWeaviateDriver } from './weaviate/weaviate-driver.ts';
 
 export type Drivers = Readonly<Record<StoreType, StoreDriver>>;
@@ -15,6 +16,7 @@ export const drivers: Drivers = {
   Etcd: createEtcdDriver(),
   Rqlite: createRqliteDriver(),
   OpenBao: createOpenBaoDriver(),
+  Vault: createVaultDriver(),
   Weaviate: createWeaviateDriver(),
 };
 

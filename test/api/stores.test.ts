@@ -39,7 +39,7 @@ describe('a new store touches only its folder, the table and the list of drivers
 });
 
 describe('the default ports of all stores are open in the network policy', () => {
-  const ports = storeTypes.map((type) => stores[type].port);
+  const ports = [...new Set(storeTypes.map((type) => stores[type].port))];
 
   test('of the chart', () =>
     expect(parse(read('charts/raftcluster-operator/values.yaml'))).toMatchObject({

@@ -91,8 +91,8 @@ spec:
                 - store
                 - members
               x-kubernetes-validations:
-                - rule: "!(self.store.type in ['Arc', 'OpenBao']) || !has(self.admin.passwordSecretRef)"
-                  message: 'is not supported for Arc and OpenBao, which authenticate with tokens: use tokenSecretRef'
+                - rule: "!(self.store.type in ['Arc', 'OpenBao', 'Vault']) || !has(self.admin.passwordSecretRef)"
+                  message: 'is not supported for Arc and OpenBao and Vault, which authenticate with tokens: use tokenSecretRef'
                   fieldPath: .admin.passwordSecretRef
                 - rule: "!(self.store.type in ['Rqlite', 'Weaviate']) || !has(self.admin.tokenSecretRef)"
                   message: 'is not supported for Rqlite and Weaviate, which authenticate with passwords: use passwordSecretRef'
@@ -128,6 +128,7 @@ spec:
                         - Etcd
                         - Rqlite
                         - OpenBao
+                        - Vault
                         - Weaviate
                       x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -226,7 +227,8 @@ spec:
                     port:
                       description:
                         'Port of the admin API on each pod. The operator connects to pod IPs, never through a Service. Defaults by
-                        store: Arc 8000, Etcd 2379, Rqlite 4001, OpenBao 8200, Weaviate 7001. From 1 to 65535.'
+                        store: Arc 8000, Etcd 2379, Rqlite 4001, OpenBao 8200, Vault 8200, Weaviate 7001. From 1 to
+                        65535.'
                       type: integer
                       minimum: 1
                       maximum: 65535

@@ -75,11 +75,18 @@ function withAdvice(
   const isSilent = found.why === 'Unreachable' || found.why === 'NotAsked';
   if (!isSilent && !(found.why === 'Joining' && isLeftOut(context.judgement.newest.get(pod)))) return found;
   const advice = rejoinAdvice(place, context);
+  // A pod on an empty volume joins only once it is unsealed, which the advice would hide.
+  if (advice?.cause === 'Joining' && isSealed(context.judgement.newest.get(pod)))
+    return { why: 'Joining', message: `The pod is sealed, and joins once it is unsealed. ${advice.message}` };
   if (advice && advice.cause !== 'Unverified') return { why: advice.cause, message: advice.message };
   if (!isSilent || !isCrashLooping(pod, context.facts)) return found;
   const log = `kubectl logs -n ${context.settings.namespace} ${pod} --previous`;
   const message = `The pod is crash-looping and is not a member. Check \`${log}\`.`;
   return { why: 'CrashLooping', message: advice ? `${message} ${advice.message}` : message };
+}
+
+function isSealed(reading: Reading | undefined): boolean {
+  return reading?.result.kind === 'failed' && reading.result.failure === 'sealed';
 }
 
 /** It takes itself for a member, and follows nobody. */

@@ -7,6 +7,7 @@ import type { Facts, Place } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { labelIn, nameOf } from '../model/names.ts';
 import { lastKnownVoters } from '../views/last-known.ts';
+import { selfReported } from '../views/self-reported.ts';
 
 /** Of credentials that are of no use: when corrected ones are noticed, and how at once. */
 export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
@@ -22,13 +23,16 @@ export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
  */
 export function quorumLostAdvice(facts: Facts, settings: Settings, judgement: Judgement): string {
   const isShown = judgement.voters.length > 0;
-  const { voters, quorum, gone, configuration } = isShown ? judgement : lastKnownVoters(facts, settings);
+  const known = isShown ? judgement : lastKnownVoters(facts, settings);
+  const { voters, quorum, gone, configuration } = known;
+  const { sealed, removed } = selfReported(known, judgement, settings);
   const placeOfMember = (id: string) => placeOf(nameOf(id, configuration), settings);
   const isMissing = (id: string) =>
-    isShown ? !judgement.views.some(({ view }) => view.memberId === id) : gone.has(id);
+    isShown ? !judgement.views.some(({ view }) => view.memberId === id) : [...gone, ...sealed, ...removed].includes(id);
   const needed = quorum - voters.filter((id) => !isMissing(id)).length;
   const unwanted = [...gone].flatMap((id) => stepFor(placeOfMember(id), facts) ?? []);
   const must = `At least ${needed} of them must come back`;
+  if (sealed.length >= needed) return `${must}. Unseal the sealed pods.`;
   if (unwanted.length < needed) {
     const wanted = voters
       .filter((id) => isMissing(id) && isWanted(placeOfMember(id), facts))

@@ -61,4 +61,7 @@ const failures: Readonly<Record<ReadFailure, string>> = {
   forbidden: 'denies read access to the credentials',
   unsupported: 'does not serve the admin API',
   invalid: 'returns an invalid response',
+  sealed: 'is sealed',
+  removed: 'reports that it was removed, and needs an empty volume',
+  leaderless: 'cannot reach the leader',
 };

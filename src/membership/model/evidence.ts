@@ -36,6 +36,8 @@ export interface View {
   readonly role: RaftRole;
   /** Whom it follows, itself if it leads, `null` when it knows no leader. */
   readonly leaderId: string | null;
+  /** The name of that leader, where `configuration` is empty. */
+  readonly leaderName?: string;
   /** 0, in which nobody ever leads: the store does not tell. */
   readonly term: bigint;
   /** Of the newest entry of its log, committed or not; `null`: the store does not tell. */
@@ -55,8 +57,13 @@ export interface View {
    * read: then several answers have to prove as much.
    */
   readonly confirmed: boolean;
-  /** The node only passes on what the leader says (a standby of Vault): no second witness. */
+  /** The node only passes on what the leader says: no second witness. */
   readonly forwarded: boolean;
+  /**
+   * The node shows its own log position and leader, but no configuration (a standby of Vault). That it holds the leader's is
+   * inferred from `commitIndex`.
+   */
+  readonly configurationInferred?: boolean;
   /** The members in the store's other records (Arc: the registry), by id. */
   readonly records: ReadonlyMap<string, MemberRecord>;
   /** IDs of the members that may hold files which the store deletes some time after their removal. Absent: none. */
@@ -83,7 +90,20 @@ export type MemberRecord =
   | { readonly isConnected: boolean; readonly received?: string };
 
 /** Why a pod gave no view. */
-export type ReadFailure = 'unreachable' | 'timeout' | 'tls' | 'unauthorized' | 'forbidden' | 'unsupported' | 'invalid';
+export type ReadFailure =
+  | 'unreachable'
+  | 'timeout'
+  | 'tls'
+  | 'unauthorized'
+  | 'forbidden'
+  | 'unsupported'
+  | 'invalid'
+  /** The node reports that it is sealed, so it takes no part in Raft. */
+  | 'sealed'
+  /** The node reports that it was removed and takes no part in Raft, even if the leader still lists it. */
+  | 'removed'
+  /** The node reports that it has no leader, and without one it cannot tell which member it is. */
+  | 'leaderless';
 
 export type ReadResult =
   | { readonly kind: 'view'; readonly view: View }

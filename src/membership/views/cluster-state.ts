@@ -167,7 +167,9 @@ function notFollowed(facts: Facts, settings: Settings, judgement: Judgement, lea
  */
 function contradiction({ views, configuration }: Judgement, leader: CountedView): Problem | undefined {
   const others = views.flatMap(({ view }) =>
-    view.leaderId !== null && view.leaderId !== leader.view.memberId && isInOwnConfiguration(view)
+    view.leaderId !== null &&
+    view.leaderId !== leader.view.memberId &&
+    (view.configurationInferred === true || isInOwnConfiguration(view))
       ? `${speakerOf(view)} follows ${labelIn(configuration, view.leaderId)}`
       : [],
   );

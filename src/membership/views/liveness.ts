@@ -36,8 +36,10 @@ export function dissentOf(
   if (view.leaderId !== leader.memberId) return 'otherLeader';
   if (view.term !== leader.term) return 'otherTerm';
   if (isSilentLearner(view, leader)) return loggedBehind(counted, leader, reads);
-  if (!sameConfiguration(view.configuration, leader.configuration)) return 'otherConfiguration';
+  const isInferred = view.configurationInferred === true;
+  if (!isInferred && !sameConfiguration(view.configuration, leader.configuration)) return 'otherConfiguration';
   if (view.leaderContact === null || view.leaderContact + (now - askedAt) > contactLimit) return 'noContact';
+  if (isInferred) return appliedBehind(counted, leader, reads);
   if (view.memberId === leader.memberId || view.confirmed) return undefined;
   return loggedBehind(counted, leader, reads);
 }
@@ -46,6 +48,22 @@ export function dissentOf(
 function isSilentLearner({ configuration, memberId }: View, leader: View): boolean {
   const known = leader.configuration.find(({ id }) => id === memberId);
   return configuration.length === 0 && known !== undefined && known.suffrage !== 'Voter';
+}
+
+/**
+ * A node that shows no configuration holds the leader's if it has applied the log up to where a quorum confirmed that
+ * configuration. The end of its log does not count: it may hold a former leader's entries.
+ */
+function appliedBehind({ view, askedAt }: CountedView, leader: View, reads: readonly Reading[]): Dissent | undefined {
+  const proofs = reads.filter(
+    ({ result }) =>
+      result.kind === 'view' &&
+      result.view.confirmed &&
+      sameConfiguration(result.view.configuration, leader.configuration),
+  );
+  const committed = committedBefore(askedAt, leader, proofs);
+  if (committed === undefined) return 'askAgain';
+  return view.commitIndex < committed ? 'lagging' : undefined;
 }
 
 function loggedBehind({ view, askedAt }: CountedView, leader: View, reads: readonly Reading[]): Dissent | undefined {

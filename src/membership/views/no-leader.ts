@@ -1,10 +1,13 @@
+import { labelOf } from '../../api/label.ts';
 import type { Reason } from '../../api/reasons.ts';
+import type { Member } from '../model/evidence.ts';
 import type { Judgement } from './judgement.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
-import { labelIn, nameOf } from '../model/names.ts';
+import { labelIn, nameOf, type Named } from '../model/names.ts';
 import { namingAdvice, placeOf } from '../model/identity.ts';
 import { lastKnownVoters } from './last-known.ts';
+import { selfReported } from './self-reported.ts';
 
 /** Something that keeps the cluster as a whole from being relied on. */
 export interface Problem {
@@ -17,8 +20,8 @@ export function problem(reason: Reason, message: string): Problem {
 }
 
 /**
- * Nobody claims to lead. Proven (removal rule §5) only when so many voters are gone, or answer that they have no leader,
- * that no quorum can be elsewhere.
+ * Nobody claims to lead. Proven (removal rule §5) only when so many voters are gone, sealed, or answer that they have no
+ * leader, that no quorum can be elsewhere.
  */
 export function leaderless(
   facts: Facts,
@@ -28,35 +31,49 @@ export function leaderless(
   const { voters, quorum, gone, views, configuration } = judgement;
   const answering = views.filter(({ view }) => voters.includes(view.memberId));
   const withoutLeader = answering.filter(({ view }) => view.leaderId === null).map(({ view }) => view.memberId);
-  const lost = new Set([...gone, ...withoutLeader]).size;
+  const { sealed } = selfReported(judgement, judgement, settings);
+  const lost = new Set([...gone, ...sealed, ...withoutLeader]).size;
   if (lost < voters.length - quorum + 1 || voters.length === 0) {
     const unknown = whyUnknown(facts, settings, judgement);
     const isSilent = voters.length === 0 && unknown.reason === 'AdminUnreachable';
-    const known = isSilent ? lostByLastKnown(facts, settings) : undefined;
+    const known = isSilent ? lostByLastKnown(facts, settings, judgement) : undefined;
     return known ? { ...known, quorumHealthy: 'False' } : { ...unknown, quorumHealthy: 'Unknown' };
   }
   const counts = `${answering.length} of ${voters.length} voters respond`;
-  const missing = voters
-    .filter((id) => !answering.some(({ view }) => view.memberId === id))
-    .map((id) => labelIn(configuration, id));
+  const missing = voters.filter((id) => !sealed.includes(id) && !answering.some(({ view }) => view.memberId === id));
   const proven =
     answering.length < quorum
       ? problem(
           'QuorumLost',
-          `Quorum is lost: ${counts} (quorum: ${quorum}). Missing: ${missing.toSorted().join(', ')}.`,
+          `Quorum is lost: ${counts} (quorum: ${quorum}).${listed(configuration, { Missing: missing, Sealed: sealed })}`,
         )
       : problem('NoLeader', `${counts}, but they have no leader.`);
   return { ...proven, quorumHealthy: 'False' };
 }
 
-/** Too few of the last known voters have a pod for a quorum to exist, whether or not the others are reachable. */
-function lostByLastKnown(facts: Facts, settings: Settings): Problem | undefined {
-  const { configuration, voters, quorum, gone } = lastKnownVoters(facts, settings);
-  const left = voters.length - gone.size;
-  if (gone.size === 0 || left >= quorum) return undefined;
-  const missing = [...gone].map((id) => labelIn(configuration, id)).toSorted();
-  const counts = `Only ${left} of the ${voters.length} last known voters have a pod, and quorum requires ${quorum}`;
-  return problem('QuorumLost', `${counts}. Missing: ${missing.join(', ')}.`);
+/** Too few of the last known voters can vote, or know a leader, for a quorum to exist among those that do not respond. */
+function lostByLastKnown(facts: Facts, settings: Settings, judgement: Judgement): Problem | undefined {
+  const known = lastKnownVoters(facts, settings);
+  const { configuration, voters, quorum, gone } = known;
+  const { sealed, removed, leaderless: unled } = selfReported(known, judgement, settings);
+  const left = voters.length - gone.size - sealed.length - removed.length;
+  if (voters.length === 0 || left - unled.length >= quorum) return undefined;
+  const who = listed(configuration, { Missing: [...gone], Sealed: sealed, 'Marked as removed': removed });
+  const ofKnown = `of the ${voters.length} last known voters`;
+  if (left >= quorum) return problem('NoLeader', `${unled.length} ${ofKnown} report that they have no leader.${who}`);
+  const able = left + gone.size === voters.length ? 'have a pod' : 'can vote';
+  return problem('QuorumLost', `Only ${left} ${ofKnown} ${able}, and quorum requires ${quorum}.${who}`);
+}
+
+/** ` Missing: a, b. Sealed: c.`, without the empty groups. */
+function listed(configuration: readonly Member[], groups: Readonly<Record<string, readonly string[]>>): string {
+  return Object.entries(groups)
+    .filter(([, ids]) => ids.length > 0)
+    .map(([title, ids]) => {
+      const labels = ids.map((id) => labelIn(configuration, id));
+      return ` ${title}: ${labels.toSorted().join(', ')}.`;
+    })
+    .join('');
 }
 
 /** Why nothing can be proven (removal rule §5, "Unknown is not dead"): the cause that a person should look at first. */
@@ -76,8 +93,7 @@ export function whyUnknown(facts: Facts, settings: Settings, judgement: Judgemen
   if (unmanaged !== undefined) {
     return problem(
       'LeaderUnmanaged',
-      `The leader ${labelIn(judgement.configuration, unmanaged)} does not belong to any StatefulSet in ` +
-        'spec.members. Add its StatefulSet.',
+      `The leader ${labelOf(unmanaged)} does not belong to any StatefulSet in ` + 'spec.members. Add its StatefulSet.',
     );
   }
   return firstFailure(judgement) ?? silence(facts, judgement);
@@ -107,11 +123,13 @@ export function isHibernating(facts: Facts, settings: Settings): boolean {
 }
 
 /** A leader outside the spec that all but one of a quorum follow: the one is itself. */
-function unmanagedLeader(settings: Settings, { views, quorum, configuration }: Judgement): string | undefined {
+function unmanagedLeader(settings: Settings, { views, quorum, configuration }: Judgement): Named | undefined {
   return views
-    .flatMap(({ view }) => view.leaderId ?? [])
-    .filter((leaderId) => placeOf(nameOf(leaderId, configuration), settings) === undefined)
-    .find((leaderId) => views.filter(({ view }) => view.leaderId === leaderId).length >= quorum - 1);
+    .flatMap(({ view: { leaderId: id, leaderName } }) =>
+      id === null ? [] : { id, name: leaderName ?? nameOf(id, configuration) },
+    )
+    .filter(({ name }) => placeOf(name, settings) === undefined)
+    .find(({ id }) => views.filter(({ view }) => view.leaderId === id).length >= quorum - 1);
 }
 
 /** The failures that a person can mend stand before those that may pass. */
@@ -121,6 +139,9 @@ const reasons = [
   ['unsupported', 'StoreUnsupported'],
   ['invalid', 'StoreAnswerInvalid'],
   ['notClustered', 'NotClustered'],
+  ['sealed', 'AdminUnreachable'],
+  ['removed', 'AdminUnreachable'],
+  ['leaderless', 'AdminUnreachable'],
   ['tls', 'AdminUnreachable'],
   ['unreachable', 'AdminUnreachable'],
   ['timeout', 'AdminUnreachable'],
@@ -139,6 +160,9 @@ function firstFailure({ newest }: Judgement): Problem | undefined {
   for (const [kind, reason] of reasons) {
     const [first, ...others] = failures.filter((failure) => failure.kind === kind);
     if (!first) continue;
+    // Each sealed pod needs its own action.
+    if (kind === 'sealed')
+      return problem(reason, `${[first, ...others].map(({ pod }) => pod).join(', ')}: ${sentence(first.text)}`);
     const more = others.length > 0 ? ` (and ${others.length} more)` : '';
     return problem(reason, `${first.pod}${more}: ${sentence(first.text)}`);
   }

@@ -1,8 +1,14 @@
+import { z } from 'zod';
+import { shownText } from '../answer-fields.ts';
 import type { AdminNode } from '../driver.ts';
 import { firstLabel } from '../first-label.ts';
 import { InvalidAnswer } from '../invalid-answer.ts';
-import { type ServerAnswer, settings } from './answers.ts';
-import { ask } from './ask.ts';
+import type { ServerAnswer } from '../vault-api/answers.ts';
+import { ask } from '../vault-api/ask.ts';
+import { endpointOf } from '../vault-api/members.ts';
+
+/** `GET /v1/sys/config/state/sanitized` */
+const settings = z.object({ data: z.object({ cluster_addr: shownText }) });
 
 /** What a configuration file may hold where the environment sets the real address. */
 const placeholders: ReadonlySet<string> = new Set(['0.0.0.0', '[::]', '127.0.0.1', '[::1]', 'localhost']);
@@ -30,9 +36,4 @@ export async function findOwnId(node: AdminNode, servers: readonly ServerAnswer[
 
 function isAtPod({ node_id, address }: ServerAnswer, { pod, origin }: AdminNode): boolean {
   return firstLabel(address) === pod || node_id === pod || endpointOf(address)?.hostname === new URL(origin).hostname;
-}
-
-/** OpenBao uses only host and port of an address, whatever its scheme. */
-function endpointOf(address: string): URL | null {
-  return URL.parse(`https://${address.replace(/^\w+:\/\//, '')}`);
 }

@@ -1,18 +1,11 @@
-import { z } from 'zod';
-import type { MemberRecord, View } from '../../membership/model/evidence.ts';
-import { HttpError } from '../../ports/http-error.ts';
+import type { View } from '../../membership/model/evidence.ts';
 import type { AdminNode } from '../driver.ts';
-import { parseGoDuration } from '../go-duration.ts';
-import { autopilot, configuration, health, indexes, type IndexesAnswer } from './answers.ts';
-import { ask } from './ask.ts';
+import { configuration, health } from '../vault-api/answers.ts';
+import { ask } from '../vault-api/ask.ts';
+import { readRecords } from '../vault-api/autopilot.ts';
+import { hasGrown, readGrown, readIndexes, write } from '../vault-api/write-probe.ts';
 import { findOwnId } from './own-id.ts';
-import { Refused } from '../refused.ts';
 import { toView } from './view.ts';
-
-/** Of a member that is well it is 0 to 5 s; autopilot itself lets 10 s pass. Milliseconds. */
-const longestSilence = 10_000;
-/** A standby has a new entry within milliseconds of its commit. */
-const mostLooks = 3;
 
 /**
  * Asks one node for itself. OpenBao tells neither a term nor since when a node has heard from its leader, so each is asked to
@@ -38,54 +31,7 @@ export async function readView(node: AdminNode, closely: boolean): Promise<View>
     memberId,
     leaderId,
     indexes: after,
-    hasWritten: hasWritten && after.raft_committed_index > before.raft_committed_index,
+    hasWritten: hasWritten && hasGrown(before, after),
     records: closely && isLeader ? await readRecords(node, memberId) : new Map(),
   });
-}
-
-async function readIndexes(node: AdminNode): Promise<IndexesAnswer> {
-  return (await ask(node, { path: 'sys/leader' }, indexes)).answer;
-}
-
-async function readGrown(node: AdminNode, before: IndexesAnswer): Promise<IndexesAnswer> {
-  for (let looks = 1; ; looks++) {
-    const now = await readIndexes(node);
-    if (now.raft_committed_index > before.raft_committed_index || looks === mostLooks) return now;
-  }
-}
-
-/** Without a quorum it fails, or hangs: the node has answered all the same. A token that may not renew itself is an error. */
-async function write(node: AdminNode, mayBeForwarded: boolean): Promise<boolean> {
-  const renewal = { method: 'POST', path: 'auth/token/renew-self', body: {}, timeout: node.timeout / 2 } as const;
-  try {
-    await ask(node, { ...renewal, mayBeForwarded }, z.object({}));
-    return true;
-  } catch (error) {
-    if (error instanceof HttpError || (error instanceof Refused && isWithoutQuorum(error))) return false;
-    throw error;
-  }
-}
-
-function isWithoutQuorum({ answer: { status } }: Refused): boolean {
-  return status >= 500 || status === 307;
-}
-
-/**
- * Whom the leader has heard lately. Not whom it calls healthy: one that lags is not, and lives. It is worth having, but a view
- * without it is a view.
- */
-async function readRecords(node: AdminNode, self: string): Promise<ReadonlyMap<string, MemberRecord>> {
-  try {
-    const { answer } = await ask(node, { path: 'sys/storage/raft/autopilot/state' }, autopilot);
-    const others = Object.entries(answer.data.servers).filter(([id]) => id !== self);
-    return new Map(others.map(([id, { last_contact }]) => [id, { isConnected: isRecent(last_contact) }]));
-  } catch {
-    return new Map();
-  }
-}
-
-/** What cannot be read is no proof of silence. */
-function isRecent(lastContact: string): boolean {
-  const silence = parseGoDuration(lastContact);
-  return silence === undefined || silence <= longestSilence;
 }

@@ -1,7 +1,6 @@
-import type { Member, MemberRecord, View } from '../../membership/model/evidence.ts';
-import { checkMembers } from '../check-members.ts';
-import { firstLabel } from '../first-label.ts';
-import type { IndexesAnswer, ServerAnswer } from './answers.ts';
+import type { MemberRecord, View } from '../../membership/model/evidence.ts';
+import type { IndexesAnswer, ServerAnswer } from '../vault-api/answers.ts';
+import { toMembers } from '../vault-api/members.ts';
 
 /** What one node answered. */
 export interface Answers {
@@ -19,8 +18,7 @@ export interface Answers {
 /** What an OpenBao node says of itself and the cluster. Throws `InvalidAnswer` where it contradicts itself. */
 export function toView(answers: Answers): View {
   const { clusterId, version, servers, memberId, leaderId, indexes, hasWritten, records } = answers;
-  const members = servers.map(toMember);
-  checkMembers(members, 'servers');
+  const members = toMembers(servers);
   const isLeader = leaderId === memberId;
   return {
     memberId,
@@ -42,9 +40,4 @@ export function toView(answers: Answers): View {
     forwarded: false,
     records,
   };
-}
-
-/** The chart lets OpenBao make its ids up; then the address names the pod. */
-function toMember({ node_id, address, voter }: ServerAnswer): Member {
-  return { id: node_id, name: firstLabel(address) || node_id, suffrage: voter ? 'Voter' : 'Nonvoter', address };
 }

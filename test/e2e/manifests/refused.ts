@@ -17,7 +17,7 @@ const member = (fields: Change): Change => ({ members: [{ statefulSet: set, ...f
 const stores: readonly Refused[] = [
   { what: 'no store', change: { store: undefined }, field: 'spec.store', says: 'Required value' },
   { what: 'a store without type', change: { store: { type: undefined } }, field: 'spec.store.type', says: 'Required' },
-  { what: 'an unknown store', change: { store: { type: 'Vault' } }, field: 'spec.store.type', says: 'values: "Arc"' },
+  { what: 'an unknown store', change: { store: { type: 'Consul' } }, field: 'spec.store.type', says: 'values: "Arc"' },
 ];
 
 const members: readonly Refused[] = [

@@ -186,7 +186,7 @@ describe('no view', () => {
       'a standby does not know it',
       { [raft]: answered(307, '') },
       'unauthorized',
-      /disable_standby_reads is off\. Vault is not supported$/,
+      /disable_standby_reads is off\. For Vault, set spec\.store\.type to Vault$/,
     ],
     [
       'its policy is too small',
@@ -216,7 +216,7 @@ describe('no view', () => {
     [
       'it is sealed',
       { 'sys/health': answerOf('10-removed-restarts-old-data, healthWhileSealed', 'sys/health') },
-      'unreachable',
+      'sealed',
       /^OpenBao is sealed/,
     ],
     ['a proxy gets no sense out of it', { 'sys/health': answered(502, '') }, 'unreachable', /^HTTP 502$/],

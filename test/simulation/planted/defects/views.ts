@@ -76,7 +76,7 @@ export const viewDefects: readonly Defect[] = [
       },
       {
         file: liveness,
-        find: "if (!sameConfiguration(view.configuration, leader.configuration)) return 'otherConfiguration';",
+        find: "if (!isInferred && !sameConfiguration(view.configuration, leader.configuration)) return 'otherConfiguration';",
         replace: '',
       },
     ],

@@ -4,6 +4,7 @@ import { decodeAnswer } from '../decode-answer.ts';
 import type { AdminNode } from '../driver.ts';
 import { Refused } from '../refused.ts';
 import { requestTo } from '../request.ts';
+import { ownReasonOf } from './refusal.ts';
 
 export interface Question {
   readonly method?: 'GET' | 'POST';
@@ -11,14 +12,16 @@ export interface Question {
   readonly body?: Readonly<Record<string, unknown>>;
   /** The active node may answer it. Else whoever would have to ask that says 307. */
   readonly mayBeForwarded?: boolean;
+  /** Sent without the token, so that it adds nothing to the audit log. */
+  readonly isPublic?: boolean;
   /** Milliseconds; default: the node's. */
   readonly timeout?: number;
 }
 
 export function toRequest(node: AdminNode, question: Question): HttpRequest {
-  const { method = 'GET', path, body, mayBeForwarded = false, timeout = node.timeout } = question;
+  const { method = 'GET', path, body, mayBeForwarded = false, isPublic = false, timeout = node.timeout } = question;
   const headers = {
-    ...(node.token !== undefined && { 'x-vault-token': node.token }),
+    ...(node.token !== undefined && !isPublic && { 'x-vault-token': node.token }),
     ...(!mayBeForwarded && { 'x-vault-no-request-forwarding': 'true' }),
   };
   return requestTo(node, { method, path: `/v1/${path}`, headers, json: body, timeout });
@@ -30,8 +33,11 @@ export async function ask<Schema extends z.ZodType>(
   question: Question,
   schema: Schema,
   good: readonly number[] = [200],
-): Promise<{ readonly answer: z.output<Schema>; readonly nodeId: string | undefined }> {
+): Promise<{ readonly answer: z.output<Schema>; readonly nodeId: string | undefined; readonly status: number }> {
   const received = await node.http.send(toRequest(node, question));
-  if (!good.includes(received.status)) throw new Refused(received);
-  return { answer: decodeAnswer(schema, received.body), nodeId: received.headers['x-vault-raft-node-id'] };
+  // 429 is the health of a standby, and also a rate limit.
+  const isLimited = received.status === 429 && ownReasonOf(received) !== undefined;
+  if (!good.includes(received.status) || isLimited) throw new Refused(received);
+  const { body, headers, status } = received;
+  return { answer: decodeAnswer(schema, body), nodeId: headers['x-vault-raft-node-id'], status };
 }

@@ -1,10 +1,10 @@
 import type { RemovalAnswer } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import type { AdminNode } from '../driver.ts';
-import { describe, isUnknownToken, ownReasonOf } from './refusal.ts';
+import { describe, isUnknownToken, noActiveNode, ownReasonOf } from './refusal.ts';
 
 /**
- * What the answer to a removal means that the node was told not to pass on. Only a refusal that OpenBao is known to give
+ * What the answer to a removal means that the node was told not to pass on. Only a refusal that the server is known to give
  * before it appends anything counts as one; all others are an unknown outcome: `leadership lost while committing log`
  * comes from a removal that takes effect when the voters return.
  *
@@ -19,6 +19,8 @@ export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalAns
   if (reason === undefined) return { kind: 'unknown', message };
   switch (answer.status) {
     case 400:
+    // A rate limit applies before the request is handled.
+    case 429:
       return { kind: 'rejected', message };
     case 403:
       return { kind: isUnknownToken(answer) ? 'unauthorized' : 'forbidden' };
@@ -34,7 +36,7 @@ export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalAns
 
 function refusalOf(reason: string, message: string): RemovalAnswer | undefined {
   switch (reason) {
-    case 'local node not active but active cluster node not found':
+    case noActiveNode:
       return { kind: 'notLeader' };
     // Raft's own check of what would be left.
     case 'need at least one voter in configuration: {[]}':

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { shownText, version } from '../answer-fields.ts';
 
-// The parts of OpenBao's answers that are used.
+// The parts of the responses that Vault and OpenBao have in common.
 
-/** An index, which OpenBao writes as a JSON number. One beyond 2^53 is refused: it would be another one. */
+/** An index, written as a JSON number. One beyond 2^53 is refused: it would be another one. */
 const count = z.int().min(0).transform(BigInt);
 
 const server = z.object({
@@ -17,6 +17,9 @@ const server = z.object({
 /** `GET /v1/sys/health`, of a node that is unsealed. */
 export const health = z.object({ cluster_id: shownText.min(1), version });
 
+/** `GET /v1/sys/health`, of a node that is sealed. */
+export const sealedHealth = z.object({ sealed: z.literal(true) });
+
 /** `GET /v1/sys/storage/raft/configuration` */
 export const configuration = z.object({
   data: z.object({ config: z.object({ servers: z.array(server).min(1).max(64) }) }),
@@ -26,9 +29,6 @@ export type ServerAnswer = z.output<typeof server>;
 /** `GET /v1/sys/leader`. What it calls committed is the end of its log, committed or not. */
 export const indexes = z.object({ raft_committed_index: count, raft_applied_index: count });
 export type IndexesAnswer = z.output<typeof indexes>;
-
-/** `GET /v1/sys/config/state/sanitized` */
-export const settings = z.object({ data: z.object({ cluster_addr: shownText }) });
 
 /** `GET /v1/sys/storage/raft/autopilot/state` */
 export const autopilot = z.object({

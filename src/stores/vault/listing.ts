@@ -1,0 +1,20 @@
+import type { Member } from '../../membership/model/evidence.ts';
+import { InvalidAnswer } from '../invalid-answer.ts';
+import type { ServerAnswer } from '../vault-api/answers.ts';
+import { toMembers } from '../vault-api/members.ts';
+
+export interface Listing {
+  readonly members: readonly Member[];
+  /** The node that served the request. Vault marks it as `leader` without checking that it leads. */
+  readonly responder: Member;
+}
+
+/** Throws `InvalidAnswer`. */
+export function toListing(servers: readonly ServerAnswer[]): Listing {
+  const members = toMembers(servers);
+  const [responder, another] = members.filter(({ id }) =>
+    servers.some(({ node_id, leader }) => leader && node_id === id),
+  );
+  if (!responder || another) throw new InvalidAnswer('servers does not mark exactly one active node');
+  return { members, responder };
+}
