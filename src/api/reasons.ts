@@ -1,3 +1,5 @@
+import { disruptionReasons } from './disruption-reasons.ts';
+
 /**
  * Every reason that the operator ever puts into a verdict, a condition or an event: one closed list, its meaning and its
  * cure. `docs/reference/reasons.md` is generated from it.
@@ -26,10 +28,7 @@ const texts = {
     meaning: 'Event: the removal did not take effect. The operator retries after a backoff.',
     cure: 'If this repeats, check the logs of the leader (status.leader): it responds but does not remove the member.',
   },
-  CleaningUp: {
-    meaning: 'Event: leftover records of a former member are being removed from the store.',
-    cure: '',
-  },
+  CleaningUp: { meaning: 'Event: leftover records of a former member are being removed from the store.', cure: '' },
   RemovalUnconfirmed: {
     meaning: 'A removal request was sent and its result cannot be verified yet, or it failed and will be retried.',
     cure:
@@ -279,6 +278,7 @@ const texts = {
       'the replica count in the tool to match spec.replicas and run the command in the message. The warning also ' +
       'clears when the tool next updates the StatefulSet without changing its replicas.',
   },
+  ...disruptionReasons,
   CRDOutdated: {
     meaning: 'The installed CRD is older than the operator, so the API server drops newer spec and status fields.',
     cure: 'Upgrade the CRD, then apply your RaftCluster manifests again to restore erased fields.',

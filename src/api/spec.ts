@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { admin } from './spec/admin.ts';
+import { disruptionGuard } from './spec/disruption-guard.ts';
 import { members } from './spec/members.ts';
 import { limits } from './limits.ts';
 import { asSet } from './schema/lists.ts';
@@ -51,6 +52,7 @@ export const raftClusterSpec = withRules(
           'desired. To remove the same ID again, delete the entry and add it back.',
       }),
     scaleDownGuard,
+    disruptionGuard,
     suspend: z
       .boolean()
       .default(false)

@@ -5,6 +5,7 @@ import { limits } from './limits.ts';
 import { members } from './status/members.ts';
 import { decommissioned, leftovers, pendingRemovals, removal, removals } from './status/removals.ts';
 import { disks } from './status/disks.ts';
+import { disruptionGuard } from './status/disruption-guard.ts';
 import { absentees, statefulSets } from './status/pods.ts';
 import { scaling } from './status/size.ts';
 import { count, counter, memberId, message } from './schema/observed.ts';
@@ -41,9 +42,7 @@ export const raftClusterStatus = z
         'voter.',
     }),
     quorum: count.optional().meta({
-      description:
-        'Number of voters required for quorum: floor(voters / 2) + 1. Also the minAvailable for a ' +
-        'PodDisruptionBudget that covers all voter pods (docs/guides/scale-down-guard.md).',
+      description: 'Number of voters required for quorum: floor(voters / 2) + 1.',
     }),
     faultTolerance: z.int32().optional().meta({
       description: 'liveVoters minus quorum: how many more voters can fail without losing quorum.',
@@ -59,6 +58,7 @@ export const raftClusterStatus = z
       description: 'Label selector for those pods, in string form, for autoscalers.',
     }),
     scaling: scaling.optional(),
+    disruptionGuard: disruptionGuard.optional(),
     disks: disks.optional(),
     leftovers: leftovers.optional(),
     decommissioned: decommissioned.optional(),

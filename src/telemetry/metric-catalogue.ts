@@ -82,6 +82,15 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
     cluster,
     '1 while suspended, otherwise 0. A suspended RaftCluster only exports this, its removal delay and its removals.',
   ),
+  raftcluster_disruption_guarded: gauge(
+    [...cluster, 'reason'],
+    '1 if the disruption guard is active as requested, else 0. Only present if spec.disruptionGuard is enabled.',
+  ),
+  raftcluster_evictions_allowed: gauge(cluster, 'Live voters that the disruption guard allows to be evicted now.'),
+  raftcluster_disruption_blocked: gauge(
+    [...cluster, 'operation'],
+    '1 while the disruption guard blocks the operation (eviction or rollout), else 0.',
+  ),
   raftcluster_removals_total: sampledCounter(
     [...cluster, 'result'],
     'Removals completed by this process, by verified result.',

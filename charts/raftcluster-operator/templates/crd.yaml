@@ -630,6 +630,40 @@ spec:
                     - 'Off'
                     - Warn
                     - Enforce
+                disruptionGuard:
+                  description:
+                    Protects quorum from node drains and rolling updates. Off by default. Requires additional RBAC permissions
+                    (docs/guides/disruption-guard.md).
+                  type: object
+                  x-kubernetes-validations:
+                    - rule: '!self.rollouts || self.evictions'
+                      message: 'requires evictions: true, because rollouts and evictions share one budget'
+                      fieldPath: .rollouts
+                  properties:
+                    evictions:
+                      description:
+                        'If true, the operator maintains a PodDisruptionBudget that counts live voters. An eviction that would
+                        break quorum is refused, and a node drain waits. Default: false.'
+                      type: boolean
+                      default: false
+                    rollouts:
+                      description:
+                        'If true, a rolling update stops a voter only when the budget allows it and the previous pod is a live
+                        member again. The operator transfers leadership where the store can, and evicts the pod, also in
+                        Observe mode. Requires evictions. Default: false.'
+                      type: boolean
+                      default: false
+                    spareVoters:
+                      description: 'Number of live voters above quorum that must remain after a disruption. From 0 to 31. Default: 0.'
+                      type: integer
+                      default: 0
+                      minimum: 0
+                      maximum: 31
+                      format: int32
+                      x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                        - rule: type(self) in [int]
+                          message: must be a whole number, without quotes
                 suspend:
                   description:
                     'If true, the operator makes no changes to the store, and stops polling it once no removal is in flight.
@@ -679,8 +713,7 @@ spec:
                   maximum: 2147483647
                   format: int32
                 quorum:
-                  description: 'Number of voters required for quorum: floor(voters / 2) + 1. Also the minAvailable for a
-                    PodDisruptionBudget that covers all voter pods (docs/guides/scale-down-guard.md).'
+                  description: 'Number of voters required for quorum: floor(voters / 2) + 1.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -998,6 +1031,39 @@ spec:
                           description: The last known time at which the field manager updated the StatefulSet.
                           type: string
                           format: date-time
+                disruptionGuard:
+                  description: State of spec.disruptionGuard. Only present while the operator maintains a budget.
+                  type: object
+                  required:
+                    - podDisruptionBudget
+                    - minAvailable
+                    - evictionsAllowed
+                  properties:
+                    podDisruptionBudget:
+                      description: Name of the PodDisruptionBudget.
+                      type: string
+                      minLength: 1
+                      maxLength: 300
+                    minAvailable:
+                      description: Number of live voters that must remain after a disruption.
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      format: int32
+                    evictionsAllowed:
+                      description: Number of live voters that can be evicted now.
+                      type: integer
+                      minimum: 0
+                      maximum: 2147483647
+                      format: int32
+                    heldPods:
+                      description: Pods that the StatefulSet controller may not delete. The operator evicts them during a rollout.
+                      type: array
+                      maxItems: 64
+                      items:
+                        type: string
+                        minLength: 1
+                        maxLength: 253
                 disks:
                   description: The volumes on which each member was last seen live. Only present if spec.removal.lostDisks is Remove.
                   type: array
@@ -1271,8 +1337,8 @@ spec:
                       type:
                         description:
                           Ready (the summary), QuorumHealthy, MembersInSync, ScaleDownSafe or RemovalBlocked. Scaled is present only
-                          if spec.replicas is set. SizeContested, Reconciling, Stalled and Suspended are present only
-                          while True.
+                          if spec.replicas is set, and DisruptionGuarded only if spec.disruptionGuard is enabled.
+                          SizeContested, Reconciling, Stalled and Suspended are present only while True.
                         type: string
                         minLength: 1
                         maxLength: 64

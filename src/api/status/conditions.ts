@@ -13,6 +13,7 @@ export const conditionTypes = [
   'RemovalBlocked',
   'Scaled',
   'SizeContested',
+  'DisruptionGuarded',
   'Reconciling',
   'Stalled',
   'Suspended',
@@ -29,8 +30,8 @@ export const condition = z.object({
     .meta({
       description:
         'Ready (the summary), QuorumHealthy, MembersInSync, ScaleDownSafe or RemovalBlocked. Scaled is present ' +
-        'only if spec.replicas is set. SizeContested, Reconciling, Stalled and Suspended are present only while ' +
-        'True.',
+        'only if spec.replicas is set, and DisruptionGuarded only if spec.disruptionGuard is enabled. ' +
+        'SizeContested, Reconciling, Stalled and Suspended are present only while True.',
     }),
   status: z
     .enum(['True', 'False', 'Unknown'])

@@ -63,6 +63,11 @@ const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
   ),
   removal_blocked: looked((status) => whileTrue(status, 'RemovalBlocked')),
   stalled: looked((status) => whileTrue(status, 'Stalled')),
+  disruption_guarded: looked((status) =>
+    guardIn(status).map(({ status: is, reason }) => [+(is === 'True'), { reason }]),
+  ),
+  evictions_allowed: looked(({ disruptionGuard }) => ifKnown(disruptionGuard?.evictionsAllowed)),
+  disruption_blocked: looked(blockedDisruptions),
   removals_total: ({ status }, { removals }) =>
     'invalid' in status ? [] : Object.entries(removals).map(([result, count]) => [count, { result }]),
 };
@@ -80,6 +85,18 @@ function whileTrue({ conditions = [] }: RaftClusterStatus, wanted: 'RemovalBlock
   return conditions
     .filter(({ type, status }) => type === wanted && status === 'True')
     .map(({ reason }) => [1, { reason }]);
+}
+
+function guardIn({ conditions = [] }: RaftClusterStatus) {
+  return conditions.filter(({ type }) => type === 'DisruptionGuarded');
+}
+
+function blockedDisruptions(status: RaftClusterStatus): readonly Value[] {
+  if (!status.disruptionGuard) return [];
+  return [
+    [+(status.disruptionGuard.evictionsAllowed === 0), { operation: 'eviction' }],
+    [+guardIn(status).some(({ reason }) => reason === 'RolloutWaiting'), { operation: 'rollout' }],
+  ];
 }
 
 function ifKnown(value: number | undefined): readonly Value[] {

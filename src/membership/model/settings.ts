@@ -23,9 +23,16 @@ export interface Settings {
   readonly size: Size | undefined;
   /** Whether a scale-down that could cost the quorum is refused, as far as the spec tells. */
   readonly isGuarded: boolean;
+  /** Undefined unless `spec.disruptionGuard.evictions` is true. */
+  readonly disruptionGuard: GuardSettings | undefined;
   readonly maxPerHour: number;
   readonly removeTimeout: number;
   readonly pollInterval: number;
+}
+
+export interface GuardSettings {
+  readonly rollouts: boolean;
+  readonly spareVoters: number;
 }
 
 /** One StatefulSet whose pods are members. */
@@ -72,6 +79,7 @@ function readSpec(namespace: string, spec: RaftClusterSpec): Settings {
     minVoters: spec.removal.minVoters,
     size: sizeIn(spec),
     isGuarded: spec.scaleDownGuard === 'Enforce',
+    disruptionGuard: spec.disruptionGuard?.evictions === true ? spec.disruptionGuard : undefined,
     maxPerHour: spec.removal.maxPerHour,
     removeTimeout: parseDuration(spec.admin.removeTimeout),
     pollInterval: parseDuration(spec.admin.pollInterval),

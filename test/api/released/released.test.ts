@@ -29,7 +29,9 @@ describe('what the first version stored', () => {
 });
 
 describe('after a rollback the first version understands', () => {
-  const old = accepted.filter(({ change }) => !('store' in change || 'replicas' in change));
+  const old = accepted.filter(
+    ({ change }) => !['store', 'replicas', 'disruptionGuard'].some((field) => field in change),
+  );
 
   test.each(old)('$what', ({ change, adds = {} }) => {
     const spec = laidOver(laidOver(defaults, manifest('arc', change).spec), adds);

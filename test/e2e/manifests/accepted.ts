@@ -164,6 +164,18 @@ export const accepted: readonly Accepted[] = [
     },
   },
   {
+    what: 'both disruption guards with spare voters',
+    change: {
+      members: [{ statefulSet: 'arc', memberId: '{pod}' }],
+      disruptionGuard: { evictions: true, rollouts: true, spareVoters: 31 },
+    },
+  },
+  {
+    what: 'a disruption guard for evictions',
+    change: { members: [{ statefulSet: 'arc', memberId: '{pod}' }], disruptionGuard: { evictions: true } },
+    adds: { disruptionGuard: { rollouts: false, spareVoters: 0 } },
+  },
+  {
     what: 'the size of one of two sets',
     change: {
       members: [

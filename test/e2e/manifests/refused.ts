@@ -292,5 +292,17 @@ export const refused: readonly Refused[] = [
     says: 'which authenticate with passwords: use passwordSecretRef',
   },
   { what: 'a guard of another kind', change: { scaleDownGuard: 'On' }, field: 'spec.scaleDownGuard', says: 'Enforce' },
+  {
+    what: 'a rollout guard without an eviction guard',
+    change: { disruptionGuard: { rollouts: true } },
+    field: 'spec.disruptionGuard.rollouts',
+    says: 'requires evictions: true',
+  },
+  {
+    what: 'a negative number of spare voters',
+    change: { disruptionGuard: { evictions: true, spareVoters: -1 } },
+    field: 'spec.disruptionGuard.spareVoters',
+    says: 'greater than or equal to 0',
+  },
   { what: 'a text for suspend', change: { suspend: 'yes' }, field: 'spec.suspend', says: 'must be of type boolean' },
 ];

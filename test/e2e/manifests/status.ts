@@ -109,6 +109,12 @@ export const fullStatus: Change = {
   },
   removals: [finished],
   pendingRemovals: [{ member: 'arc-reader-4', startedAt: now, receiverUid: 'b6f1c1de-52f7-4c59-9d0c-3f0e6f1f7a11' }],
+  disruptionGuard: {
+    podDisruptionBudget: 'raftcluster-arc',
+    minAvailable: 2,
+    evictionsAllowed: 1,
+    heldPods: ['arc-0'],
+  },
   conditions: [ready],
 };
 

@@ -30,6 +30,7 @@ export function concludeConditions(findings: Findings): Condition[] {
     RemovalBlocked: blockage(findings),
     Scaled: findings.scaling?.finding,
     SizeContested: findings.scaling?.contested,
+    DisruptionGuarded: undefined,
     Reconciling: reconciling,
     Stalled: stalled,
     Suspended: undefined,

@@ -1,0 +1,43 @@
+import { z } from 'zod';
+
+import { withRules } from '../schema/rule.ts';
+
+export const disruptionGuard = withRules(
+  z.object({
+    evictions: z
+      .boolean()
+      .default(false)
+      .meta({
+        description:
+          'If true, the operator maintains a PodDisruptionBudget that counts live voters. An eviction that would ' +
+          'break quorum is refused, and a node drain waits.',
+      }),
+    rollouts: z
+      .boolean()
+      .default(false)
+      .meta({
+        description:
+          'If true, a rolling update stops a voter only when the budget allows it and the previous pod is a live ' +
+          'member again. The operator transfers leadership where the store can, and evicts the pod, also in ' +
+          'Observe mode. Requires evictions.',
+      }),
+    spareVoters: z
+      .int32()
+      .min(0)
+      .max(31)
+      .default(0)
+      .meta({ description: 'Number of live voters above quorum that must remain after a disruption.' }),
+  }),
+  {
+    cel: '!self.rollouts || self.evictions',
+    message: 'requires evictions: true, because rollouts and evictions share one budget',
+    holds: ({ rollouts, evictions }) => !rollouts || evictions,
+    field: 'rollouts',
+  },
+)
+  .optional()
+  .meta({
+    description:
+      'Protects quorum from node drains and rolling updates. Off by default. Requires additional RBAC permissions ' +
+      '(docs/guides/disruption-guard.md).',
+  });
