@@ -6,8 +6,7 @@ import { inRange, isWanted } from '../model/observation.ts';
 import type { Facts, Place } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { labelIn, nameOf } from '../model/names.ts';
-import { lastKnownVoters } from '../views/last-known.ts';
-import { selfReported } from '../views/self-reported.ts';
+import { attendance } from '../views/attendance.ts';
 
 /** Of credentials that are of no use: when corrected ones are noticed, and how at once. */
 export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
@@ -22,20 +21,15 @@ export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
  * would bring back enough of them, the commands that do; otherwise whose pods are wanted and yet missing.
  */
 export function quorumLostAdvice(facts: Facts, settings: Settings, judgement: Judgement): string {
-  const isShown = judgement.voters.length > 0;
-  const known = isShown ? judgement : lastKnownVoters(facts, settings);
-  const { voters, quorum, gone, configuration } = known;
-  const { sealed, removed } = selfReported(known, judgement, settings);
+  const { voters, quorum, gone, configuration, missing, sealed } = attendance(facts, settings, judgement);
   const placeOfMember = (id: string) => placeOf(nameOf(id, configuration), settings);
-  const isMissing = (id: string) =>
-    isShown ? !judgement.views.some(({ view }) => view.memberId === id) : [...gone, ...sealed, ...removed].includes(id);
-  const needed = quorum - voters.filter((id) => !isMissing(id)).length;
+  const needed = quorum - (voters.length - missing.length);
   const unwanted = [...gone].flatMap((id) => stepFor(placeOfMember(id), facts) ?? []);
   const must = `At least ${needed} of them must come back`;
   if (sealed.length >= needed) return `${must}. Unseal the sealed pods.`;
   if (unwanted.length < needed) {
-    const wanted = voters
-      .filter((id) => isMissing(id) && isWanted(placeOfMember(id), facts))
+    const wanted = missing
+      .filter((id) => isWanted(placeOfMember(id), facts))
       .map((id) => labelIn(configuration, id))
       .toSorted();
     return wanted.length > 0 ? `${must}. Check the pods of ${wanted.join(', ')}.` : `${must}.`;

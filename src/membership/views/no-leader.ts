@@ -1,13 +1,11 @@
 import { labelOf } from '../../api/label.ts';
 import type { Reason } from '../../api/reasons.ts';
-import type { Member } from '../model/evidence.ts';
 import type { Judgement } from './judgement.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { labelIn, nameOf, type Named } from '../model/names.ts';
 import { namingAdvice, placeOf } from '../model/identity.ts';
-import { lastKnownVoters } from './last-known.ts';
-import { selfReported } from './self-reported.ts';
+import { attendance, type Attendance } from './attendance.ts';
 
 /** Something that keeps the cluster as a whole from being relied on. */
 export interface Problem {
@@ -28,46 +26,32 @@ export function leaderless(
   settings: Settings,
   judgement: Judgement,
 ): Problem & { readonly quorumHealthy: 'False' | 'Unknown' } {
-  const { voters, quorum, gone, views, configuration } = judgement;
-  const answering = views.filter(({ view }) => voters.includes(view.memberId));
-  const withoutLeader = answering.filter(({ view }) => view.leaderId === null).map(({ view }) => view.memberId);
-  const { sealed } = selfReported(judgement, judgement, settings);
-  const lost = new Set([...gone, ...sealed, ...withoutLeader]).size;
-  if (lost < voters.length - quorum + 1 || voters.length === 0) {
-    const unknown = whyUnknown(facts, settings, judgement);
-    const isSilent = voters.length === 0 && unknown.reason === 'AdminUnreachable';
-    const known = isSilent ? lostByLastKnown(facts, settings, judgement) : undefined;
-    return known ? { ...known, quorumHealthy: 'False' } : { ...unknown, quorumHealthy: 'Unknown' };
-  }
-  const counts = `${answering.length} of ${voters.length} voters respond`;
-  const missing = voters.filter((id) => !sealed.includes(id) && !answering.some(({ view }) => view.memberId === id));
-  const proven =
-    answering.length < quorum
-      ? problem(
-          'QuorumLost',
-          `Quorum is lost: ${counts} (quorum: ${quorum}).${listed(configuration, { Missing: missing, Sealed: sealed })}`,
-        )
-      : problem('NoLeader', `${counts}, but they have no leader.`);
-  return { ...proven, quorumHealthy: 'False' };
+  const present = attendance(facts, settings, judgement);
+  const { voters, quorum, gone, sealed, removed, withoutLeader, isShown } = present;
+  const unknown = whyUnknown(facts, settings, judgement);
+  const lost = new Set([...gone, ...sealed, ...removed, ...withoutLeader]).size;
+  const isProven = voters.length > 0 && voters.length - lost < quorum;
+  // The last known voters may be outdated, so any more specific cause comes first.
+  return isProven && (isShown || unknown.reason === 'AdminUnreachable')
+    ? { ...provenProblem(present), quorumHealthy: 'False' }
+    : { ...unknown, quorumHealthy: 'Unknown' };
 }
 
-/** Too few of the last known voters can vote, or know a leader, for a quorum to exist among those that do not respond. */
-function lostByLastKnown(facts: Facts, settings: Settings, judgement: Judgement): Problem | undefined {
-  const known = lastKnownVoters(facts, settings);
-  const { configuration, voters, quorum, gone } = known;
-  const { sealed, removed, leaderless: unled } = selfReported(known, judgement, settings);
-  const left = voters.length - gone.size - sealed.length - removed.length;
-  if (voters.length === 0 || left - unled.length >= quorum) return undefined;
-  const who = listed(configuration, { Missing: [...gone], Sealed: sealed, 'Marked as removed': removed });
-  const ofKnown = `of the ${voters.length} last known voters`;
-  if (left >= quorum) return problem('NoLeader', `${unled.length} ${ofKnown} report that they have no leader.${who}`);
-  const able = left + gone.size === voters.length ? 'have a pod' : 'can vote';
-  return problem('QuorumLost', `Only ${left} ${ofKnown} ${able}, and quorum requires ${quorum}.${who}`);
+function provenProblem(present: Attendance): Problem {
+  const { voters, quorum, gone, responding, withoutLeader, missing, isShown } = present;
+  const counts = `${responding.length} of ${voters.length} voters respond`;
+  if (responding.length >= quorum) return problem('NoLeader', `${counts}, but they have no leader.`);
+  if (isShown || withoutLeader.length > 0)
+    return problem('QuorumLost', `Quorum is lost: ${counts} (quorum: ${quorum}).${whoIsMissing(present)}`);
+  const left = `${voters.length - missing.length} of the ${voters.length} last known voters`;
+  const able = missing.length === gone.size ? 'have a pod' : 'can vote';
+  return problem('QuorumLost', `Only ${left} ${able}, and quorum requires ${quorum}.${whoIsMissing(present)}`);
 }
 
 /** ` Missing: a, b. Sealed: c.`, without the empty groups. */
-function listed(configuration: readonly Member[], groups: Readonly<Record<string, readonly string[]>>): string {
-  return Object.entries(groups)
+function whoIsMissing({ configuration, missing, sealed, removed }: Attendance): string {
+  const others = missing.filter((id) => !sealed.includes(id) && !removed.includes(id));
+  return Object.entries({ Missing: others, Sealed: sealed, 'Marked as removed': removed })
     .filter(([, ids]) => ids.length > 0)
     .map(([title, ids]) => {
       const labels = ids.map((id) => labelIn(configuration, id));
@@ -93,7 +77,7 @@ export function whyUnknown(facts: Facts, settings: Settings, judgement: Judgemen
   if (unmanaged !== undefined) {
     return problem(
       'LeaderUnmanaged',
-      `The leader ${labelOf(unmanaged)} does not belong to any StatefulSet in ` + 'spec.members. Add its StatefulSet.',
+      `The leader ${labelOf(unmanaged)} does not belong to any StatefulSet in spec.members. Add its StatefulSet.`,
     );
   }
   return firstFailure(judgement) ?? silence(facts, judgement);
