@@ -10,7 +10,7 @@ OPERATOR_ARCHIVE := $(or $(OPERATOR_IMAGE),dist/image.tar)
 
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 .DEFAULT_GOAL := help
-.PHONY: help dashboard picture image release publish e2e-container cluster e2e-cluster demo test test-times test-long check unit e2e e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-weaviate contract contract-etcd fixtures-compare simulate soak exhaustive planted told conformance bench bench-scale page-picture build generate format install clean needs-node needs-all needs-namespaces
+.PHONY: help dashboard picture image release publish e2e-container cluster e2e-cluster demo test test-times test-long check unit e2e e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate contract contract-etcd fixtures-compare simulate soak exhaustive planted told conformance bench bench-scale page-picture build generate format install clean needs-node needs-all needs-namespaces
 
 help: ## List the targets.
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -50,6 +50,9 @@ e2e-rqlite: needs-all install dist/operator.js ## Run the end-to-end scenarios w
 
 e2e-openbao: needs-all install dist/operator.js ## Run the end-to-end scenarios with emulated OpenBao nodes.
 	@node scripts/e2e-stores.ts openbao
+
+e2e-vault: needs-all install dist/operator.js ## Run the end-to-end scenarios with real Vault from conda-forge. VAULT=2.0.1 selects a version, VAULT_BINARY=PATH your own binary.
+	@node scripts/e2e-stores.ts vault
 
 e2e-weaviate: needs-all install dist/operator.js ## Run the end-to-end scenarios with real Weaviate. The first run builds it, which takes several minutes.
 	@node scripts/e2e-stores.ts weaviate

@@ -1,10 +1,11 @@
 /**
  * The end-to-end stories of every store but Arc: `make e2e-etcd`, with one version `ETCD=3.5`; `make e2e-rqlite`;
- * `make e2e-openbao`; `make e2e-weaviate`.
+ * `make e2e-openbao`; `make e2e-vault`; `make e2e-weaviate`.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { stores } from '../src/api/stores.ts';
 import { jestTests } from './steps/count.ts';
 import { runSteps } from './steps/run-steps.ts';
 import type { Step } from './steps/step.ts';
@@ -27,11 +28,18 @@ process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 process.exitCode = await runSteps(
   asked.flatMap((name) => {
     if (name === 'weaviate') return [built, { ...storiesOf(name), after: [built.name] }];
-    return [/^\d/.test(name) ? storiesOf(`etcd ${name}`, name) : storiesOf(name)];
+    if (name === 'vault') return vaultVersions().map((VAULT) => storiesOf(`vault ${VAULT}`, { VAULT }));
+    return [/^\d/.test(name) ? storiesOf(`etcd ${name}`, { ETCD: name }) : storiesOf(name)];
   }),
 );
 
-function storiesOf(store: string, etcd = ''): Step {
+function vaultVersions(): readonly string[] {
+  const { VAULT, VAULT_BINARY } = process.env;
+  if (VAULT_BINARY) return ['binary'];
+  return VAULT ? [VAULT] : stores.Vault.versions.servers;
+}
+
+function storiesOf(store: string, version: Readonly<Record<string, string>> = {}): Step {
   const results = join(folder, `${store}.json`);
   const tests = ['--testPathPatterns', 'test/e2e/e2e\\.test', '--testNamePattern', `^${store}, `];
   return {
@@ -41,7 +49,9 @@ function storiesOf(store: string, etcd = ''): Step {
     env: {
       NODE_OPTIONS: '--experimental-vm-modules --disable-warning=ExperimentalWarning',
       STORIES: 'every store',
-      ETCD: etcd,
+      ETCD: '',
+      VAULT: '',
+      ...version,
       WEAVIATE: store === 'weaviate' ? 'real' : '',
     },
     count: () => {

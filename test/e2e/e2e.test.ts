@@ -81,6 +81,7 @@ import { canary } from './scenarios/canary.ts';
 import { byKubectl } from './scenarios/kubectl.ts';
 import { onEtcd } from './scenarios/on-etcd.ts';
 import { onPlayed } from './scenarios/on-played.ts';
+import { onVault } from './scenarios/on-vault.ts';
 import { onWeaviate } from './scenarios/on-weaviate.ts';
 import { slowStore } from './scenarios/slow-store.ts';
 import { upgrade } from './scenarios/upgrade.ts';
@@ -164,6 +165,7 @@ const scenarios = [
   ...onEtcd(etcdVersion),
   ...onPlayed('rqlite'),
   ...onPlayed('openbao'),
+  ...onVault(),
   ...onWeaviate(),
   leaderKilled,
   inRangePods,

@@ -1,7 +1,12 @@
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
 import type { RaftClusterObject } from './histories.ts';
 
-/** Whose ids an etcd made up, so that a story can speak of its members by name. Arc's ids are names. */
+/** Vault's UUIDs, and etcd's hexadecimal numbers. */
+const randomId = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{10,16}';
+const inText = new RegExp(String.raw`(?:\b[\w.-]+ \()?\b(${randomId})\b(\))?`, 'g');
+const whole = new RegExp(`^(?:${randomId})$`);
+
+/** Whose ids a store made up, so that a story can speak of its members by name. Arc's ids are names. */
 export class MemberNames {
   readonly #byId = new Map<string, string>();
   #told = new WeakMap<RaftClusterObject, RaftClusterObject>();
@@ -16,7 +21,7 @@ export class MemberNames {
 
   /** A text with the name of each member in place of its id, or of both: `arc-4 (8e9e05c52164694d)`. */
   in(text: string): string {
-    return text.replaceAll(/(?:\b[\w.-]+ \()?\b([0-9a-f]{10,16})\b(\))?/g, (found, id: string, isBoth?: string) => {
+    return text.replaceAll(inText, (found, id: string, isBoth?: string) => {
       const name = this.#byId.get(id);
       if (name === undefined) return found;
       return isBoth !== undefined && found === `${name} (${id})` ? name : found.replace(id, name);
@@ -33,7 +38,7 @@ export class MemberNames {
     for (const { id, statefulSet, ordinal } of status?.members ?? []) {
       const name = `${statefulSet}-${ordinal}`;
       // What the operator takes for its pod; that it is so, the store's own lists have to say.
-      if (statefulSet !== undefined && /^[0-9a-f]{10,16}$/.test(id)) this.learn([{ id, name }]);
+      if (statefulSet !== undefined && whole.test(id)) this.learn([{ id, name }]);
     }
     if (this.#byId.size === 0 || status === undefined) return object;
     const known = this.#told.get(object);

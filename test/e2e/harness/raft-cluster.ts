@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
+import type { StoreType } from '../../../src/api/stores.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { raftClusters } from './histories.ts';
@@ -24,7 +25,7 @@ export interface SpecOptions {
 
 /** What the spec says of every store of this kind. */
 export interface StoreKind {
-  readonly type: 'Arc' | 'Etcd' | 'Rqlite' | 'OpenBao' | 'Weaviate';
+  readonly type: StoreType;
   readonly admin: Given;
 }
 

@@ -14,6 +14,8 @@ export interface Scenario {
   readonly played?: PlayedStoreName;
   /** The store is a real Weaviate. */
   readonly isWeaviate?: boolean;
+  /** The store is a real Vault. */
+  readonly isVault?: boolean;
   /** What people see of it is in the golden file of another one. */
   readonly isSeenElsewhere?: boolean;
   /** It does something to the whole bed: it plays when all others are over. */

@@ -21,6 +21,7 @@ import type { Suite } from './suite.ts';
 import { timingsOf } from './timings.ts';
 import { unknownReasons } from './unknown-reasons.ts';
 import { lastWordsIn, operatorsWords } from './last-words.ts';
+import { VaultStore } from './vault-store.ts';
 import { WeaviateStore } from './weaviate-store.ts';
 import type { Generation, Scenario } from './scenario.ts';
 
@@ -51,7 +52,7 @@ export class Scene {
   readonly #generation: Generation;
   readonly #etcd: Scenario['etcd'];
   readonly #played: Scenario['played'];
-  readonly #isWeaviate: boolean;
+  readonly #stores: Store[] = [];
   readonly #kind: StoreKind;
   readonly #names = new MemberNames();
   readonly #operators: SceneOperator[] = [];
@@ -66,11 +67,10 @@ export class Scene {
   #shortestDelay: number = shortestDelays.usual;
 
   private constructor(suite: Suite, namespace: string, scenario: Scenario) {
-    const { title, generation = 'A', etcd, played, isWeaviate = false, isSeenElsewhere = false } = scenario;
+    const { title, generation = 'A', etcd, played, isSeenElsewhere = false } = scenario;
     this.suite = suite;
     this.#etcd = etcd;
     this.#played = played;
-    this.#isWeaviate = isWeaviate;
     this.#kind = kindOf(scenario);
     this.namespace = namespace;
     this.#generation = generation;
@@ -96,6 +96,7 @@ export class Scene {
   /** A store with this many nodes, all of them Ready. */
   async store(replicas: number, options: StoreOptions = {}): Promise<Store> {
     const store = this.#storeOf(options);
+    this.#stores.push(store);
     await store.start(replicas);
     return store;
   }
@@ -103,7 +104,8 @@ export class Scene {
   #storeOf(options: StoreOptions): Store {
     const { suite, namespace } = this;
     if (this.#played) return new PlayedStore(suite, namespace, options, this.#played);
-    if (this.#isWeaviate) return new WeaviateStore(suite, namespace, options);
+    if (this.#kind.type === 'Vault') return new VaultStore(this, options, this.#names);
+    if (this.#kind.type === 'Weaviate') return new WeaviateStore(suite, namespace, options);
     if (this.#etcd) return new EtcdStore(suite, namespace, options, { version: this.#etcd, names: this.#names });
     const generation = this.#generation === 'B' ? ['--generation=B'] : [];
     return new Store(suite, namespace, { ...options, flags: [...generation, ...(options.flags ?? [])] });
@@ -220,6 +222,7 @@ export class Scene {
     const running = this.#operators.filter(({ over }) => !over);
     const metrics = await Promise.all(running.map((operator) => operator.metrics()));
     for (const operator of running) await operator.stop();
+    for (const store of this.#stores) await store.verifyData();
     this.expectDeletes(this.#expected);
     this.#golden?.end();
     expect(this.#violations()).toEqual([]);

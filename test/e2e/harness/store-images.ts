@@ -1,9 +1,12 @@
 import { buildEtcd } from '../../testbed/build/etcd.ts';
+import { findVault } from '../../testbed/build/vault.ts';
 import { buildWeaviate } from '../../testbed/build/weaviate.ts';
 import { etcdImage } from '../../testbed/etcd-cluster.ts';
+import { VAULT_IMAGE } from '../../testbed/vault-cluster.ts';
 import { WEAVIATE_IMAGE } from '../../testbed/weaviate-cluster.ts';
 import { etcdVersion } from './etcd-version.ts';
 import { playsWeaviate } from './plays-all.ts';
+import { vaultVersion } from './vault-version.ts';
 
 /** The real servers that the stories want, for `startBed`. */
 export async function storeImages(): Promise<Readonly<Record<string, string>>> {
@@ -11,5 +14,6 @@ export async function storeImages(): Promise<Readonly<Record<string, string>>> {
   return {
     [etcdImage(etcdVersion)]: await buildEtcd(etcdVersion, say),
     ...(playsWeaviate && { [WEAVIATE_IMAGE]: await buildWeaviate(say) }),
+    ...(vaultVersion && { [VAULT_IMAGE]: await findVault(vaultVersion, say) }),
   };
 }

@@ -7,6 +7,7 @@ import type { EtcdAccess } from '../../testbed/etcd-node.ts';
 import type { KubeObject, Manifest } from '../../testbed/kube-object.ts';
 import type { RunningPod } from '../../testbed/node-agent/agent.ts';
 import type { PlayedSet } from '../../testbed/played-cluster.ts';
+import type { VaultSet } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import type { WeaviateSet } from '../../testbed/weaviate-cluster.ts';
 import type { Suite } from './suite.ts';
@@ -19,6 +20,8 @@ export type StoreOptions = Omit<ArcSet, 'namespace' | 'name' | 'replicas'> & {
   readonly etcd?: Partial<EtcdSet> & { readonly access?: EtcdAccess };
   /** What only an rqlite is told; the headers by which it and OpenBao let our own questions in. */
   readonly played?: Pick<PlayedSet, 'usersSecret' | 'flags'> & { readonly access?: Readonly<Record<string, string>> };
+  /** What only a Vault is told. */
+  readonly vault?: Pick<VaultSet, 'setNodeId' | 'tlsFolder' | 'config' | 'listener'>;
   /** What only a Weaviate is told; the headers by which it lets our own questions in. */
   readonly weaviate?: Pick<WeaviateSet, 'basicAuthSecret' | 'voters'> & {
     readonly access?: Readonly<Record<string, string>>;
@@ -89,9 +92,12 @@ export class Store {
   }
 
   protected manifests(size: Pick<ArcSet, 'namespace' | 'name' | 'replicas'>): readonly Manifest[] {
-    const { token: _, etcd: __, played: ___, weaviate: ____, ...set } = this.options;
+    const { token: _, etcd: __, played: ___, weaviate: ____, vault: _____, ...set } = this.options;
     return arcCluster({ ...set, ...size });
   }
+
+  /** Throws if data that the store acknowledged is missing. Runs at the end of every scenario. */
+  async verifyData(): Promise<void> {}
 
   /** `Orphan`: its pods stay. Resolves when the StatefulSet is gone. */
   async delete(propagationPolicy: 'Background' | 'Orphan'): Promise<void> {

@@ -1,15 +1,12 @@
 import { accessSync, constants } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { stores } from '../../../src/api/stores.ts';
 import { fromCondaForge } from './conda-forge.ts';
-
-export type VaultVersion = (typeof stores.Vault.versions.servers)[number];
 
 /**
  * The path of a Vault server: `VAULT_BINARY`, else conda-forge's build. Vault is not open source, so it is only downloaded
  * into the user's cache, and only for the tests that ask for it.
  */
-export async function findVault(version: VaultVersion, say: (line: string) => void): Promise<string> {
+export async function findVault(version: string, say: (line: string) => void): Promise<string> {
   const named = process.env['VAULT_BINARY'];
   if (named) return executable(resolve(named));
   const prebuilt = { title: `Vault ${version}`, packages: [`vault=${version}`], programs: ['vault'] };

@@ -8,7 +8,7 @@ import type { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dyingWithUs } from '../dying-with-us.ts';
-import { Front } from './front.ts';
+import { Front } from '../front/front.ts';
 import { Server } from './server.ts';
 
 /** Below the ports that connections take. */

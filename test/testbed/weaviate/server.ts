@@ -1,46 +1,25 @@
-import type { LoggedRequest } from '../request-log.ts';
-
-export interface Question {
-  readonly method: string;
-  readonly path: string;
-  readonly authorization?: string | undefined;
-  readonly body?: Buffer;
-}
-
-export interface Answer {
-  readonly status: number;
-  readonly type: string;
-  readonly body: Buffer;
-}
+import { type Answer, type Question, relay, type Upstream } from '../front/upstream.ts';
 
 /** The Weaviate of this pod, asked on the port that only it has. */
-export class Server {
+export class Server implements Upstream {
+  readonly removal = { path: '/v1/cluster/remove', status: 200 };
   readonly #origin: string;
-  readonly #authorization: string | undefined;
+  readonly #headers: Question['headers'];
 
   /** `pair`: user and password of its cluster API, `user:password`. */
   constructor(origin: string, pair: string) {
     this.#origin = origin;
-    this.#authorization = pair === ':' ? undefined : `Basic ${Buffer.from(pair).toString('base64')}`;
+    this.#headers = pair === ':' ? {} : { authorization: `Basic ${Buffer.from(pair).toString('base64')}` };
   }
 
-  /** It answers whether the asker still waits or not. */
-  async ask({ method, path, authorization, body }: Question): Promise<Answer> {
-    const response = await fetch(`${this.#origin}${path}`, {
-      method,
-      headers: { ...(authorization !== undefined && { authorization }) },
-      ...(body !== undefined && body.length > 0 && { body }),
-      redirect: 'manual',
-    });
-    const type = response.headers.get('content-type') ?? '';
-    return { status: response.status, type, body: Buffer.from(await response.arrayBuffer()) };
+  ask(question: Question): Promise<Answer> {
+    return relay(this.#origin, question);
   }
 
-  /** The name of its member, and whether that leads. */
-  async self(): Promise<Pick<LoggedRequest, 'node' | 'isLeader'>> {
-    const question = { method: 'GET', path: '/nodes/statistics', authorization: this.#authorization };
-    const { body } = await this.ask(question);
+  async describe(removal: Question): ReturnType<Upstream['describe']> {
+    const { node: member } = JSON.parse(String(removal.body)) as { readonly node: string };
+    const { body } = await this.ask({ method: 'GET', path: '/nodes/statistics', headers: this.#headers });
     const { name, leaderId } = JSON.parse(body.toString()) as { readonly name: string; readonly leaderId: string };
-    return { node: name, isLeader: name === leaderId };
+    return { member, node: name, isLeader: name === leaderId };
   }
 }

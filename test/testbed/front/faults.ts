@@ -1,6 +1,6 @@
-/** What a removal meets on its way to Weaviate and back. The names are those of arcd. */
+/** What a removal meets on its way to the server and back. The names are those of arcd. */
 interface Fault {
-  /** Whether Weaviate is asked at all. */
+  /** Whether the server is asked at all. */
   readonly reaches: boolean;
   readonly answers: 'honestly' | 'success' | 'error' | 'reset' | 'never';
 }

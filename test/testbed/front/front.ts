@@ -3,22 +3,22 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { buffer } from 'node:stream/consumers';
 import type { LoggedRequest } from '../request-log.ts';
 import { Faults } from './faults.ts';
-import type { Answer, Server } from './server.ts';
+import type { Answer, Upstream } from './upstream.ts';
 
-const removalPath = '/v1/cluster/remove';
+const passedHeaders = ['authorization', 'x-vault-token', 'x-vault-no-request-forwarding'];
 
 type Line = Partial<Omit<LoggedRequest, 'time' | 'phase'>>;
 
 /**
- * Hands what it is asked to the Weaviate of its pod and writes down both, in the format of arcd's request log; removals may
+ * Hands what it is asked to the server of its pod and writes down both, in the format of arcd's request log; removals may
  * meet a fault on their way, which tests set: `PUT /faults`.
  */
 export class Front {
-  readonly #server: Server;
+  readonly #server: Upstream;
   readonly #log: string;
   readonly #faults = new Faults();
 
-  constructor(server: Server, log: string) {
+  constructor(server: Upstream, log: string) {
     this.#server = server;
     this.#log = log;
   }
@@ -28,7 +28,7 @@ export class Front {
       // Who asks meets what he would meet without a front: a server that has ended, or has yet to listen.
       this.#serve(request, response).catch(() => request.socket.resetAndDestroy());
     });
-    // As Weaviate's own: a connection stays open.
+    // As the server's own: a connection stays open.
     front.keepAliveTimeout = 0;
     await new Promise<void>((resolve) => front.listen(port, address, resolve));
   }
@@ -36,17 +36,20 @@ export class Front {
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = '', url: path = '', headers, socket } = request;
     const body = await buffer(request);
-    const { authorization } = headers;
     const remote = `${socket.remoteAddress}:${socket.remotePort}`;
-    const line = { method, path, tokenPresent: authorization !== undefined, remote };
-    const ask = async (): Promise<Answer> => this.#server.ask({ method, path, authorization, body });
+    const passed = Object.fromEntries(
+      passedHeaders.flatMap((name) => (typeof headers[name] === 'string' ? [[name, headers[name]]] : [])),
+    );
+    const line = { method, path, tokenPresent: 'authorization' in passed || 'x-vault-token' in passed, remote };
+    const question = { method, path, headers: passed, body };
+    const ask = async (): Promise<Answer> => this.#server.ask(question);
     switch (`${method} ${path}`) {
       case 'PUT /faults':
         this.#faults.set(JSON.parse(body.toString()) as Parameters<Faults['set']>[0]);
         response.end('{}');
         return;
-      case `POST ${removalPath}`:
-        return this.#remove(response, { ...line, member: memberIn(body) }, ask);
+      case `POST ${this.#server.removal.path}`:
+        return this.#remove(response, { ...line, ...(await this.#server.describe(question)) }, ask);
       default: {
         const answer = await ask();
         this.#write('answered', { ...line, status: answer.status });
@@ -57,9 +60,9 @@ export class Front {
 
   async #remove(response: ServerResponse, line: Line & { readonly member: string }, ask: () => Promise<Answer>) {
     const { name: fault, reaches, answers } = this.#faults.take(line.member);
-    const removal = { ...line, ...(await this.#server.self()), ...(fault !== undefined && { fault }) };
+    const removal = { ...line, ...(fault !== undefined && { fault }) };
     this.#write('received', removal);
-    const answer = reaches ? await ask() : { status: 200, type: '', body: Buffer.alloc(0) };
+    const answer = reaches ? await ask() : { status: this.#server.removal.status, headers: {}, body: Buffer.alloc(0) };
     if (answers === 'never' && !response.closed) await new Promise((resolve) => response.once('close', resolve));
     if (answers === 'never' || answers === 'reset') {
       this.#write('abandoned', removal);
@@ -78,11 +81,7 @@ export class Front {
   }
 }
 
-function memberIn(body: Buffer): string {
-  return (JSON.parse(body.toString()) as { readonly node: string }).node;
-}
-
-function give(response: ServerResponse, { status, type, body }: Answer): void {
-  response.writeHead(status, { ...(type !== '' && { 'content-type': type }), 'content-length': body.length });
+function give(response: ServerResponse, { status, headers, body }: Answer): void {
+  response.writeHead(status, { ...headers, 'content-length': body.length });
   response.end(body);
 }

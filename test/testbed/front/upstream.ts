@@ -1,0 +1,39 @@
+import type { LoggedRequest } from '../request-log.ts';
+
+export interface Question {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: Buffer;
+}
+
+export interface Answer {
+  readonly status: number;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: Buffer;
+}
+
+/** The real server behind a front. */
+export interface Upstream {
+  /** Where removals are posted, and the status of a successful one. */
+  readonly removal: { readonly path: string; readonly status: number };
+  ask(question: Question): Promise<Answer>;
+  /** The name of the member that a removal is about, the name of this node, and whether it leads. */
+  describe(removal: Question): Promise<Pick<LoggedRequest, 'node' | 'isLeader'> & { readonly member: string }>;
+}
+
+/** Sends the request whether or not its client still waits, and follows no redirect. */
+export async function relay(origin: string, { method, path, headers, body }: Question): Promise<Answer> {
+  const response = await fetch(`${origin}${path}`, {
+    method,
+    headers,
+    ...(body !== undefined && body.length > 0 && { body }),
+    redirect: 'manual',
+  });
+  const kept = [...response.headers].filter(([name]) => name === 'content-type' || name.startsWith('x-vault-'));
+  return {
+    status: response.status,
+    headers: Object.fromEntries(kept),
+    body: Buffer.from(await response.arrayBuffer()),
+  };
+}
