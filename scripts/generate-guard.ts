@@ -2,23 +2,31 @@ import { stringify } from 'yaml';
 
 import { whereInstalled } from './generate-chart.ts';
 import { guardObjects, modes } from './guard/policy.ts';
+import { rolloutPolicyObjects } from './guard/rollout-policy.ts';
 
 const metadata = /^metadata:\n( {2}name: \S+)\n/gm;
 
 /** The scale-down guard as `config/guard` ships it: a policy and a binding for each mode. */
 export function guardManifest(): string {
-  const documents = modes
-    .flatMap((mode) => guardObjects(mode))
-    .map((object) => stringify(object, { lineWidth: 0, aliasDuplicateObjects: false }));
-  return `# Generated from scripts/guard by \`make generate\`; do not edit.\n${documents.join('---\n')}`;
+  return manifestOf(modes.flatMap((mode) => guardObjects(mode)));
 }
 
-/** It as a template of the Helm chart. */
-export function guardTemplate(manifest: string): string {
+/** The rollout policy and its binding, as `config/rbac-disruption` ships them. */
+export function rolloutPolicyManifest(): string {
+  return manifestOf(rolloutPolicyObjects());
+}
+
+/** One of these manifests as a chart template, rendered if the Helm expression `condition` is true. */
+export function guardTemplate(condition: string, manifest: string): string {
   if (manifest.includes('{{')) throw new Error('the guard cannot be made a template like this');
   const labelled = manifest.replaceAll(
     metadata,
     'metadata:\n$1\n  labels:\n    {{- include "labels" . | nindent 4 }}\n',
   );
-  return whereInstalled('.Values.scaleDownGuard.enabled', labelled);
+  return whereInstalled(condition, labelled);
+}
+
+function manifestOf(objects: readonly object[]): string {
+  const documents = objects.map((object) => stringify(object, { lineWidth: 0, aliasDuplicateObjects: false }));
+  return `# Generated from scripts/guard by \`make generate\`; do not edit.\n${documents.join('---\n')}`;
 }

@@ -10,7 +10,7 @@ import { grafanaDashboard } from './dashboard/dashboard.ts';
 import { alertsTemplate, monitoringPage } from './generate-alerts.ts';
 import { apiPage } from './generate-api-page.ts';
 import { chartReadme, crdTemplate, defaultsTemplate } from './generate-chart.ts';
-import { guardManifest, guardTemplate } from './generate-guard.ts';
+import { guardManifest, guardTemplate, rolloutPolicyManifest } from './generate-guard.ts';
 import { metricsPage } from './generate-metrics-page.ts';
 import { reasonsPage } from './generate-reasons-page.ts';
 import { conceptsPage } from './pages/actions.ts';
@@ -29,7 +29,11 @@ const files = {
   [`${chart}/templates/crd.yaml`]: async () => crdTemplate(await formatted('crds/raftclusters.yaml', crd())),
   [`${chart}/templates/_defaults.tpl`]: async () => defaultsTemplate(await text(`${chart}/values.yaml`)),
   'config/guard/policies.yaml': guard,
-  [`${chart}/templates/scale-down-guard.yaml`]: async () => guardTemplate(await guard()),
+  [`${chart}/templates/scale-down-guard.yaml`]: async () =>
+    guardTemplate('.Values.scaleDownGuard.enabled', await guard()),
+  'config/rbac-disruption/rollout-policy.yaml': rolloutPolicy,
+  [`${chart}/templates/rollout-policy.yaml`]: async () =>
+    guardTemplate('and .Values.disruptionGuard.rollouts .Values.disruptionGuard.installPolicy', await rolloutPolicy()),
   [`${chart}/templates/alerts.yaml`]: async () => alertsTemplate(await text('config/alerts/prometheus-rule.yaml')),
   'config/dashboard/raftcluster-operator.json': dashboard,
   [`${chart}/dashboards/raftcluster-operator.json`]: dashboard,
@@ -81,6 +85,10 @@ function crd(): string {
 
 function guard(): Promise<string> {
   return formatted('config/guard/policies.yaml', guardManifest());
+}
+
+function rolloutPolicy(): Promise<string> {
+  return formatted('config/rbac-disruption/rollout-policy.yaml', rolloutPolicyManifest());
 }
 
 function dashboard(): Promise<string> {

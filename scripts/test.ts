@@ -49,7 +49,7 @@ const onTheBed = { after: [binaries.name, bundle.name], waits: true } as const;
 
 /** Validation and admission differ between versions, so these files run on the oldest Kubernetes and the rest on the newest. */
 const oldest = { KUBERNETES: 'oldest' };
-const judgedByVersion = new Set(['manifests', 'guard']);
+const judgedByVersion = new Set(['manifests', 'guard', 'rollout-policy']);
 
 /** One step a file, the scenarios first: they take longest. */
 const endToEnd = ['e2e', ...globSync('test/e2e/*.test.ts').map((file) => basename(file, '.test.ts')), 'harness/.*']

@@ -61,6 +61,17 @@ scaleDownGuard:
   # apply in namespaces labelled `raftcluster.dev/scale-down-guard=enabled`.
   enabled: false
 
+disruptionGuard:
+  # -- Allow the operator to manage PodDisruptionBudgets. Required for `spec.disruptionGuard.evictions`
+  # (docs/guides/disruption-guard.md).
+  evictions: false
+  # -- Also allow the operator to evict pods, and install the cluster-wide admission policy that guards rollouts.
+  # Required for `spec.disruptionGuard.rollouts`. Implies `evictions`.
+  rollouts: false
+  # -- Set to `false` if the rollout policy is installed separately. With `namespaced`, only one release in the cluster
+  # can own it.
+  installPolicy: true
+
 priorityClass:
   # -- Create and use the PriorityClass `raftcluster-operator`, so that the operator is still scheduled when nodes fail
   # and capacity is short. Ignored with `namespaced`.

@@ -92,11 +92,15 @@ export const modes: readonly [enforce: Mode, warn: Mode, deletion: Mode, creatio
 
 /** The ValidatingAdmissionPolicy of a mode and its binding. */
 export function guardObjects(mode: Mode): readonly object[] {
-  const { name, actions } = mode;
+  return policyWithBinding(mode.name, mode.actions, policySpec(mode));
+}
+
+/** A ValidatingAdmissionPolicy whose parameters are RaftClusters, and its binding of the same name. */
+export function policyWithBinding(name: string, actions: readonly string[], spec: object): readonly object[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
   const metadata = { name };
   return [
-    { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata, spec: policySpec(mode) },
+    { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata, spec },
     {
       apiVersion,
       kind: 'ValidatingAdmissionPolicyBinding',

@@ -88,6 +88,7 @@ describe('the chart renders the objects of', () => {
     ['rbac-list-fallback', 'rbac.listFallback=true'],
     ['rbac-scaling', 'rbac.scaleStatefulSets=true'],
     ['rbac-disks', 'rbac.readVolumes=true'],
+    ['rbac-disruption', 'disruptionGuard.rollouts=true'],
   ])('config/%s', async (component, setting) => {
     const parts = { folders: ['default'], components: [component] };
     const expected = objectsByName(await kustomized(kubectl, run, 'raftcluster-system', parts));
@@ -98,11 +99,27 @@ describe('the chart renders the objects of', () => {
 });
 
 test.each([
+  [['disruptionGuard.evictions=true'], ['Role/raftcluster-operator-disruption'], false],
+  [
+    ['disruptionGuard.rollouts=true', 'disruptionGuard.installPolicy=false'],
+    ['ClusterRole/raftcluster-operator-rollout-policy-demo', 'Role/raftcluster-operator-disruption'],
+    true,
+  ],
+])('in one namespace, %j adds only %j and their bindings', async (settings, roles, canEvict) => {
+  const base = ['namespaced=true', 'crds.enabled=false'];
+  const plain = objectsByName(await templated(place, 'demo', base));
+  const rendered = await templated(place, 'demo', [...base, ...settings]);
+  const added = Object.keys(objectsByName(rendered)).filter((name) => !(name in plain));
+  expect(added.toSorted()).toEqual(roles.flatMap((role) => [role, role.replace('/', 'Binding/')]));
+  expect(rendered.includes('pods/eviction')).toBe(canEvict);
+});
+
+test.each([
   { settings: [] },
   { settings: ['namespaced=true', 'crds.enabled=false', 'replicas=1'] },
   { settings: ['networkPolicy.enabled=true', 'rbac.listFallback=true', 'rbac.readSecrets=false'] },
   { settings: ['namespaced=true', 'crds.enabled=false', 'rbac.scaleStatefulSets=true', 'rbac.readVolumes=true'] },
-  { settings: ['scaleDownGuard.enabled=true', 'ui.enabled=true'] },
+  { settings: ['scaleDownGuard.enabled=true', 'ui.enabled=true', 'disruptionGuard.rollouts=true'] },
   { settings: ['podMonitor.enabled=true', 'podMonitor.labels.release=mine', 'replicas=1'] },
   { settings: ['networkPolicy.enabled=true', 'networkPolicy.metricsFrom[0].podSelector.matchLabels.app=prometheus'] },
   { settings: ['alerts.enabled=true', 'alerts.labels.release=mine', 'dashboard.enabled=true'] },

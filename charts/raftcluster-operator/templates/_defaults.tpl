@@ -26,6 +26,10 @@ rbac:
   readVolumes: false
 scaleDownGuard:
   enabled: false
+disruptionGuard:
+  evictions: false
+  rollouts: false
+  installPolicy: true
 priorityClass:
   create: true
   name: ""

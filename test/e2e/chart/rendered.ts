@@ -31,7 +31,11 @@ export async function kustomized(
     relative(run.path, `${overlay}/kustomization.yaml`),
     stringify({ namespace, resources: paths(folders), components: paths(components) }),
   );
-  return kustomize(kubectl, overlay);
+  // Kustomize does not know that admission policies are cluster-scoped. The API server ignores their namespace.
+  return (await kustomize(kubectl, overlay)).replaceAll(
+    /^(kind: ValidatingAdmissionPolicy\w*\nmetadata:\n(?: .*\n)*?) {2}namespace: .*\n/gm,
+    '$1',
+  );
 }
 
 /** What `kubectl kustomize` makes of this folder. */

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { startBed } from '../../testbed/bed.ts';
 import type { Bed } from '../../testbed/bed.ts';
 import { buildHelm } from '../../testbed/build/helm.ts';
-import type { KubeObject, KubeRef, Manifest } from '../../testbed/kube-object.ts';
+import type { KubeRef, Manifest } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { guardedLabel, modes } from '../../../scripts/guard/policy.ts';
 import { expectKubernetesVersion, kubernetesVersion } from '../harness/kubernetes-version.ts';
@@ -12,11 +12,12 @@ import { follow } from './page.ts';
 import { Release } from './release.ts';
 import { raftCluster, statefulSet, statusOf } from './situation.ts';
 import type { Situation } from './situation.ts';
+import { policies, typeWarnings } from './type-warnings.ts';
+import type { Policy, TypeWarning } from './type-warnings.ts';
 import { scale } from './ways.ts';
 import type { Way } from './ways.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const policies = { apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingAdmissionPolicy' };
 const statefulSets = { apiVersion: 'apps/v1', kind: 'StatefulSet' };
 const raftClusters = { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster' };
 const namespaces = { labelled: 'guarded', plain: 'plain' };
@@ -30,19 +31,6 @@ const patience = { timeout: 60_000 };
 interface Answer {
   readonly answer: 'allowed' | 'warned' | 'refused';
   readonly says: string;
-}
-
-interface Complaint {
-  readonly fieldRef: string;
-  readonly warning: string;
-}
-
-interface Policy extends KubeObject {
-  readonly spec: object;
-  readonly status?: {
-    readonly observedGeneration?: number;
-    readonly typeChecking?: { readonly expressionWarnings?: readonly Complaint[] };
-  };
 }
 
 /** A bed with the CRD and `config/guard`, and a StatefulSet with its RaftCluster for each situation. */
@@ -89,14 +77,8 @@ export class Guarded {
     return { answer: 'refused', says: stderr };
   }
 
-  /** What the controller manager complains of, once it has checked every expression of a policy against the CRD. */
-  async complaintsAbout(policy: string): Promise<readonly Complaint[]> {
-    const ref = { ...policies, name: policy };
-    const { expressionWarnings = [] } = await waitUntil(`${policy} to be checked`, patience, async () => {
-      const { metadata, status } = await this.bed.kube.get<Policy>(ref);
-      return status?.observedGeneration === metadata.generation && status?.typeChecking;
-    });
-    return expressionWarnings;
+  complaintsAbout(policy: string): Promise<readonly TypeWarning[]> {
+    return typeWarnings(this.bed.kube, policy);
   }
 
   /** A policy like that of Enforce, but for a field that no RaftCluster has. */

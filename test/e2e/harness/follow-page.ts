@@ -19,11 +19,15 @@ export async function followPage(
 ): Promise<void> {
   const shell = blocksOf(page).filter((block) => block.section === section && block.language === 'sh');
   if (shell.length === 0) throw new Error(`${page} has no commands under “${section}”`);
+  await runScript(bed, adapted(shell.map(({ text }) => text).join('\n')));
+}
+
+/** Runs shell commands in the repository's root, with the bed's kubectl as admin. */
+export async function runScript(bed: SceneBed, script: string): Promise<void> {
   const env = {
     PATH: [dirname(bed.controlPlane.kubectl), process.env['PATH']].join(':'),
     HOME: bed.run.folder('home'),
     KUBECONFIG: bed.adminKubeconfig,
   };
-  const script = adapted(shell.map(({ text }) => text).join('\n'));
   await promisify(execFile)('sh', ['-euc', script], { cwd: root, env, timeout: longest, killSignal: 'SIGKILL' });
 }

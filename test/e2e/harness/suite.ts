@@ -75,9 +75,8 @@ export class Suite {
   }
 
   /** Lets the operator do what it may only where that is asked for; once, as above. */
-  async permit(component: 'rbac-disks' | 'rbac-scaling'): Promise<void> {
-    const permitted =
-      this.#permitted.get(component) ?? this.kubectl(['apply', '-f', `${root}/config/${component}/cluster-role.yaml`]);
+  async permit(component: 'rbac-disks' | 'rbac-disruption' | 'rbac-scaling'): Promise<void> {
+    const permitted = this.#permitted.get(component) ?? this.kubectl(['apply', '-k', `${root}/config/${component}`]);
     this.#permitted.set(component, permitted);
     await permitted;
   }

@@ -13,6 +13,7 @@ const folders: readonly { readonly folder: string; readonly namespaced: boolean 
   { folder: 'rbac-list-fallback', namespaced: false },
   { folder: 'rbac-scaling', namespaced: false },
   { folder: 'rbac-disks', namespaced: false },
+  { folder: 'rbac-disruption', namespaced: false },
   { folder: 'network-policy', namespaced: false },
   { folder: 'guard', namespaced: false },
   { folder: 'namespaced', namespaced: true },

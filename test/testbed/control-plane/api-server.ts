@@ -73,6 +73,7 @@ const AUDIT_POLICY = stringify({
   rules: [
     { level: 'Metadata', verbs: ['delete'], resources: [{ group: '', resources: ['pods'] }] },
     { level: 'None', users: ['node-agent', 'controller-manager', 'scheduler', 'system:apiserver'] },
+    { level: 'None', userGroups: ['system:serviceaccounts:kube-system'] },
     { level: 'Metadata' },
   ],
 });

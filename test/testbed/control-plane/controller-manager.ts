@@ -43,6 +43,8 @@ export function controllerManager(
       `--controllers=${[...CONTROLLERS, ...controllers].join(',')}`,
       `--root-ca-file=${run.file('ca.crt', access.ca)}`,
       `--service-account-private-key-file=${credentials.serviceAccountKey}`,
+      // As in kubeadm and managed clusters. The rollout policy recognizes the StatefulSet controller by its account.
+      '--use-service-account-credentials',
       '--leader-elect=false',
       '--secure-port=0',
       '--profiling=false',
