@@ -90,6 +90,9 @@ spec:
                 - rule: "!(self.store.type in ['Rqlite', 'Weaviate']) || !has(self.admin.tokenSecretRef)"
                   message: 'is not supported for Rqlite and Weaviate, which authenticate with passwords: use passwordSecretRef'
                   fieldPath: .admin.tokenSecretRef
+                - rule: self.store.type in ['OpenBao', 'Vault'] || !has(self.admin.kubernetesAuth)
+                  message: is only supported for OpenBao and Vault
+                  fieldPath: .admin.kubernetesAuth
                 - rule: self.store.type in ['Weaviate'] || !has(self.admin.restApi)
                   message: is only supported for Weaviate
                   fieldPath: .admin.restApi
@@ -216,6 +219,9 @@ spec:
                     - rule: '!has(self.tokenSecretRef) || !has(self.passwordSecretRef)'
                       message: 'cannot be used together with tokenSecretRef: remove one of them'
                       fieldPath: .passwordSecretRef
+                    - rule: '!has(self.tokenSecretRef) || !has(self.kubernetesAuth)'
+                      message: 'cannot be used together with tokenSecretRef: remove one of them'
+                      fieldPath: .kubernetesAuth
                   properties:
                     port:
                       description:
@@ -356,6 +362,51 @@ spec:
                           x-kubernetes-validations:
                             - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
                               message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
+                    kubernetesAuth:
+                      description:
+                        Log in with the Kubernetes auth method of the store, instead of using a static token (OpenBao, Vault). See
+                        docs/guides/tls-and-auth.md.
+                      type: object
+                      required:
+                        - role
+                        - serviceAccountRef
+                      properties:
+                        role:
+                          description: Role to log in with.
+                          type: string
+                          maxLength: 128
+                          pattern: ^\w[-.\w]*$
+                          x-kubernetes-validations:
+                            - rule: self.matches(r'^\w[-.\w]*$')
+                              message: "must be the name of a role of the auth method: letters, digits, '-', '_' and '.'"
+                        mountPath:
+                          description: 'Path at which the auth method is enabled, without auth/ in front. Default: kubernetes.'
+                          type: string
+                          default: kubernetes
+                          maxLength: 128
+                          pattern: ^\w[-.\w]*(\/\w[-.\w]*)*$
+                          x-kubernetes-validations:
+                            - rule: self.matches(r'^\w[-.\w]*(\/\w[-.\w]*)*$')
+                              message: must be a plain path such as kubernetes or clusters/prod, without '/' at either end
+                            - rule: "!self.matches(r'^(v1\\/)?auth\\/')"
+                              message: 'must not start with auth/ or v1/auth/: use the rest of the path, such as kubernetes'
+                        serviceAccountRef:
+                          description:
+                            ServiceAccount to log in as. The operator needs permission to create tokens for it, and requests them with
+                            the audience `raftcluster.dev/NAMESPACE/NAME` of this RaftCluster. The operator's own
+                            ServiceAccount is refused.
+                          type: object
+                          required:
+                            - name
+                          properties:
+                            name:
+                              description: Name of the ServiceAccount, in the namespace of the RaftCluster.
+                              type: string
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              x-kubernetes-validations:
+                                - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                  message: "must be the name of a ServiceAccount in this namespace: lower-case letters, digits, '-' and '.'"
                     username:
                       description:
                         Username for passwordSecretRef. Defaults to the username in that Secret if the password is under the key

@@ -13,6 +13,7 @@ resources:
   - rqlite.yaml
   - openbao.yaml
   - vault.yaml
+  - kubernetes-login.yaml
   - weaviate.yaml
   - weaviate-network-policy.yaml
   - ingress.yaml

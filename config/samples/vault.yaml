@@ -15,6 +15,8 @@ spec:
     tokenSecretRef:
       name: vault-operator
       key: token
+    # Or, without a static token (docs/guides/tls-and-auth.md):
+    # kubernetesAuth: { role: raftcluster-operator, serviceAccountRef: { name: raftcluster-login } }
     # Unless global.tlsDisable is true, add these:
     #   scheme: HTTPS
     #   caSecretRef: { name: vault-ca, key: ca.crt }

@@ -81,7 +81,9 @@ ${table(
 ${byStore(['`store.type`', 'Default port', 'Credentials', 'Removal needs'], ({ port, auth }, type) => [
   `\`${type}\``,
   String(port),
-  [auth.token && 'token', auth.password && 'password'].filter(Boolean).join(' or '),
+  [auth.token && 'token', auth.password && 'password', auth.kubernetes && 'Kubernetes login']
+    .filter(Boolean)
+    .join(' or '),
   auth.removalRight,
 ])}
 

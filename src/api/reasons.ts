@@ -164,8 +164,8 @@ const texts = {
   AdminUnauthorized: {
     meaning: 'The credentials are missing or were rejected.',
     cure:
-      'Check the Secrets referenced in spec.admin. The operator re-reads them within 10s, or immediately after the ' +
-      'command in the message.',
+      'Check the Secrets referenced in spec.admin, or the login error in the message. The message also says when the ' +
+      'operator retries, and how to retry now.',
   },
   AdminForbidden: {
     meaning: 'The credentials are valid but not allowed to remove members.',

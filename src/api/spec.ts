@@ -25,6 +25,7 @@ const store = z
 
 const tokenOnly = storesWith(({ auth }) => !auth.password);
 const passwordOnly = storesWith(({ auth }) => !auth.token);
+const withLogin = storesWith(({ auth }) => auth.kubernetes === true);
 const sharded = storesWith(({ data }) => data === 'shards');
 const admitting = storesWith(({ capabilities }) => capabilities.admits);
 const volumeBound = storesWith(({ capabilities }) => capabilities.idBoundToVolume);
@@ -75,6 +76,12 @@ export const raftClusterSpec = withRules(
     holds: ({ store: { type }, admin: { tokenSecretRef } }) =>
       !passwordOnly.includes(type) || tokenSecretRef === undefined,
     field: 'admin.tokenSecretRef',
+  },
+  {
+    cel: `${typeIn(withLogin)} || !has(self.admin.kubernetesAuth)`,
+    message: `is only supported for ${withLogin.join(' and ')}`,
+    holds: ({ store: { type }, admin: { kubernetesAuth } }) => withLogin.includes(type) || kubernetesAuth === undefined,
+    field: 'admin.kubernetesAuth',
   },
   {
     cel: `${typeIn(sharded)} || !has(self.admin.restApi)`,

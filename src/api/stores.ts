@@ -40,6 +40,7 @@ export const stores = {
     auth: {
       token: true,
       password: false,
+      kubernetes: true,
       removalRight: 'the update capability on sys/storage/raft/remove-peer in OpenBao',
     },
     capabilities: { rejoins: false, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
@@ -52,6 +53,7 @@ export const stores = {
     auth: {
       token: true,
       password: false,
+      kubernetes: true,
       removalRight: 'the update capability on sys/storage/raft/remove-peer in Vault',
     },
     // A live standby seals itself for good when it sees its removal, even one that is rolled back. Its pod must stop first.
@@ -88,6 +90,8 @@ export interface Store {
     readonly token: boolean;
     /** Whether `spec.admin.passwordSecretRef` applies. */
     readonly password: boolean;
+    /** Whether `spec.admin.kubernetesAuth` applies. The driver then has a `login`. */
+    readonly kubernetes?: true;
     /** The user if neither the spec nor the password Secret names one. */
     readonly username?: string;
     /** What credentials need to remove members; completes "give them …". */

@@ -6,7 +6,8 @@ import type { KubeConnection } from './kube-config.ts';
 import { KubeError } from './kube-error.ts';
 import { field, isVersioned, type KubeObject } from './kube-object.ts';
 import { KubeTransport } from './kube-transport.ts';
-import { describeTarget, pathOf, type Query, type Resource, type Target } from './resource.ts';
+import { describeTarget, pathOf, selfSubjectReviews, serviceAccounts } from './resource.ts';
+import type { Query, Resource, Target } from './resource.ts';
 
 export interface CallOptions {
   /** Milliseconds for the whole call; 10 s without it. */
@@ -128,6 +129,22 @@ export class KubeClient {
     );
   }
 
+  /** A new token of a ServiceAccount (TokenRequest). */
+  async requestToken(
+    account: ObjectKey,
+    spec: { readonly audiences: readonly string[]; readonly expirationSeconds: number },
+    options?: CallOptions,
+  ): Promise<string> {
+    const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec };
+    return this.#statusField(serviceAccounts, { ...account, subresource: 'token' }, { options, body }, ['token']);
+  }
+
+  /** The username that the API server authenticates this client as. Kubernetes allows every user to ask. */
+  async whoAmI(options?: CallOptions): Promise<string> {
+    const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' };
+    return this.#statusField(selfSubjectReviews, {}, { options, body }, ['userInfo', 'username']);
+  }
+
   /** A JSON merge patch (RFC 7386): a field that is `null` is removed, a list is replaced whole. */
   async patch(resource: Resource, key: ObjectKey, patch: object, options?: CallOptions): Promise<KubeObject> {
     return this.#call('PATCH', resource, key, { options, body: patch });
@@ -170,6 +187,15 @@ export class KubeClient {
       'internal',
       `${what}: the response is not a Kubernetes object: check that the address is an API server`,
     );
+  }
+
+  /** Posts an object that is not stored, and returns a string from the status of the response. */
+  async #statusField(resource: Resource, target: Target, call: Call, path: readonly string[]): Promise<string> {
+    const what = `POST ${describeTarget(resource, target)}`;
+    const answer = await this.#send(what, 'POST', resource, target, call);
+    const value = path.reduce(field, field(parse(answer.body), 'status'));
+    if (typeof value === 'string' && value !== '') return value;
+    throw new KubeError('internal', `${what}: the response has no status.${path.join('.')}`);
   }
 
   async #send(

@@ -20,6 +20,13 @@ export const secrets: Resource = {
   namespaced: true,
 };
 export const configMaps: Resource = { ...secrets, plural: 'configmaps' };
+export const serviceAccounts: Resource = { ...secrets, plural: 'serviceaccounts' };
+export const selfSubjectReviews: Resource = {
+  group: 'authentication.k8s.io',
+  version: 'v1',
+  plural: 'selfsubjectreviews',
+  namespaced: false,
+};
 export const statefulSets: Resource = {
   group: 'apps',
   version: 'v1',
@@ -55,7 +62,7 @@ export const events: Resource = {
 export interface Target {
   readonly namespace?: string | undefined;
   readonly name?: string;
-  readonly subresource?: 'status' | 'scale';
+  readonly subresource?: 'status' | 'scale' | 'token';
 }
 
 /** Values that are `undefined` are left out. */

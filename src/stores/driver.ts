@@ -36,6 +36,8 @@ export interface StoreDriver {
    * this store come by themselves (`StoreTraits.admits`).
    */
   readonly admit?: (node: AdminNode, what: Admitted, mayStillSend: () => boolean) => Promise<AdmissionAnswer>;
+  /** Only for a store that supports `spec.admin.kubernetesAuth`. */
+  readonly login?: LoginApi;
 }
 
 /** By the peer URL that it will have, or by its id. */
@@ -60,6 +62,8 @@ export interface AdminNode {
   /** The name of the pod at that address. */
   readonly pod?: string;
   readonly token?: string;
+  /** Called with the new TTL, in milliseconds, when a read has renewed `token`. */
+  readonly onRenewal?: (ttl: number) => void;
   /** A user's, for a store that gives tokens itself; then `token` is not used. */
   readonly session?: Session;
   /** Milliseconds for a read or a removal. */
@@ -72,3 +76,26 @@ export type RemovalPermission =
   | { readonly kind: 'allowed' }
   | { readonly kind: 'forbidden' | 'unauthorized' | 'unsupported' }
   | { readonly kind: 'unknown'; readonly message: string };
+
+/** How a store exchanges a ServiceAccount token for a token of its own. No method throws. */
+export interface LoginApi {
+  /** Whether the node claims to be the one that issues tokens. Sends no credentials. */
+  readonly isActive: (node: AdminNode) => Promise<boolean>;
+  /** Logs in at this node, which is told not to forward the request. */
+  readonly logIn: (node: AdminNode, request: LoginRequest) => Promise<LoginResult>;
+  /** Revokes `node.token`. If that fails, the token expires by itself. */
+  readonly revoke: (node: AdminNode) => Promise<void>;
+}
+
+export interface LoginRequest {
+  readonly mountPath: string;
+  readonly role: string;
+  readonly jwt: string;
+  /** What the role has to be bound to, for messages. */
+  readonly identity: string;
+}
+
+export type Failure = Extract<ReadResult, { kind: 'failed' }>;
+
+/** `ttl` is in milliseconds. */
+export type LoginResult = { readonly kind: 'loggedIn'; readonly token: string; readonly ttl: number } | Failure;

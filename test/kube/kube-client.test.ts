@@ -218,3 +218,19 @@ test('replaces a status whole, for one state of one object', async () => {
   asked.answer(pod('arc-0', 6, 'u'));
   expect((await written).metadata.resourceVersion).toBe('6');
 });
+
+test('requests a token and its own username, and refuses a response without them', async () => {
+  const spec = { audiences: ['store'], expirationSeconds: 600 };
+  const token = client.requestToken(key, spec);
+  const asked = await server.next();
+  expect(asked).toMatchObject({ method: 'POST', path: expect.stringMatching(/\/arc\/serviceaccounts\/arc-0\/token$/) });
+  asked.answer({ status: { token: 'jwt' } });
+  expect(await token).toBe('jwt');
+
+  const known = client.whoAmI();
+  (await server.next()).answer({ status: { userInfo: { username: 'operator' } } });
+  expect(await known).toBe('operator');
+  const unknown = client.whoAmI();
+  (await server.next()).answer({ status: { userInfo: {} } });
+  await expect(unknown).rejects.toThrow('the response has no status.userInfo.username');
+});

@@ -31,6 +31,32 @@ export const configMapName = text(
   "must be the name of a ConfigMap in this namespace: lower-case letters, digits, '-' and '.'",
 );
 
+export const serviceAccountName = text(
+  subdomain,
+  253,
+  "must be the name of a ServiceAccount in this namespace: lower-case letters, digits, '-' and '.'",
+);
+
+export const authRoleName = text(
+  /^\w[-.\w]*$/,
+  128,
+  "must be the name of a role of the auth method: letters, digits, '-', '_' and '.'",
+);
+
+/** Becomes part of a URL, so no segment is empty or starts with a dot. */
+const mountPath = /^\w[-.\w]*(\/\w[-.\w]*)*$/;
+const apiPrefix = /^(v1\/)?auth\//;
+
+export const authMountPath = withRules(
+  z.string().max(128).regex(mountPath),
+  matches(mountPath, "must be a plain path such as kubernetes or clusters/prod, without '/' at either end"),
+  {
+    cel: `!self.matches(r'${apiPrefix.source}')`,
+    message: 'must not start with auth/ or v1/auth/: use the rest of the path, such as kubernetes',
+    holds: (path) => !apiPrefix.test(path),
+  },
+);
+
 export const secretKeyName = text(
   secretKey,
   253,

@@ -4,6 +4,7 @@ import { durationField } from '../schema/duration-field.ts';
 import { configMapName, secretKeyName, secretName, serverName, username } from '../schema/names.ts';
 import { withRules } from '../schema/rule.ts';
 import { listByStore, storesWith } from '../stores.ts';
+import { kubernetesAuth } from './kubernetes-auth.ts';
 
 const caSecretRef = z.object({
   name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }),
@@ -106,6 +107,7 @@ const connection = z.object({
       'Token for the admin API. Removing members requires admin permission in the store. The token is only sent ' +
       'to pods of the StatefulSets in spec.members. Omit it if the store does not use authentication.',
   }),
+  kubernetesAuth: kubernetesAuth.optional(),
   username: username.optional().meta({
     description:
       'Username for passwordSecretRef. Defaults to the username in that Secret if the password is under the key ' +
@@ -169,6 +171,12 @@ export const admin = withRules(
     message: 'cannot be used together with tokenSecretRef: remove one of them',
     holds: (given: Connection) => given.tokenSecretRef === undefined || given.passwordSecretRef === undefined,
     field: 'passwordSecretRef',
+  },
+  {
+    cel: '!has(self.tokenSecretRef) || !has(self.kubernetesAuth)',
+    message: 'cannot be used together with tokenSecretRef: remove one of them',
+    holds: (given: Connection) => given.tokenSecretRef === undefined || given.kubernetesAuth === undefined,
+    field: 'kubernetesAuth',
   },
 )
   .prefault({})

@@ -14,6 +14,9 @@ import { readCredentials } from './credentials.ts';
 import type { Credentials } from './credentials.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
 import type { CachedCluster } from '../observe/projections.ts';
+import { KubernetesLogin } from './kubernetes-login.ts';
+import { ServiceAccountTokens } from './service-account-tokens.ts';
+import type { TokenClient } from './service-account-tokens.ts';
 import type { TlsClients } from './tls-clients.ts';
 
 interface Entry {
@@ -21,6 +24,7 @@ interface Entry {
   readonly generation: number;
   readonly requested: string | undefined;
   readonly access: AdminAccess;
+  readonly login: Login | undefined;
   /** Not read again before, monotonic milliseconds. */
   readonly againAt: number;
   /** Read again then in any case: a client certificate is about to end. Monotonic milliseconds. */
@@ -29,6 +33,12 @@ interface Entry {
   doubtful: boolean;
   /** How often they were read in a row without a cure. */
   reads: number;
+}
+
+interface Login {
+  /** The parts of the spec that say how the token is obtained and where it is sent. */
+  readonly scope: string;
+  readonly session: KubernetesLogin;
 }
 
 /** Milliseconds until Secrets that were no help are read again: doubling, up to `longestLockout`. */
@@ -45,21 +55,20 @@ export class AdminAccessCache {
   readonly #clock: Clock;
   readonly #clients: TlsClients;
   readonly #drivers: Drivers;
+  readonly #tokens: ServiceAccountTokens;
   readonly #entries = new Map<string, Entry>();
 
-  constructor(client: Pick<KubeClient, 'get'>, clock: Clock, clients: TlsClients, drivers: Drivers) {
+  constructor(client: Pick<KubeClient, 'get'> & TokenClient, clock: Clock, clients: TlsClients, drivers: Drivers) {
     this.#client = client;
     this.#clock = clock;
     this.#clients = clients;
     this.#drivers = drivers;
+    this.#tokens = new ServiceAccountTokens(client);
   }
 
   /** Throws `KubeError` when the API server cannot say what the Secrets hold. */
-  async of(
-    key: string,
-    { namespace, uid, metadata, spec }: ReadableCluster,
-    signal: AbortSignal,
-  ): Promise<AdminAccess> {
+  async of(key: string, cluster: ReadableCluster, signal: AbortSignal): Promise<AdminAccess> {
+    const { namespace, uid, metadata, spec } = cluster;
     const { generation } = metadata;
     const requested = requestedAt(metadata.annotations);
     const known = this.#entries.get(key);
@@ -71,13 +80,17 @@ export class AdminAccessCache {
     const reads = (same?.reads ?? 0) + 1;
     const longest = longestLockout({ pollInterval: parseDuration(spec.admin.pollInterval) });
     const pause = Math.min(shortestPause * 2 ** (reads - 1), longest);
-    const access = this.#accessOf(key, spec, credentials, known?.uid === uid ? known.access : undefined);
+    const before = known?.uid === uid ? known : undefined;
+    const login = this.#loginOf(cluster, before?.login);
+    if (!same) login?.session.resetBackoff();
+    const access = this.#accessOf(key, spec, credentials, login?.session, before?.access);
     const doubtful = credentials.kind === 'missing';
     this.#entries.set(key, {
       uid,
       generation,
       requested,
       access,
+      login,
       doubtful,
       againAt: now + pause,
       renewAt: this.#renewalOf(credentials),
@@ -128,10 +141,22 @@ export class AdminAccessCache {
     return end === undefined ? Infinity : monotonic + Math.max((end - wall) / 2, shortestRenewal);
   }
 
+  /** A token outlives other changes of the spec, such as `replicas`: without a quorum it could not be replaced. */
+  #loginOf({ namespace, name, spec }: ReadableCluster, before: Login | undefined): Login | undefined {
+    const auth = spec.admin.kubernetesAuth;
+    const api = this.#drivers[spec.store.type].login;
+    if (!auth || !api) return undefined;
+    const scope = JSON.stringify([spec.admin, spec.members.map(({ statefulSet }) => statefulSet)]);
+    if (before?.scope === scope) return before;
+    const options = { api, tokens: this.#tokens, clock: this.#clock, namespace, raftCluster: name, auth };
+    return { scope, session: new KubernetesLogin(options) };
+  }
+
   #accessOf(
     key: string,
     { admin, store }: RaftClusterSpec,
     credentials: Credentials,
+    login: KubernetesLogin | undefined,
     before: AdminAccess | undefined,
   ): AdminAccess {
     const { scheme, serverName } = admin;
@@ -150,6 +175,7 @@ export class AdminAccessCache {
       credentials,
       clients,
       clock: this.#clock,
+      login,
       before,
     });
   }

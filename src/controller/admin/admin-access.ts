@@ -2,11 +2,13 @@ import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { defaultRestPort } from '../../api/spec/admin.ts';
 import type { Store } from '../../api/stores.ts';
+import type { Reading } from '../../membership/model/evidence.ts';
 import type { Facts } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminNode, StoreDriver } from '../../stores/driver.ts';
 import type { Credentials } from './credentials.ts';
 import type { CachedPod } from '../observe/projections.ts';
+import type { KubernetesLogin } from './kubernetes-login.ts';
 import { podClient } from './pod-client.ts';
 import { Sessions } from './sessions.ts';
 import type { AdminClients } from './tls-clients.ts';
@@ -33,6 +35,7 @@ interface AdminAccessOptions {
   readonly credentials: Credentials;
   readonly clients: AdminClients;
   readonly clock: Clock;
+  readonly login?: KubernetesLogin | undefined;
   /** The one that this takes the place of: who signed in with the same password stays so. */
   readonly before?: AdminAccess | undefined;
 }
@@ -50,14 +53,16 @@ export class AdminAccess {
   readonly #credentials: Credentials;
   readonly #clients: AdminClients;
   readonly #sessions: Sessions | undefined;
+  readonly #login: KubernetesLogin | undefined;
   readonly #clock: Clock;
   #permission: { readonly podUid: string; readonly kind: Facts['mayRemove']; readonly at: number } | undefined;
 
-  constructor({ store, driver, admin, credentials, clients, clock, before }: AdminAccessOptions) {
+  constructor({ store, driver, admin, credentials, clients, clock, login, before }: AdminAccessOptions) {
     this.driver = driver;
     this.#admin = { ...admin, port: admin.port ?? store.port };
     this.#credentials = credentials;
     this.#clients = clients;
+    this.#login = login;
     this.#clock = clock;
     const { username: named, password } = credentials.kind === 'read' ? credentials : {};
     // A Secret with several passwords may name another user than the one whose password was chosen.
@@ -90,6 +95,20 @@ export class AdminAccess {
   /** Takes note of what a pod said. */
   learn(podUid: string, kind: Facts['mayRemove']): void {
     this.#permission = { podUid, kind, at: this.#clock.now().monotonic };
+    if (kind === 'forbidden') this.#login?.reject();
+  }
+
+  /** Runs a round of reads of `pods`, and logs in if the spec and the state of the token call for it. */
+  withLogin<Round extends { readonly readings: readonly Reading[] }>(
+    pods: readonly AddressedPod[],
+    signal: AbortSignal,
+    run: () => Promise<Round>,
+  ): Promise<Round> {
+    if (!this.#login || this.missing !== undefined) return run();
+    const { port, requestTimeout: timeout } = this.#admin;
+    const endpoints = (until: AbortSignal) =>
+      pods.map((pod) => this.#endpoint(pod, port, { http: this.#clients.reads, timeout, signal: until }));
+    return this.#login.around(run, endpoints, signal);
   }
 
   /** The endpoint of a pod for reads. */
@@ -119,6 +138,7 @@ export class AdminAccess {
     return {
       ...this.#endpoint(pod, this.#admin.port, way),
       ...(token !== undefined && { token }),
+      ...this.#login?.credentials,
       ...(this.#sessions && { session: this.#sessions.of(pod) }),
     };
   }

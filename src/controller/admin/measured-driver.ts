@@ -5,7 +5,7 @@ import type { StoreDriver } from '../../stores/driver.ts';
 /** The same driver, each of whose requests is timed. */
 export function measuredDriver(store: string, driver: StoreDriver, clock: Clock, metrics: Metrics): StoreDriver {
   const timed = async <T extends { readonly kind: string }>(
-    operation: 'read' | 'mayRemove' | 'remove' | 'handOver' | 'admit' | 'readPlacement',
+    operation: 'read' | 'mayRemove' | 'remove' | 'handOver' | 'admit' | 'readPlacement' | 'logIn',
     run: () => Promise<T>,
   ): Promise<T> => {
     const start = clock.now().monotonic;
@@ -14,7 +14,7 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     metrics.time('raftcluster_admin_request_duration_seconds', { store, operation, result: result.kind }, duration);
     return result;
   };
-  const { handOver, admit, readPlacement } = driver;
+  const { handOver, admit, readPlacement, login } = driver;
   return {
     ...driver,
     read: (node, closely) => timed('read', () => driver.read(node, closely)),
@@ -22,6 +22,9 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     remove: async (node, id, mayStillSend) => timed('remove', async () => driver.remove(node, id, mayStillSend)),
     ...(readPlacement && {
       readPlacement: async (leader, restApi) => timed('readPlacement', async () => readPlacement(leader, restApi)),
+    }),
+    ...(login && {
+      login: { ...login, logIn: async (node, request) => timed('logIn', async () => login.logIn(node, request)) },
     }),
     ...(handOver && {
       handOver: async (node, id, mayStillSend) => timed('handOver', async () => handOver(node, id, mayStillSend)),

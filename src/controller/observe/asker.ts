@@ -79,7 +79,12 @@ export class Asker {
     ];
   }
 
-  async #round({ cluster, access, memory, signal }: Question, isCalm = false): Promise<Round> {
+  #round(question: Question, isCalm = false): Promise<Round> {
+    const { cluster, access, signal } = question;
+    return access.withLogin(this.podsToAsk(cluster), signal, () => this.#read(question, isCalm));
+  }
+
+  async #read({ cluster, access, memory, signal }: Question, isCalm: boolean): Promise<Round> {
     const settings = settingsOf(cluster.namespace, cluster.spec);
     // Somebody has gone: a sign of life will decide.
     const isWeighed = memory.absenceTimers.size > 0;

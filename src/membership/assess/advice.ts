@@ -1,5 +1,5 @@
 import { requestCommand } from '../../api/request.ts';
-import { longestLockout } from '../model/lockout.ts';
+import { longestLockout, longestLoginPause } from '../model/lockout.ts';
 import { placeOf } from '../model/identity.ts';
 import type { Judgement } from '../views/judgement.ts';
 import { inRange, isWanted } from '../model/observation.ts';
@@ -10,10 +10,10 @@ import { attendance } from '../views/attendance.ts';
 
 /** Of credentials that are of no use: when corrected ones are noticed, and how at once. */
 export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
-  return (
-    `The operator re-reads the Secrets within ${longestLockout(settings) / 1000}s. To re-read them now, run: ` +
-    requestCommand(cluster, settings.namespace)
-  );
+  const retry = settings.logsIn
+    ? `The operator retries the login within ${(longestLoginPause + longestLockout(settings)) / 1000}s. To retry now`
+    : `The operator re-reads the Secrets within ${longestLockout(settings) / 1000}s. To re-read them now`;
+  return `${retry}, run: ${requestCommand(cluster, settings.namespace)}`;
 }
 
 /**

@@ -7,3 +7,6 @@ import type { Settings } from './settings.ts';
 export function longestLockout({ pollInterval }: Pick<Settings, 'pollInterval'>): number {
   return Math.min(pollInterval / 2, 10_000);
 }
+
+/** The longest backoff between two Kubernetes logins, in milliseconds. */
+export const longestLoginPause = 60_000;

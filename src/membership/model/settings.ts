@@ -28,6 +28,8 @@ export interface Settings {
   readonly maxPerHour: number;
   readonly removeTimeout: number;
   readonly pollInterval: number;
+  /** Whether the store's token comes from a Kubernetes login, not from a Secret. */
+  readonly logsIn: boolean;
 }
 
 export interface GuardSettings {
@@ -83,6 +85,7 @@ function readSpec(namespace: string, spec: RaftClusterSpec): Settings {
     maxPerHour: spec.removal.maxPerHour,
     removeTimeout: parseDuration(spec.admin.removeTimeout),
     pollInterval: parseDuration(spec.admin.pollInterval),
+    logsIn: spec.admin.kubernetesAuth !== undefined,
   };
 }
 

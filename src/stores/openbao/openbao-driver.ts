@@ -4,13 +4,14 @@ import type { AdminNode, StoreDriver } from '../driver.ts';
 import { failed } from '../read-failure.ts';
 import { Refused } from '../refused.ts';
 import { classifyRefusal } from '../vault-api/classify-read.ts';
+import { login } from '../vault-api/login.ts';
 import { describe } from '../vault-api/refusal.ts';
 import { removalApi } from '../vault-api/removal.ts';
 import { readView } from './read-view.ts';
 
 /** OpenBao from 2.5 on, whose standbys answer for themselves. */
 export function createOpenBaoDriver(): StoreDriver {
-  return createDriver('OpenBao', { ...removalApi, read });
+  return createDriver('OpenBao', { ...removalApi, read, login });
 }
 
 async function read(node: AdminNode, closely = false): Promise<ReadResult> {

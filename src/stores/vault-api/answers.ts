@@ -38,4 +38,12 @@ export const autopilot = z.object({
 /** `POST /v1/sys/capabilities-self` for one path. */
 export const capabilities = z.object({ capabilities: z.array(shownText).max(16) });
 
+/** The `auth` of a login or a renewal. The duration is converted to milliseconds. */
+export const lease = z.object({
+  lease_duration: z
+    .int()
+    .min(0)
+    .transform((seconds) => seconds * 1000),
+});
+
 export const refusal = z.object({ errors: z.array(z.string()).min(1) });

@@ -2,12 +2,15 @@ import { z } from 'zod';
 import { HttpError } from '../../ports/http-error.ts';
 import type { AdminNode } from '../driver.ts';
 import { Refused } from '../refused.ts';
-import { indexes, type IndexesAnswer } from './answers.ts';
+import { indexes, lease, type IndexesAnswer } from './answers.ts';
 import { ask } from './ask.ts';
 import { isRenewalDenied } from './refusal.ts';
 
 /** A standby has a new entry within milliseconds of its commit. */
 const mostReads = 3;
+
+/** The write counts even if the lease cannot be read. */
+const renewed = z.object({ auth: lease.optional().catch(undefined) });
 
 /**
  * Adds one entry to the Raft log by renewing the token, because no read proves a quorum. Returns false if the write fails
@@ -16,7 +19,8 @@ const mostReads = 3;
 export async function write(node: AdminNode, mayBeForwarded: boolean): Promise<boolean> {
   const renewal = { method: 'POST', path: 'auth/token/renew-self', body: {}, timeout: node.timeout / 2 } as const;
   try {
-    await ask(node, { ...renewal, mayBeForwarded }, z.object({}));
+    const { answer } = await ask(node, { ...renewal, mayBeForwarded }, renewed);
+    if (answer.auth) node.onRenewal?.(answer.auth.lease_duration);
     return true;
   } catch (error) {
     if (error instanceof HttpError || (error instanceof Refused && isWithoutQuorum(error))) return false;

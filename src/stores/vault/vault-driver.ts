@@ -7,6 +7,7 @@ import { Refused } from '../refused.ts';
 import { health } from '../vault-api/answers.ts';
 import { ask } from '../vault-api/ask.ts';
 import { classifyRefusal } from '../vault-api/classify-read.ts';
+import { login } from '../vault-api/login.ts';
 import { noActiveNode, ownReasonOf } from '../vault-api/refusal.ts';
 import { removalApi } from '../vault-api/removal.ts';
 import { readActive } from './read-active.ts';
@@ -14,7 +15,7 @@ import { readStandby } from './read-standby.ts';
 
 /** Vault with integrated storage. Only its active node shows a configuration, so a standby's is inferred. */
 export function createVaultDriver(): StoreDriver {
-  return createDriver('Vault', { ...removalApi, read });
+  return createDriver('Vault', { ...removalApi, read, login });
 }
 
 async function read(node: AdminNode, closely = false): Promise<ReadResult> {

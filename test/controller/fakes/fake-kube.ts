@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../src/kube/kube-object.ts';
 import type { Resource } from '../../../src/kube/resource.ts';
 
 export interface Call {
-  readonly verb: 'get' | 'update';
+  readonly verb: 'get' | 'update' | 'create';
   readonly resource: string;
   readonly name: string;
 }
@@ -14,6 +14,7 @@ const plurals: Readonly<Record<string, string>> = {
   StatefulSet: 'statefulsets',
   Pod: 'pods',
   Secret: 'secrets',
+  ServiceAccount: 'serviceaccounts',
   ConfigMap: 'configmaps',
   PersistentVolumeClaim: 'persistentvolumeclaims',
 };
@@ -27,6 +28,8 @@ export class FakeKube {
   written: ((object: KubeObject) => Promise<void> | void) | undefined;
   /** What a status loses when it is stored, as with an older CRD. */
   prunes: string | undefined;
+  /** Who the operator is. */
+  username = 'system:serviceaccount:raftcluster-system:raftcluster-operator';
   readonly #objects = new Map<string, KubeObject>();
   #version = 100;
 
@@ -88,6 +91,18 @@ export class FakeKube {
     if (isTrial) return;
     const spec = { ...(known['spec'] as object), replicas };
     this.put({ ...known, metadata: { ...known.metadata, generation: (known.metadata.generation ?? 0) + 1 }, spec });
+  }
+
+  /** The token spells out what was requested. */
+  async requestToken({ namespace, name }: ObjectKey, spec: object, options: CallOptions = {}): Promise<string> {
+    await this.#serve({ verb: 'create', resource: 'serviceaccounts/token', name }, options);
+    if (!this.#objects.has(keyOf('serviceaccounts', name))) throw new KubeError('notFound', `POST ${name}: 404`);
+    return Buffer.from(JSON.stringify({ namespace, name, ...spec })).toString('base64url');
+  }
+
+  async whoAmI(options: CallOptions = {}): Promise<string> {
+    await this.#serve({ verb: 'create', resource: 'selfsubjectreviews', name: '' }, options);
+    return this.username;
   }
 
   count(verb: Call['verb'], resource: string): number {

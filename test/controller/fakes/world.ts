@@ -31,6 +31,7 @@ import { ManualClock } from '../../kube/manual-clock.ts';
 import { testLog } from '../../kube/test-log.ts';
 import { exposed, seriesIn } from '../../telemetry/exposed.ts';
 import { FakeKube } from './fake-kube.ts';
+import { FakeLogin } from './fake-login.ts';
 import { FakeHttp, FakeStore } from './fake-store.ts';
 import { namespace, pod, raftCluster, statefulSet } from './objects.ts';
 import { Executor } from '../../../src/controller/execute/executor.ts';
@@ -59,7 +60,8 @@ export class World {
   readonly caches = new Caches(this.clusters, this.sets, this.pods);
   readonly memories = new Memories(this.clock);
   readonly metrics = new MetricRegistry();
-  readonly driver = measuredDriver('Arc', this.store, this.clock, this.metrics);
+  readonly login = new FakeLogin(this.clock);
+  readonly driver = measuredDriver('Arc', Object.assign(this.store, { login: this.login }), this.clock, this.metrics);
   readonly accesses = new AdminAccessCache(
     this.kube,
     this.clock,

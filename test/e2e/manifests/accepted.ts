@@ -176,6 +176,29 @@ export const accepted: readonly Accepted[] = [
     adds: { disruptionGuard: { rollouts: false, spareVoters: 0 } },
   },
   {
+    what: 'a Kubernetes login at the default path',
+    change: {
+      store: { type: 'OpenBao' },
+      members: [{ statefulSet: 'openbao', memberId: '{pod}' }],
+      admin: { kubernetesAuth: { role: 'r', serviceAccountRef: { name: 'a' } } },
+    },
+    adds: { admin: { kubernetesAuth: { mountPath: 'kubernetes' } } },
+  },
+  {
+    what: 'a Kubernetes login at a nested path',
+    change: {
+      store: { type: 'OpenBao' },
+      members: [{ statefulSet: 'openbao', memberId: '{pod}' }],
+      admin: {
+        kubernetesAuth: {
+          role: 'R'.repeat(128),
+          mountPath: 'authors/prod_eu-1.example',
+          serviceAccountRef: { name: 'a'.repeat(253) },
+        },
+      },
+    },
+  },
+  {
     what: 'the size of one of two sets',
     change: {
       members: [

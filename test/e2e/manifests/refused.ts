@@ -1,5 +1,6 @@
 import type { Change } from './manifest.ts';
 import { sets } from './manifest.ts';
+import { logins } from './refused-logins.ts';
 import { sizes } from './refused-sizes.ts';
 
 /** A spec that nobody may store: the field that the answer names, and a part of what it says about it. */
@@ -279,6 +280,7 @@ export const refused: readonly Refused[] = [
     says: 'only supported for Weaviate',
   },
   ...sizes,
+  ...logins,
   {
     what: 'a token for rqlite',
     change: { store: { type: 'Rqlite' }, admin: { tokenSecretRef: { name: 'token' } } },

@@ -13,11 +13,14 @@ import { answeredButStays } from './15-answered-but-stays.ts';
 import { errorAfterSuccess } from './16-error-after-success.ts';
 import { hangs, hangsAfterSuccess, resetAfterSuccess } from './17-unknown-outcome.ts';
 import { observeAndSuspend } from './27-observe-and-suspend.ts';
+import { logsIn } from './openbao-login.ts';
 import { withoutVote } from './openbao-without-vote.ts';
 import { comesBack } from './rqlite-comes-back.ts';
 
 /** What is special in each store. */
-const own = { rqlite: comesBack, openbao: withoutVote } as const satisfies Readonly<Record<PlayedStoreName, Scenario>>;
+const own = { rqlite: [comesBack], openbao: [withoutVote, logsIn] } as const satisfies Readonly<
+  Record<PlayedStoreName, readonly Scenario[]>
+>;
 
 /** These take a few minutes: `make e2e-rqlite`, `make e2e-openbao`. */
 const more = [
@@ -39,7 +42,7 @@ const more = [
 
 /** Arc's stories on nodes that play another store, and what only that does. */
 export function onPlayed(played: PlayedStoreName): readonly Scenario[] {
-  return [own[played], ...(playsEveryStore ? more : [])].map((scenario) => ({
+  return [...own[played], ...(playsEveryStore ? more : [])].map((scenario) => ({
     ...scenario,
     title: `${played}, ${scenario.title}`,
     played,

@@ -32,6 +32,7 @@ func (n *Node) startOpenbao() error {
 	}
 	api, err := openbao.Start(openbao.Options{
 		NodeID: o.NodeID, BindAddr: o.HTTPAddr, ClusterID: o.ClusterName, APIAddress: n.clientURL(), TLSCert: o.TLSCert, TLSKey: o.TLSKey,
+		LoginSubject: o.LoginSubject, LoginAudience: o.LoginAudience,
 		Reloaded: o.Reloaded, Token: o.AdminToken, ReadToken: o.ReadToken, Core: core, Peers: others, Faults: n.faults, Requests: n.requests,
 	})
 	if err != nil {

@@ -79,7 +79,7 @@ func (s *Server) configuration(c *call) delivery.Answer {
 
 func (s *Server) capabilities(c *call) delivery.Answer {
 	granted := []string{"update"}
-	if c.token != s.options.Token {
+	if !s.mayDoAll(c.token) {
 		granted = []string{"deny"}
 	}
 	return delivery.Answer{Status: http.StatusOK, Body: delivery.Fields{

@@ -29,6 +29,8 @@ type Options struct {
 	Reloaded bool
 	// TLSCert and TLSKey are PEM files; both empty means plain HTTP.
 	TLSCert, TLSKey string
+	// LoginSubject and LoginAudience are what the role of the Kubernetes auth method is bound to.
+	LoginSubject, LoginAudience string
 	// Token may do everything, ReadToken may not remove.
 	Token, ReadToken string
 	Core             *consensus.Core
@@ -108,8 +110,10 @@ func (s *Server) decide(c *call) delivery.Answer {
 		return s.health(c)
 	case "sys/leader":
 		return s.leader()
+	case loginPath:
+		return s.login(c)
 	}
-	if c.token != s.options.Token && c.token != s.options.ReadToken {
+	if !s.mayDoAll(c.token) && c.token != s.options.ReadToken {
 		// A standby leaves it to the active node to know the token.
 		if !s.options.Core.IsLeader() && isToStay(c) {
 			return s.redirect(c)

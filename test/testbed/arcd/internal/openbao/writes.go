@@ -34,7 +34,7 @@ func (s *Server) removal(c *call) delivery.Answer {
 	switch {
 	case c.request.Method != http.MethodPost && c.request.Method != http.MethodPut:
 		return failure(http.StatusMethodNotAllowed, "unsupported operation")
-	case c.token != s.options.Token:
+	case !s.mayDoAll(c.token):
 		return failure(http.StatusForbidden, "permission denied")
 	case !s.options.Core.IsLeader():
 		return s.passOn(c, func(ctx context.Context, leader string) error {

@@ -33,6 +33,8 @@ type Options struct {
 	RqliteRelease string
 	// Reloaded plays an OpenBao that has read its configuration file again.
 	Reloaded bool
+	// LoginSubject and LoginAudience are the claims that OpenBao's Kubernetes login accepts.
+	LoginSubject, LoginAudience string
 	// Auth says whether a token is asked for.
 	Auth        bool
 	ControlAddr string
@@ -96,6 +98,8 @@ func Parse(args []string, environment func(string) string, usage io.Writer) (Opt
 	flags.StringVar(&o.UsersFile, "users", "", "`file` with the users of rqlite, as it takes by -auth")
 	flags.StringVar(&o.RqliteRelease, "rqlite-release", "v10.2.7", "`version` of rqlite to report; before v10 the suffrage is capitalized")
 	flags.BoolVar(&o.Reloaded, "reloaded", false, "OpenBao after SIGHUP: addresses from the environment are missing from its sanitized configuration")
+	flags.StringVar(&o.LoginSubject, "login-subject", "", "`username` of the ServiceAccount that may log in to OpenBao")
+	flags.StringVar(&o.LoginAudience, "login-audience", "", "`audience` that its token must have")
 	flags.StringVar(&o.ControlAddr, "control-addr", "", "`address` of the control port; empty: none")
 	flags.StringVar(&o.RequestLog, "request-log", "", "`file` to append one JSON line a request to")
 	flags.StringVar(&o.CoordinatorAddr, "coordinator-addr", ":9100", "`address` for joins, heartbeats and leaves")

@@ -1,0 +1,178 @@
+import type { KubernetesAuth } from '../../api/spec/kubernetes-auth.ts';
+import type { Reading } from '../../membership/model/evidence.ts';
+import { longestLoginPause } from '../../membership/model/lockout.ts';
+import { AbortWatch } from '../../ports/abort-watch.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { AdminNode, Failure, LoginApi } from '../../stores/driver.ts';
+import { failed } from '../../stores/read-failure.ts';
+import { audienceOf } from './service-account-tokens.ts';
+import type { ServiceAccountTokens, TokenSubject } from './service-account-tokens.ts';
+import { StoreToken } from './store-token.ts';
+
+/** Milliseconds between two logins: doubling, up to `longestLoginPause`. */
+const shortestPause = 1000;
+/** Milliseconds for a new token to reach the standbys that check tokens themselves. */
+const replicationDelay = 250;
+
+const noActiveNode = failed(
+  'unreachable',
+  'Cannot log in, because no pod is the active node. Check that a quorum of pods is running and unsealed',
+);
+const notReplicated = failed(
+  'unreachable',
+  'The pod does not accept the token that the active node issued. It may be cut off or removed, or have standby reads disabled',
+);
+
+export interface KubernetesLoginOptions {
+  readonly api: LoginApi;
+  readonly tokens: ServiceAccountTokens;
+  readonly clock: Clock;
+  readonly namespace: string;
+  readonly raftCluster: string;
+  readonly auth: KubernetesAuth;
+}
+
+/** The pods of the RaftCluster, without credentials. */
+type Endpoints = (signal: AbortSignal) => readonly AdminNode[];
+
+/** Keeps the one store token of a RaftCluster. Drivers renew it with every read; this replaces it when that is not enough. */
+export class KubernetesLogin {
+  readonly #options: KubernetesLoginOptions;
+  #token: StoreToken | undefined;
+  #isRejected = false;
+  /** Why the last login failed. */
+  #failure: Failure | undefined;
+  #lastAttemptAt = Number.NEGATIVE_INFINITY;
+  #pause = 0;
+
+  constructor(options: KubernetesLoginOptions) {
+    this.#options = options;
+  }
+
+  get credentials(): Pick<AdminNode, 'token' | 'onRenewal'> {
+    const token = this.#token;
+    const { clock } = this.#options;
+    return token ? { token: token.value, onRenewal: (ttl) => token.renewed(ttl, clock.now().monotonic) } : {};
+  }
+
+  /** The token lacks a permission. Policies are attached at login, so a corrected role takes a new token. */
+  reject(): void {
+    this.#isRejected = true;
+  }
+
+  /** A user changed something, or asked for a reconcile. */
+  resetBackoff(): void {
+    this.#pause = 0;
+  }
+
+  /**
+   * Runs a round of reads, with a login before it if one is due, or after it if the token was rejected. Without a token the
+   * round still runs: sealed pods and TLS errors show without one.
+   */
+  async around<Round extends { readonly readings: readonly Reading[] }>(
+    run: () => Promise<Round>,
+    endpoints: Endpoints,
+    signal: AbortSignal,
+  ): Promise<Round> {
+    const { clock } = this.#options;
+    const before = this.#token;
+    const isDue = this.#isRejected || (before?.isExpiring(clock.now().monotonic) ?? true);
+    if (isDue) await this.#logIn(endpoints, signal);
+    let round = await run();
+    if (!isDue && isRejected(round.readings)) {
+      this.reject();
+      await this.#logIn(endpoints, signal);
+      if (this.#token !== before) round = await run();
+    }
+    if (this.#token !== before && isAccepted(round.readings) && round.readings.some(isUnauthorized)) {
+      await clock.sleep(replicationDelay, signal).catch(() => {});
+      round = await run();
+    }
+    this.#isRejected = isRejected(round.readings);
+    return { ...round, readings: this.#explain(round.readings) };
+  }
+
+  /** Replaces refusals that are only a symptom with their cause. */
+  #explain(readings: readonly Reading[]): readonly Reading[] {
+    const [isSymptom, cause] = isAccepted(readings) ? [isUnauthorized, notReplicated] : [isRefused, this.#failure];
+    return readings.map((reading) => (cause && isSymptom(reading) ? { ...reading, result: cause } : reading));
+  }
+
+  /** Only a pod that claims to be active receives the JWT. A deposed one may still claim it, so each is tried in turn. */
+  async #logIn(endpoints: Endpoints, signal: AbortSignal): Promise<void> {
+    const { api, tokens, clock } = this.#options;
+    const startedAt = clock.now().monotonic;
+    if (startedAt < this.#lastAttemptAt + this.#pause) return;
+    const done = new AbortController();
+    const watch = new AbortWatch(signal, () => done.abort());
+    const failures: Failure[] = [];
+    let issued: Awaited<ReturnType<ServiceAccountTokens['request']>> | undefined;
+    try {
+      for await (const node of activeAmong(endpoints(done.signal), api)) {
+        issued ??= await tokens.request(this.#subject, signal);
+        const failure = issued.kind === 'failed' ? issued : await this.#exchange(node, issued.jwt);
+        if (!failure) return this.#backOff(startedAt, this.#isRejected);
+        failures.push(failure);
+        if (failure === issued) break;
+      }
+    } finally {
+      watch.end();
+      done.abort();
+    }
+    this.#failure = failures.find(({ failure }) => failure === 'unauthorized') ?? failures[0] ?? noActiveNode;
+    // Looking for the active node costs neither a TokenRequest nor a log entry.
+    if (issued) this.#backOff(startedAt, true);
+  }
+
+  async #exchange(node: AdminNode, jwt: string): Promise<Failure | undefined> {
+    const { api, clock, auth, namespace } = this.#options;
+    const identity = `ServiceAccount ${namespace}/${auth.serviceAccountRef.name} and audience ${audienceOf(this.#subject)}`;
+    const requestedAt = clock.now().monotonic;
+    const result = await api.logIn(node, { mountPath: auth.mountPath, role: auth.role, jwt, identity });
+    if (result.kind === 'failed') return result;
+    const replaced = this.#token;
+    this.#token = new StoreToken(result.token, result.ttl, requestedAt);
+    this.#failure = undefined;
+    if (replaced) await api.revoke({ ...node, token: replaced.value });
+    return undefined;
+  }
+
+  /** A login that succeeds counts too if its predecessor was rejected: each one writes to the Raft log. */
+  #backOff(startedAt: number, isRetry: boolean): void {
+    const isStreak = isRetry && startedAt - this.#lastAttemptAt < 2 * longestLoginPause;
+    this.#pause = Math.min(Math.max(isStreak ? 2 * this.#pause : 0, shortestPause), longestLoginPause);
+    this.#lastAttemptAt = this.#options.clock.now().monotonic;
+  }
+
+  get #subject(): TokenSubject {
+    const { namespace, raftCluster, auth } = this.#options;
+    return { namespace, raftCluster, serviceAccount: auth.serviceAccountRef.name };
+  }
+}
+
+/** In the order of their responses, so that a pod that hangs delays none that responds. */
+async function* activeAmong(nodes: readonly AdminNode[], { isActive }: LoginApi): AsyncGenerator<AdminNode> {
+  const pending = new Map(nodes.map((node) => [node, isActive(node).then((active) => ({ node, active }))]));
+  while (pending.size > 0) {
+    const { node, active } = await Promise.race(pending.values());
+    pending.delete(node);
+    if (active) yield node;
+  }
+}
+
+/** A leader with a quorum has renewed the token. */
+function isAccepted(readings: readonly Reading[]): boolean {
+  return readings.some(({ result }) => result.kind === 'view' && result.view.confirmed);
+}
+
+function isRejected(readings: readonly Reading[]): boolean {
+  return !isAccepted(readings) && readings.some(isRefused);
+}
+
+function isUnauthorized({ result }: Reading): boolean {
+  return result.kind === 'failed' && result.failure === 'unauthorized';
+}
+
+function isRefused({ result }: Reading): boolean {
+  return result.kind === 'failed' && (result.failure === 'unauthorized' || result.failure === 'forbidden');
+}
