@@ -11,6 +11,7 @@ import { answeredButStays } from './15-answered-but-stays.ts';
 import { errorAfterSuccess } from './16-error-after-success.ts';
 import { hangs, hangsAfterSuccess, resetAfterSuccess } from './17-unknown-outcome.ts';
 import { observeAndSuspend } from './27-observe-and-suspend.ts';
+import { loginGuide, loginLifetime, loginWithoutQuorum } from './vault-login.ts';
 
 const scenarios = [
   ungracefulScaleDown,
@@ -26,6 +27,9 @@ const scenarios = [
   hangsAfterSuccess,
   resetAfterSuccess,
   observeAndSuspend,
+  loginGuide,
+  loginLifetime,
+  loginWithoutQuorum,
 ];
 
 /** The shared scenarios on real Vault servers, and Vault's own: `make e2e-vault`. */
