@@ -1,6 +1,6 @@
 import type { Change } from './manifest.ts';
 import { sets } from './manifest.ts';
-import { logins } from './refused-logins.ts';
+import { credentials } from './refused-credentials.ts';
 import { sizes } from './refused-sizes.ts';
 
 /** A spec that nobody may store: the field that the answer names, and a part of what it says about it. */
@@ -280,19 +280,7 @@ export const refused: readonly Refused[] = [
     says: 'only supported for Weaviate',
   },
   ...sizes,
-  ...logins,
-  {
-    what: 'a token for rqlite',
-    change: { store: { type: 'Rqlite' }, admin: { tokenSecretRef: { name: 'token' } } },
-    field: 'spec.admin.tokenSecretRef',
-    says: 'is not supported for Rqlite',
-  },
-  {
-    what: 'a token for Weaviate',
-    change: { store: { type: 'Weaviate' }, admin: { tokenSecretRef: { name: 'token' } } },
-    field: 'spec.admin.tokenSecretRef',
-    says: 'which authenticate with passwords: use passwordSecretRef',
-  },
+  ...credentials,
   { what: 'a guard of another kind', change: { scaleDownGuard: 'On' }, field: 'spec.scaleDownGuard', says: 'Enforce' },
   {
     what: 'a rollout guard without an eviction guard',

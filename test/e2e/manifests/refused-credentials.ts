@@ -17,7 +17,19 @@ const mountPaths = (says: string, ...paths: readonly string[]): readonly Refused
     says,
   }));
 
-export const logins: readonly Refused[] = [
+export const credentials: readonly Refused[] = [
+  {
+    what: 'a token for rqlite',
+    change: { store: { type: 'Rqlite' }, admin: { tokenSecretRef: { name: 'token' } } },
+    field: 'spec.admin.tokenSecretRef',
+    says: 'is not supported for Rqlite',
+  },
+  {
+    what: 'a token for Weaviate',
+    change: { store: { type: 'Weaviate' }, admin: { tokenSecretRef: { name: 'token' } } },
+    field: 'spec.admin.tokenSecretRef',
+    says: 'which authenticate with passwords: use passwordSecretRef',
+  },
   {
     what: 'a login to Arc',
     change: { admin: { kubernetesAuth } },
