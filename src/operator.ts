@@ -4,16 +4,10 @@ import type { CachedCluster } from './controller/observe/projections.ts';
 import { clusterSamples } from './controller/report/cluster-samples.ts';
 import { Caches } from './controller/observe/caches.ts';
 import { Controller } from './controller/controller.ts';
-import { Fence } from './controller/execute/fence.ts';
 import { Memories } from './controller/memories.ts';
 import { measuredDriver } from './controller/admin/measured-driver.ts';
 import { PassLogs } from './controller/pass-logs.ts';
 import { Observer } from './controller/observe/observer.ts';
-import { Reconciler } from './controller/reconciler.ts';
-import { Remover } from './controller/execute/remover.ts';
-import { LearnerManager } from './controller/execute/learner-manager.ts';
-import { Scaler } from './controller/execute/scaler.ts';
-import { LeadershipTransferrer } from './controller/execute/leadership-transferrer.ts';
 import { RemovalCounts } from './controller/report/removal-counts.ts';
 import { raftClusters } from './controller/resource.ts';
 import { removalAction } from './controller/report/status-events.ts';
@@ -33,7 +27,8 @@ import type { Log } from './ports/log.ts';
 import type { Metrics, Sampled } from './ports/metrics.ts';
 import type { Random } from './ports/random.ts';
 import type { Drivers } from './stores/drivers.ts';
-import { Executor } from './controller/execute/executor.ts';
+import { createReconciler } from './controller/create-reconciler.ts';
+import { BudgetWatch, type BudgetScope } from './controller/budgets/budget-watch.ts';
 
 export interface OperatorOptions {
   readonly client: KubeClient;
@@ -62,6 +57,7 @@ const flushTimeout = 2000;
 export class Operator {
   readonly #options: OperatorOptions;
   readonly #watches: Watches;
+  readonly #budgets: BudgetWatch;
   readonly #caches: Caches;
   readonly #memories: Memories;
   readonly #counts = new RemovalCounts();
@@ -114,27 +110,18 @@ export class Operator {
       counts: this.#counts,
       clock,
     });
-    const fence = new Fence({ client, statuses, clock, mayAct: () => isLeading() && !stopping.aborted });
-    const again = (key: string): void => queue.add(key);
-    const remover = new Remover({ fence, memories, accesses, clock, logs, again });
-    const executor = new Executor({
-      fence,
-      caches,
-      logs,
-      remover,
-      learners: new LearnerManager(memories, clock),
-      leadership: new LeadershipTransferrer(memories, clock),
-      scaler: new Scaler({ client, memories, clock }),
-    });
-    const reconciler = new Reconciler({
+    const onChange = (scope: BudgetScope): void => this.#controller.onBudgets(scope);
+    const budgets = new BudgetWatch({ client, clock, random, log, namespace, stopping, onChange });
+    const reconciler = createReconciler({
       client,
       caches,
       memories,
       accesses,
-      observer: new Observer({ caches, client, clock, isBusy: () => queue.depth > many }),
+      observer: new Observer({ caches, client, clock, budgets, isBusy: () => queue.depth > many }),
       statuses,
-      remover,
-      executor,
+      budgets,
+      stopping,
+      again: (key) => queue.add(key),
       clock,
       random,
       logs,
@@ -142,6 +129,7 @@ export class Operator {
       isLeading,
     });
     this.#watches = watches;
+    this.#budgets = budgets;
     this.#caches = caches;
     this.#memories = memories;
     this.#clients = clients;
@@ -221,7 +209,7 @@ export class Operator {
     if (!stopping.aborted) log.info({}, 'Caches are complete');
     await this.#controller.run(stopping);
     // The Lease is given back at once: nothing is sent any more from the moment the signal aborts.
-    await Promise.all([watching, electing, this.#recorder.flush(flushTimeout)]);
+    await Promise.all([watching, this.#budgets.stopped(), electing, this.#recorder.flush(flushTimeout)]);
     await this.#clients.close();
   }
 

@@ -10,14 +10,15 @@ import { withTable } from './generated-table.ts';
 interface Use {
   readonly what: string;
   /** What a store must be capable of, or that it keeps its data in shards. Undefined: every store. */
-  readonly needs?: keyof Pick<StoreCapabilities, 'admits' | 'endsWhenRemoved' | 'idBoundToVolume'> | 'shards';
+  readonly needs?: keyof StoreCapabilities | 'shards';
   /** The spec fields that enable it, each with its value if only one will do. */
   readonly fields: readonly string[];
-  /** The chart value under `rbac` that grants its extra permission. */
+  /** The chart value that grants its extra permission. */
   readonly permission?: string;
 }
 
-const scaling = { fields: ['spec.replicas'], permission: 'scaleStatefulSets' } as const;
+const scaling = { fields: ['spec.replicas'], permission: 'rbac.scaleStatefulSets' } as const;
+const rollouts = { fields: ['spec.disruptionGuard.rollouts'], permission: 'disruptionGuard.rollouts' } as const;
 const addingMembers = {
   ...scaling,
   needs: 'admits',
@@ -38,7 +39,7 @@ const uses: Record<Action['kind'], readonly [Use, ...Use[]]> = {
       what: 'Remove the member of a desired pod that lost its volume',
       needs: 'idBoundToVolume',
       fields: ['spec.removal.lostDisks: Remove'],
-      permission: 'readVolumes',
+      permission: 'rbac.readVolumes',
     },
     { what: 'Remove a live member before its pod is scaled away', needs: 'endsWhenRemoved', ...scaling },
     { what: 'Remove a learner whose pod never started', ...addingMembers },
@@ -48,10 +49,19 @@ const uses: Record<Action['kind'], readonly [Use, ...Use[]]> = {
     { what: 'Scale up to restore the pod of a listed member, even without quorum', ...scaling },
   ],
   TransferLeadership: [
-    { what: 'Transfer leadership away from a departing member', needs: 'endsWhenRemoved', ...scaling },
+    { what: 'Transfer leadership away from a departing member', needs: 'transfersLeadership', ...scaling },
+    { what: 'Transfer leadership before a rollout replaces the leader', needs: 'transfersLeadership', ...rollouts },
   ],
   AddLearner: [{ what: 'Add a learner for a new pod', ...addingMembers }],
   PromoteLearner: [{ what: 'Promote a learner to voter', ...addingMembers }],
+  UpdateBudget: [
+    {
+      what: 'Maintain a PodDisruptionBudget',
+      fields: ['spec.disruptionGuard.evictions'],
+      permission: 'disruptionGuard.evictions',
+    },
+  ],
+  EvictPod: [{ what: 'Evict the next outdated pod of a rolling update', ...rollouts }],
 };
 
 /** docs/concepts.md with its table of actions. Throws if a field is not in the CRD, or a permission not in the chart. */
@@ -60,12 +70,12 @@ export function conceptsPage(page: string, chartValues: string): string {
   const rows = Object.values(uses)
     .flat()
     .map(({ what, needs, fields, permission }) => {
-      if (permission !== undefined && !values.hasIn(['rbac', permission]))
-        throw new Error(`the chart has no rbac.${permission}`);
+      if (permission !== undefined && !values.hasIn(permission.split('.')))
+        throw new Error(`the chart has no ${permission}`);
       const unknown = fields.find((field) => !isInCrd(field));
       if (unknown !== undefined) throw new Error(`the CRD has no ${unknown}`);
       const enabledBy = fields.map((field) => `\`${field}\``).join(' and ') || 'Default';
-      return [what, storesThat(needs), enabledBy, permission === undefined ? 'None' : `\`rbac.${permission}\``];
+      return [what, storesThat(needs), enabledBy, permission === undefined ? 'None' : `\`${permission}\``];
     });
   return withTable(page, ['Action', 'Stores', 'Enabled by', '[Extra permission](reference/rbac.md)'], rows);
 }

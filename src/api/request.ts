@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { clipped } from './limits.ts';
+import { disruptionGuardKey, liftedValue } from './disruption-guard.ts';
 
 /** People and their tools ask for a look at once by giving one of these a new value; which value says nothing. */
 export const requestAnnotation = 'raftcluster.dev/requestedAt';
@@ -14,7 +15,11 @@ export function requestCommand({ name }: { readonly name: string }, namespace: s
 
 /** Of all annotations only these are kept. */
 export const requestAnnotations = z
-  .object({ [requestAnnotation]: z.string().optional(), [fluxAnnotation]: z.string().optional() })
+  .object({
+    [requestAnnotation]: z.string().optional(),
+    [fluxAnnotation]: z.string().optional(),
+    [disruptionGuardKey]: z.string().optional(),
+  })
   .optional();
 
 export type RequestAnnotations = z.output<typeof requestAnnotations>;
@@ -25,9 +30,15 @@ export function requestedAt(annotations: RequestAnnotations): string | undefined
   return value === undefined ? undefined : clipped(value);
 }
 
-/** Whether nobody has asked between the two. */
+export function isGuardLifted(annotations: RequestAnnotations): boolean {
+  return annotations?.[disruptionGuardKey] === liftedValue;
+}
+
+/** Whether nobody has asked for anything between the two. */
 export function isSameRequest(before: RequestAnnotations, after: RequestAnnotations): boolean {
   return (
-    before?.[requestAnnotation] === after?.[requestAnnotation] && before?.[fluxAnnotation] === after?.[fluxAnnotation]
+    before?.[requestAnnotation] === after?.[requestAnnotation] &&
+    before?.[fluxAnnotation] === after?.[fluxAnnotation] &&
+    isGuardLifted(before) === isGuardLifted(after)
   );
 }

@@ -9,7 +9,14 @@ export const stores = {
     data: 'files',
     versions: { oldest: '26.05', newest: '27.01', servers: [], recordings: ['26.05.1', '26.06.3'] },
     auth: { token: true, password: false, removalRight: 'admin permission in Arc' },
-    capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+    capabilities: {
+      rejoins: true,
+      endsWhenRemoved: false,
+      admits: false,
+      idBoundToVolume: false,
+      transfersLeadership: false,
+      promotesLearners: false,
+    },
   },
   Etcd: {
     name: 'etcd',
@@ -22,7 +29,15 @@ export const stores = {
       recordings: ['3.5.35', '3.6.16', '3.7.3'],
     },
     auth: { token: true, password: true, username: 'root', removalRight: 'the root role in etcd' },
-    capabilities: { rejoins: false, endsWhenRemoved: true, admits: true, idBoundToVolume: true },
+    chartBudget: 'In the Bitnami chart, set pdb.create to false.',
+    capabilities: {
+      rejoins: false,
+      endsWhenRemoved: true,
+      admits: true,
+      idBoundToVolume: true,
+      transfersLeadership: true,
+      promotesLearners: true,
+    },
   },
   Rqlite: {
     name: 'rqlite',
@@ -30,7 +45,15 @@ export const stores = {
     data: 'raftLog',
     versions: { oldest: '8.0', newest: '10.2', servers: [], recordings: ['10.2.7'] },
     auth: { token: false, password: true, username: '_system_rqlite', removalRight: 'the remove permission in rqlite' },
-    capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+    chartBudget: 'The rqlite chart has no value for that: drop it with a Helm post-renderer.',
+    capabilities: {
+      rejoins: true,
+      endsWhenRemoved: false,
+      admits: false,
+      idBoundToVolume: false,
+      transfersLeadership: false,
+      promotesLearners: false,
+    },
   },
   OpenBao: {
     name: 'OpenBao',
@@ -43,7 +66,15 @@ export const stores = {
       kubernetes: true,
       removalRight: 'the update capability on sys/storage/raft/remove-peer in OpenBao',
     },
-    capabilities: { rejoins: false, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+    chartBudget: 'In the chart, set server.ha.disruptionBudget.enabled to false.',
+    capabilities: {
+      rejoins: false,
+      endsWhenRemoved: false,
+      admits: false,
+      idBoundToVolume: false,
+      transfersLeadership: false,
+      promotesLearners: true,
+    },
   },
   Vault: {
     name: 'Vault',
@@ -57,7 +88,15 @@ export const stores = {
       removalRight: 'the update capability on sys/storage/raft/remove-peer in Vault',
     },
     // A live standby seals itself for good when it sees its removal, even one that is rolled back. Its pod must stop first.
-    capabilities: { rejoins: false, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+    chartBudget: 'In the chart, set server.ha.disruptionBudget.enabled to false.',
+    capabilities: {
+      rejoins: false,
+      endsWhenRemoved: false,
+      admits: false,
+      idBoundToVolume: false,
+      transfersLeadership: false,
+      promotesLearners: true,
+    },
   },
   Weaviate: {
     name: 'Weaviate',
@@ -65,7 +104,14 @@ export const stores = {
     data: 'shards',
     versions: { oldest: '1.25', newest: '1.39', servers: ['1.39.0'], recordings: ['1.35.2', '1.39.0'] },
     auth: { token: false, password: true, removalRight: 'the credentials of the Weaviate cluster API' },
-    capabilities: { rejoins: true, endsWhenRemoved: false, admits: false, idBoundToVolume: false },
+    capabilities: {
+      rejoins: true,
+      endsWhenRemoved: false,
+      admits: false,
+      idBoundToVolume: false,
+      transfersLeadership: false,
+      promotesLearners: false,
+    },
   },
 } as const satisfies Readonly<Record<string, Store>>;
 
@@ -97,6 +143,8 @@ export interface Store {
     /** What credentials need to remove members; completes "give them …". */
     readonly removalRight: string;
   };
+  /** How to disable the PodDisruptionBudget of the store's chart. Absent where it protects more than quorum. */
+  readonly chartBudget?: string;
   readonly capabilities: StoreCapabilities;
 }
 
@@ -110,6 +158,10 @@ export interface StoreCapabilities {
   readonly admits: boolean;
   /** A member's ID belongs to its volume: with an empty one the pod cannot return as the same member. */
   readonly idBoundToVolume: boolean;
+  /** The operator can ask the leader to pass leadership to another voter. */
+  readonly transfersLeadership: boolean;
+  /** A new voter may be listed as a non-voter until it has caught up. */
+  readonly promotesLearners: boolean;
 }
 
 export const storeTypes = Object.keys(stores).filter((key): key is StoreType => key in stores);

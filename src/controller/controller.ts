@@ -16,6 +16,8 @@ import type { StatusStore } from './report/status-store.ts';
 import { StartOver } from './start-over.ts';
 import { queueLabels } from './queue/work-queue.ts';
 import type { WorkQueue } from './queue/work-queue.ts';
+import { usesBudgets } from './budgets/budget-facts.ts';
+import type { BudgetScope } from './budgets/budget-watch.ts';
 
 /** RaftClusters looked at side by side: passes wait most of the time, those over clusters that hang for seconds. */
 const workers = 64;
@@ -131,6 +133,12 @@ export class Controller {
     const owners = [...new Set([before?.ownerName, after?.ownerName])].filter((name) => typeof name === 'string');
     this.#wake(event.object.namespace, owners, { isDebounced: true, isNews: !after });
     if (before && !isStillThere(before, after)) this.#ring(event.object.namespace, owners, before.name);
+  }
+
+  /** A PodDisruptionBudget has changed, or what is known about them. */
+  onBudgets({ namespace, uid }: BudgetScope): void {
+    for (const cluster of this.#options.caches.clusters(namespace))
+      if (usesBudgets(cluster) && (uid === undefined || uid === cluster.uid)) this.#want(keyOf(cluster), true, false);
   }
 
   /** The pass that writes it goes on by itself, also when the write fails. */

@@ -83,6 +83,12 @@ export class Memories {
     if (memory) this.put(cluster, { ...memory, handOver });
   }
 
+  /** How the API server responded to a request of the disruption guard. */
+  note(cluster: CachedCluster, refusals: Pick<Memory, 'refusedBudget' | 'refusedEviction'>): void {
+    const memory = this.#find(cluster);
+    if (memory) this.put(cluster, { ...memory, ...refusals });
+  }
+
   /** A new pod was to get its place, or its vote: how long it was gone before says nothing any more. */
   admit(cluster: CachedCluster, pod: string, admission: NonNullable<Memory['admission']>): void {
     const memory = this.#find(cluster);

@@ -32,6 +32,9 @@ import { fenceWindow } from '../membership/state/record.ts';
 import { intentOf } from '../membership/model/action.ts';
 import type { Intent } from '../membership/model/action.ts';
 import type { Executor } from './execute/executor.ts';
+import type { BudgetWriter } from './execute/budget-writer.ts';
+import { usesBudgets } from './budgets/budget-facts.ts';
+import { closingOnChange } from '../membership/plan/disruption/tighten.ts';
 
 /** When a key wants to be looked at again, monotonic milliseconds; Infinity: when something happens. */
 export interface Next {
@@ -41,6 +44,8 @@ export interface Next {
 const whenSomethingHappens: Next = { wakeAt: Infinity };
 /** Until a removal that was handed over is looked at, answered or not. Milliseconds. */
 const firstLook = 50;
+/** Until a budget that could not be tightened is tried again. Milliseconds. */
+const tightenRetry = 1000;
 /** Concurrent confirmations. With many more on one busy CPU, most miss the fence and start over. */
 const maxConfirmations = 16;
 
@@ -53,6 +58,7 @@ export interface ReconcilerOptions {
   readonly statuses: Pick<StatusStore, 'write' | 'amend' | 'forget'>;
   readonly remover: Remover;
   readonly executor: Executor;
+  readonly budgetWriter: BudgetWriter;
   readonly clock: Clock;
   readonly random: Random;
   readonly logs: PassLogs;
@@ -138,7 +144,9 @@ export class Reconciler {
   }
 
   async #pass(key: string, before: ReadableCluster, signal: AbortSignal): Promise<Next> {
-    const { accesses, observer } = this.#options;
+    const { accesses, observer, budgetWriter } = this.#options;
+    const closing = usesBudgets(before) && closingOnChange(observer.unasked(before));
+    if (closing) await budgetWriter.tighten(before, closing);
     const access = await accesses.of(key, before, signal);
     const [memory, { monotonic: now }] = this.#knowledge(before);
     const { upcoming } = memory;
@@ -153,10 +161,10 @@ export class Reconciler {
     this.#learn(key, observation);
     const knowledge = this.#knowledge(cluster);
     const decision = this.#remember(cluster, decide(observation, ...knowledge));
-    const { action } = decision;
-    if (action)
-      return this.#confirmations.run(async () => this.#confirm(key, cluster, access, intentOf(action), signal));
-    return this.#report(cluster, decision, signal);
+    const { action, budgetChange } = decision;
+    if (!action) return this.#report(cluster, decision, signal);
+    if (budgetChange) await budgetWriter.tighten(cluster, budgetChange);
+    return this.#confirmations.run(async () => this.#confirm(key, cluster, access, intentOf(action), signal));
   }
 
   /** Decides again on uncached reads, and executes the action only if it is the same one. */
@@ -196,9 +204,12 @@ export class Reconciler {
     if (mayRemove === 'forbidden' || isKeyRejected) accesses.doubt(key);
   }
 
-  async #report(cluster: ReportableCluster, { status, wakeAt }: Decision, signal: AbortSignal): Promise<Next> {
+  async #report(cluster: ReportableCluster, decision: Decision, signal: AbortSignal): Promise<Next> {
+    const { budgetWriter, clock } = this.#options;
+    const { status, budgetChange, wakeAt } = decision;
+    const isBehind = budgetChange && !(await budgetWriter.tighten(cluster, budgetChange));
     await writeReport(this.#options, cluster, status, { timeout: reportTimeout, signal });
-    return this.#wake(cluster, wakeAt);
+    return this.#wake(cluster, isBehind ? Math.min(wakeAt, clock.now().monotonic + tightenRetry) : wakeAt);
   }
 
   #wake(cluster: CachedCluster, wakeAt: number): Next {

@@ -6,8 +6,7 @@ import type { KubeConnection } from './kube-config.ts';
 import { KubeError } from './kube-error.ts';
 import { field, isVersioned, type KubeObject } from './kube-object.ts';
 import { KubeTransport } from './kube-transport.ts';
-import { describeTarget, pathOf, selfSubjectReviews, serviceAccounts } from './resource.ts';
-import type { Query, Resource, Target } from './resource.ts';
+import { describeTarget, pathOf, pods, serviceAccounts, type Query, type Resource, type Target } from './resource.ts';
 
 export interface CallOptions {
   /** Milliseconds for the whole call; 10 s without it. */
@@ -155,6 +154,16 @@ export class KubeClient {
     const { uid, ...target } = key;
     const body = uid === undefined ? {} : { preconditions: { uid } };
     await this.#send(`DELETE ${describeTarget(resource, target)}`, 'DELETE', resource, target, { options, body });
+  }
+
+  /** Evicts the pod with this UID: `throttled` when its PodDisruptionBudget refuses, `conflict` when it was replaced. */
+  async evict(
+    { uid, ...metadata }: Required<ObjectKey> & { readonly uid: string },
+    options?: CallOptions,
+  ): Promise<void> {
+    const target = { ...metadata, subresource: 'eviction' } as const;
+    const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata, deleteOptions: { preconditions: { uid } } };
+    await this.#send(`POST ${describeTarget(pods, target)}`, 'POST', pods, target, { options, body });
   }
 
   /** The bytes of a watch, as `JsonLines` reads them; ends without an error when the server ends it. */

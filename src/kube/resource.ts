@@ -45,6 +45,14 @@ export const persistentVolumes: Resource = {
   plural: 'persistentvolumes',
   namespaced: false,
 };
+export const podDisruptionBudgets: Resource = { ...statefulSets, group: 'policy', plural: 'poddisruptionbudgets' };
+export const admissionPolicies: Resource = {
+  group: 'admissionregistration.k8s.io',
+  version: 'v1',
+  plural: 'validatingadmissionpolicies',
+  namespaced: false,
+};
+export const admissionPolicyBindings: Resource = { ...admissionPolicies, plural: 'validatingadmissionpolicybindings' };
 export const leases: Resource = {
   group: 'coordination.k8s.io',
   version: 'v1',
@@ -62,7 +70,7 @@ export const events: Resource = {
 export interface Target {
   readonly namespace?: string | undefined;
   readonly name?: string;
-  readonly subresource?: 'status' | 'scale' | 'token';
+  readonly subresource?: 'status' | 'scale' | 'token' | 'eviction';
 }
 
 /** Values that are `undefined` are left out. */

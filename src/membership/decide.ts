@@ -16,11 +16,16 @@ import { blindStatus } from './status/blind.ts';
 import { recordsAfter, renderStatus } from './status/status.ts';
 import { suspendedStatus } from './status/suspended.ts';
 import { wakeAt } from './wake.ts';
+import type { BudgetChange } from './model/budget.ts';
+import { knownMembers } from './model/names.ts';
+import { suspendedGuard } from './plan/disruption/guard-state.ts';
 
 /** The result of one reconcile: the whole new status, at most one action, and when to reconcile again. */
 export interface Decision<A extends Action = Action> {
   readonly status: RaftClusterStatus;
   readonly action: A | undefined;
+  /** Tightens or withdraws the PodDisruptionBudget, before the status is written or the action is executed. */
+  readonly budgetChange?: BudgetChange | undefined;
   readonly memory: Memory;
   /** When something may change without an event, in monotonic milliseconds. Infinity means never. */
   readonly wakeAt: number;
@@ -41,27 +46,28 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
   const { uid, settings, status: published } = observation.cluster;
   const before = known.uid === uid ? known : newMemory(uid, now.monotonic, fenceWindow + environment.traits.longestAct);
   if ('invalid' in settings) return idle(blindStatus(settings.invalid, { facts: observation, now }), before);
-  if (settings.suspend && !published.removal)
-    return idle(suspendedStatus({ facts: observation, settings, now }), before);
+  if (settings.suspend && !published.removal) return suspended({ facts: observation, settings, now, memory: before });
   const context = contextOf(observation, settings, before, now, environment);
   if (settings.suspend) return verifyWhileSuspended(context);
 
   const cluster = assess(context);
-  const { action, scaling } = plan(cluster, environment.holder);
-  const status = renderStatus(context, cluster, scaling);
+  const { action, scaling, guard } = plan(cluster, environment.holder);
+  const status = renderStatus(context, cluster, scaling, guard);
 
   const { assessments, unsettled, next } = cluster;
   const memory = {
     ...context.memory,
     unsettled,
     scalingWait: scaling?.scalingWait,
+    rolloutOutage: guard.rolloutOutage,
     upcoming: upcomingAfter(next, context),
   };
   return {
     status,
     action: action && observation.freshness === 'fresh' ? confirm(action, observation) : action,
+    budgetChange: guard.change,
     memory,
-    wakeAt: wakeAt({ ...context, memory }, assessments, scaling?.until),
+    wakeAt: wakeAt({ ...context, memory }, assessments, [scaling?.until, guard.until]),
   };
 }
 
@@ -70,10 +76,17 @@ function idle(status: RaftClusterStatus, memory: Memory): Decision<never> {
   return { status, action: undefined, memory: { ...memory, upcoming: undefined }, wakeAt: Infinity };
 }
 
+function suspended(scene: Pick<Context, 'facts' | 'settings' | 'now' | 'memory'>): Decision<never> {
+  const { facts, settings, memory } = scene;
+  const guard = suspendedGuard(knownMembers(facts, []), facts, settings);
+  return { ...idle(suspendedStatus(scene, guard), memory), budgetChange: guard.change };
+}
+
 /** A suspended RaftCluster still verifies the removal that is in flight. */
 function verifyWhileSuspended(context: Context): Decision<never> {
-  const { removal: _, pendingRemovals: _pending, ...status } = suspendedStatus(context);
   const memory = { ...context.memory, unsettled: undefined };
-  const decision = idle({ ...status, ...recordsAfter(context) }, memory);
+  const resting = suspended({ ...context, memory });
+  const { removal: _, pendingRemovals: _pending, ...status } = resting.status;
+  const decision = { ...resting, status: { ...status, ...recordsAfter(context) } };
   return context.inFlight ? { ...decision, wakeAt: wakeAt({ ...context, memory }, []) } : decision;
 }

@@ -16,7 +16,11 @@ const verifySoonest = 20;
 const verifyLatest = 2000;
 
 /** The next moment, monotonic milliseconds, at which something can change without an event. Always later than now. */
-export function wakeAt(context: Context, assessments: readonly Assessment[], planUntil = Infinity): number {
+export function wakeAt(
+  context: Context,
+  assessments: readonly Assessment[],
+  planned: readonly (number | undefined)[] = [],
+): number {
   const now = context.now.monotonic;
   const { settings, life, memory } = context;
   // Whole milliseconds: a timer adds up fractions, and may end a trace before.
@@ -31,7 +35,7 @@ export function wakeAt(context: Context, assessments: readonly Assessment[], pla
   const moments = [
     now + settings.pollInterval,
     ...settled.filter((at) => at < due - brief || at > due),
-    planUntil,
+    ...planned.filter((at) => at !== undefined),
     ...[...memory.lesserClaims.values()].map((since) => since + lesserClaimGrace),
     ...[...memory.failures.values()].map(({ firstAt }) => firstAt + stallAfter),
     ...(life.kind === 'inFlight' ? [life.until, now + pacedVerification(life, now)] : []),

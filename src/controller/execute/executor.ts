@@ -14,6 +14,8 @@ import type { LeadershipTransferrer } from './leadership-transferrer.ts';
 import type { LearnerManager } from './learner-manager.ts';
 import type { Remover } from './remover.ts';
 import type { Scaler } from './scaler.ts';
+import type { BudgetWriter } from './budget-writer.ts';
+import type { Evictor } from './evictor.ts';
 
 export interface ExecutorOptions {
   readonly fence: Fence;
@@ -23,9 +25,11 @@ export interface ExecutorOptions {
   readonly learners: LearnerManager;
   readonly leadership: LeadershipTransferrer;
   readonly scaler: Scaler;
+  readonly budgetWriter: BudgetWriter;
+  readonly evictor: Evictor;
 }
 
-/** The one path of every action: preflight, record, fence, request. */
+/** The one path of every action: preflight, reservation, record, fence, request. */
 export class Executor {
   readonly #options: ExecutorOptions;
 
@@ -44,12 +48,15 @@ export class Executor {
     access: AdminAccess,
     signal: AbortSignal,
   ): Promise<void> {
-    const { fence, caches, logs, remover, learners, leadership, scaler } = this.#options;
+    const { fence, caches, logs, remover, learners, leadership, scaler, budgetWriter, evictor } = this.#options;
     if (!(await scaler.preflight(look, action))) return;
+    if (action.reservation) await budgetWriter.reserve(look.cluster, action.reservation);
     const cluster = await this.#record(action, status, look);
     const log = logs.of(keyOf(cluster));
     if (!fence.isOpen(action)) return this.#abandon(action, cluster, 'the confirming reads expired');
     if (action.kind === 'Scale') return scaler.scale({ action, cluster, log }, look);
+    if (action.kind === 'UpdateBudget') return budgetWriter.update(cluster, action, () => fence.isOpen(action));
+    if (action.kind === 'EvictPod') return evictor.evict({ action, cluster, log });
 
     const leader = caches.pod(cluster.namespace, action.leader.pod);
     if (leader?.uid !== action.leader.podUid || !isAddressed(leader))

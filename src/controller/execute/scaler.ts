@@ -36,7 +36,7 @@ export class Scaler {
    * next status. A refusal by the guard does not count: the guard counts a member until it has been removed.
    */
   async preflight(look: FreshLook, action: Action): Promise<boolean> {
-    const step = action.kind === 'Scale' ? action : action.preflight;
+    const step = action.kind === 'Scale' ? action : 'preflight' in action && action.preflight;
     if (!step) return true;
     const { cluster } = look;
     const refusal =

@@ -31,8 +31,8 @@ export class Caches {
     return this.#clusters.size;
   }
 
-  clusters(): Iterable<CachedCluster> {
-    return this.#clusters.list();
+  clusters(namespace?: string): Iterable<CachedCluster> {
+    return this.#clusters.list(namespace);
   }
 
   /** The RaftClusters that need facts of a StatefulSet, whether it exists or not. */

@@ -1,5 +1,5 @@
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
-import { requestedAt } from '../../api/request.ts';
+import { isGuardLifted, requestedAt } from '../../api/request.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { ClusterFacts, Facts, PodFacts, Rival } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
@@ -54,6 +54,7 @@ function clusterFacts({ metadata, spec, status, namespace, name, uid }: CachedCl
     createdAt: metadata.creationTimestamp,
     deleting: metadata.deletionTimestamp !== undefined,
     requestedAt: requestedAt(metadata.annotations),
+    ...(isGuardLifted(metadata.annotations) && { isGuardLifted: true }),
     settings: 'invalid' in spec ? spec : settingsOf(namespace, spec),
     status: 'invalid' in status ? {} : status,
   };

@@ -35,6 +35,7 @@ import { readPvcs } from './pvc-reader.ts';
 import { raftClusters } from '../resource.ts';
 import { StartOver } from '../start-over.ts';
 import { isCalm } from '../../membership/state/calm.ts';
+import { usesBudgets, type BudgetSource } from '../budgets/budget-facts.ts';
 
 export interface CachedLook {
   readonly observation: CachedObservation;
@@ -59,6 +60,8 @@ export interface ObserverOptions {
   readonly clock: Clock;
   /** Whether many RaftClusters wait to be looked at. */
   readonly isBusy: () => boolean;
+  /** Without it, the disruption guard decides nothing. */
+  readonly budgets?: BudgetSource;
 }
 
 /** Makes observations: of the caches and one admin round, or afresh. */
@@ -68,8 +71,10 @@ export class Observer {
   readonly #clock: Clock;
   readonly #disks: DiskReader;
   readonly #asker: Asker;
+  readonly #budgets: BudgetSource | undefined;
 
-  constructor({ caches, client, clock, isBusy }: ObserverOptions) {
+  constructor({ caches, client, clock, isBusy, budgets }: ObserverOptions) {
+    this.#budgets = budgets;
     this.#caches = caches;
     this.#client = client;
     this.#clock = clock;
@@ -79,7 +84,7 @@ export class Observer {
 
   /** Of the caches alone: nobody is asked. */
   unasked(cluster: CachedCluster): CachedObservation {
-    return { freshness: 'cached', ...factsOf(this.#caches, cluster, [], 'unknown') };
+    return { freshness: 'cached', ...this.#withBudgets(cluster, factsOf(this.#caches, cluster, [], 'unknown')) };
   }
 
   async cached(
@@ -96,7 +101,7 @@ export class Observer {
     const placement = hasShards(access) ? await this.#readPlacement(cluster, access, readings, signal) : undefined;
     const pvcs = await this.#readPvcs(cluster, signal);
     const now = this.#amended(cluster);
-    const facts = factsOf(this.#caches, now, readings, access.mayRemove, calm);
+    const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access.mayRemove, calm));
     const observation = {
       ...facts,
       ...(disks && { disks }),
@@ -132,7 +137,7 @@ export class Observer {
       ...names.map(async (set) => this.#get(statefulSets, namespace, set, signal)),
     ]);
     const now = gone === undefined ? sameWish(cluster, object) : this.#amended(cluster);
-    const facts = factsOf(this.#caches, now, readings, access.mayRemove);
+    const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access.mayRemove));
     const fresh = new Map(names.map((set, index) => [set, this.#sameSet(namespace, set, sets[index])]));
     const pods = new Map<string, PodFacts | 'absent'>(facts.pods);
     if (gone !== undefined) pods.set(gone, pod ? projectPod(pod) : 'absent');
@@ -149,6 +154,13 @@ export class Observer {
       pods,
     } as const;
     return { observation, cluster: now, versions };
+  }
+
+  /** Always from the cache: every write of a budget is conditional on an uncached read. */
+  #withBudgets(cluster: CachedCluster, facts: Facts): Facts {
+    if (!usesBudgets(cluster)) return facts;
+    const pods = [...facts.pods.keys()].flatMap((name) => this.#caches.pod(cluster.namespace, name) ?? []);
+    return { ...facts, budgets: this.#budgets?.factsOf(cluster, pods) };
   }
 
   /** Undefined: no pod is back after its member was removed. */

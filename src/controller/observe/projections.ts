@@ -8,6 +8,7 @@ import { startupIn } from './pod-template.ts';
 import { releaseIn } from './releases.ts';
 import { endsSoon } from './runs.ts';
 import { selectorText } from './selector-text.ts';
+import { packLabels } from './pod-labels.ts';
 
 /** What is kept of each watched object: what decisions need, and no more. */
 
@@ -20,8 +21,9 @@ export interface CachedPod extends Identified, PodFacts {
   readonly ownerName: string | null;
   /** The headless Service under which DNS knows the pod, by name. */
   readonly subdomain: string | null;
-  /** Never a fact for a decision: a Ready pod may be no live voter. */
   readonly ready: boolean;
+  /** See `packLabels`. */
+  readonly labels: string;
 }
 
 /** `before`: an earlier state of it on the same server, if one is known. */
@@ -39,6 +41,7 @@ export function projectSet(object: KubeObject): CachedSet {
   // The API server defaults an absent `replicas` to 1 when it stores the set.
   const replicas = numberOr(field(spec, 'replicas'), 1);
   const startup = startupIn(field(field(spec, 'template'), 'spec'));
+  const strategyType = field(strategy, 'type');
   const release = releaseIn(object.metadata);
   return {
     name,
@@ -52,6 +55,11 @@ export function projectSet(object: KubeObject): CachedSet {
     start: numberOr(field(field(spec, 'ordinals'), 'start'), 0),
     statusReplicas: numberOr(field(status, 'replicas'), 0),
     rolling: downAtOnce(strategy, replicas),
+    ...((strategyType === 'OnDelete' || strategyType === 'Recreate') && { strategy: strategyType }),
+    ...(field(spec, 'podManagementPolicy') === 'Parallel' && { isParallel: true }),
+    ...(numberOr(field(spec, 'minReadySeconds'), 0) > 0 && {
+      available: numberOr(field(status, 'availableReplicas'), 0),
+    }),
     partition: numberOr(field(field(strategy, 'rollingUpdate'), 'partition'), 0),
     revision: textOr(field(status, 'updateRevision'), undefined),
     claims: claimsIn(field(spec, 'volumeClaimTemplates')),
@@ -88,6 +96,7 @@ export function projectPod(object: KubeObject): CachedPod {
     ip: textOr(ip, null),
     subdomain: sharedOr(subdomain, null),
     revision: sharedOr(labels?.['controller-revision-hash'], undefined),
+    labels: packLabels(labels),
     ready: isReady(field(field(object, 'status'), 'conditions')),
     ...(endsSoon(field(object, 'status')) && { endsSoon: true }),
   };

@@ -12,9 +12,7 @@ import type { Random } from '../../ports/random.ts';
 import { projectCluster, projectPod, projectSet } from './projections.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 import { raftClusters } from '../resource.ts';
-
-/** Every pod that the StatefulSet controller made carries this label; others never reach the wire. */
-const statefulSetPods = 'statefulset.kubernetes.io/pod-name';
+import { podNameLabel } from './pod-labels.ts';
 
 export interface WatchListener {
   onCluster(event: StoreEvent<CachedCluster>): void;
@@ -43,7 +41,8 @@ export class Watches {
       this.#listener?.onCluster(event),
     );
     this.sets = this.#reflect(options, statefulSets, undefined, projectSet, (event) => this.#listener?.onSet(event));
-    this.pods = this.#reflect(options, pods, statefulSetPods, projectPod, (event) => this.#listener?.onPod(event));
+    // Only pods of StatefulSets carry this label, so no others are sent.
+    this.pods = this.#reflect(options, pods, podNameLabel, projectPod, (event) => this.#listener?.onPod(event));
   }
 
   /** Watches until the signal aborts; `listener` is told of everything from the start. */

@@ -21,6 +21,7 @@ export function statusEventsBetween(before: RaftClusterStatus, after: RaftCluste
     ...entriesWithoutMember(before, after),
     ...conditionsChanged(before, after),
     ...marginChanged(before, after),
+    ...guardFailed(before, after),
     ...toleranceLost(before, after),
     ...sizeEventsBetween(before, after),
   ];
@@ -157,6 +158,15 @@ function marginChanged(before: RaftClusterStatus, after: RaftClusterStatus): rea
   if (is.reason === 'VoterNotLive') return [{ type: 'Warning', reason: is.reason, action, note: is.message }];
   const isOver = was?.reason === 'VoterNotLive' && is.reason === 'Healthy';
   return isOver ? [{ type: 'Normal', reason: is.reason, action, note: is.message }] : [];
+}
+
+/** The disruption guard was asked for and protects less than that. Every new guard is pending for a moment. */
+function guardFailed(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
+  const [was, is] = [before, after].map(({ conditions }) =>
+    conditions?.find(({ type }) => type === 'DisruptionGuarded'),
+  );
+  if (is?.status !== 'False' || is.reason === was?.reason || is.reason === 'BudgetPending') return [];
+  return [{ type: 'Warning', reason: is.reason, action: 'Observe', note: is.message }];
 }
 
 /** Dead voters leave no fault tolerance. This is reported at once, without waiting for the removal delay. */

@@ -2,9 +2,16 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { FreshObservation } from './observation.ts';
 import type { RemovalRecord, SizeRecord } from './records.ts';
 import type { Grounds } from './grounds.ts';
+import type { BudgetChange, Reservation } from './budget.ts';
 
-/** Every change that the operator can make to a store or a StatefulSet. A decision holds at most one. */
-export type Action = RemoveMember | AddLearner | PromoteLearner | TransferLeadership | Scale;
+/** Every change that the operator can make to a store or a workload. A decision holds at most one. */
+export type Action = (RecordedAction | TransferLeadership | UpdateBudget | EvictPod) & {
+  /** What the action takes from the disruption budget. It is written before anything else. */
+  readonly reservation?: Reservation;
+};
+
+/** Its record is stored in the status before it is executed. */
+type RecordedAction = RemoveMember | AddLearner | PromoteLearner | Scale;
 
 export interface RemoveMember extends LeaderRequest {
   readonly kind: 'RemoveMember';
@@ -29,8 +36,19 @@ export interface PromoteLearner extends LearnerChange {
 /** Has no record: a repeated or late transfer costs no more than an election. */
 export interface TransferLeadership extends LeaderRequest {
   readonly kind: 'TransferLeadership';
-  readonly preflight: Replicas;
   readonly to: string;
+}
+
+/** Creates or loosens the PodDisruptionBudget. */
+export interface UpdateBudget extends BudgetChange {
+  readonly kind: 'UpdateBudget';
+}
+
+/** Replaces an outdated pod in a rolling update. The API server charges the eviction to the budget. */
+export interface EvictPod {
+  readonly kind: 'EvictPod';
+  readonly pod: string;
+  readonly podUid: string;
 }
 
 /** Changes the replicas of one StatefulSet by one. */
@@ -102,6 +120,10 @@ export function intentOf(action: Action): Intent {
       return { key: `${action.kind} ${action.leader.memberId} ${action.to}` };
     case 'Scale':
       return { key: `${action.kind} ${action.set} ${action.to}` };
+    case 'UpdateBudget':
+      return { key: action.kind };
+    case 'EvictPod':
+      return { key: `${action.kind} ${action.podUid}`, pod: action.pod };
   }
 }
 
@@ -110,6 +132,7 @@ export function intentToRemove({ id, pod }: Pick<RemoveMember, 'id' | 'pod'>): I
 }
 
 /** The status that must be stored before the action is executed. */
-export function withRecord(status: RaftClusterStatus, action: Exclude<Action, TransferLeadership>): RaftClusterStatus {
+export function withRecord(status: RaftClusterStatus, action: Action): RaftClusterStatus {
+  if (!('record' in action)) return status;
   return action.kind === 'RemoveMember' ? { ...status, removal: action.record } : { ...status, scaling: action.record };
 }

@@ -3,6 +3,7 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { DataPlacement, Reading, RemovalEffect } from './evidence.ts';
 import type { JoinAdvice, PvcFacts, Startup } from './rejoin.ts';
 import type { Settings } from './settings.ts';
+import type { BudgetFacts } from './budget.ts';
 
 /**
  * Everything that one decision rests on, as plain data. A cached one tells whether there is anything to do; only a fresh
@@ -43,6 +44,8 @@ export interface Facts {
   readonly placement?: DataPlacement | undefined;
   /** The PVCs of `pvcsOfInterest`, by name. They decide only what advice is given. */
   readonly pvcs?: ReadonlyMap<string, PvcFacts> | undefined;
+  /** Undefined until PodDisruptionBudgets have been read, which happens only once the disruption guard is used. */
+  readonly budgets?: BudgetFacts | undefined;
   /** Whether the credentials may remove, as far as it was asked. */
   readonly mayRemove: 'allowed' | 'forbidden' | 'unsupported' | 'unknown';
 }
@@ -86,6 +89,8 @@ export interface ClusterFacts {
   readonly deleting: boolean;
   /** What somebody who asks for a look at once wants to see in the status afterwards. */
   readonly requestedAt?: string | undefined;
+  /** An annotation overrides `spec.disruptionGuard`. */
+  readonly isGuardLifted?: boolean;
   readonly settings: Settings | InvalidSettings;
   readonly status: RaftClusterStatus;
 }
@@ -113,6 +118,12 @@ export interface SetFacts {
   readonly statusReplicas: number;
   /** Pods that a rolling update may have down at once, while there are old ones to take. */
   readonly rolling: number;
+  /** Absent: RollingUpdate. */
+  readonly strategy?: 'OnDelete' | 'Recreate';
+  /** Its `podManagementPolicy` is Parallel. */
+  readonly isParallel?: boolean;
+  /** Pods that have been Ready for `minReadySeconds`. Absent if that is 0. */
+  readonly available?: number;
   /** So many of its first pods a rolling update leaves as they are. */
   readonly partition: number;
   /** The revision that its newest template is; undefined: nobody has said yet. */
@@ -147,6 +158,8 @@ export interface PodFacts {
   readonly ip: string | null;
   /** The revision of the template that it was made from. */
   readonly revision: string | undefined;
+  /** A Ready pod need not be a live voter. Only the disruption guard reads this, because Kubernetes counts by it. */
+  readonly ready?: boolean;
   /** A container of it has been started again and again, and ended soon each time. Never a fact for a removal. */
   readonly endsSoon?: boolean;
 }

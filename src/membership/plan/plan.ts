@@ -1,5 +1,7 @@
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Action } from '../model/action.ts';
+import { planGuard } from './disruption/guard.ts';
+import type { GuardPlan } from './disruption/guard.ts';
 import { planRemoval } from './remove-member.ts';
 import { planScaling } from './scaling.ts';
 import type { ScalingPlan } from './scaling.ts';
@@ -8,11 +10,21 @@ export interface Plan {
   readonly action: Action | undefined;
   /** Undefined unless `spec.replicas` is set. */
   readonly scaling: ScalingPlan | undefined;
+  readonly guard: GuardPlan;
 }
 
-/** Chooses at most one action. Removing a dead member comes before scaling, unless scaling restores a member's pod. */
+/**
+ * Chooses at most one action: restoring a member's pod, else removing a dead member, else what the disruption guard allows
+ * of a scaling step and of its own actions. The first two only improve fault tolerance, so they need no budget.
+ */
 export function plan(cluster: ClusterAssessment, holder: string): Plan {
   const { next, context } = cluster;
   const scaling = planScaling(cluster, holder);
-  return { action: next && !scaling?.isUrgent ? planRemoval(next, context, holder) : scaling?.action, scaling };
+  if (scaling?.isUrgent) return { action: scaling.action, scaling, guard: planGuard(cluster, undefined) };
+  if (next) return { action: planRemoval(next, context, holder), scaling, guard: planGuard(cluster, undefined) };
+  const guard = planGuard(cluster, scaling?.action);
+  const { action, stepWaits } = guard;
+  if (!scaling?.action || stepWaits === undefined) return { action, scaling, guard };
+  const finding = { status: 'False', reason: 'ScalingWaits', message: stepWaits } as const;
+  return { action, scaling: { ...scaling, action: undefined, finding }, guard };
 }

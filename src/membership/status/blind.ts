@@ -29,6 +29,7 @@ export function blindStatus(invalid: string, scene: Pick<Context, 'facts' | 'now
     ['ScaleDownSafe', unknown],
     ['RemovalBlocked', unknown],
     ['Scaled', status.conditions?.some(({ type }) => type === 'Scaled') ? unknown : undefined],
+    ['DisruptionGuarded', status.conditions?.some(({ type }) => type === 'DisruptionGuarded') ? unknown : undefined],
     ['Reconciling', undefined],
     ['Stalled', { status: 'True', ...finding }],
     ['Suspended', undefined],

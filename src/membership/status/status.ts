@@ -18,12 +18,14 @@ import type { ScalingPlan } from '../plan/scaling.ts';
 import { isMeantBy, knownMembers, nameOf } from '../model/names.ts';
 import type { Finished } from '../model/records.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
+import type { GuardReport } from '../plan/disruption/guard-state.ts';
 
 /** The whole new status, without the record of an action that is yet to begin. */
 export function renderStatus(
   context: Context,
   { assessments, absentees, setRows }: ClusterAssessment,
   scaling: ScalingPlan | undefined,
+  guard: GuardReport,
 ): RaftClusterStatus {
   const { cluster } = context.facts;
   return {
@@ -38,9 +40,10 @@ export function renderStatus(
       .map(({ pod, why, message }) => ({ pod, why, message: clipped(message) })),
     decommissioned: decommissionedAfter(context),
     ...sizeAfter(context, scaling),
+    ...(guard.status && { disruptionGuard: guard.status }),
     ...disksAfter(context),
     ...recordsAfter(context),
-    conditions: concludeConditions({ context, assessments, absentees, setRows, scaling }),
+    conditions: concludeConditions({ context, assessments, absentees, setRows, scaling }, guard.finding),
   };
 }
 

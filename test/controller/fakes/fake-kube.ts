@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../src/kube/kube-object.ts';
 import type { Resource } from '../../../src/kube/resource.ts';
 
 export interface Call {
-  readonly verb: 'get' | 'update' | 'create';
+  readonly verb: 'get' | 'create' | 'update' | 'delete';
   readonly resource: string;
   readonly name: string;
 }
@@ -13,6 +13,7 @@ const plurals: Readonly<Record<string, string>> = {
   RaftCluster: 'raftclusters',
   StatefulSet: 'statefulsets',
   Pod: 'pods',
+  PodDisruptionBudget: 'poddisruptionbudgets',
   Secret: 'secrets',
   ServiceAccount: 'serviceaccounts',
   ConfigMap: 'configmaps',
@@ -77,6 +78,38 @@ export class FakeKube {
     const stored = this.put({ ...known, status: kept });
     await this.written?.(stored);
     return stored;
+  }
+
+  all(plural: string): readonly KubeObject[] {
+    return [...this.#objects].filter(([key]) => key.startsWith(`${plural}/`)).map(([, object]) => object);
+  }
+
+  async create({ plural }: Resource, object: Writable, options: CallOptions = {}): Promise<KubeObject> {
+    const { name } = object.metadata;
+    await this.#serve({ verb: 'create', resource: plural, name }, options);
+    if (this.#objects.has(keyOf(plural, name))) throw new KubeError('alreadyExists', `POST ${plural} ${name}: 409`);
+    const metadata = { ...object.metadata, uid: `${name}-${this.#version}`, resourceVersion: '', generation: 1 };
+    return this.put({ ...object, metadata });
+  }
+
+  async update({ plural }: Resource, object: Writable, options: CallOptions = {}): Promise<KubeObject> {
+    const { name, resourceVersion } = object.metadata;
+    await this.#serve({ verb: 'update', resource: plural, name }, options);
+    const known = this.peek(plural, name);
+    if (known.metadata.resourceVersion !== resourceVersion)
+      throw new KubeError('conflict', `PUT ${plural} ${name}: 409`);
+    const generation = (known.metadata.generation ?? 0) + 1;
+    return this.put({ ...known, ...object, metadata: { ...known.metadata, ...object.metadata, generation } });
+  }
+
+  async delete({ plural }: Resource, { name }: ObjectKey, options: CallOptions = {}): Promise<void> {
+    await this.#serve({ verb: 'delete', resource: plural, name }, options);
+    this.remove(plural, name);
+  }
+
+  /** Only records the request. */
+  async evict({ name }: ObjectKey, options: CallOptions = {}): Promise<void> {
+    await this.#serve({ verb: 'create', resource: 'pods/eviction', name }, options);
   }
 
   async updateScale(

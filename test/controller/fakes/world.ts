@@ -4,18 +4,13 @@ import { AdminAccessCache } from '../../../src/controller/admin/admin-access-cac
 import { Caches } from '../../../src/controller/observe/caches.ts';
 import { clusterSamples } from '../../../src/controller/report/cluster-samples.ts';
 import { Controller } from '../../../src/controller/controller.ts';
-import { Fence } from '../../../src/controller/execute/fence.ts';
 import { measuredDriver } from '../../../src/controller/admin/measured-driver.ts';
 import { Memories } from '../../../src/controller/memories.ts';
 import { Observer } from '../../../src/controller/observe/observer.ts';
 import { PassLogs } from '../../../src/controller/pass-logs.ts';
 import { projectCluster, projectPod, projectSet } from '../../../src/controller/observe/projections.ts';
 import type { CachedCluster, CachedPod, CachedSet } from '../../../src/controller/observe/projections.ts';
-import { Reconciler } from '../../../src/controller/reconciler.ts';
-import { Remover } from '../../../src/controller/execute/remover.ts';
-import { LearnerManager } from '../../../src/controller/execute/learner-manager.ts';
-import { Scaler } from '../../../src/controller/execute/scaler.ts';
-import { LeadershipTransferrer } from '../../../src/controller/execute/leadership-transferrer.ts';
+import type { Reconciler } from '../../../src/controller/reconciler.ts';
 import { RemovalCounts } from '../../../src/controller/report/removal-counts.ts';
 import { raftClusters } from '../../../src/controller/resource.ts';
 import { StatusStore } from '../../../src/controller/report/status-store.ts';
@@ -34,8 +29,9 @@ import { FakeKube } from './fake-kube.ts';
 import { FakeLogin } from './fake-login.ts';
 import { FakeHttp, FakeStore } from './fake-store.ts';
 import { namespace, pod, raftCluster, statefulSet } from './objects.ts';
-import { Executor } from '../../../src/controller/execute/executor.ts';
 import type { EventNote } from '../../../src/kube/event-object.ts';
+import { createReconciler } from '../../../src/controller/create-reconciler.ts';
+import { FakeBudgets } from './fake-budgets.ts';
 
 const key = `${namespace}/arc`;
 
@@ -45,6 +41,7 @@ export class World {
   readonly log = testLog();
   readonly logs = new PassLogs(this.log, 'me');
   readonly kube = new FakeKube();
+  readonly budgets = new FakeBudgets(this.kube);
   readonly store = new FakeStore();
   readonly http = new FakeHttp();
   readonly events: EventNote[] = [];
@@ -88,25 +85,14 @@ export class World {
     client: this.kube,
     clock: this.clock,
     isBusy: () => this.isBusy,
+    budgets: this.budgets,
   });
   readonly reconciler: Reconciler;
   readonly controller: Controller;
 
   constructor() {
     const { kube: client, statuses, clock, random, logs, metrics, caches, memories, accesses } = this;
-    const fence = new Fence({ client, statuses, clock, mayAct: () => this.leading && !this.stopping.signal.aborted });
-    const again = (name: string): void => void this.woken.push(name);
-    const remover = new Remover({ fence, memories, accesses, clock, logs, again });
-    const executor = new Executor({
-      fence,
-      caches,
-      logs,
-      remover,
-      learners: new LearnerManager(memories, clock),
-      leadership: new LeadershipTransferrer(memories, clock),
-      scaler: new Scaler({ client, memories, clock }),
-    });
-    this.reconciler = new Reconciler({
+    this.reconciler = createReconciler({
       client,
       clock,
       random,
@@ -116,8 +102,9 @@ export class World {
       accesses,
       observer: this.observer,
       statuses,
-      remover,
-      executor,
+      budgets: this.budgets,
+      stopping: this.stopping.signal,
+      again: (name) => void this.woken.push(name),
       holder: 'me',
       isLeading: () => this.leading,
     });

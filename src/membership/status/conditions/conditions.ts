@@ -11,7 +11,7 @@ import type { Context } from '../../state/context.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
 import type { Finding } from '../../model/finding.ts';
 
-export function concludeConditions(findings: Findings): Condition[] {
+export function concludeConditions(findings: Findings, guard: Finding | undefined): Condition[] {
   const { context } = findings;
   const health = quorumHealth(findings);
   const sync = membersSync(findings);
@@ -30,7 +30,7 @@ export function concludeConditions(findings: Findings): Condition[] {
     RemovalBlocked: blockage(findings),
     Scaled: findings.scaling?.finding,
     SizeContested: findings.scaling?.contested,
-    DisruptionGuarded: undefined,
+    DisruptionGuarded: guard,
     Reconciling: reconciling,
     Stalled: stalled,
     Suspended: undefined,

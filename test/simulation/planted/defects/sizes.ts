@@ -86,8 +86,8 @@ export const sizes: readonly Defect[] = [
     edits: [
       {
         file: scaler,
-        find: "const step = action.kind === 'Scale' ? action : action.preflight;",
-        replace: "const step = action.kind === 'Scale' ? undefined : action.preflight;",
+        find: "const step = action.kind === 'Scale' ? action : 'preflight' in action && action.preflight;",
+        replace: "const step = action.kind === 'Scale' ? undefined : 'preflight' in action && action.preflight;",
       },
     ],
     likely: 'e8',

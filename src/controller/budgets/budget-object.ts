@@ -1,0 +1,78 @@
+import { isDeepStrictEqual } from 'node:util';
+
+import { budgetNameOf, disruptionGuardKey } from '../../api/disruption-guard.ts';
+import { group, kind, version } from '../../api/raftcluster.ts';
+import type { Writable } from '../../kube/kube-client.ts';
+import { field } from '../../kube/kube-object.ts';
+import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.ts';
+import type { Budget, OwnBudget } from '../../membership/model/budget.ts';
+import { podNameLabel } from '../observe/pod-labels.ts';
+
+/** What is kept of any PodDisruptionBudget. */
+export interface CachedBudget extends Identified {
+  /** UID of the RaftCluster that controls it. */
+  readonly ownerUid: string | undefined;
+  readonly selector: unknown;
+  readonly expectedPods: number;
+  readonly desiredHealthy: number;
+  /** Selects no pod unless the spec has the form that the operator writes, so an edited budget is replaced. */
+  readonly budget: OwnBudget;
+}
+
+/** A selector cannot name UIDs. They tell a verified pod from a later one with its name. */
+const podUidsAnnotation = 'raftcluster.dev/pod-uids';
+
+export function projectBudget(object: KubeObject): CachedBudget {
+  const { name, namespace = '', uid, resourceVersion, generation, ownerReferences = [] } = object.metadata;
+  const status = field(object, 'status');
+  const count = (key: string): number => Number(field(status, key) ?? 0);
+  // An eviction that was granted shows in disruptedPods first, and in currentHealthy only later.
+  const healthy = count('currentHealthy') - Object.keys(field(status, 'disruptedPods') ?? {}).length;
+  return {
+    name,
+    namespace,
+    uid,
+    resourceVersion,
+    ownerUid: ownerReferences.find((owner) => owner.controller === true && owner.kind === kind)?.uid,
+    selector: field(field(object, 'spec'), 'selector'),
+    expectedPods: count('expectedPods'),
+    desiredHealthy: count('desiredHealthy'),
+    budget: { ...budgetIn(object), healthy: count('observedGeneration') === generation ? healthy : undefined },
+  };
+}
+
+/** The object for `budget`. With `existing`, it replaces that version only, and keeps the metadata that others added. */
+export function budgetObject(owner: Identified, budget: Budget, existing?: ObjectMeta): Writable {
+  const { namespace, name, uid } = owner;
+  const uids = [...budget.pods].map((pod) => pod.join('=')).toSorted();
+  return {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: {
+      ownerReferences: [{ apiVersion: `${group}/${version}`, kind, name, uid, controller: true }],
+      ...existing,
+      namespace,
+      name: budgetNameOf(name),
+      labels: { ...existing?.labels, [disruptionGuardKey]: 'enabled' },
+      annotations: { ...existing?.annotations, [podUidsAnnotation]: uids.join(',') },
+    },
+    spec: specOf(budget),
+  };
+}
+
+function specOf({ pods, minAvailable }: Budget): object {
+  return {
+    minAvailable,
+    selector: { matchExpressions: [{ key: podNameLabel, operator: 'In', values: [...pods.keys()].toSorted() }] },
+    // A pod that is not Ready may still be a voter that quorum needs.
+    unhealthyPodEvictionPolicy: 'IfHealthyBudget',
+  };
+}
+
+function budgetIn(object: KubeObject): Budget {
+  const entries = object.metadata.annotations?.[podUidsAnnotation]?.split(',') ?? [];
+  const pods = new Map(entries.map((entry) => entry.split('=')).map(([name = '', uid = '']) => [name, uid]));
+  const spec = field(object, 'spec');
+  const budget = { pods, minAvailable: Number(field(spec, 'minAvailable')) };
+  return isDeepStrictEqual(spec, specOf(budget)) ? budget : { pods: new Map(), minAvailable: 0 };
+}

@@ -1,0 +1,42 @@
+import type { KubeClient } from '../kube/kube-client.ts';
+import type { BudgetSource } from './budgets/budget-facts.ts';
+import { BudgetWriter } from './execute/budget-writer.ts';
+import { Evictor } from './execute/evictor.ts';
+import { Executor } from './execute/executor.ts';
+import { Fence } from './execute/fence.ts';
+import { LeadershipTransferrer } from './execute/leadership-transferrer.ts';
+import { LearnerManager } from './execute/learner-manager.ts';
+import { Remover } from './execute/remover.ts';
+import { Scaler } from './execute/scaler.ts';
+import { Reconciler } from './reconciler.ts';
+import type { ReconcilerOptions } from './reconciler.ts';
+import type { StatusStore } from './report/status-store.ts';
+
+interface Parts extends Omit<ReconcilerOptions, 'remover' | 'executor' | 'budgetWriter'> {
+  readonly client: Pick<KubeClient, 'get' | 'create' | 'update' | 'delete' | 'updateScale' | 'evict'>;
+  readonly statuses: StatusStore;
+  readonly budgets: BudgetSource;
+  readonly stopping: AbortSignal;
+  /** Queues another reconcile of a key. */
+  readonly again: (key: string) => void;
+}
+
+/** A reconciler with the executor and the handler of every action. */
+export function createReconciler(parts: Parts): Reconciler {
+  const { client, statuses, caches, memories, clock, logs, isLeading, stopping } = parts;
+  const fence = new Fence({ client, statuses, clock, mayAct: () => isLeading() && !stopping.aborted });
+  const remover = new Remover({ ...parts, fence });
+  const budgetWriter = new BudgetWriter(parts);
+  const executor = new Executor({
+    fence,
+    caches,
+    logs,
+    remover,
+    budgetWriter,
+    learners: new LearnerManager(memories, clock),
+    leadership: new LeadershipTransferrer(memories, clock),
+    scaler: new Scaler(parts),
+    evictor: new Evictor(client, memories, clock),
+  });
+  return new Reconciler({ ...parts, remover, executor, budgetWriter });
+}

@@ -1,0 +1,127 @@
+import { budgetNameOf } from '../../api/disruption-guard.ts';
+import type { KubeClient } from '../../kube/kube-client.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import { podDisruptionBudgets } from '../../kube/resource.ts';
+import { isSameBudget } from '../../membership/model/budget.ts';
+import type { BudgetChange, Reservation } from '../../membership/model/budget.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { BudgetSource } from '../budgets/budget-facts.ts';
+import { budgetObject, projectBudget } from '../budgets/budget-object.ts';
+import { describeRefusal } from '../budgets/permission.ts';
+import type { Memories } from '../memories.ts';
+import type { CachedCluster } from '../observe/projections.ts';
+import type { PassLogs } from '../pass-logs.ts';
+import { keyOf } from '../resource.ts';
+import { StartOver } from '../start-over.ts';
+
+/** Short, because a removal or the fence may be waiting. */
+const options = { timeout: 1000 };
+/** Milliseconds until a refused write is tried again. */
+const refusalLasts = 10_000;
+/** The disruption controller writes the status of the same object, often just when pods change. */
+const tightenAttempts = 3;
+
+export interface BudgetWriterOptions {
+  readonly client: Pick<KubeClient, 'get' | 'create' | 'update' | 'delete'>;
+  readonly budgets: Pick<BudgetSource, 'put'>;
+  readonly memories: Memories;
+  readonly clock: Clock;
+  readonly logs: PassLogs;
+}
+
+/** Writes the PodDisruptionBudget that a RaftCluster owns, always on the condition that it is the version just read. */
+export class BudgetWriter {
+  readonly #options: BudgetWriterOptions;
+
+  constructor(writerOptions: BudgetWriterOptions) {
+    this.#options = writerOptions;
+  }
+
+  /** Returns whether the change was written. A failure must not hold up the status or the removal of a dead voter. */
+  async tighten(cluster: CachedCluster, change: BudgetChange, attempts = tightenAttempts): Promise<boolean> {
+    try {
+      await this.#write(cluster, change, await this.#read(cluster, change));
+      return true;
+    } catch (error) {
+      if (error instanceof StartOver) return false;
+      const { code, message } = KubeError.from(error, 'PodDisruptionBudget');
+      if (code === 'conflict' && attempts > 1) return this.tighten(cluster, change, attempts - 1);
+      this.#options.logs.of(keyOf(cluster)).warn({ code }, `Tightening the budget failed, will retry: ${message}`);
+      return false;
+    }
+  }
+
+  /** Throws `StartOver` or `KubeError` if the budget was not written. */
+  async update(cluster: CachedCluster, change: BudgetChange, isFenceOpen: () => boolean): Promise<void> {
+    const existing = await this.#read(cluster, change);
+    if (!isFenceOpen()) throw startOver(cluster, 'was not updated because the confirming reads expired');
+    await this.#write(cluster, change, existing);
+  }
+
+  /**
+   * An eviction writes the status of the same object. It is therefore either in the version that is read here, or makes this
+   * write fail, or is judged by the raised budget. Throws `StartOver` or `KubeError` if the step may not be taken.
+   */
+  async reserve(cluster: CachedCluster, reservation: Reservation): Promise<void> {
+    const existing = await this.#read(cluster, reservation);
+    const healthy = (existing && projectBudget(existing).budget.healthy) ?? 0;
+    if (healthy < reservation.healthy) throw startOver(cluster, 'cannot afford the step any more');
+    if (!isSameBudget(reservation.from, reservation.to)) await this.#write(cluster, reservation, existing);
+  }
+
+  /** Throws `StartOver` unless the budget is the RaftCluster's own, and says what the decision assumed. */
+  async #read(cluster: CachedCluster, { from }: BudgetChange): Promise<KubeObject | undefined> {
+    const { client, budgets } = this.#options;
+    const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name) };
+    const object = await client
+      .get(podDisruptionBudgets, key, options)
+      .catch((error: unknown) => (hasCode(error, 'notFound') ? undefined : this.#fail(cluster, error)));
+    const found = object && projectBudget(object);
+    if (found) budgets.put(found);
+    if ((found && found.ownerUid !== cluster.uid) || !isSameBudget(found?.budget, from))
+      throw startOver(cluster, 'has changed since it was read');
+    return object;
+  }
+
+  async #write(cluster: CachedCluster, change: BudgetChange, existing: KubeObject | undefined): Promise<void> {
+    const { budgets, memories, logs } = this.#options;
+    const written = await this.#send(cluster, change, existing).catch((error: unknown) => this.#fail(cluster, error));
+    if (written) budgets.put(projectBudget(written));
+    memories.note(cluster, { refusedBudget: undefined });
+    const { to } = change;
+    const name = `PodDisruptionBudget ${budgetNameOf(cluster.name)}`;
+    const text = to
+      ? `${name} keeps ${to.minAvailable} of ${[...to.pods.keys()].join(', ')} available`
+      : `${name} deleted`;
+    logs.of(keyOf(cluster)).info({}, text);
+  }
+
+  async #send(cluster: CachedCluster, { to }: BudgetChange, existing?: KubeObject): Promise<KubeObject | void> {
+    const { client } = this.#options;
+    const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name), uid: String(existing?.metadata.uid) };
+    if (!to) return client.delete(podDisruptionBudgets, key, options);
+    const object = budgetObject(cluster, to, existing?.metadata);
+    return existing
+      ? client.update(podDisruptionBudgets, object, options)
+      : client.create(podDisruptionBudgets, object, options);
+  }
+
+  /** Remembers a refusal for the next status. */
+  #fail(cluster: CachedCluster, error: unknown): never {
+    const { memories, clock } = this.#options;
+    if (hasCode(error, 'forbidden') || hasCode(error, 'invalid')) {
+      const message = describeRefusal('write its PodDisruptionBudget', 'evictions', error);
+      memories.note(cluster, { refusedBudget: { message, until: clock.now().monotonic + refusalLasts } });
+    }
+    throw error;
+  }
+}
+
+function hasCode(error: unknown, code: KubeError['code']): error is KubeError {
+  return error instanceof KubeError && error.code === code;
+}
+
+function startOver({ namespace, name }: CachedCluster, why: string): StartOver {
+  return new StartOver(`PodDisruptionBudget ${namespace}/${budgetNameOf(name)} ${why}`);
+}

@@ -1,0 +1,55 @@
+/** What the operator's PodDisruptionBudget says. */
+export interface Budget {
+  /** The pods that it selects, each with the UID that was verified as a live voter. */
+  readonly pods: ReadonlyMap<string, string>;
+  readonly minAvailable: number;
+}
+
+/** The budget as it exists. */
+export interface OwnBudget extends Budget {
+  /** A lower bound of the selected pods that are Ready and not being evicted. Undefined while its status is outdated. */
+  readonly healthy: number | undefined;
+}
+
+/** A PodDisruptionBudget that the RaftCluster does not own. */
+export interface OtherBudget {
+  readonly name: string;
+  /** The pods of the RaftCluster that it selects. */
+  readonly pods: readonly string[];
+  /** From its status. */
+  readonly expectedPods: number;
+  readonly desiredHealthy: number;
+}
+
+export type BudgetFacts =
+  | KnownBudgets
+  /** PodDisruptionBudgets cannot be watched. */
+  | { readonly kind: 'unavailable'; readonly message: string };
+
+export interface KnownBudgets {
+  readonly kind: 'known';
+  readonly own: OwnBudget | undefined;
+  /** Those that select a pod of the RaftCluster, or have the name of its budget. */
+  readonly others: readonly OtherBudget[];
+  /** Why the admission policy for rollouts cannot be relied on, as a sentence. */
+  readonly policyProblem?: string | undefined;
+}
+
+/** Undefined stands for no budget. */
+export interface BudgetChange {
+  /** The write is made only if this is still what the budget says. */
+  readonly from: Budget | undefined;
+  readonly to: Budget | undefined;
+}
+
+/** Takes one of the operator's own steps out of the budget, by raising `minAvailable` before it. */
+export interface Reservation extends BudgetChange {
+  /** How many selected pods must be healthy by the status of the version that is replaced. */
+  readonly healthy: number;
+}
+
+export function isSameBudget(a: Budget | undefined, b: Budget | undefined): boolean {
+  if (!a || !b) return a === b;
+  const isSameSize = a.minAvailable === b.minAvailable && a.pods.size === b.pods.size;
+  return isSameSize && [...a.pods].every(([name, uid]) => b.pods.get(name) === uid);
+}

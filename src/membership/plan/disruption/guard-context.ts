@@ -1,0 +1,53 @@
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import type { Assessment } from '../../assess/assessment.ts';
+import { knownSet } from '../../assess/min-safe-replicas/margin.ts';
+import type { Budget } from '../../model/budget.ts';
+import { podName } from '../../model/observation.ts';
+import type { Facts, PodFacts, SetFacts } from '../../model/observation.ts';
+import type { GuardSettings } from '../../model/settings.ts';
+
+/** A cluster whose disruption guard is active. */
+export interface GuardContext extends ClusterAssessment {
+  readonly guard: GuardSettings;
+  /** The budget once it has been tightened. Undefined if there is none. */
+  readonly current: Budget | undefined;
+  /** The budget that the live voters call for. Undefined unless they are verified. */
+  readonly desired: Budget | undefined;
+  /** See `OwnBudget`. Also undefined if the budget is being tightened. */
+  readonly healthy: number | undefined;
+}
+
+/** The StatefulSets that have a voter, or no member yet. The others hold only non-voters, such as read replicas. */
+export function votingSets({ context: { facts, settings }, assessments }: ClusterAssessment): readonly SetFacts[] {
+  return settings.targets
+    .flatMap((target) => knownSet(target, facts) ?? [])
+    .filter(({ name }) => {
+      const members = assessments.filter(({ target }) => target.place?.set === name);
+      return members.length === 0 || members.some(isVoter);
+    });
+}
+
+export function desiredPodsOf({ name, start, replicas }: SetFacts): readonly string[] {
+  return Array.from({ length: replicas }, (_, index) => podName(name, start + index));
+}
+
+export function isVoter({ suffrage }: Pick<Assessment, 'suffrage'>): boolean {
+  return suffrage === 'Voter';
+}
+
+/** The pod, unless it is absent, unknown or terminating. */
+export function runningPod(name: string, { pods }: Pick<Facts, 'pods'>): PodFacts | undefined {
+  const pod = pods.get(name);
+  return typeof pod === 'object' && !pod.terminating ? pod : undefined;
+}
+
+/** Not Ready, and it reported nothing about the store in this round. */
+export function isDown({ name, ready }: PodFacts, { readings }: Pick<Facts, 'readings'>): boolean {
+  return ready !== true && !readings.some(({ pod, result }) => pod === name && result.kind === 'view');
+}
+
+/** How many evictions Kubernetes grants once it has processed the budget. */
+export function evictionsAllowed({ pods, minAvailable }: Budget, facts: Pick<Facts, 'pods'>): number {
+  const ready = [...pods.keys()].filter((name) => runningPod(name, facts)?.ready === true);
+  return Math.max(ready.length - minAvailable, 0);
+}
