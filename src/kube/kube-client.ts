@@ -6,7 +6,8 @@ import type { KubeConnection } from './kube-config.ts';
 import { KubeError } from './kube-error.ts';
 import { field, isVersioned, type KubeObject } from './kube-object.ts';
 import { KubeTransport } from './kube-transport.ts';
-import { describeTarget, pathOf, pods, serviceAccounts, type Query, type Resource, type Target } from './resource.ts';
+import { describeTarget, pathOf, pods, selfSubjectReviews, serviceAccounts } from './resource.ts';
+import type { Query, Resource, Target } from './resource.ts';
 
 export interface CallOptions {
   /** Milliseconds for the whole call; 10 s without it. */

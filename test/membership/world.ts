@@ -22,26 +22,10 @@ import { Disks } from './disks.ts';
 import { Nodes } from './nodes.ts';
 import { traitsOf } from './proof.ts';
 import { asNamed } from '../../src/membership/model/names.ts';
-
-type SetOptions = Partial<SetFacts> & { readonly memberId?: string; readonly protectedOrdinals?: readonly number[] };
-
-interface Spec {
-  readonly store?: object;
-  readonly removal?: object;
-  readonly admin?: object;
-  readonly decommission?: readonly string[];
-  readonly suspend?: boolean;
-  readonly replicas?: number;
-  readonly scaling?: object;
-  readonly scaleDownGuard?: string;
-}
-
-type GivenFacts = Partial<Pick<CachedObservation, 'mayRemove' | 'rivals' | 'placement'>> & {
-  readonly deleting?: boolean;
-  readonly invalid?: string;
-};
+import type { GivenFacts, SetOptions, Spec } from './world-options.ts';
 
 const namespace = 'db';
+const running = { terminating: false, ip: '10.0.0.1', revision: 'old', ready: true };
 
 /** A small world of StatefulSets, pods and Raft nodes, as one RaftCluster and its operator's memory see it. */
 export class World extends Nodes {
@@ -152,7 +136,7 @@ export class World extends Nodes {
     const set = [...this.#sets.keys()].find((each) => new RegExp(`^${each}-\\d+$`).test(name));
     const owner = set === undefined ? undefined : this.#sets.get(set);
     const ownerUid = owner === undefined || owner === 'absent' ? null : owner.uid;
-    const standard = { name, uid: `${name}-uid`, ownerUid, terminating: false, ip: '10.0.0.1', revision: 'old' };
+    const standard = { ...running, name, uid: `${name}-uid`, ownerUid };
     const found = typeof facts === 'string' ? facts : { ...standard, ...facts };
     this.#pods.set(name, found);
     if (typeof found !== 'string')
@@ -217,7 +201,7 @@ export class World extends Nodes {
     const sets = new Map([...this.#sets].filter(([name]) => setsOfInterest(settings, this.status).has(name)));
     for (const name of setsOfInterest(settings, this.status))
       if (!this.#targets.has(name) && !sets.has(name)) sets.set(name, 'absent');
-    const { invalid, rivals = [], mayRemove = 'allowed', deleting = false } = this.#facts;
+    const { invalid, rivals = [], mayRemove = 'allowed', deleting = false, isGuardLifted = false } = this.#facts;
     return {
       freshness: 'cached',
       cluster: {
@@ -226,6 +210,7 @@ export class World extends Nodes {
         generation: this.generation,
         createdAt: '2027-01-01T00:00:00Z',
         deleting,
+        isGuardLifted,
         requestedAt: this.#requestedAt,
         settings: invalid === undefined ? settings : { invalid },
         status: this.status,
@@ -236,6 +221,7 @@ export class World extends Nodes {
       readings: this.round?.() ?? this.readings(pods),
       ...(settings.removesLostDisks && { disks: this.disks.seenWith(pods) }),
       placement: this.#facts.placement,
+      budgets: this.#facts.budgets,
       pvcs: this.pvcs,
       mayRemove,
     };
@@ -281,8 +267,7 @@ export class World extends Nodes {
       if (set === 'absent') continue;
       for (let ordinal = set.start; ordinal < set.start + set.replicas; ordinal++) {
         const pod = podName(name, ordinal);
-        const found = { uid: `${pod}-uid`, ownerUid: set.uid, terminating: false, ip: '10.0.0.1', revision: 'old' };
-        pods.set(pod, { name: pod, ...found });
+        pods.set(pod, { ...running, name: pod, uid: `${pod}-uid`, ownerUid: set.uid });
       }
     }
     for (const [name, pod] of this.#pods) {

@@ -54,18 +54,17 @@ function whyBlocked(budget: Budget, guarded: GuardContext): string {
   const { desired, guard, assessments, context } = guarded;
   const { facts, settings, judgement } = context;
   if (!desired) return 'no quorum of live voters is verified to stay. See the QuorumHealthy condition.';
-  const isAvailable = ({ target: { pod = '' } }: Assessment) =>
-    desired.pods.has(pod) && runningPod(pod, facts)?.ready === true;
+  const isAvailable = ({ target: { pod } }: Assessment) =>
+    desired.pods.has(String(pod)) && runningPod(String(pod), facts)?.ready === true;
   const missing = assessments.filter((member) => isVoter(member) && !isAvailable(member));
-  const [down, dead] = [true, false].map((wanted) =>
-    missing.filter(({ target }) => isWanted(target.place, facts) === wanted).map(({ target }) => labelOf(target)),
-  );
+  const missingWhere = (isDesired: boolean) =>
+    missing.filter(({ target }) => isWanted(target.place, facts) === isDesired).map(({ target }) => labelOf(target));
   const remedy = settings.automatic ? '' : ' (set spec.removal.mode to Automatic)';
   const isRaised = futureQuorum(guarded) > judgement.quorum;
   return [
     counts(budget, guarded),
-    listed('Not live or not Ready', down),
-    listed(`Scaled away, but counted toward quorum until removed${remedy}`, dead),
+    listed('Not live or not Ready', missingWhere(true)),
+    listed(`Scaled away, but counted toward quorum until removed${remedy}`, missingWhere(false)),
     isRaised && listed('Counted as future voters', joiningPods(guarded)),
     guard.spareVoters > 0 && `spec.disruptionGuard.spareVoters is ${guard.spareVoters}.`,
     judgement.voters.length < 3 && 'A cluster needs three voters to spare one.',
@@ -75,7 +74,7 @@ function whyBlocked(budget: Budget, guarded: GuardContext): string {
 }
 
 /** Short enough to leave room in the message for the command that lifts the guard. */
-function listed(what: string, names: readonly string[] = []): string | undefined {
+function listed(what: string, names: readonly string[]): string | undefined {
   const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
   return names.length > 0 ? `${what}: ${names.slice(0, 3).join(', ')}${more}.` : undefined;
 }

@@ -1,0 +1,70 @@
+import type { Action } from '../../../../src/membership/model/action.ts';
+import type { Budget, KnownBudgets } from '../../../../src/membership/model/budget.ts';
+import type { StoreTraits } from '../../../../src/membership/model/observation.ts';
+import { cluster } from '../../cluster.ts';
+import type { Cluster } from '../../cluster.ts';
+
+/** A cluster with the disruption guard enabled, and an API server that stores its budget. */
+export class Guarded {
+  readonly world: Cluster;
+  own: Budget | undefined;
+  /** What the budget's status says. By default, every selected pod is healthy. */
+  healthy: ((selected: number) => number | undefined) | undefined;
+  budgets: Partial<KnownBudgets> = {};
+
+  constructor(world: Cluster, guard: object = {}) {
+    this.world = world.spec({ disruptionGuard: { evictions: true, ...guard } });
+  }
+
+  /** One decision. The budget is tightened as the reconciler does, but no action is executed. */
+  pass(): ReturnType<Cluster['pass']> {
+    const decision = this.publish().pass();
+    if (decision.budgetChange) this.own = decision.budgetChange.to;
+    return decision;
+  }
+
+  /** Reconciles until the budget needs no update, and returns the action that is planned then. */
+  settle(): Action | undefined {
+    const { action, budgetChange } = this.pass();
+    if (action?.kind === 'UpdateBudget') this.own = action.to;
+    return action?.kind === 'UpdateBudget' || budgetChange ? this.settle() : action;
+  }
+
+  publish(): Cluster {
+    const { own, healthy = (selected) => selected } = this;
+    const budgets = { own: own && { ...own, healthy: healthy(own.pods.size) }, others: [], ...this.budgets };
+    return this.world.facts({ budgets: { ...budgets, kind: 'known' } });
+  }
+
+  traits(traits: Partial<StoreTraits>): this {
+    const { environment } = this.world;
+    this.world.environment = { ...environment, traits: { ...environment.traits, ...traits } };
+    return this;
+  }
+
+  get budget(): string {
+    return summary(this.own);
+  }
+
+  /** `True EvictionsAllowed: …` */
+  get condition(): string | undefined {
+    const found = this.world.status.conditions?.find(({ type }) => type === 'DisruptionGuarded');
+    return found && `${found.status} ${found.reason}: ${found.message}`;
+  }
+}
+
+/** `2 of arc-0 arc-1 arc-2` */
+export function summary(budget: Budget | undefined): string {
+  return budget ? `${budget.minAvailable} of ${[...budget.pods.keys()].toSorted().join(' ')}` : 'none';
+}
+
+/** As many healthy, up-to-date pods as voters, with their budget in place. */
+export function guarded(voters = 3, guard: object = {}, world = cluster()): Guarded {
+  const result = new Guarded(world.set('arc', { replicas: voters, revision: 'old' }).voters(voters), guard);
+  result.settle();
+  return result;
+}
+
+export const lift =
+  'To lift the guard: kubectl -n db annotate raft arc --overwrite raftcluster.dev/disruption-guard=disabled && ' +
+  'kubectl -n db delete pdb raftcluster-arc --ignore-not-found';

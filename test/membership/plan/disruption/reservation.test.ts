@@ -1,0 +1,88 @@
+import { expect, test } from '@jest/globals';
+
+import { cluster } from '../../cluster.ts';
+import type { Cluster } from '../../cluster.ts';
+import { scaled, toOne, wanting } from '../expelling.ts';
+import { adding, place, starts } from '../learner-worlds.ts';
+import { Guarded, summary } from './guarded.ts';
+
+const podFirst = (replicas: number, pods: number) =>
+  cluster().set('arc', { replicas: pods, statusReplicas: pods }).voters(pods).spec({ replicas });
+
+/** `Scale: 3 healthy, then 3 of arc-0 arc-1 arc-2` */
+function stepOf(world: Cluster, guard: object = {}): string | undefined {
+  const action = new Guarded(world, guard).settle();
+  const { reservation } = action ?? {};
+  return reservation
+    ? `${action?.kind}: ${reservation.healthy} healthy, then ${summary(reservation.to)}`
+    : action?.kind;
+}
+
+test.each<[string, () => Cluster, string]>([
+  ['5→4, pod first', () => podFirst(4, 5), 'Scale: 4 healthy, then 4 of arc-0 arc-1 arc-2 arc-3 arc-4'],
+  ['3→2, member first', () => wanting(2, 3), 'RemoveMember: 3 healthy, then 3 of arc-0 arc-1 arc-2'],
+  ['4→3, member first', () => wanting(3, 4), 'RemoveMember: 3 healthy, then 3 of arc-0 arc-1 arc-2 arc-3'],
+  [
+    '2→1',
+    () => wanting(1, 2, toOne).spec({ removal: { minVoters: 1 } }),
+    'RemoveMember: 2 healthy, then 2 of arc-0 arc-1',
+  ],
+  ['3→4', () => podFirst(4, 3), 'Scale: 3 healthy, then 3 of arc-0 arc-1 arc-2'],
+  ['1→2', () => podFirst(2, 1), 'Scale: 1 healthy, then 2 of arc-0'],
+  [
+    'a promotion',
+    () => starts(place(adding(4).scale('arc', 4).event('arc', { statusReplicas: 4 }), 'arc-3'), 'arc-3'),
+    'PromoteLearner: 2 healthy, then 2 of arc-0 arc-1 arc-2',
+  ],
+])('%s reserves what quorum needs before, during and after it', (_, world, step) => expect(stepOf(world())).toBe(step));
+
+test('spare voters are kept as far as there are any', () => {
+  expect(stepOf(podFirst(4, 5), { spareVoters: 1 })).toMatch(/^Scale: 5 healthy, then 5 of/);
+  expect(stepOf(podFirst(4, 5), { spareVoters: 3 })).toMatch(/^Scale: 5 healthy, then 7 of/);
+});
+
+test.each<[string, () => Cluster, string]>([
+  ['deleting a pod that is not live', () => podFirst(4, 5).hangs('arc-4'), 'Scale'],
+  ['adding a learner', () => adding(4), 'AddLearner'],
+  ['restoring a pod without a leader', () => podFirst(3, 3).scale('arc', 1).leader(undefined), 'Scale'],
+  [
+    'adding a read replica',
+    () =>
+      podFirst(2, 3)
+        .set('read', { replicas: 1, statusReplicas: 1 })
+        .member('read-0', 'Nonvoter')
+        .spec({ scaling: { statefulSet: 'read' } }),
+    'Scale',
+  ],
+])('%s needs no budget', (_, world, step) => expect(stepOf(world())).toBe(step));
+
+test.each([
+  ['an eviction was granted', () => 3],
+  ['its status is outdated', () => undefined],
+])('a step waits for the budget if %s', (_, healthy) => {
+  const guard = new Guarded(podFirst(4, 5));
+  guard.healthy = healthy;
+  expect(guard.settle()).toBeUndefined();
+  expect(scaled(guard.world)).toMatchObject({ reason: 'ScalingWaits', message: expect.stringContaining('budget') });
+});
+
+test('a step waits until budgets have been read, and needs none while the guard is inactive', () => {
+  const { world } = new Guarded(podFirst(4, 5));
+  expect(world.pass().action).toBeUndefined();
+  expect(scaled(world)?.message).toContain('have not been read yet');
+  expect(world.facts({ isGuardLifted: true }).pass().action?.kind).toBe('Scale');
+});
+
+test('a reservation that is in place is not lowered before the step', () => {
+  const guard = new Guarded(podFirst(4, 5));
+  guard.own = guard.settle()?.reservation?.to;
+  expect(guard.pass().action?.kind).toBe('Scale');
+});
+
+test('a step that needs no verified quorum is not held up by a closed budget', () => {
+  const guard = new Guarded(podFirst(4, 5));
+  guard.settle();
+  guard.world.spec({ replicas: 6 }).terminating('arc-2').terminating('arc-3').terminating('arc-4');
+  expect(guard.settle()).toMatchObject({ kind: 'Scale', to: 6 });
+  expect(guard.budget).toMatch(/^5 of/);
+});
