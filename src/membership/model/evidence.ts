@@ -87,7 +87,12 @@ export type MemberRecord =
    * Whether this node is connected to it at this moment. `received`: how much has come from it, to be compared for equality
    * only, where a store may take a connection for open that is not.
    */
-  | { readonly isConnected: boolean; readonly received?: string };
+  | { readonly isConnected: boolean; readonly received?: string }
+  /**
+   * Milliseconds since this node heard from it, by a report that may be 2 s old. `isPresumed`: this node has not heard from
+   * it, and counts from the start of its own leadership.
+   */
+  | { readonly silentFor: number; readonly isPresumed: boolean };
 
 /** Why a pod gave no view. */
 export type ReadFailure =

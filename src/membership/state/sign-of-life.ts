@@ -20,6 +20,9 @@ const connectionGrace = 5000;
 /** Nothing has come over a connection for so long: there is none, whatever the store says. Milliseconds. */
 export const longestSilence = 10_000;
 
+/** How old a report of `silentFor` may be, with a margin. Milliseconds. */
+const reportAge = 2500;
+
 /** Answers closer together than this tell nothing new. Milliseconds. */
 export const spacing = 250;
 
@@ -79,6 +82,7 @@ export function signOfLife(
       ? { kind: 'seen', askAgainAt: leader.answeredAt + connectionGrace }
       : { kind: 'notSeen' };
   }
+  if (record && 'silentFor' in record) return bySilence(record, leader, absentSince);
   if (heartbeatInterval === null) return { kind: 'unsupported' };
   const older = before(2 * heartbeatInterval);
   if (!older) {
@@ -91,10 +95,24 @@ export function signOfLife(
     : { kind: 'seen', askAgainAt: leader.answeredAt + 2 * heartbeatInterval };
 }
 
+/** A contact from before the pod was deleted is no sign of life, but the member counts as silent only after 10 s. */
+function bySilence(
+  { silentFor, isPresumed }: Extract<MemberRecord, { silentFor: number }>,
+  { answeredAt }: CountedView,
+  absentSince: number,
+): SignOfLife {
+  if (silentFor > longestSilence) return { kind: 'notSeen' };
+  const heardAt = answeredAt - silentFor;
+  const mayBeOld = isPresumed || (Number.isFinite(absentSince) && heardAt < absentSince + reportAge);
+  return mayBeOld
+    ? { kind: 'notYetKnown', at: Math.max(heardAt + longestSilence, answeredAt + reportAge / 2) }
+    : { kind: 'seen', askAgainAt: answeredAt + connectionGrace };
+}
+
 /** A connection may have none: it is there or not, and what was is of no use. */
 function stampIn(id: string, record: MemberRecord): [string, string | null][] {
   if ('lastHeard' in record) return [[id, record.lastHeard]];
-  return record.received === undefined ? [] : [[id, record.received]];
+  return 'silentFor' in record || record.received === undefined ? [] : [[id, record.received]];
 }
 
 function answersOf({ view }: CountedView, heard: Heard | undefined): readonly HeardAnswer[] {

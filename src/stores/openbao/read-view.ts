@@ -32,6 +32,7 @@ export async function readView(node: AdminNode, closely: boolean): Promise<View>
     leaderId,
     indexes: after,
     hasWritten: hasWritten && hasGrown(before, after),
-    records: closely && isLeader ? await readRecords(node, memberId) : new Map(),
+    // A view without signs of life is still a view.
+    records: closely && isLeader ? await readRecords(node, memberId).catch(() => new Map()) : new Map(),
   });
 }

@@ -32,7 +32,9 @@ export type IndexesAnswer = z.output<typeof indexes>;
 
 /** `GET /v1/sys/storage/raft/autopilot/state` */
 export const autopilot = z.object({
-  data: z.object({ servers: z.record(shownText, z.object({ last_contact: z.string().max(64) })) }),
+  data: z.object({
+    servers: z.record(shownText, z.object({ last_contact: z.string().max(64), last_term: z.number().optional() })),
+  }),
 });
 
 /** `POST /v1/sys/capabilities-self` for one path. */

@@ -4,25 +4,18 @@ import { parseGoDuration } from '../go-duration.ts';
 import { autopilot } from './answers.ts';
 import { ask } from './ask.ts';
 
-/** A healthy member shows 0 to 5 s, and autopilot itself allows 10 s. Milliseconds. */
-const longestSilence = 10_000;
-
 /**
- * Which members the active node has heard from lately. `healthy` would not do: a member that lags is unhealthy, but alive.
- * Never throws, because a view without signs of life is still a view.
+ * When the active node last heard from each member: 0 to 5 s ago if it is well. `healthy` would not do, because a member that
+ * lags is unhealthy but alive. Throws `Refused`, `InvalidAnswer` or `HttpError`.
  */
 export async function readRecords(node: AdminNode, self: string): Promise<ReadonlyMap<string, MemberRecord>> {
-  try {
-    const { answer } = await ask(node, { path: 'sys/storage/raft/autopilot/state' }, autopilot);
-    const others = Object.entries(answer.data.servers).filter(([id]) => id !== self);
-    return new Map(others.map(([id, { last_contact }]) => [id, { isConnected: isRecent(last_contact) }]));
-  } catch {
-    return new Map();
-  }
-}
-
-/** An unreadable duration is no proof of silence. */
-function isRecent(lastContact: string): boolean {
-  const silence = parseGoDuration(lastContact);
-  return silence === undefined || silence <= longestSilence;
+  const { answer } = await ask(node, { path: 'sys/storage/raft/autopilot/state' }, autopilot);
+  const others = Object.entries(answer.data.servers).filter(([id]) => id !== self);
+  return new Map(
+    others.map(([id, { last_contact, last_term }]) => [
+      id,
+      // An unreadable duration is no proof of silence. A new leader resets every member's, and shows no term until it hears one.
+      { silentFor: parseGoDuration(last_contact) ?? 0, isPresumed: last_term === 0 },
+    ]),
+  );
 }

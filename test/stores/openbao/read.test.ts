@@ -151,11 +151,12 @@ describe('a sign of life', () => {
 
   test('is that the leader has heard a member lately', async () => {
     const dead = answerOf('06-voter-dead, autopilotStateAfter16s', path);
+    const recent = { silentFor: expect.closeTo(2_500, -3.7), isPresumed: false };
     expect(await closely({ [path]: dead })).toEqual([
-      ['openbao-1', { isConnected: true }],
-      ['openbao-2', { isConnected: true }],
-      ['openbao-3', { isConnected: true }],
-      ['openbao-4', { isConnected: false }],
+      ['openbao-1', recent],
+      ['openbao-2', recent],
+      ['openbao-3', recent],
+      ['openbao-4', { silentFor: expect.closeTo(16_000, -4), isPresumed: false }],
     ]);
   });
 
@@ -163,8 +164,8 @@ describe('a sign of life', () => {
     const lagging = { healthy: false, last_contact: '4.2s' };
     const servers = { 'openbao-1': lagging, 'openbao-2': { last_contact: 'long ago' } };
     expect(await closely({ [path]: answered(200, { data: { servers } }) })).toEqual([
-      ['openbao-1', { isConnected: true }],
-      ['openbao-2', { isConnected: true }],
+      ['openbao-1', { silentFor: 4_200, isPresumed: false }],
+      ['openbao-2', { silentFor: 0, isPresumed: false }],
     ]);
   });
 
