@@ -49,7 +49,9 @@ function fileAt(path: string): GrowingFile<LoggedRequest> {
 
 function requestIn(line: string, by: Pick<LoggedRequest, 'pod' | 'podUid'>): readonly LoggedRequest[] {
   const entry = JSON.parse(line) as Omit<LoggedRequest, 'pod' | 'podUid' | 'at'>;
-  return /^\/(readyz?|v1\/sys\/health)$/.test(entry.path) ? [] : [{ ...entry, ...by, at: milliseconds(entry.time) }];
+  // A poll of a Vault standby without an active node ends with its health, 474.
+  const isProbe = /^\/(readyz?|v1\/sys\/health)$/.test(entry.path) && entry.status !== 474;
+  return isProbe ? [] : [{ ...entry, ...by, at: milliseconds(entry.time) }];
 }
 
 /** `Date` knows no more than milliseconds, and two nodes' lines may be closer than that. */

@@ -29,7 +29,7 @@ import type { Generation, Scenario } from './scenario.ts';
 const betweenPolls = 8_000;
 
 /** What an operator asks a node at every poll. */
-const polled = new Set(['/api/v1/cluster', '/v3/maintenance/status', '/status', '/v1/sys/leader', '/nodes/statistics']);
+const polled = /^\/(api\/v1\/cluster|(v3\/maintenance\/)?status|v1\/sys\/(leader|health)|nodes\/statistics)$/;
 
 type ExpectedDeletion = Pick<Deletion, 'member'> & Partial<Deletion>;
 
@@ -176,7 +176,7 @@ export class Scene {
     let last = Date.now();
     for (let poll = 0; poll < polls; poll++) {
       const next = await waitUntil('a poll', { timeout: 45_000, interval: 250 }, () =>
-        this.requests.find(({ at, path }) => polled.has(path) && at >= last + betweenPolls),
+        this.requests.find(({ at, path }) => polled.test(path) && at >= last + betweenPolls),
       );
       last = next.at;
     }

@@ -15,10 +15,10 @@ import {
 } from '../store/store-cluster.ts';
 import { addressOf } from './address.ts';
 import { EtcdNode } from './etcd-node.ts';
-import { deleteFaults, viewFaults } from './gateway/misbehaviour.ts';
+import { deleteFaults, viewFaults } from '../store/admin/misbehaviour.ts';
 import { paths } from './gateway/paths.ts';
 import { identify } from './identify.ts';
-import { MemberIds } from './member-ids.ts';
+import { MemberIds } from '../store/member-ids.ts';
 
 export interface EtcdSettings extends StoreSettings {
   /** Of the user root; undefined: everybody may do everything. */

@@ -5,11 +5,8 @@ import type { KubeHistory } from './kube-history.ts';
 
 /** Milliseconds over which rates are counted. */
 const window = 10_000;
-/**
- * Requests of one process in a window, by where they go; to a node, for each RaftCluster that names its set. Far more than
- * work needs, far less than a loop makes.
- */
-const limits = { api: 400, node: 300 };
+/** Requests of one process to the API server in a window: far more than work needs, far fewer than a loop makes. */
+const apiLimit = 400;
 
 /** S8 and S11: how often anybody is asked, and who is given the token. */
 export class Requests {
@@ -37,7 +34,7 @@ export class Requests {
     const rate = (this.#rates.get(key) ?? 0) + 1;
     this.#rates.set(key, rate);
     const clusters = this.#world.kubernetes.objects.list('raftclusters', namespace).length;
-    const limit = isApi ? limits.api : limits.node * Math.max(clusters, 1);
+    const limit = isApi ? apiLimit : this.#world.store.requestLimit * Math.max(clusters, 1);
     if (rate === limit)
       this.#tell('S8', `${exchange.process.name} asks ${exchange.origin} ${limit} times within ${window / 1000} s`);
     if (!isApi) this.#token(exchange);

@@ -5,6 +5,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { scenarios } from '../scenarios/all.ts';
 import { etcdsOwn } from '../scenarios/etcd/all.ts';
+import { vaultsOwn } from '../scenarios/vault/all.ts';
 import { root } from './damaged-copy.ts';
 import { damage } from './defect.ts';
 import { defects } from './defects/all.ts';
@@ -22,7 +23,7 @@ describe('a planted defect', () => {
   });
 
   test('names a scenario that exists', () => {
-    const numbers = new Set([...scenarios, ...etcdsOwn].map(({ number }) => number));
+    const numbers = new Set([...scenarios, ...etcdsOwn, ...vaultsOwn].map(({ number }) => number));
     expect(defects.flatMap(({ likely }) => likely ?? []).filter((likely) => !numbers.has(likely))).toEqual([]);
   });
 

@@ -7,6 +7,11 @@ export type ExpectedDelete = Pick<RemovalRequest, 'member'> & Partial<RemovalReq
 export function isAsExpected(expected: ExpectedDelete, shown: RemovalRequest | undefined, store: StoreType): boolean {
   return Object.entries(expected).every(([key, wanted]) => {
     const is: unknown = Reflect.get(shown ?? {}, key);
-    return is === wanted || (store !== 'Arc' && key === 'status' && Number(is) >= 400 && Number(wanted) >= 400);
+    // Vault's success is 204.
+    return (
+      is === wanted ||
+      (key === 'status' && is === 204 && wanted === 200) ||
+      (store !== 'Arc' && key === 'status' && Number(is) >= 400 && Number(wanted) >= 400)
+    );
   });
 }

@@ -1,5 +1,5 @@
 /**
- * `node test/simulation/scenarios/main.ts`: every scenario, with three seeds on Arc and one of them on etcd. `ONLY=20` plays one
+ * `node test/simulation/scenarios/main.ts`: every scenario, with three seeds on Arc and one of them on the other stores. `ONLY=20` plays one
  * row, `SEED=2` one seed, `SEED=2,3` two, `STORE=Etcd` one store, with all seeds.
  */
 import { isDeepStrictEqual } from 'node:util';
@@ -7,22 +7,23 @@ import { isDeepStrictEqual } from 'node:util';
 import type { StoreType } from '../world/world.ts';
 import { scenarios } from './all.ts';
 import { etcdsOwn } from './etcd/all.ts';
+import { vaultsOwn } from './vault/all.ts';
 import { play, type Outcome } from './play.ts';
 import { isAsked, isPlayedBy, type Scenario } from './scenario.ts';
 
 const seeds = (process.env['SEED'] ?? '1,2,3').split(',').map(Number);
 const onlyStore = process.env['STORE'];
-const stores = (['Arc', 'Etcd'] as const).filter((store) => (onlyStore ?? store) === store);
+const stores = (['Arc', 'Etcd', 'Vault'] as const).filter((store) => (onlyStore ?? store) === store);
 /** Lines of the trace before the failure. */
 const lead = Number(process.env['LINES'] ?? 60);
 
-const chosen = [...scenarios, ...etcdsOwn].filter(isAsked);
+const chosen = [...scenarios, ...etcdsOwn, ...vaultsOwn].filter(isAsked);
 let passed = 0;
 let failed = 0;
 for (const [index, scenario] of chosen.entries()) {
   for (const store of stores) {
     if (!isPlayedBy(scenario, store)) continue;
-    const isBrief = store === 'Etcd' && onlyStore === undefined;
+    const isBrief = store !== 'Arc' && onlyStore === undefined;
     // Each seed has its turn.
     await playWith(scenario, store, isBrief ? seeds.slice(index % seeds.length).slice(0, 1) : seeds);
   }

@@ -15,7 +15,7 @@ export interface Scenario {
 }
 
 export function isPlayedBy({ options }: Scenario, store: StoreType): boolean {
-  return options.store === undefined || options.store === store;
+  return (options.store ?? store) === store && options.except !== store;
 }
 
 export interface ScenarioOptions extends Partial<Omit<WorldOptions, 'seed' | 'lag'>> {
@@ -23,6 +23,8 @@ export interface ScenarioOptions extends Partial<Omit<WorldOptions, 'seed' | 'la
   readonly replicas?: number;
   /** The only one with which it can happen; without it every store plays it. */
   readonly store?: StoreType;
+  /** A store with which it cannot happen. */
+  readonly except?: StoreType;
 }
 
 export function scenario(

@@ -21,7 +21,7 @@ export interface Shape {
 
 /** Drawn from the seed: small clusters of one or two sets, so that little room is left for luck. */
 export function shapeOf(seed: number, random: Seeded): Shape {
-  // Every third seed plays etcd.
+  // Every third seed plays etcd, and one in twelve Vault.
   const isEtcd = seed % 3 === 0;
   const generation = random.chance(0.3) ? 'B' : 'A';
   const lag = random.chance(0.4) ? random.between(5, 3_000) : 5;
@@ -64,7 +64,9 @@ export function shapeOf(seed: number, random: Seeded): Shape {
               ...(isAnnounced && { joins: 'announced', addsRemoved: false }),
             },
           }
-        : { arc: { generation } }),
+        : seed % 12 === 11
+          ? { store: 'Vault', vault: { multiplier: random.fork('vault').pick([1, 5]) } }
+          : { arc: { generation } }),
       lag: { watch: drawn, cache: drawn, controller: drawn },
       release: random.fork('release').pick(['1.36', '1.37']),
     },

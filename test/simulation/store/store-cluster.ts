@@ -54,6 +54,8 @@ export abstract class StoreCluster<Node extends StoreNode = StoreNode> {
   abstract settings: StoreSettings;
   /** Where the admin API listens. */
   abstract readonly port: number;
+  /** Requests from one operator to one node within 10 s: far more than work needs, far fewer than a loop makes. */
+  readonly requestLimit: number = 300;
   readonly network: Network;
   readonly random: Seeded;
   readonly library: Library;

@@ -12,6 +12,8 @@ import type { Key } from '../kubernetes/storage/objects.ts';
 import type { WantedSet } from '../kubernetes/users.ts';
 import { EtcdCluster, type EtcdSettings } from '../etcd/etcd-cluster.ts';
 import { etcd } from '../etcd/etcd-kind.ts';
+import { VaultCluster, type VaultSettings } from '../vault/vault-cluster.ts';
+import { vault } from '../vault/vault-kind.ts';
 import { votersOf } from '../store/raft/configuration.ts';
 import type { StoreCluster, StoreSettings } from '../store/store-cluster.ts';
 import type { FoundedSet, StoreKind } from '../store/store-kind.ts';
@@ -34,7 +36,7 @@ const operatorToken = 'operator-0123456789-0123456789';
 export type SetOptions = Omit<WantedSet, 'namespace'> & FoundedSet;
 
 /** Every store that is played, by `spec.store.type`. */
-const kinds = { Arc: arc, Etcd: etcd } as const satisfies Readonly<Record<string, StoreKind>>;
+const kinds = { Arc: arc, Etcd: etcd, Vault: vault } as const satisfies Readonly<Record<string, StoreKind>>;
 export type StoreType = keyof typeof kinds;
 
 export interface WorldOptions {
@@ -48,6 +50,7 @@ export interface WorldOptions {
   /** What only Arc knows. */
   readonly arc?: Partial<ArcSettings>;
   readonly etcd?: Partial<EtcdSettings>;
+  readonly vault?: Partial<VaultSettings>;
   /** Milliseconds by which watches, API server caches and the StatefulSet controller's caches are behind; drawn for each change. */
   readonly lag?: { readonly watch?: () => number; readonly cache?: () => number; readonly controller?: () => number };
   readonly through?: Through;
@@ -74,7 +77,7 @@ export class World {
 
   constructor(options: WorldOptions) {
     const { seed, lag = {} } = options;
-    const settings = { ...options.settings, ...options.arc, ...options.etcd };
+    const settings = { ...options.settings, ...options.arc, ...options.etcd, ...options.vault };
     this.options = options;
     this.seed = seed;
     this.random = new Seeded(seed);
@@ -121,6 +124,11 @@ export class World {
   get etcd(): EtcdCluster {
     if (this.store instanceof EtcdCluster) return this.store;
     throw new Error('this is etcd’s own, and another store is played');
+  }
+
+  get vault(): VaultCluster {
+    if (this.store instanceof VaultCluster) return this.store;
+    throw new Error('this is Vault’s own, and another store is played');
   }
 
   get status(): RaftClusterStatus {

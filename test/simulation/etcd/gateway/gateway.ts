@@ -1,8 +1,8 @@
 import type { Arrival } from '../../engine/host.ts';
 import type { Seeded } from '../../engine/seeded.ts';
-import { type Answer, hang, json, page, reset } from '../../store/answer.ts';
+import { AdminServer, type Reply } from '../../store/admin/admin-server.ts';
+import { json, page } from '../../store/answer.ts';
 import type { RemovalRequest } from '../../store/oracle/removal-request.ts';
-import type { AdminHost } from '../../store/store-node.ts';
 import type { EtcdNode } from '../etcd-node.ts';
 import { addLearner, promote } from './admission.ts';
 import { header, members, metrics, refusals, status } from './answers.ts';
@@ -10,59 +10,29 @@ import { paths } from './paths.ts';
 import { answerRemoval } from './removal.ts';
 import { Tokens } from './tokens.ts';
 
-type Reply = (answer: Answer) => void;
-
 /** bcrypt. Milliseconds. */
 const passwordCheck: readonly [number, number] = [80, 250];
 /** A quorum that cannot be had now is tried again after so long. Milliseconds. */
 const readRetry = 100;
-const tooMuch = page(200, 'x'.repeat(2_097_152));
 
 /** The client port of one member: the JSON gateway, and the metrics. */
-export class Gateway implements AdminHost {
+export class Gateway extends AdminServer {
   readonly #node: EtcdNode;
   readonly #chance: Seeded;
   readonly tokens: Tokens;
-  readonly #open = new Set<Arrival>();
-  /** Something in between keeps the answer, whatever it is. */
-  readonly #swallowed = new Set<Arrival>();
-  #isClosed = false;
 
   constructor(node: EtcdNode, chance: Seeded) {
+    super(node, 'authorization');
     this.#node = node;
     this.#chance = chance;
     this.tokens = new Tokens(node);
   }
 
-  receive(arrival: Arrival): void {
-    if (this.#isClosed) return arrival.reset();
-    this.#open.add(arrival);
+  protected accept(arrival: Arrival, removal: RemovalRequest | undefined, reply: Reply): void {
     const { runtime } = this.#node;
-    const removal = this.#noted(arrival);
-    const reply: Reply = (answer) => this.#send(arrival, removal, answer);
     const [, deadline] = /^(\d+)m$/.exec(arrival.headers['grpc-timeout'] ?? '') ?? [];
-    runtime.deliver(() => {
-      if (deadline !== undefined) runtime.after(Number(deadline), () => reply(refusals.tooLate));
-      runtime.after(this.#chance.between(0.3, 1.5), () => this.#handle(arrival, removal, reply));
-    });
-  }
-
-  end(): void {
-    this.#isClosed = true;
-    for (const arrival of this.#open) arrival.reset();
-    this.#open.clear();
-  }
-
-  #noted(arrival: Arrival): RemovalRequest | undefined {
-    const { id: node, name: process, now: at, raft, cluster } = this.#node;
-    const member = cluster.removalIn(arrival);
-    if (member === undefined) return undefined;
-    const wasLeader = raft.isLeader;
-    const hasToken = arrival.headers['authorization'] !== undefined;
-    const asked = { at, node, process, member, from: arrival.from, wasLeader, hasToken };
-    const request: RemovalRequest = { ...asked, fault: 'ok', status: undefined, answeredAt: undefined };
-    cluster.removals.push(request);
-    return request;
+    if (deadline !== undefined) runtime.after(Number(deadline), () => reply(refusals.tooLate));
+    runtime.after(this.#chance.between(0.3, 1.5), () => this.#handle(arrival, removal, reply));
   }
 
   #handle(arrival: Arrival, removal: RemovalRequest | undefined, reply: Reply): void {
@@ -87,7 +57,7 @@ export class Gateway implements AdminHost {
       return answerRemoval(node, removal.member, removal.fault, reply);
     }
     if (path === paths.hash) return reply(refusals.futureRevision);
-    if (path === paths.status) return this.#spoiled(reply, () => reply(status(node)));
+    if (path === paths.status) return this.spoiled(reply, () => reply(status(node)));
     if (path === paths.transfer) return this.#transfer(body, reply);
     if (path === paths.add)
       return addLearner(node, (JSON.parse(body) as { readonly peerURLs: [string] }).peerURLs[0], reply);
@@ -138,37 +108,5 @@ export class Gateway implements AdminHost {
       if (!isRight) return reply(refusals.badPassword);
       this.#confirmed(() => reply(json(200, { header: header(this.#node), token: this.tokens.give() })));
     });
-  }
-
-  #spoiled(reply: Reply, honest: () => void): void {
-    const { faults, runtime } = this.#node;
-    switch (faults.takeView()) {
-      case 'truncated':
-        return reply(reset);
-      case 'not-json':
-        return reply(page(200, 'Welcome'));
-      case 'bad-gateway':
-        return reply(page(502, '502 Bad Gateway'));
-      case 'unavailable':
-        return reply(page(503, '503 Service Temporarily Unavailable'));
-      case 'slow':
-        return void runtime.after(faults.settings.viewDelayMs, honest);
-      case 'hang':
-        return reply(hang);
-      case 'huge':
-        return reply(tooMuch);
-      default:
-        return honest();
-    }
-  }
-
-  #send(arrival: Arrival, removal: RemovalRequest | undefined, answer: Answer): void {
-    if (answer.kind === 'hang') return void this.#swallowed.add(arrival);
-    if (this.#swallowed.has(arrival) || !this.#open.delete(arrival) || this.#node.runtime.hasEnded) return;
-    if (removal !== undefined) removal.answeredAt = this.#node.now;
-    if (answer.kind === 'reset') return arrival.reset();
-    if (removal !== undefined) removal.status = answer.status;
-    if (answer.kind === 'json') arrival.answer(answer.status, answer.body);
-    else arrival.answer(answer.status, answer.html, { 'content-type': 'text/html' });
   }
 }

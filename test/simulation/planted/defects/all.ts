@@ -9,6 +9,7 @@ import { recordDefects } from './records.ts';
 import { sendDefects } from './sends.ts';
 import { sightingDefects } from './sightings.ts';
 import { sizes } from './sizes.ts';
+import { vaultDefects } from './vault.ts';
 import { viewDefects } from './views.ts';
 import { votesFirst } from './votes-first.ts';
 
@@ -17,6 +18,7 @@ export const defects: readonly Defect[] = [
   ...clauses,
   ...sightingDefects,
   ...etcdDefects,
+  ...vaultDefects,
   ...factDefects,
   ...floorDefects,
   ...viewDefects,

@@ -18,7 +18,7 @@ export const frozen = scenario(
 
     // What Arc's own nodes may do after such a sleep, and for a long while: Ready, answering, and without a leader.
     stage.store.isolate('arc-1');
-    await oneLess(stage, /Not live: arc-1 has no leader/);
+    await oneLess(stage, /Not live: arc-1 (has no|cannot reach the) leader/);
     const ready = stage.pods
       .find('arc-1')
       ?.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');

@@ -1,7 +1,7 @@
 import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';
 
-export const gracefulLeave = scenario('2', '5→3, the leaving nodes say goodbye', {}, async (stage) => {
+export const gracefulLeave = scenario('2', '5→3, the leaving nodes say goodbye', { except: 'Vault' }, async (stage) => {
   await stage.healthy();
   stage.store.graceful();
   stage.scale(3);

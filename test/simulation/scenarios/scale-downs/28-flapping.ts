@@ -1,7 +1,7 @@
 import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';
 
-const options = { replicas: 9, spec: { removal: { delay: '60s' } } };
+const options = { replicas: 9, spec: { removal: { delay: '60s' } }, except: 'Vault' } as const;
 /** Between two changes of `replicas`. Milliseconds. */
 const period = 20_000;
 

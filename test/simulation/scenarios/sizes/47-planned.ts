@@ -27,7 +27,9 @@ export const plannedUp = scenario('47b', 'spec.replicas wants 5 pods of 3, then 
   await stage.condition('Scaled', { status: 'False', reason: 'ScalingUp' });
   await stage.condition('Scaled', { reason: 'SizeReached' }, longest);
   await stage.settled({ voters: ids(5) });
-  const coming = stage.statuses.history.map(({ status }) => (status.scaling?.replicas ?? 0) - (status.voters ?? 0));
+  const coming = stage.statuses.history.map(
+    ({ status }) => (status.scaling?.replicas ?? 0) - (status.members?.length ?? 0),
+  );
   stage.expect(Math.max(...coming) <= 1, 'one pod at a time was no member yet');
   stage.store.ungraceful();
   stage.users.wantSize(cluster, 4);
@@ -64,7 +66,7 @@ export const plannedAgainstOthers = scenario(
     await stage.condition('Scaled', { reason: 'SizeReached' }, longest);
     stage.scale(5);
     await stage.condition('Scaled', { status: 'False', reason: 'ScalingOverruled', message: /--replicas=5/ });
-    const again = stage.world.options.store === 'Etcd' ? 'arc-4~2' : 'arc-4';
+    const again = (stage.world.options.store ?? 'Arc') === 'Arc' ? 'arc-4' : 'arc-4~2';
     await stage.settled({ voters: [...ids(4), again] });
     await stage.polls(3);
     stage.expect(stage.world.kubernetes.objects.list('pods').length === 5, 'nobody fights over the size');

@@ -1,4 +1,4 @@
-import type { DeleteFault, ViewFault } from '../../store/faults.ts';
+import type { DeleteFault, ViewFault } from '../faults.ts';
 
 /** What can become of a removal, by the member that is asked or by something in between. */
 export const deleteFaults = [
@@ -19,7 +19,7 @@ export const deleteFaults = [
   'step-down-after',
 ] as const satisfies readonly DeleteFault[];
 
-/** A confirmed answer is true, so that only the way can spoil it. */
+/** The node's own responses are true: only something in between can spoil them. */
 export const viewFaults = [
   'ok',
   'truncated',

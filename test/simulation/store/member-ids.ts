@@ -1,7 +1,7 @@
 import type { Seeded } from '../engine/seeded.ts';
 
 /**
- * etcd makes its members' ids up, from their peer URL and the time at which they are added. Here a member is called like its
+ * For stores that make their members' ids up. Here a member is called like its
  * pod, and `arc-4~2` once the pod has come back with an empty disk; outside it is known by 16 hexadecimal digits.
  */
 export class MemberIds {
@@ -45,7 +45,11 @@ export class MemberIds {
 
   /** Who has that decimal id; undefined: nobody ever had. */
   memberOf(decimal: string): string | undefined {
-    return /^\d{1,20}$/.test(decimal) ? this.#members.get(BigInt(decimal).toString(16)) : undefined;
+    return /^\d{1,20}$/.test(decimal) ? this.memberShownAs(BigInt(decimal).toString(16)) : undefined;
+  }
+
+  memberShownAs(digits: string): string | undefined {
+    return this.#members.get(digits);
   }
 
   /** With members called as they are here. */

@@ -1,0 +1,79 @@
+import type { Arrival } from '../engine/host.ts';
+import type { Seeded } from '../engine/seeded.ts';
+import { AdminServer, type Reply } from '../store/admin/admin-server.ts';
+import { answerWithFault } from '../store/admin/faulty-removal.ts';
+import { json } from '../store/answer.ts';
+import type { RemovalRequest } from '../store/oracle/removal-request.ts';
+import { autopilot, backendError, configuration, haStatus, health, leader, paths, refusals } from './responses.ts';
+import type { VaultNode } from './vault-node.ts';
+
+/** The HTTP API of one node. A standby serves only its health and its indexes. */
+export class VaultApi extends AdminServer {
+  readonly #node: VaultNode;
+  readonly #chance: Seeded;
+
+  constructor(node: VaultNode, chance: Seeded) {
+    super(node, 'x-vault-token');
+    this.#node = node;
+    this.#chance = chance;
+  }
+
+  protected accept(arrival: Arrival, removal: RemovalRequest | undefined, reply: Reply): void {
+    const { runtime, faults } = this.#node;
+    const delay = this.#chance.between(0.3, 1.5 + faults.settings.viewSplitMs / 4);
+    runtime.after(delay, () => this.#handle(arrival, removal, reply));
+  }
+
+  #handle(arrival: Arrival, removal: RemovalRequest | undefined, reply: Reply): void {
+    const node = this.#node;
+    if (arrival.path === paths.health) return this.spoiled(reply, () => reply(health(node)));
+    if (node.isSealed) return reply(refusals.sealed);
+    if (arrival.path === paths.leader) return reply(leader(node));
+    if (node.raft.isLeader) return serve(node, arrival, removal, reply);
+    if (node.cluster.lastActive.get(node.id) === node.id) return reply(refusals.noActiveNode);
+    const active = node.forwardsTo;
+    if (!active || arrival.headers['x-vault-no-request-forwarding'] !== undefined) return reply(refusals.redirect);
+    const back: Reply = (answer) => node.runtime.deliver(() => reply(answer));
+    active.runtime.deliver(() =>
+      active.raft.isLeader ? serve(active, arrival, removal, back) : back(refusals.redirect),
+    );
+  }
+}
+
+/** At a node that takes itself for the leader. Only a write finds out whether it still is. */
+function serve(node: VaultNode, { path, headers }: Arrival, removal: RemovalRequest | undefined, reply: Reply): void {
+  const isKnown =
+    node.cluster.secrets.includes(headers['x-vault-token'] ?? '') && node.faults.settings.token === 'known';
+  if (!isKnown) return reply(refusals.invalidToken);
+  if (removal) {
+    removal.fault = node.faults.takeRemoval(removal.member);
+    const failure = backendError(500, 'leadership lost while committing log');
+    const own = { remove: (to: Reply) => remove(node, removal.member, to), failure, forbidden: refusals.forbidden };
+    return answerWithFault(node, own, removal.fault, reply);
+  }
+  switch (path) {
+    case paths.renew:
+      return node.raft.apply('renewal', (error) =>
+        reply(error === null ? json(200, { auth: { lease_duration: 86_400 } }) : backendError(500, error)),
+      );
+    case paths.configuration:
+      return reply(configuration(node));
+    case paths.autopilot:
+      return reply(autopilot(node));
+    case paths.haStatus:
+      return reply(haStatus(node));
+    case paths.capabilities:
+      return reply(json(200, { capabilities: ['update'] }));
+    default:
+      return reply(json(404, { errors: [] }));
+  }
+}
+
+/** An ID that is not in the latest configuration succeeds at once, even if that is not committed. */
+function remove({ raft }: VaultNode, member: string, reply: Reply): void {
+  const success = json(204, '');
+  if (!raft.configurations.latest.some(({ id }) => id === member)) return reply(success);
+  raft.change({ kind: 'removeServer', id: member }, (error) =>
+    reply(error === null ? success : backendError(500, error)),
+  );
+}
