@@ -1,0 +1,82 @@
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+
+import { budgetObject } from '../../../src/controller/budgets/budget-object.ts';
+import { BudgetWatch } from '../../../src/controller/budgets/budget-watch.ts';
+import type { BudgetScope } from '../../../src/controller/budgets/budget-watch.ts';
+import { projectCluster, projectPod } from '../../../src/controller/observe/projections.ts';
+import { createHttpClient } from '../../../src/http/client.ts';
+import { KubeClient } from '../../../src/kube/kube-client.ts';
+import { createClock } from '../../../src/ports/real-clock.ts';
+import { FakeApiServer, status } from '../../kube/fake-api-server.ts';
+import { ManualClock } from '../../kube/manual-clock.ts';
+import { testLog } from '../../kube/test-log.ts';
+import { eventually } from '../../ports/eventually.ts';
+import { namespace, pod, raftCluster } from '../fakes/objects.ts';
+
+const cluster = projectCluster(raftCluster({ spec: { disruptionGuard: { evictions: true } } }));
+const pods = [projectPod(pod('arc-0'))];
+
+let stop: AbortController;
+let server: FakeApiServer;
+let client: KubeClient;
+let watch: BudgetWatch;
+let changes: BudgetScope[];
+
+beforeEach(async () => {
+  stop = new AbortController();
+  server = await FakeApiServer.start();
+  client = new KubeClient(server.connection(), createHttpClient, createClock());
+  changes = [];
+  watch = new BudgetWatch({
+    client,
+    clock: new ManualClock(),
+    random: { fraction: () => 0.5, uuid: () => 'uuid' },
+    log: testLog(),
+    namespace: undefined,
+    stopping: stop.signal,
+    onChange: (scope) => changes.push(scope),
+  });
+});
+
+afterEach(async () => {
+  stop.abort();
+  await watch.stopped();
+  await client.close();
+  await server.stop();
+});
+
+function own(resourceVersion: string, currentHealthy: number): object {
+  const object = budgetObject(cluster, { pods: new Map([['arc-0', 'uid-arc-0']]), minAvailable: 1 });
+  const metadata = { ...object.metadata, uid: 'own', resourceVersion, generation: 1 };
+  return { ...object, metadata, status: { observedGeneration: 1, currentHealthy } };
+}
+
+function other(resourceVersion: string, currentHealthy: number): object {
+  const metadata = { name: 'chart', namespace, uid: 'chart', resourceVersion, generation: 1 };
+  return { metadata, spec: { selector: {} }, status: { observedGeneration: 1, currentHealthy } };
+}
+
+test('budgets are watched from the first request, and only changes that decide something are passed on', async () => {
+  expect(watch.factsOf(cluster, pods)).toBeUndefined();
+  const stream = await server.next();
+  expect(stream.path).toBe('/apis/policy/v1/poddisruptionbudgets');
+  stream.event('ADDED', own('1', 0)).bookmark('2', true);
+  stream.event('ADDED', other('3', 0)).event('MODIFIED', other('4', 1)).event('MODIFIED', own('5', 1));
+  await eventually('the last event', () => changes.length >= 3);
+  expect(changes).toEqual([{}, { namespace }, { namespace, uid: cluster.uid }]);
+  expect(watch.factsOf(cluster, pods)).toMatchObject({
+    own: { minAvailable: 1, healthy: 1 },
+    others: [{ name: 'chart', pods: ['arc-0'] }],
+  });
+});
+
+test('a missing permission is named with its fix', async () => {
+  watch.factsOf(cluster, pods);
+  const refusal = { ...status(403, 'Forbidden'), message: 'User "x" cannot watch resource "poddisruptionbudgets"' };
+  (await server.next()).answer(refusal, 403);
+  await eventually('the refusal', () => changes.length > 0);
+  expect(watch.factsOf(cluster, pods)).toEqual({
+    kind: 'unavailable',
+    message: expect.stringContaining('apply config/rbac-disruption, or set disruptionGuard.evictions'),
+  });
+});

@@ -1,0 +1,225 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { KubeError } from '../../../src/kube/kube-error.ts';
+import type { KubeErrorCode } from '../../../src/kube/kube-error.ts';
+import { field } from '../../../src/kube/kube-object.ts';
+import type { Change } from '../../e2e/manifests/manifest.ts';
+import type { Call } from '../fakes/fake-kube.ts';
+import { pod, raftCluster, statefulSet } from '../fakes/objects.ts';
+import { World } from '../fakes/world.ts';
+
+const budgets = 'poddisruptionbudgets';
+const guard = { disruptionGuard: { evictions: true, rollouts: true } };
+
+/** Five voters with their budget in place. */
+async function guarded(): Promise<World> {
+  const world = World.healthy(guard);
+  await world.pass();
+  world.budgets.process();
+  await world.pass();
+  return world;
+}
+
+function edit(world: World, spec: Change, metadata: object = {}): void {
+  world.apply(raftCluster({ spec, status: world.status(), metadata: { generation: 2, ...metadata } }));
+}
+
+const budgetOf = (world: World) =>
+  world.budgets.all().map(({ budget }) => `${budget.minAvailable} of ${budget.pods.size}`);
+const replicasOf = (world: World) => field(world.kube.peek('statefulsets', 'arc')['spec'], 'replicas');
+const conditionOf = (world: World) => world.status().conditions?.find(({ type }) => type === 'DisruptionGuarded');
+
+/** Runs `effect` before the next `times` calls of this kind. */
+function before(world: World, verb: Call['verb'], resource: string, effect: () => unknown, times = 1): void {
+  let left = times;
+  world.kube.before = async (call) => {
+    if (call.verb === verb && call.resource === resource && left-- > 0) await effect();
+  };
+}
+
+const failing =
+  (code: KubeErrorCode, message = 'failed') =>
+  () => {
+    throw new KubeError(code, message);
+  };
+
+test('the pods are held in the status before the budget is created, and it belongs to the RaftCluster', async () => {
+  const world = World.healthy(guard);
+  let held: unknown;
+  before(world, 'create', budgets, () => (held = world.status().disruptionGuard?.heldPods));
+  await world.pass();
+  expect(held).toHaveLength(5);
+  expect(world.budgets.all()).toMatchObject([{ name: 'raftcluster-arc', ownerUid: 'uid-arc' }]);
+  expect(budgetOf(world)).toEqual(['3 of 5']);
+});
+
+test('at rest there is no request, and the metrics show the budget', async () => {
+  const world = await guarded();
+  world.kube.calls.length = 0;
+  await world.clock.advance(60_000);
+  await world.pass();
+  expect(world.kube.calls).toEqual([]);
+  const series = Object.entries(await world.series()).filter(([name]) => /disruption|evictions/.test(name));
+  expect(Object.fromEntries(series)).toEqual({
+    'raftcluster_disruption_guarded{namespace="store",name="arc",reason="EvictionsAllowed"}': 1,
+    'raftcluster_evictions_allowed{namespace="store",name="arc"}': 2,
+    'raftcluster_disruption_blocked{namespace="store",name="arc",operation="eviction"}': 0,
+    'raftcluster_disruption_blocked{namespace="store",name="arc",operation="rollout"}': 0,
+  });
+});
+
+test('a replaced pod closes the budget before the store is queried, and it reopens afterwards', async () => {
+  const world = await guarded();
+  const seen: string[] = [];
+  before(world, 'update', budgets, () => seen.push(...budgetOf(world)), 9);
+  world.apply(pod('arc-4', { uid: 'new' }));
+  await world.pass();
+  expect([...seen, ...budgetOf(world)]).toEqual(['3 of 5', '5 of 5', '5 of 5', '3 of 5']);
+});
+
+test('the annotation deletes the budget, with a warning', async () => {
+  const world = await guarded();
+  edit(world, guard, { annotations: { 'raftcluster.dev/disruption-guard': 'disabled' } });
+  await world.pass();
+  expect(budgetOf(world)).toEqual([]);
+  expect(world.events.at(-1)).toMatchObject({ type: 'Warning', reason: 'GuardLifted' });
+});
+
+test('a budget that somebody else has taken over is not changed', async () => {
+  const world = await guarded();
+  world.budgets.freeze();
+  const object = world.kube.peek(budgets, 'raftcluster-arc');
+  world.kube.put({ ...object, metadata: { ...object.metadata, ownerReferences: [] } });
+  edit(world, {});
+  expect(await world.pass()).toBe(1000);
+  expect(budgetOf(world)).toEqual(['3 of 5']);
+});
+
+test('a budget is not created once the confirming reads have expired', async () => {
+  const world = World.healthy(guard);
+  before(world, 'get', budgets, () => (world.leading = false));
+  await expect(world.pass()).rejects.toThrow('confirming reads expired');
+  expect(budgetOf(world)).toEqual([]);
+});
+
+test.each([
+  ['forbidden', 'User "x" cannot create resource "poddisruptionbudgets"', 'apply config/rbac-disruption'],
+  ['invalid', 'denied by a webhook.', 'cannot write its PodDisruptionBudget: denied by a webhook.'],
+] as const)('a write that is %s is reported, and retried later', async (code, message, reported) => {
+  const world = World.healthy(guard);
+  before(world, 'create', budgets, failing(code, message));
+  await expect(world.pass()).rejects.toThrow(message);
+  await world.pass();
+  expect(conditionOf(world)).toMatchObject({ reason: 'BudgetUnavailable', message: expect.stringContaining(reported) });
+  await world.clock.advance(10_000);
+  await world.pass();
+  await world.pass();
+  expect(conditionOf(world)?.reason).toBe('EvictionsAllowed');
+});
+
+describe('tightening', () => {
+  const spare = { disruptionGuard: { evictions: true, spareVoters: 1 } };
+
+  test('is repeated at once after a conflict with the disruption controller', async () => {
+    const world = await guarded();
+    edit(world, spare);
+    before(world, 'update', budgets, () => world.budgets.process(), 2);
+    await world.pass();
+    expect(budgetOf(world)).toEqual(['4 of 5']);
+  });
+
+  test('that fails holds up neither the status nor the removal of dead voters', async () => {
+    const world = await guarded();
+    before(world, 'get', budgets, failing('timeout'), Infinity);
+    await world.settleAt(3);
+    await world.pass();
+    expect(world.status().removal?.member).toBe('arc-4');
+  });
+});
+
+describe('an eviction and a scaling step', () => {
+  /** Five voters of which one is being evicted: there is room for one more eviction or for the step, but not for both. */
+  async function stepDue(): Promise<World> {
+    const world = await guarded();
+    edit(world, { ...guard, replicas: 4 });
+    world.budgets.process('arc-1');
+    world.budgets.freeze();
+    return world;
+  }
+
+  test('if the step is first, the budget is raised before the StatefulSet is scaled', async () => {
+    const world = await stepDue();
+    let raised: unknown;
+    before(world, 'update', 'statefulsets/scale', () => (raised = budgetOf(world)));
+    await world.pass();
+    expect([raised, replicasOf(world)]).toEqual([['4 of 5'], 4]);
+  });
+
+  test('an eviction between the read and the write of the budget wins', async () => {
+    const world = await stepDue();
+    before(world, 'update', budgets, () => world.budgets.process('arc-1', 'arc-2'));
+    await expect(world.pass()).rejects.toMatchObject({ code: 'conflict' });
+    expect([budgetOf(world), replicasOf(world)]).toEqual([['3 of 5'], 5]);
+  });
+
+  test('an eviction that the watch has not delivered wins', async () => {
+    const world = await stepDue();
+    world.budgets.process('arc-1', 'arc-2');
+    await expect(world.pass()).rejects.toThrow('cannot afford the step');
+    await world.pass();
+    expect(replicasOf(world)).toBe(5);
+  });
+
+  test('a step that failed after its reservation is retried only on a processed budget', async () => {
+    const world = await stepDue();
+    before(world, 'update', 'statefulsets/scale', failing('timeout'));
+    await expect(world.pass()).rejects.toThrow('failed');
+    await world.pass();
+    expect(replicasOf(world)).toBe(5);
+  });
+
+  test('a reservation that is in place is checked, and not written again', async () => {
+    const world = await stepDue();
+    before(world, 'update', 'statefulsets/scale', failing('timeout'));
+    await expect(world.pass()).rejects.toThrow('failed');
+    world.budgets.process();
+    world.budgets.freeze();
+    await world.pass();
+    expect([replicasOf(world), world.kube.count('update', budgets)]).toEqual([4, 1]);
+  });
+
+  test('an outdated status affords no step', async () => {
+    const world = await stepDue();
+    world.kube.put({ ...world.kube.peek(budgets, 'raftcluster-arc'), status: { currentHealthy: 5 } });
+    await expect(world.pass()).rejects.toThrow('cannot afford the step');
+  });
+});
+
+describe('a rollout', () => {
+  async function rolling(): Promise<World> {
+    const world = await guarded();
+    world.apply({ ...statefulSet(), status: { observedGeneration: 1, replicas: 5, updateRevision: 'b' } });
+    return world;
+  }
+
+  test('evicts the last pod', async () => {
+    const world = await rolling();
+    await world.pass();
+    expect(world.kube.calls.at(-1)).toEqual({ verb: 'create', resource: 'pods/eviction', name: 'arc-4' });
+  });
+
+  test.each([
+    ['throttled', 'budget', 1000, 'The budget refused the last attempt.'],
+    ['forbidden', 'cannot create resource "pods/eviction"', 10_000, 'set disruptionGuard.rollouts to true'],
+  ] as const)('whose eviction is %s says so and pauses', async (code, message, pause, reported) => {
+    const world = await rolling();
+    before(world, 'create', 'pods/eviction', failing(code, message));
+    await world.pass();
+    expect(await world.pass()).toBeLessThanOrEqual(pause);
+    expect(conditionOf(world)?.message).toContain(reported);
+    expect(world.kube.count('create', 'pods/eviction')).toBe(1);
+    await world.clock.advance(pause);
+    await world.pass();
+    expect(world.kube.count('create', 'pods/eviction')).toBe(2);
+  });
+});
