@@ -60,7 +60,7 @@ export function budgetObject(owner: Identified, budget: Budget, existing?: Objec
   };
 }
 
-function specOf({ pods, minAvailable }: Budget): object {
+function specOf({ pods, minAvailable }: Budget) {
   return {
     minAvailable,
     selector: { matchExpressions: [{ key: podNameLabel, operator: 'In', values: [...pods.keys()].toSorted() }] },
@@ -74,5 +74,9 @@ function budgetIn(object: KubeObject): Budget {
   const pods = new Map(entries.map((entry) => entry.split('=')).map(([name = '', uid = '']) => [name, uid]));
   const spec = field(object, 'spec');
   const budget = { pods, minAvailable: Number(field(spec, 'minAvailable')) };
-  return isDeepStrictEqual(spec, specOf(budget)) ? budget : { pods: new Map(), minAvailable: 0 };
+  // Other fields may be defaulted by a later Kubernetes version, or set by a cluster-wide policy.
+  const isOwnForm =
+    field(spec, 'minAvailable') === budget.minAvailable &&
+    isDeepStrictEqual(field(spec, 'selector'), specOf(budget).selector);
+  return isOwnForm ? budget : { pods: new Map(), minAvailable: 0 };
 }

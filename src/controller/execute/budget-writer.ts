@@ -87,7 +87,11 @@ export class BudgetWriter {
   async #write(cluster: CachedCluster, change: BudgetChange, existing: KubeObject | undefined): Promise<void> {
     const { budgets, memories, logs } = this.#options;
     const written = await this.#send(cluster, change, existing).catch((error: unknown) => this.#fail(cluster, error));
-    if (written) budgets.put(projectBudget(written));
+    const stored = written ? projectBudget(written) : undefined;
+    if (stored) budgets.put(stored);
+    // Without a pause, the budget would be replaced as fast as the API server allows.
+    if (!isSameBudget(stored?.budget, change.to))
+      this.#fail(cluster, new KubeError('invalid', 'an admission webhook changes its selector or minAvailable'));
     memories.note(cluster, { refusedBudget: undefined });
     const { to } = change;
     const name = `PodDisruptionBudget ${budgetNameOf(cluster.name)}`;

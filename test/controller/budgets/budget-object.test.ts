@@ -27,13 +27,16 @@ test.each([
   expect(projectBudget(stored({ status })).budget.healthy).toBe(healthy);
 });
 
-test.each([
-  { minAvailable: '51%' },
-  { selector: {} },
-  { maxUnavailable: 1 },
-  { unhealthyPodEvictionPolicy: 'AlwaysAllow' },
-])('a budget that was edited to %j is not relied on', (spec) => {
-  expect(projectBudget(stored({ spec })).budget.pods.size).toBe(0);
+test.each([{ minAvailable: '51%' }, { selector: {} }, { minAvailable: undefined, maxUnavailable: 1 }])(
+  'a budget that was edited to %j is not relied on',
+  (spec) => {
+    expect(projectBudget(stored({ spec })).budget.pods.size).toBe(0);
+  },
+);
+
+test('a field that a policy or a later version sets is tolerated', () => {
+  const spec = { unhealthyPodEvictionPolicy: 'AlwaysAllow', later: true };
+  expect(projectBudget(stored({ spec })).budget).toMatchObject(budget);
 });
 
 test('an update is conditional on the version, and keeps the labels of others', () => {

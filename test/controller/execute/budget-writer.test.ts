@@ -117,6 +117,17 @@ test.each([
   expect(conditionOf(world)?.reason).toBe('EvictionsAllowed');
 });
 
+test('a budget that a webhook rewrites is reported, and not replaced in a loop', async () => {
+  const world = World.healthy(guard);
+  const create = world.kube.create.bind(world.kube);
+  world.kube.create = async (resource, object) => create(resource, { ...object, spec: { maxUnavailable: 1 } });
+  await expect(world.pass()).rejects.toThrow('admission webhook');
+  await world.pass();
+  await world.pass();
+  expect(conditionOf(world)?.reason).toBe('BudgetUnavailable');
+  expect([world.kube.count('create', budgets), world.kube.count('delete', budgets)]).toEqual([1, 0]);
+});
+
 describe('tightening', () => {
   const spare = { disruptionGuard: { evictions: true, spareVoters: 1 } };
 

@@ -86,3 +86,11 @@ test('a step that needs no verified quorum is not held up by a closed budget', (
   expect(guard.settle()).toMatchObject({ kind: 'Scale', to: 6 });
   expect(guard.budget).toMatch(/^5 of/);
 });
+
+test('two voters whose rollout is held can be scaled up, which lets it continue', () => {
+  const guard = new Guarded(podFirst(2, 2).set('arc', { rolling: 1 }), { rollouts: true });
+  guard.settle();
+  expect(guard.condition).toMatch(/^True RolloutWaiting/);
+  guard.world.spec({ replicas: 3 });
+  expect(guard.settle()).toMatchObject({ kind: 'Scale', to: 3 });
+});
