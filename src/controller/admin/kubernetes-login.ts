@@ -32,6 +32,10 @@ export interface KubernetesLoginOptions {
   readonly auth: KubernetesAuth;
 }
 
+interface Readings {
+  readonly readings: readonly Reading[];
+}
+
 /** The pods of the RaftCluster, without credentials. */
 type Endpoints = (signal: AbortSignal) => readonly AdminNode[];
 
@@ -40,6 +44,8 @@ export class KubernetesLogin {
   readonly #options: KubernetesLoginOptions;
   #token: StoreToken | undefined;
   #isRejected = false;
+  /** UIDs of the pods that rejected the token in the last round, although the leader accepted it. */
+  #stragglers: readonly string[] = [];
   /** Why the last login failed. */
   #failure: Failure | undefined;
   #lastAttemptAt = Number.NEGATIVE_INFINITY;
@@ -69,7 +75,7 @@ export class KubernetesLogin {
    * Runs a round of reads, with a login before it if one is due, or after it if the token was rejected. Without a token the
    * round still runs: sealed pods and TLS errors show without one.
    */
-  async around<Round extends { readonly readings: readonly Reading[] }>(
+  async around<Round extends Readings>(
     run: () => Promise<Round>,
     endpoints: Endpoints,
     signal: AbortSignal,
@@ -78,18 +84,28 @@ export class KubernetesLogin {
     const before = this.#token;
     const isDue = this.#isRejected || (before?.isExpiring(clock.now().monotonic) ?? true);
     if (isDue) await this.#logIn(endpoints, signal);
-    let round = await run();
+    let round = await this.#settled(run, signal);
     if (!isDue && isRejected(round.readings)) {
       this.reject();
       await this.#logIn(endpoints, signal);
-      if (this.#token !== before) round = await run();
-    }
-    if (this.#token !== before && isAccepted(round.readings) && round.readings.some(isUnauthorized)) {
-      await clock.sleep(replicationDelay, signal).catch(() => {});
-      round = await run();
+      if (this.#token !== before) round = await this.#settled(run, signal);
     }
     this.#isRejected = isRejected(round.readings);
     return { ...round, readings: this.#explain(round.readings) };
+  }
+
+  /**
+   * Repeats a round in which the leader accepted the token and a pod newly rejected it: the token may be too new for that
+   * pod, or have ended between the two reads.
+   */
+  async #settled<Round extends Readings>(run: () => Promise<Round>, signal: AbortSignal): Promise<Round> {
+    let round = await run();
+    if (stragglersIn(round).some((uid) => !this.#stragglers.includes(uid))) {
+      await this.#options.clock.sleep(replicationDelay, signal).catch(() => {});
+      round = await run();
+    }
+    this.#stragglers = stragglersIn(round);
+    return round;
   }
 
   /** Replaces refusals that are only a symptom with their cause. */
@@ -163,6 +179,10 @@ async function* activeAmong(nodes: readonly AdminNode[], { isActive }: LoginApi)
 /** A leader with a quorum has renewed the token. */
 function isAccepted(readings: readonly Reading[]): boolean {
   return readings.some(({ result }) => result.kind === 'view' && result.view.confirmed);
+}
+
+function stragglersIn({ readings }: Readings): readonly string[] {
+  return isAccepted(readings) ? readings.filter(isUnauthorized).map(({ podUid }) => podUid) : [];
 }
 
 function isRejected(readings: readonly Reading[]): boolean {

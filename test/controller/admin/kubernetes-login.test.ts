@@ -117,11 +117,14 @@ describe('the life of a token', () => {
     expect([...world.store.tokens]).toEqual(['store-token-2']);
   });
 
-  test('one that is revoked is replaced without a change of status', async () => {
+  test.each(['arc-0', 'arc-1'])('one that is revoked before %s is read is replaced silently', async (next) => {
     const world = loginWorld();
     await running(world, minutes, async () => {
       const reasons = readyReasons(world);
-      world.login.revokeAll();
+      world.store.reading = (id, node) => {
+        if (id === next && node.token === 'store-token-1') world.login.revokeAll();
+        return readWithToken(world, id, node);
+      };
       await world.clock.advance(2 * minutes);
       expect([[...reasons], world.login.validTokens]).toEqual([['Healthy'], ['store-token-2']]);
     });
@@ -189,6 +192,7 @@ describe('standbys that check tokens themselves', () => {
       expect(world.status()).toMatchObject({ liveVoters: 4 });
       expect(JSON.stringify(world.status().members)).toContain('is unreachable');
       expect(world.login.attempts).toHaveLength(1);
+      expect(world.store.requests.filter((request) => request === 'read arc-2').length).toBeLessThanOrEqual(13);
     });
   });
 });

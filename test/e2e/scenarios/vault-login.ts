@@ -1,5 +1,6 @@
 import { expect } from '@jest/globals';
 
+import { requestAnnotation } from '../../../src/api/request.ts';
 import { findVault } from '../../testbed/build/vault.ts';
 import { VAULT_PORTS } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
@@ -74,7 +75,11 @@ export const loginWithoutQuorum = scenario('login: the token expires while there
   for (const pod of ids(3).filter((each) => each !== leader)) await store.seal(pod);
   await raft.conditionIs('QuorumHealthy', { status: 'False', message: /sealed/i });
   const before = logins(scene).length;
-  await scene.pollsLater(3);
+  const expiry = Date.now() + 20_000;
+  await waitUntil('the token to expire', patience, () => Date.now() > expiry);
+  await raft.annotate({ [requestAnnotation]: 'expired' });
+  await raft.becomes('a reconcile', ({ lastHandledReconcileAt }) => lastHandledReconcileAt === 'expired');
+  await raft.conditionIs('Ready', { reason: 'QuorumLost' });
   expect(logins(scene)).toHaveLength(before);
   store.keptSealed.clear();
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
