@@ -185,15 +185,14 @@ describe('standbys that check tokens themselves', () => {
     expect(world.status()).toMatchObject({ liveVoters: 5 });
   });
 
-  test('and one that never does is not live, and causes neither logins nor faster polls', async () => {
-    const world = loginWorld();
+  test('and one that never does is treated as unreachable, with no further logins or polls', async () => {
+    const [world, down] = [loginWorld(), loginWorld()];
     knownToArc2After(world, Infinity);
-    await running(world, 10 * minutes, () => {
-      expect(world.status()).toMatchObject({ liveVoters: 4 });
-      expect(JSON.stringify(world.status().members)).toContain('is unreachable');
-      expect(world.login.attempts).toHaveLength(1);
-      expect(world.store.requests.filter((request) => request === 'read arc-2').length).toBeLessThanOrEqual(13);
-    });
+    down.store.reading = (id, node) => (id === 'arc-2' ? failed('unreachable', 'down') : readWithToken(down, id, node));
+    for (const each of [world, down]) await running(each, 10 * minutes, () => {});
+    expect(world.status().members).toEqual(down.status().members);
+    expect(world.login.attempts).toHaveLength(1);
+    expect(world.store.requests.length).toBeLessThan(1.1 * down.store.requests.length);
   });
 });
 
