@@ -111,7 +111,9 @@ export class KubernetesLogin {
   /** Replaces refusals that are only a symptom with their cause. */
   #explain(readings: readonly Reading[]): readonly Reading[] {
     const [isSymptom, cause] = isAccepted(readings) ? [isUnauthorized, notReplicated] : [isRefused, this.#failure];
-    return readings.map((reading) => (cause && isSymptom(reading) ? { ...reading, result: cause } : reading));
+    return readings.map((reading) =>
+      cause && isSymptom(reading) ? { ...reading, result: { ...reading.result, ...cause } } : reading,
+    );
   }
 
   /** Only a pod that claims to be active receives the JWT. A deposed one may still claim it, so each is tried in turn. */

@@ -114,7 +114,13 @@ export type ReadResult =
   | { readonly kind: 'view'; readonly view: View }
   /** It answers, and says that it takes part in no cluster. */
   | { readonly kind: 'notClustered'; readonly message: string }
-  | { readonly kind: 'failed'; readonly failure: ReadFailure; readonly message: string };
+  | {
+      readonly kind: 'failed';
+      readonly failure: ReadFailure;
+      readonly message: string;
+      /** If the node names its cluster without credentials. Another cluster's node rejects this one's. */
+      readonly clusterName?: string;
+    };
 
 /** One request to one pod in an admin round; times are monotonic milliseconds. */
 export interface Reading {

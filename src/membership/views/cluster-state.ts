@@ -93,10 +93,13 @@ export function lesserClaimsIn({ claims: { claimants } }: Judgement): readonly C
 }
 
 function splitBrain(
-  { claims, views, strangers }: Judgement,
+  { claims, views, strangers, newest }: Judgement,
   lesserClaims: ReadonlyMap<string, number>,
 ): Problem | undefined {
-  const names = [...new Set([...views, ...strangers].map(({ view }) => view.clusterName))].toSorted();
+  const clusters = new Set([...views, ...strangers].map(({ view }) => view.clusterName));
+  for (const { result } of newest.values())
+    if (result.kind === 'failed' && result.clusterName !== undefined) clusters.add(result.clusterName);
+  const names = [...clusters].toSorted();
   if (names.length > 1) {
     return problem('SplitBrain', `The nodes belong to different clusters: ${names.join(', ')}. ${stopTheWrong}`);
   }

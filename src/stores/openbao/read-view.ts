@@ -1,6 +1,6 @@
 import type { View } from '../../membership/model/evidence.ts';
 import type { AdminNode } from '../driver.ts';
-import { configuration, health } from '../vault-api/answers.ts';
+import { configuration, type HealthAnswer } from '../vault-api/answers.ts';
 import { ask } from '../vault-api/ask.ts';
 import { readRecords } from '../vault-api/autopilot.ts';
 import { hasGrown, readGrown, readIndexes, write } from '../vault-api/write-probe.ts';
@@ -13,9 +13,7 @@ import { toView } from './view.ts';
  * showed before is committed; a standby whose log grows has heard from a leader since it was asked.
  * Throws `Refused`, `InvalidAnswer` or `HttpError`.
  */
-export async function readView(node: AdminNode, closely: boolean): Promise<View> {
-  // 429 is a standby.
-  const { answer: cluster } = await ask(node, { path: 'sys/health' }, health, [200, 429]);
+export async function readView(node: AdminNode, cluster: HealthAnswer, closely: boolean): Promise<View> {
   const { answer, nodeId } = await ask(node, { path: 'sys/storage/raft/configuration' }, configuration);
   const { servers } = answer.data.config;
   const memberId = nodeId ?? (await findOwnId(node, servers));

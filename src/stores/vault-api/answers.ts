@@ -16,6 +16,7 @@ const server = z.object({
 
 /** `GET /v1/sys/health`, of a node that is unsealed. */
 export const health = z.object({ cluster_id: shownText.min(1), version });
+export type HealthAnswer = z.output<typeof health>;
 
 /** `GET /v1/sys/health`, of a node that is sealed. */
 export const sealedHealth = z.object({ sealed: z.literal(true) });

@@ -39,3 +39,9 @@ export function classifyRefusal(answer: HttpAnswer, node: AdminNode, store: stri
       return failed('invalid', `${refusal}. This is not a response from ${store}: check spec.admin.port`);
   }
 }
+
+/** Adds the `cluster_id` from `sys/health` to a rejection of the token, which another cluster may have issued. */
+export function inCluster(result: ReadResult, clusterName: string | undefined): ReadResult {
+  const isRejected = result.kind === 'failed' && result.failure === 'unauthorized';
+  return isRejected && clusterName !== undefined ? { ...result, clusterName } : result;
+}

@@ -6,7 +6,7 @@ import { failed } from '../read-failure.ts';
 import { Refused } from '../refused.ts';
 import { health } from '../vault-api/answers.ts';
 import { ask } from '../vault-api/ask.ts';
-import { classifyRefusal } from '../vault-api/classify-read.ts';
+import { classifyRefusal, inCluster } from '../vault-api/classify-read.ts';
 import { login } from '../vault-api/login.ts';
 import { noActiveNode, ownReasonOf } from '../vault-api/refusal.ts';
 import { removalApi } from '../vault-api/removal.ts';
@@ -19,10 +19,12 @@ export function createVaultDriver(): StoreDriver {
 }
 
 async function read(node: AdminNode, closely = false): Promise<ReadResult> {
+  let clusterName: string | undefined;
   try {
     const { answer, nodeId, status } = await ask(node, { path: 'sys/health', isPublic: true }, health, [200, 429]);
+    clusterName = answer.cluster_id;
     const common = {
-      clusterName: answer.cluster_id,
+      clusterName,
       ...(answer.version !== undefined && { version: answer.version }),
       // Vault reports no term.
       term: 0n,
@@ -34,7 +36,7 @@ async function read(node: AdminNode, closely = false): Promise<ReadResult> {
     return 'failure' in standby ? standby : { kind: 'view', view: { ...common, ...standby } };
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
-    return classify(error.answer, node);
+    return inCluster(classify(error.answer, node), clusterName);
   }
 }
 

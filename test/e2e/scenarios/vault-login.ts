@@ -35,14 +35,14 @@ export const loginGuide = scenario(
 export const loginLifetime = scenario(
   'login: maximum TTL, revocation, a deleted role, another audience',
   async (scene) => {
-    const { store, raft } = await switchToLogin(scene, 3, '30s', '50s');
+    const { store, raft } = await switchToLogin(scene, 3, '45s', '70s');
     const root = store.at('arc-0');
     const since = raft.history.length - 1;
     const nthLogin = (count: number) => waitUntil(`login ${count}`, patience, () => logins(scene)[count - 1]);
 
     // Past its first TTL, so it was renewed.
     const [first, second] = [await nthLogin(1), await nthLogin(2)];
-    expect(second.at - first.at).toBeGreaterThan(30_000);
+    expect(second.at - first.at).toBeGreaterThan(45_000);
     await scene.pollsLater(1);
     const leases = await root.call<{ data: { keys: string[] } }>(
       'GET',

@@ -239,7 +239,7 @@ describe('no view', () => {
     ['it lists a member twice', { [raft]: twice() }, 'invalid', /lists an ID twice/],
   ];
   test.each(cases)('when %s', async (_, script, failure, message) =>
-    expect(await read(script)).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
+    expect(await read(script)).toMatchObject({ kind: 'failed', failure, message: expect.stringMatching(message) }),
   );
 
   test('when OpenBao is not initialized', async () =>
