@@ -38,6 +38,7 @@ function spoken(summary: string): string {
     '$labels.namespace': 'db',
     '$labels.name': 'arc',
     '$labels.reason': '`InvalidSpec`',
+    '$labels.operation': 'eviction',
     '$labels.pod': 'raftcluster-operator-…',
     $value: '1',
   };

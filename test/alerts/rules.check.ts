@@ -8,6 +8,7 @@ import { prometheusPrograms } from '../testbed/build/prometheus.ts';
 import { alertRules, ruleGroups } from './alert-rules.ts';
 import { mutationsOf } from './mutations.ts';
 import { checkRules, testRules } from './promtool.ts';
+import { disruptionStories } from './stories/disruptions.ts';
 import { operatorStories } from './stories/operator.ts';
 import { quorumStories } from './stories/quorum.ts';
 import { removalStories } from './stories/removals.ts';
@@ -16,9 +17,14 @@ import { voterStories } from './stories/voters.ts';
 
 const only = process.env['ONLY'] ?? '';
 const isAsked = ({ alert }: { readonly alert: string }): boolean => only === '' || alert === only;
-const stories = [...quorumStories, ...voterStories, ...removalStories, ...unseenStories, ...operatorStories].filter(
-  isAsked,
-);
+const stories = [
+  ...quorumStories,
+  ...voterStories,
+  ...removalStories,
+  ...unseenStories,
+  ...disruptionStories,
+  ...operatorStories,
+].filter(isAsked);
 const rules = alertRules().filter(isAsked);
 if (rules.length === 0) throw new Error(`no alert is called ${only}`);
 const programs = await prometheusPrograms(console.log);

@@ -36,7 +36,7 @@ export const followed: readonly Followed[] = [
 
 /** These delete the operator or its own objects, and no pod, volume or member of a store. */
 const ofTheOperator =
-  /^(kubectl delete (raft|raftclusters?|crd|lease|-k|clusterrole\w*|validatingadmission\w+)|helm uninstall)$/;
+  /^(kubectl delete (raft|raftclusters?|crd|lease|pdb|-k|clusterrole\w*|validatingadmission\w+)|helm uninstall)$/;
 
 /** The deleting commands in a text, without their arguments: `kubectl delete pvc`. */
 export function deletingCommandsIn(text: string): readonly string[] {

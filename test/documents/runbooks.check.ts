@@ -15,6 +15,7 @@ import { Reader } from './reader.ts';
 
 const US = 'test/documents/runbooks.check.ts';
 const QUORUM_LOST = 'docs/runbooks/quorum-lost.md';
+const GUARD = 'docs/guides/disruption-guard.md';
 /** Look at what there is; any cluster will do. */
 const OBSERVING = [
   'docs/runbooks/dead-voter-stays.md',
@@ -53,6 +54,7 @@ try {
   await followQuorumLost(reader);
   for (const page of [...OBSERVING, ...CHANGING]) await reader.follow(page);
   await operator.rolledOut();
+  await followDisruptionGuard(reader);
 
   assert.deepEqual(
     bed.requestLog(NAMESPACE).filter(({ method }) => method === 'DELETE'),
@@ -61,7 +63,7 @@ try {
   );
   const mine = pages().filter((page) => players[page] === US);
   for (const page of mine) assert.deepEqual(reader.unread(page), [], `nobody runs these commands of ${page}`);
-  console.log(`${reader.lines} lines of commands in ${mine.length} runbooks work as they stand`);
+  console.log(`${reader.lines} lines of commands in ${mine.length} pages work as they stand`);
 } finally {
   await bed.stop();
   executable.remove();
@@ -83,6 +85,40 @@ async function followQuorumLost(reader: Reader): Promise<void> {
   );
   await reader.follow(QUORUM_LOST);
   assert.match(await ready(), /^Healthy /);
+}
+
+/** The guide and its runbooks, with a spare voter that three voters do not have. */
+async function followDisruptionGuard(reader: Reader): Promise<void> {
+  const patience = { timeout: 60_000, interval: 250 };
+  const isRefused = async () => {
+    const eviction = JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'arc-0' } });
+    const uri = `/api/v1/namespaces/${NAMESPACE}/pods/arc-0/eviction?dryRun=All`;
+    const { code, stderr } = await bed.kubectl(['create', '--raw', uri, '-f', '-'], { input: eviction });
+    assert.ok(code === 0 || stderr.includes('TooManyRequests'), stderr);
+    return code !== 0;
+  };
+  await reader.follow(GUARD, 'Enable the guard');
+  await kubectl(
+    'patch',
+    '-n',
+    NAMESPACE,
+    'raft/arc',
+    '--type=merge',
+    '-p={"spec":{"disruptionGuard":{"spareVoters":1}}}',
+  );
+  await waitUntil('a refused eviction', patience, isRefused);
+  await reader.follow('docs/runbooks/disruption-blocked.md');
+  // For one RaftCluster, then for all.
+  for (const block of [0, 1]) {
+    await reader.follow(GUARD, 'Lift the guard', block);
+    await kubectl('wait', '-n', NAMESPACE, 'raft/arc', '--for=condition=DisruptionGuarded=False', '--timeout=60s');
+    await waitUntil('an allowed eviction', patience, async () => !(await isRefused()));
+    await reader.follow('docs/runbooks/guard-inactive.md');
+    await reader.follow(GUARD, 'Restore the guard');
+    await waitUntil('a refused eviction', patience, isRefused);
+  }
+  await reader.follow(GUARD, 'Lift the guard', 2);
+  await reader.follow(GUARD, 'A budget without the guard');
 }
 
 /** Reason and message of Ready. */

@@ -189,6 +189,41 @@ spec:
               describe raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see what to fix.
             runbook: docs/runbooks/stalled.md
 
+        # Every drain blocks further evictions until its pod is back, so only a long block is reported.
+        - alert: RaftClusterDisruptionBlocked
+          expr: |
+            max by (namespace, name, operation) (raftcluster_disruption_blocked) == 1
+          for: 30m
+          keep_firing_for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: >-
+              The disruption guard of RaftCluster {{ "{{" }} $labels.namespace {{ "}}" }}/{{ "{{" }} $labels.name {{ "}}" }} blocks every
+              {{ "{{" }} $labels.operation {{ "}}" }}.
+            description: >-
+              For 30 minutes, the cluster has not been able to spare a voter for this operation, so node drains or
+              rolling updates wait. Run `kubectl describe raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` and read
+              the DisruptionGuarded condition for the cause.
+            runbook: docs/runbooks/disruption-blocked.md
+
+        - alert: RaftClusterGuardInactive
+          expr: |
+            max by (namespace, name, reason) (raftcluster_disruption_guarded) == 0
+          for: 15m
+          keep_firing_for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: >-
+              The disruption guard of RaftCluster {{ "{{" }} $labels.namespace {{ "}}" }}/{{ "{{" }} $labels.name {{ "}}" }} is not fully active:
+              {{ "{{" }} $labels.reason {{ "}}" }}.
+            description: >-
+              spec.disruptionGuard is enabled, but for 15 minutes a node drain or a rollout has been able to break
+              quorum. Run `kubectl describe raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` and read the
+              DisruptionGuarded condition for the cause.
+            runbook: docs/runbooks/guard-inactive.md
+
         - alert: RaftClusterSuspended
           expr: |
             max by (namespace, name) (raftcluster_suspended) == 1

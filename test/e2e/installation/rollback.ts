@@ -43,12 +43,13 @@ export async function rollBack(bed: Bed, place: HelmPlace, releasedCrds: string)
   expect(await bed.kubectl(['apply', '-n', specimens, '-f', '-'], { input })).toMatchObject({ code: 0 });
   const specs = await reconciledSpecs(bed);
 
-  await followPage(bed, page, '1. Set Weaviate RaftClusters to Observe', (script) => script);
+  await followPage(bed, page, '1. Lift the disruption guard', (script) => script);
+  await followPage(bed, page, '2. Set Weaviate RaftClusters to Observe', (script) => script);
   const observed = specs.map((spec) =>
     spec.store.type === 'Weaviate' ? { ...spec, removal: { ...spec.removal, mode: 'Observe' } } : spec,
   );
   expect(observed).not.toEqual(specs);
-  await followPage(bed, page, '2. Change the image', (script) => `PATH=${dirname(place.file)}:$PATH\n${script}`);
+  await followPage(bed, page, '3. Change the image', (script) => `PATH=${dirname(place.file)}:$PATH\n${script}`);
   await onlyImage(operator, 'previous');
   await rewriteStatuses(bed, operator);
   expect(await reconciledSpecs(bed)).toEqual(observed);
