@@ -23,6 +23,7 @@ import { lostDisk } from './scenarios/48-lost-disk.ts';
 import { restoredDisk } from './scenarios/48-restored-disk.ts';
 import { drained } from './scenarios/19-drained.ts';
 import { podKilled } from './scenarios/19-pod-killed.ts';
+import { disruptions } from './scenarios/disruptions.ts';
 import { failovers } from './scenarios/failover.ts';
 import { rolled, upgradedAndBack } from './scenarios/rollout.ts';
 import { ClusterSuite } from './scenarios/suite.ts';
@@ -63,14 +64,14 @@ afterAll(async () => {
   const times = suite.failovers.map(
     ({ title, milliseconds }) => `${title}: removals went on after ${(milliseconds / 1_000).toFixed(1)} s`,
   );
-  process.stdout.write(`\n${[...times, '', summarize(suite.results)].join('\n')}\n`);
+  process.stdout.write(`\n${[...times, ...suite.disruptions, '', summarize(suite.results)].join('\n')}\n`);
   await suite.stop();
 }, 60_000);
 
 for (const scenario of scenarios) test.concurrent(scenario.title, () => play(scenario), sceneTimeout);
 
 // One after the other: what they do to nodes and to the operator would disturb the rest.
-const alone = [lostNode, livesOn, podKilled, drained, ...failovers, rolled, upgradedAndBack];
+const alone = [lostNode, livesOn, podKilled, drained, ...failovers, rolled, upgradedAndBack, ...disruptions];
 for (const scenario of alone) test(scenario.title, () => play(scenario), sceneTimeout);
 
 test(

@@ -17,6 +17,8 @@ export class ClusterSuite extends Suite {
   readonly deployed: DeployedOperator;
   /** How long it took from a trouble until removals went on. */
   readonly failovers: { readonly title: string; readonly milliseconds: number }[] = [];
+  /** The figures of each drain and rollout, one line each. */
+  readonly disruptions: string[] = [];
   /** Most is seen as on the process bed. */
   override readonly golden = [join(import.meta.dirname, '..', 'golden'), goldenFolder] as const;
   /** What the operator can be upgraded to: the same, under another name. */

@@ -1,4 +1,3 @@
-import { statefulSetController } from '../../../scripts/guard/rollout-policy.ts';
 import { rolloutPolicyName } from '../../../src/api/disruption-guard.ts';
 import { startBed } from '../../testbed/bed.ts';
 import type { Bed } from '../../testbed/bed.ts';
@@ -8,6 +7,7 @@ import { runScript } from '../harness/follow-page.ts';
 import { raftClusters } from '../harness/histories.ts';
 import { expectKubernetesVersion, kubernetesVersion } from '../harness/kubernetes-version.ts';
 import { raftClustersServed } from '../harness/served.ts';
+import { deletionDenial } from './deletion-denial.ts';
 import { typeWarnings } from './type-warnings.ts';
 import { statefulSet } from './situation.ts';
 
@@ -77,12 +77,8 @@ export class HeldPods {
   }
 
   /** The API server's denial of a dry-run deletion of `name-0`, if any. */
-  async denial(name: string, user = statefulSetController): Promise<string | undefined> {
-    const as = user === 'admin' ? [] : [`--as=${user}`];
-    const uri = `/api/v1/namespaces/${namespace}/pods/${name}-0?dryRun=All`;
-    const { code, stderr } = await this.bed.kubectl(['delete', '--raw', uri, ...as]);
-    if (code !== 0 && !stderr.includes('denied request: ')) throw new Error(stderr);
-    return code === 0 ? undefined : stderr;
+  denial(name: string, user?: string): Promise<string | undefined> {
+    return deletionDenial(this.bed, namespace, `${name}-0`, user);
   }
 
   async released(name: string): Promise<void> {
