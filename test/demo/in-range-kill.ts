@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeMember } from './describe.ts';
 import { happened } from './did-not-happen.ts';
+import { guardEvictions, refuseEviction } from './refused-eviction.ts';
 import { isReady, NAMESPACE, podOf, type Stage, votersEverywhere } from './stage.ts';
 import { watchRaft } from './watch-raft.ts';
 
@@ -24,10 +25,12 @@ export async function killInRange(stage: Stage): Promise<InRangeKill> {
   const { bed, screen, store } = stage;
   const { leader, members = [], voters = 0 } = await stage.status();
   const follower = members.findLast(({ id }) => id !== leader);
-  happened(follower !== undefined, 'a follower exists');
+  const survivor = members.find(({ id }) => id !== follower?.id);
+  happened(follower !== undefined && survivor !== undefined, 'a follower and another voter exist');
   const pod = podOf(follower);
   const key = `${NAMESPACE}/${pod}` as const;
   const before = store.removals().length;
+  await guardEvictions(stage);
   screen.text(
     `Now ${pod} is killed and kept down for ${DEAD_FOR / 1_000}s, longer than the removal delay. To the store it ` +
       'looks like the two dead voters. But its pod is still desired, so the operator must keep its member.',
@@ -41,6 +44,8 @@ export async function killInRange(stage: Stage): Promise<InRangeKill> {
     stage.untilStatus(`${pod} to be reported as not live`, ({ liveVoters }) => liveVoters === voters - 1),
   );
   await watching.shows({ LIVE: String(voters - 1) });
+  screen.gap();
+  await refuseEviction(stage, podOf(survivor));
   await screen.countdown(`${pod} stays down`, began + DEAD_FOR, () => sleep(began + DEAD_FOR - Date.now()));
   screen.gap();
   await describeMember(stage, follower.id);

@@ -15,8 +15,8 @@ export function summary(down: ScaleDown, kill: InRangeKill, size: WantedSize): r
       `${down.removals.length} requests and ${seconds(down.took)}, and raised the fault tolerance to ` +
       `${down.toleranceAfter}.`,
     `Then ${kill.pod} was down for ${Math.round(kill.deadFor / 1_000)}s while its pod was still desired: ${asked} ` +
-      `requested and all ${kill.voters} voters were kept. Its return raised the fault tolerance from ` +
-      `${kill.toleranceMeanwhile} to ${kill.toleranceAfter}.`,
+      `requested, all ${kill.voters} voters were kept, and a drain was refused. Its return raised the fault ` +
+      `tolerance from ${kill.toleranceMeanwhile} to ${kill.toleranceAfter}.`,
     `With spec.replicas set to ${size.to} ${size.to === 1 ? 'pod' : 'pods'}, the operator scaled the StatefulSet ` +
       `down from ${size.from} in ${seconds(size.took)}.`,
   ];
