@@ -8,6 +8,7 @@ import type { HostsFile } from './hosts-file.ts';
 import { registerNode, renewLease, reportReady } from './node.ts';
 import { type Pod, type PodKey } from './pod.ts';
 import { PodRunner } from './pod-runner.ts';
+import { PortForwardEndpoint } from './port-forward.ts';
 import { Readiness } from './readiness.ts';
 import { bind, wants } from './scheduler.ts';
 
@@ -37,6 +38,7 @@ export interface RunningPod {
  */
 export class NodeAgent {
   readonly name: string;
+  readonly portForward = new PortForwardEndpoint((pod) => this.pods.findLast(({ key }) => key === pod)?.address);
   readonly #options: NodeAgentOptions;
   readonly #faults = new Faults();
   readonly #readiness = new Readiness();
@@ -57,7 +59,7 @@ export class NodeAgent {
     const agent = new NodeAgent(options);
     const { kube, hostIP } = options.host;
     const signal = agent.#stopping.signal;
-    await registerNode(kube, options.name, hostIP);
+    await registerNode(kube, options.name, hostIP, await agent.portForward.listen(hostIP));
     const handlers = { changed: (pod: Pod) => agent.#changed(pod), gone: (pod: Pod) => agent.#gone(pod) };
     agent.#following = [
       renewLease(kube, options.name, agent.#faults, signal),
@@ -136,6 +138,7 @@ export class NodeAgent {
   /** Every process is killed, and nothing is told to the API server. */
   async stop(): Promise<void> {
     this.#stopping.abort();
+    this.portForward.close();
     const runners = await Promise.all(this.#runners.values());
     for (const runner of runners) runner.forget();
     await within(20_000, 'the end of all pods', Promise.all(runners.map(({ done }) => done)));

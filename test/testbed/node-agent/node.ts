@@ -8,7 +8,7 @@ const RETRY = 500;
 const LEASES = 'kube-node-lease';
 
 /** Registers a Ready Node, as a kubelet does. */
-export async function registerNode(kube: KubeClient, name: string, address: string): Promise<void> {
+export async function registerNode(kube: KubeClient, name: string, address: string, port: number): Promise<void> {
   const now = timestamp();
   const capacity = { cpu: '64', memory: '256Gi', pods: '1000', 'ephemeral-storage': '1Ti' };
   const metadata = { name, labels: { 'kubernetes.io/hostname': name, 'kubernetes.io/os': 'linux' } };
@@ -25,7 +25,8 @@ export async function registerNode(kube: KubeClient, name: string, address: stri
     { type: 'InternalIP', address },
     { type: 'Hostname', address: name },
   ];
-  const status = { capacity, allocatable: capacity, conditions: [ready], addresses };
+  const daemonEndpoints = { kubeletEndpoint: { Port: port } };
+  const status = { capacity, allocatable: capacity, conditions: [ready], addresses, daemonEndpoints };
   await kube.patch({ apiVersion: 'v1', kind: 'Node', name }, { status }, 'strategic-merge', 'status');
 }
 
