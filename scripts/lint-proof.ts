@@ -93,6 +93,12 @@ const folders: readonly Planted[] = [
   ['src/controller/x.ts', imports('../operator.ts'), IMPORTS],
   ['src/telemetry/x.ts', imports('../kube/y.ts'), IMPORTS],
   ['src/telemetry/x.ts', imports('../api/y.ts'), IMPORTS],
+  ...['api', 'ports', 'http', 'membership', 'stores', 'kube', 'controller', 'page', 'telemetry'].map(
+    (folder): Planted => [`src/${folder}/x.ts`, imports('../cli/y.ts'), IMPORTS],
+  ),
+  ['src/main.ts', imports('./cli/y.ts'), IMPORTS],
+  ['src/cli/x.ts', imports('../controller/execute/y.ts'), IMPORTS],
+  ['src/cli/x.ts', imports('../controller/reconciler.ts'), IMPORTS],
 ];
 
 const layers = ['model', 'views', 'state', 'checks', 'assess', 'plan', 'status'];
@@ -125,6 +131,7 @@ const allowed: readonly Planted[] = [
   ['src/kube/x.ts', typeImports('@kubernetes/client-node'), undefined],
   ['src/kube/kube-config.ts', imports('@kubernetes/client-node'), undefined],
   ['src/controller/x.ts', imports('../stores/y.ts'), undefined],
+  ['src/cli/x.ts', imports('../controller/observe/y.ts'), undefined],
   ['src/page/x.ts', imports('../api/y.ts'), undefined],
   ['src/page/x.ts', imports('../ports/wall-time.ts'), undefined],
   ['src/telemetry/log.ts', 'export const x = new Date();', undefined],

@@ -29,12 +29,17 @@ export interface Authorization {
  * or when it asks for what this client cannot do.
  */
 export async function loadKubeConfig(file?: string, env: Environment = {}): Promise<KubeConnection> {
-  let config = load(file);
+  return connectionOf(() => load(file), env);
+}
+
+/** The same for the current context of the configuration that `read` returns. */
+export async function connectionOf(read: () => KubeConfig, env: Environment): Promise<KubeConnection> {
+  let config = withPlainHttp(read());
   const { server, namespace, proxyUrl } = describe(config);
   const proxy = checked(proxyUrl ?? proxyFromEnvironment(server, env));
   const authorize = async (fresh: boolean): Promise<Authorization> => {
     // The library caches tokens for a minute and those of a kubeconfig file for ever; only a new one forgets them.
-    if (fresh) config = load(file);
+    if (fresh) config = withPlainHttp(read());
     const filled = await options(config);
     return { headers: toHeaders(filled), tls: toTls(filled) };
   };
@@ -58,7 +63,11 @@ function load(file: string | undefined): KubeConfig {
   const config = new KubeConfig();
   if (file === undefined) config.loadFromDefault();
   else config.loadFromFile(file);
-  // client-node refuses plain HTTP unless TLS verification is off; there is no TLS to verify, so it is no loss.
+  return config;
+}
+
+/** client-node refuses plain HTTP unless TLS verification is off; there is no TLS to verify, so it is no loss. */
+function withPlainHttp(config: KubeConfig): KubeConfig {
   config.clusters = config.clusters.map((cluster) =>
     cluster.server.startsWith('http:') ? { ...cluster, skipTLSVerify: true } : cluster,
   );

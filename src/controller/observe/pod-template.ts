@@ -18,7 +18,7 @@ export function isStoreContainer(container: unknown): boolean {
   return containerReaders.some(({ runsStore }) => runsStore(specOf(container)));
 }
 
-function specOf(container: unknown): ContainerSpec {
+export function specOf(container: unknown): ContainerSpec {
   const env = new Map<string, string>();
   for (const variable of listIn(field(container, 'env'))) {
     const [name, value] = [String(field(variable, 'name')), field(variable, 'value')];

@@ -38,7 +38,7 @@ export function needsPlacement(scene: Scene): boolean {
 }
 
 /** What removing this member puts at risk, as whole sentences. Only this observation's placement counts as evidence. */
-function dataRisk(target: Target, scene: Scene): string | undefined {
+export function dataRisk(target: Target, scene: Scene): string | undefined {
   const { effect, cause } = effectIn(scene);
   if (effect === 'keeps') return undefined;
   const member = labelOf(target);

@@ -1,0 +1,106 @@
+import { raftClusters } from '../../controller/resource.ts';
+import type { ObjectKey } from '../../kube/kube-client.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import { events, leases, pods, statefulSets } from '../../kube/resource.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import { Forbidden } from '../kube/api.ts';
+import type { Api } from '../kube/api.ts';
+import { at, listAt, textAt } from '../kube/fields.ts';
+import type { Session } from '../session.ts';
+import { checkNeed, withVerbs } from './permissions.ts';
+import { deployments } from './resources.ts';
+import { attempt, failed, passed } from './result.ts';
+import type { Result } from './result.ts';
+
+/** A Deployment of the operator. */
+export interface Operator {
+  readonly namespace: string;
+  readonly name: string;
+  readonly account: Required<ObjectKey>;
+  /** Undefined: all namespaces. */
+  readonly watches: string | undefined;
+  /** Undefined: it runs without leader election. */
+  readonly leaseNamespace: string | undefined;
+  readonly replicas: number;
+  readonly available: number;
+}
+
+const labelSelector = 'app.kubernetes.io/name=raftcluster-operator';
+/** Milliseconds by which the user's clock may differ from the operator's. */
+const clockSkew = 60_000;
+
+/** In all namespaces, or else in the user's own. */
+export async function findOperators(api: Api, namespace: string): Promise<readonly Operator[]> {
+  const found = await api.list(deployments, { labelSelector }).catch(async (error: unknown) => {
+    const own = error instanceof Forbidden ? await api.list(deployments, { labelSelector, namespace }) : [];
+    if (own.length === 0) throw error;
+    return own;
+  });
+  return found.map(operatorOf);
+}
+
+export async function checkOperator(session: Session, operator: Operator): Promise<readonly Result[]> {
+  const { account, watches: namespace } = operator;
+  const permissions = [
+    ...[raftClusters, statefulSets, pods].flatMap((resource) =>
+      withVerbs(['get', 'list', 'watch'], { resource, namespace }),
+    ),
+    { verb: 'update', resource: raftClusters, subresource: 'status', namespace },
+    ...withVerbs(['create', 'patch'], { resource: events, namespace }),
+  ];
+  const need = { check: 'Operator permissions', permissions, fix: 'Apply its roles again (docs/reference/rbac.md).' };
+  return [
+    checkDeployment(operator),
+    ...(await attempt('Leader election', async () => checkLease(session, operator))),
+    ...(await checkNeed(session.api, need, account)),
+  ];
+}
+
+function checkDeployment({ namespace, name, replicas, available, watches }: Operator): Result {
+  const state = `Deployment ${namespace}/${name} has ${available} of ${replicas} replicas available`;
+  if (available > 0 && available >= replicas)
+    return passed('Operator', `${state}, and watches ${watches ?? 'all namespaces'}.`);
+  const scale = `kubectl scale deployment ${name} -n ${namespace} --replicas=2`;
+  const describe = `kubectl describe pods -n ${namespace} -l ${labelSelector}`;
+  return failed('Operator', `${state}.`, replicas === 0 ? `Run \`${scale}\`.` : `See why with \`${describe}\`.`);
+}
+
+async function checkLease({ api, clock }: Session, { namespace, name, leaseNamespace }: Operator): Promise<Result> {
+  const check = 'Leader election';
+  if (leaseNamespace === undefined) return passed(check, 'Disabled.');
+  const spec = at(await api.find(leases, { namespace: leaseNamespace, name: 'raftcluster-operator' }), 'spec');
+  const holder = textAt(spec, 'holderIdentity');
+  const expiresAt = (parseTime(textAt(spec, 'renewTime') ?? '') ?? 0) + 1000 * Number(at(spec, 'leaseDurationSeconds'));
+  if (holder !== undefined && clock.now().wall < expiresAt + clockSkew)
+    return passed(check, `${holder} is the leader.`);
+  return failed(
+    check,
+    'No replica holds the Lease.',
+    `See why with \`kubectl logs -n ${namespace} deployment/${name}\`.`,
+  );
+}
+
+function operatorOf(deployment: KubeObject): Operator {
+  const { name, namespace = '' } = deployment.metadata;
+  const podSpec = at(deployment, 'spec', 'template', 'spec');
+  const containers = listAt(podSpec, 'containers');
+  const container = containers.find((each) => at(each, 'name') === 'operator') ?? containers[0];
+  const args = listAt(container, 'args').join(' ');
+  const setting = (flag: string): string | undefined => {
+    const variableName = `RAFTCLUSTER_${flag.toUpperCase().replaceAll('-', '_')}`;
+    const variable = listAt(container, 'env').find((each) => at(each, 'name') === variableName);
+    const isOwnNamespace = at(variable, 'valueFrom', 'fieldRef', 'fieldPath') === 'metadata.namespace';
+    return (
+      new RegExp(`--${flag}[= ](\\S+)`).exec(args)?.[1] ?? (isOwnNamespace ? namespace : textAt(variable, 'value'))
+    );
+  };
+  return {
+    namespace,
+    name,
+    account: { namespace, name: textAt(podSpec, 'serviceAccountName') ?? 'default' },
+    watches: setting('namespace'),
+    leaseNamespace: setting('leader-elect') === 'false' ? undefined : (setting('leader-elect-namespace') ?? namespace),
+    replicas: Number(at(deployment, 'spec', 'replicas') ?? 1),
+    available: Number(at(deployment, 'status', 'availableReplicas') ?? 0),
+  };
+}

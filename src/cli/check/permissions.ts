@@ -1,0 +1,26 @@
+import type { ObjectKey } from '../../kube/kube-client.ts';
+import { describePermission } from '../kube/api.ts';
+import type { Api, Permission } from '../kube/api.ts';
+import { attempt, failed, passed } from './result.ts';
+import type { Result } from './result.ts';
+
+export interface Need {
+  readonly check: string;
+  readonly permissions: readonly Permission[];
+  readonly fix: string;
+}
+
+/** Whether the user, or else the operator's `account`, has all these permissions. */
+export async function checkNeed(api: Api, need: Need, account?: Required<ObjectKey>): Promise<readonly Result[]> {
+  const { check, permissions, fix } = need;
+  return attempt(check, async () => {
+    const allowed = await Promise.all(permissions.map(async (permission) => api.allows(permission, account)));
+    const missing = new Set(permissions.filter((_, index) => !allowed[index]).map(describePermission));
+    if (missing.size === 0) return passed(check, 'Granted.');
+    return failed(check, `${account ? 'The operator' : 'You'} cannot ${[...missing].join(', ')}.`, fix);
+  });
+}
+
+export function withVerbs(verbs: readonly string[], target: Omit<Permission, 'verb'>): readonly Permission[] {
+  return verbs.map((verb) => ({ verb, ...target }));
+}

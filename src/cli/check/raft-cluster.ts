@@ -1,0 +1,159 @@
+import type { Condition } from '../../api/conditions.ts';
+import { rolloutPolicyName } from '../../api/disruption-guard.ts';
+import type { RaftClusterSpec } from '../../api/raftcluster.ts';
+import { reasons, reasonTexts } from '../../api/reasons.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import {
+  admissionPolicyBindings,
+  configMaps,
+  persistentVolumes,
+  podDisruptionBudgets,
+  pods,
+  secrets,
+  serviceAccounts,
+  statefulSets,
+} from '../../kube/resource.ts';
+import { Failure } from '../failure.ts';
+import type { Api } from '../kube/api.ts';
+import { readRaftCluster } from '../kube/raft-cluster.ts';
+import type { StoredCluster } from '../report/from-raft-cluster.ts';
+import { conditionOf } from '../report/report.ts';
+import type { Operator } from './deployment.ts';
+import { checkNeed, withVerbs } from './permissions.ts';
+import type { Need } from './permissions.ts';
+import { namespaces } from './resources.ts';
+import { attempt, failed, passed } from './result.ts';
+import type { Result } from './result.ts';
+
+const guardLabel = 'raftcluster.dev/scale-down-guard';
+
+/** Whether a RaftCluster is Ready, and whether what its spec asks for is installed and permitted. */
+export async function checkRaftCluster(
+  api: Api,
+  object: KubeObject,
+  operators: readonly Operator[],
+): Promise<readonly Result[]> {
+  const { name, namespace = '' } = object.metadata;
+  const subject = `RaftCluster ${namespace}/${name}`;
+  const cluster = tryToRead(object);
+  if (typeof cluster === 'string') return [{ check: subject, verdict: 'unknown', message: cluster }];
+  const { spec, status } = cluster;
+  const operator = operators.find(({ watches = namespace }) => watches === namespace);
+  const guarded = conditionOf(status, 'DisruptionGuarded');
+  const isEnforced = spec.scaleDownGuard === 'Enforce';
+  const results = [
+    ...(await Promise.all(
+      operator ? needsOf(spec, namespace).map(async (need) => checkNeed(api, need, operator.account)) : [],
+    )),
+    isEnforced ? await attempt('scale-down guard', async () => checkScaleDownGuard(api, namespace)) : [],
+    spec.disruptionGuard?.rollouts === true ? await attempt('rollout policy', async () => checkRolloutPolicy(api)) : [],
+    guarded ? fromCondition('disruption guard', guarded) : [],
+  ];
+  const parts = results.flat().map((result) => ({ ...result, check: `${subject}, ${result.check}` }));
+  return [checkReady(subject, cluster, operators.length > 0 && !operator), ...parts];
+}
+
+function tryToRead(object: KubeObject): StoredCluster | string {
+  try {
+    return readRaftCluster(object);
+  } catch (error) {
+    if (error instanceof Failure) return error.message;
+    throw error;
+  }
+}
+
+function checkReady(check: string, { generation, spec, status }: StoredCluster, isUnwatched: boolean): Result {
+  if (isUnwatched)
+    return failed(check, 'No operator watches its namespace.', 'Install one there, or one for all namespaces.');
+  const ready = conditionOf(status, 'Ready');
+  if (!ready || status.observedGeneration !== generation)
+    return failed(
+      check,
+      'The operator has not reconciled its current spec.',
+      'Check that the operator runs, and its logs.',
+    );
+  return spec.suspend ? passed(check, 'Suspended by spec.suspend.') : fromCondition(check, ready);
+}
+
+function fromCondition(check: string, { type, status, reason, message }: Condition): Result {
+  if (status === 'True') return passed(check, `${type} (${reason}).`);
+  const known = reasons.find((each) => each === reason);
+  const fix = known && reasonTexts[known].cure;
+  return {
+    check,
+    verdict: status === 'False' ? 'findings' : 'unknown',
+    message: `${reason}: ${message}`,
+    ...(fix && { fix }),
+  };
+}
+
+/** The permissions that this spec needs beyond the basic ones. */
+function needsOf({ admin, replicas, removal, disruptionGuard }: RaftClusterSpec, namespace: string): readonly Need[] {
+  const enable = (component: string, value: string) => `Apply config/${component}, or set ${value}=true in the chart.`;
+  const { tokenSecretRef, passwordSecretRef, caSecretRef, clientCertificateSecretRef, caConfigMapRef, restApi } = admin;
+  const account = admin.kubernetesAuth?.serviceAccountRef;
+  const secretRefs = [
+    tokenSecretRef,
+    passwordSecretRef,
+    caSecretRef,
+    clientCertificateSecretRef,
+    restApi?.apiKeySecretRef,
+  ];
+  const needs: readonly Need[] = [
+    {
+      check: 'access to credentials',
+      permissions: [
+        ...secretRefs.flatMap((ref) => (ref ? { verb: 'get', resource: secrets, name: ref.name, namespace } : [])),
+        ...(caConfigMapRef ? [{ verb: 'get', resource: configMaps, name: caConfigMapRef.name, namespace }] : []),
+        ...(account
+          ? [{ verb: 'create', resource: serviceAccounts, subresource: 'token', name: account.name, namespace }]
+          : []),
+      ],
+      fix: 'Grant that with a Role (docs/guides/tls-and-auth.md).',
+    },
+    {
+      check: 'permission to scale',
+      permissions:
+        replicas === undefined ? [] : [{ verb: 'update', resource: statefulSets, subresource: 'scale', namespace }],
+      fix: enable('rbac-scaling', 'rbac.scaleStatefulSets'),
+    },
+    {
+      check: 'permission to read volumes',
+      permissions: removal.lostDisks === 'Remove' ? [{ verb: 'get', resource: persistentVolumes }] : [],
+      fix: enable('rbac-disks', 'rbac.readVolumes'),
+    },
+    {
+      check: 'permission to guard disruptions',
+      permissions: [
+        ...withVerbs(disruptionGuard?.evictions ? ['list', 'create', 'update', 'delete'] : [], {
+          resource: podDisruptionBudgets,
+          namespace,
+        }),
+        ...withVerbs(disruptionGuard?.rollouts ? ['create'] : [], {
+          resource: pods,
+          subresource: 'eviction',
+          namespace,
+        }),
+      ],
+      fix: enable('rbac-disruption', `disruptionGuard.${disruptionGuard?.rollouts ? 'rollouts' : 'evictions'}`),
+    },
+  ];
+  return needs.filter(({ permissions }) => permissions.length > 0);
+}
+
+async function checkScaleDownGuard(api: Api, namespace: string): Promise<Result> {
+  const check = 'scale-down guard';
+  if (!(await api.find(admissionPolicyBindings, { name: 'raftcluster-scale-down-enforce' })))
+    return failed(check, 'The admission policy is not installed.', 'Install it (docs/guides/scale-down-guard.md).');
+  const labels = (await api.find(namespaces, { name: namespace }))?.metadata.labels;
+  if (labels?.[guardLabel] === 'enabled') return passed(check, 'Enforced.');
+  const label = `kubectl label namespace ${namespace} ${guardLabel}=enabled --overwrite`;
+  return failed(check, 'The namespace has not opted in.', `Run \`${label}\`.`);
+}
+
+async function checkRolloutPolicy(api: Api): Promise<Result> {
+  if (await api.find(admissionPolicyBindings, { name: rolloutPolicyName }))
+    return passed('rollout policy', 'Installed.');
+  const fix = 'Apply config/rbac-disruption, or set disruptionGuard.rollouts=true in the chart.';
+  return failed('rollout policy', 'The admission policy is not installed.', fix);
+}

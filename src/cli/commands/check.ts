@@ -1,0 +1,60 @@
+import { raftClusters } from '../../controller/resource.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import { checkCrd } from '../check/crd.ts';
+import { checkOperator, findOperators } from '../check/deployment.ts';
+import type { Operator } from '../check/deployment.ts';
+import { checkPrerequisites, checkVersion } from '../check/prerequisites.ts';
+import { checkRaftCluster } from '../check/raft-cluster.ts';
+import { attempt, failed, passed } from '../check/result.ts';
+import type { Result } from '../check/result.ts';
+import type { Line } from '../output/terminal.ts';
+import type { Session } from '../session.ts';
+import { worstOf } from '../verdict.ts';
+import type { Verdict } from '../verdict.ts';
+
+export interface CheckFlags {
+  readonly pre?: true;
+  readonly allNamespaces?: true;
+}
+
+const marks: Readonly<Record<Verdict, string>> = { healthy: 'ok     ', findings: 'FAILED ', unknown: 'unknown' };
+
+export async function check(session: Session, flags: CheckFlags): Promise<Verdict> {
+  const { api, terminal, namespace, output } = session;
+  terminal.progress('Checking...');
+  const results = [
+    checkVersion(await api.version()),
+    ...(flags.pre ? await checkPrerequisites(api, namespace) : await checkInstallation(session, flags)),
+  ];
+  if (output) terminal.printData({ items: results }, output);
+  else terminal.print(results.map(lineOf));
+  return worstOf(results.map(({ verdict }) => verdict));
+}
+
+async function checkInstallation(session: Session, { allNamespaces }: CheckFlags): Promise<readonly Result[]> {
+  const { api, namespace } = session;
+  let operators: readonly Operator[] = [];
+  const crd = await attempt('CRD', async () => checkCrd(api));
+  const running = await attempt('Operator', async () => {
+    operators = await findOperators(api, namespace);
+    if (operators.length === 0) return failed('Operator', 'No Deployment found.', 'Install it (docs/installation.md).');
+    return (await Promise.all(operators.map(async (operator) => checkOperator(session, operator)))).flat();
+  });
+  const clusters = await attempt('RaftClusters', async () => {
+    const objects = await api.list(raftClusters, allNamespaces ? {} : { namespace }).catch((error: unknown) => {
+      // The CRD has its own line.
+      if (error instanceof KubeError && error.code === 'unknownKind') return undefined;
+      throw error;
+    });
+    if (objects?.length === 0)
+      return passed('RaftClusters', `None${allNamespaces ? '' : ` in namespace ${namespace}`}.`);
+    const results: Result[] = [];
+    for (const object of objects ?? []) results.push(...(await checkRaftCluster(api, object, operators)));
+    return results;
+  });
+  return [...crd, ...running, ...clusters];
+}
+
+function lineOf({ check: name, verdict, message, fix }: Result): Line {
+  return [{ text: marks[verdict], tone: verdict }, ` ${name}: ${message}${fix === undefined ? '' : ` Fix: ${fix}`}`];
+}

@@ -1,0 +1,49 @@
+import { group, kind, version } from '../../api/raftcluster.ts';
+import type { Targets } from '../arguments.ts';
+import type { StoreFlags } from '../discover/flags.ts';
+import { secretKeyOf, specOf } from '../discover/manifest.ts';
+import { describeSource } from '../discover/values.ts';
+import { Failure } from '../failure.ts';
+import type { Inspection } from '../inspect/inspect.ts';
+import { inspectNamed } from '../inspect/named-sets.ts';
+import { reportFromPods } from '../report/from-pods.ts';
+import type { Session } from '../session.ts';
+import type { Verdict } from '../verdict.ts';
+
+/** Prints the manifest in any case. The verdict is on the manifest: healthy if its settings work, whatever they find. */
+export async function init(session: Session, targets: Targets, flags: StoreFlags): Promise<Verdict> {
+  const { terminal, namespace, output = 'yaml' } = session;
+  if (targets.kind !== 'StatefulSet') throw new Failure('init needs a StatefulSet: write sts/NAME.');
+  terminal.progress('Querying pods...');
+  const inspection = await inspectNamed(session, { named: targets.names, flags, isForManifest: true });
+  const report = reportFromPods(inspection);
+  const metadata = { name: report.name, namespace };
+  terminal.printData({ apiVersion: `${group}/${version}`, kind, metadata, spec: specOf(inspection.derived) }, output);
+
+  const missing = missingSecrets(inspection);
+  const { state, judgement } = inspection.context;
+  const isVerified =
+    state.quorumHealthy !== 'Unknown' && judgement.views.length > 0 && judgement.strangers.length === 0;
+  const tested = `${judgement.views.length} of ${podCount(inspection)} pods responded with these settings`;
+  const tell = (text: string) => terminal.note(`${namespace}/${report.name}: ${text}`);
+  tell(`${tested}. ${report.summary}`);
+  const isComplete = isVerified && judgement.views.length === podCount(inspection);
+  terminal.note(...(isComplete ? [] : report.notes), ...missing);
+  if (isVerified && missing.length === 0) return 'healthy';
+  terminal.note('The manifest is not verified. Correct it before you apply it.');
+  return 'unknown';
+}
+
+function podCount({ snapshot: { sets, pods } }: Inspection): number {
+  return [...pods.values()].filter(({ ownerName }) => sets.has(ownerName ?? '')).length;
+}
+
+/** Credentials that worked for the plugin, but that a RaftCluster cannot refer to. */
+function missingSecrets({ derived: { credentials } }: Inspection): readonly string[] {
+  return (['token', 'password'] as const).flatMap((what) => {
+    const credential = credentials[what];
+    if (!credential || secretKeyOf(credential)) return [];
+    const state = `The ${what} is in ${describeSource(credential.source)}, but the operator needs it as a Secret key of its own.`;
+    return `${state} Create that Secret and pass --${what}-secret.`;
+  });
+}

@@ -1,0 +1,88 @@
+import { projectSet } from '../../controller/observe/projections.ts';
+import { raftClusters } from '../../controller/resource.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import { statefulSets } from '../../kube/resource.ts';
+import { formatTime } from '../../ports/wall-time.ts';
+import type { Targets } from '../arguments.ts';
+import type { StoreFlags } from '../discover/flags.ts';
+import { Failure } from '../failure.ts';
+import { inspectNamed } from '../inspect/named-sets.ts';
+import { readRaftCluster } from '../kube/raft-cluster.ts';
+import { listPods, snapshotOf } from '../kube/snapshot.ts';
+import { reportText } from '../output/report-text.ts';
+import { reportFromPods } from '../report/from-pods.ts';
+import { reportFromRaftCluster } from '../report/from-raft-cluster.ts';
+import { previewOf } from '../report/preview.ts';
+import type { Report } from '../report/report.ts';
+import type { Session } from '../session.ts';
+import { worstOf } from '../verdict.ts';
+import type { Verdict } from '../verdict.ts';
+
+export interface StatusFlags extends StoreFlags {
+  readonly replicas?: number;
+  readonly watch?: true;
+}
+
+/** Milliseconds between two reads of a watched RaftCluster. */
+const watchInterval = 2000;
+
+export async function status(session: Session, { kind, names }: Targets, flags: StatusFlags): Promise<Verdict> {
+  const { watch, ...others } = flags;
+  const [name] = names;
+  if (kind === 'StatefulSet' && watch) throw new Failure('--watch needs a RaftCluster: pass its name without sts/.');
+  if (kind === 'RaftCluster' && names.length > 1)
+    throw new Failure('Name one RaftCluster, or StatefulSets as sts/NAME.');
+  if (kind === 'RaftCluster' && Object.keys(others).length > 0)
+    throw new Failure(`--replicas and the connection flags need a StatefulSet, such as sts/${name}.`);
+  if (watch) return follow(session, name);
+  const report = kind === 'StatefulSet' ? await fromPods(session, names, flags) : await fromRaftCluster(session, name);
+  print(session, report);
+  return worstOf([report.verdict, report.preview?.verdict ?? 'healthy']);
+}
+
+async function fromPods(session: Session, named: Targets['names'], flags: StatusFlags): Promise<Report> {
+  const { replicas } = flags;
+  const scaling = replicas === undefined ? undefined : { statefulSet: named[0], replicas };
+  session.terminal.progress('Querying pods...');
+  const inspection = await inspectNamed(session, { named, flags, scaling });
+  const report = reportFromPods(inspection);
+  return scaling ? { ...report, preview: previewOf(inspection, report, named[0], scaling.replicas) } : report;
+}
+
+async function fromRaftCluster({ api, namespace }: Session, name: string): Promise<Report> {
+  const object = await api.find(raftClusters, { namespace, name });
+  if (!object) {
+    const action = `To query a StatefulSet directly, run \`kubectl raft status sts/${name} -n ${namespace}\`.`;
+    throw new Failure(`RaftCluster ${name} does not exist in namespace ${namespace}. ${action}`);
+  }
+  const cluster = readRaftCluster(object);
+  const found = await Promise.all(
+    cluster.spec.members.map(async ({ statefulSet }) => api.find(statefulSets, { namespace, name: statefulSet })),
+  );
+  const sets = found.flatMap((set) => (set ? projectSet(set) : []));
+  return reportFromRaftCluster(cluster, snapshotOf(namespace, sets, await listPods(api, namespace)));
+}
+
+/** Polls, because the report also depends on pods and StatefulSets. Ends only with an error or a signal. */
+async function follow(session: Session, name: string): Promise<never> {
+  const { terminal, clock, output } = session;
+  for (let shown: string | undefined; ; await clock.sleep(watchInterval)) {
+    try {
+      const report = await fromRaftCluster(session, name);
+      if (JSON.stringify(report) === shown) continue;
+      if (shown !== undefined && output === 'yaml') terminal.print(['---']);
+      if (shown !== undefined && output === undefined) terminal.print(['', `--- ${formatTime(clock.now().wall)}`]);
+      print(session, report);
+      shown = JSON.stringify(report);
+    } catch (error) {
+      if (shown === undefined || !(error instanceof KubeError)) throw error;
+      if (shown !== '') terminal.note(`Retrying: ${error.message}`);
+      shown = '';
+    }
+  }
+}
+
+function print({ terminal, clock, output }: Session, report: Report): void {
+  if (output) terminal.printData(report, output);
+  else terminal.print(reportText(report, clock.now().wall));
+}

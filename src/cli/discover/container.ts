@@ -1,0 +1,144 @@
+import { posix } from 'node:path';
+
+import { specOf } from '../../controller/observe/pod-template.ts';
+import type { ContainerSpec } from '../../stores/container-spec.ts';
+import { at, listAt, textAt } from '../kube/fields.ts';
+
+/** A key of a Secret or ConfigMap in the namespace of the pod. */
+export interface KeyRef {
+  readonly kind: 'Secret' | 'ConfigMap';
+  readonly name: string;
+  readonly key: string;
+}
+
+/** Where a value comes from. `origin` names a literal in messages. */
+export type Source = KeyRef | { readonly kind: 'literal'; readonly origin: string; readonly value: string };
+
+/** A container of a pod spec: its flags and variables, and the objects behind its variables and files. */
+export class Container {
+  readonly spec: ContainerSpec;
+  /** The last part of the image's repository: `db` for `registry.example.com/team/db:1.2`. */
+  readonly image: string;
+  readonly #container: unknown;
+  readonly #volumes: readonly unknown[];
+
+  constructor(container: unknown, podSpec: unknown) {
+    this.spec = specOf(container);
+    this.image = posix.basename((textAt(container, 'image') ?? '').replace(/@.*/s, '')).replace(/:.*/s, '');
+    this.#container = container;
+    this.#volumes = listAt(podSpec, 'volumes');
+  }
+
+  static allIn(podSpec: unknown): readonly Container[] {
+    return listAt(podSpec, 'containers').map((container) => new Container(container, podSpec));
+  }
+
+  /** Whether the command line, including an inline script, matches. */
+  runs(pattern: RegExp): boolean {
+    return pattern.test(this.spec.words.join(' '));
+  }
+
+  /** The last value of `-name` or `--name`, also in an inline script. `true` if it has none. */
+  flag(name: string): string | undefined {
+    const value = String.raw`(?:(?:=|[ \t]+(?![-\\\s]))(?:'([^']*)'|"([^"]*)"|([^\s;]*)))?`;
+    const pattern = new RegExp(String.raw`(?<![\w-])--?${RegExp.escape(name)}(?![\w-])${value}`, 'g');
+    const found = [...this.spec.words.join(' ').matchAll(pattern)].at(-1);
+    return found && (found[1] ?? found[2] ?? found[3] ?? 'true');
+  }
+
+  /** `$(NAME)` if the value is not in the pod spec. */
+  variable(name: string): string | undefined {
+    return this.spec.env.get(name);
+  }
+
+  /** Where a variable may come from, in order of precedence. */
+  sourcesOf(name: string): readonly Source[] {
+    const variable = listAt(this.#container, 'env').findLast((each) => at(each, 'name') === name);
+    if (variable === undefined) return this.#imported(name);
+    const value = textAt(variable, 'value');
+    if (value !== undefined) return [{ kind: 'literal', origin: `variable ${name} of the pod template`, value }];
+    const [secret, key] = ['name', 'key'].map((part) => textAt(variable, 'valueFrom', 'secretKeyRef', part));
+    return secret !== undefined && key !== undefined ? [{ kind: 'Secret', name: secret, key }] : [];
+  }
+
+  /** The keys that may be mounted at `path`. */
+  fileAt(path: string | undefined): readonly KeyRef[] {
+    if (path?.startsWith('/') !== true) return [];
+    const [mount] = listAt(this.#container, 'volumeMounts')
+      .map((each) => ({ each, rest: posix.relative(posix.resolve('/', textAt(each, 'mountPath') ?? ''), path) }))
+      .filter(({ rest }) => rest !== '..' && !rest.startsWith('../'))
+      .toSorted((a, b) => a.rest.length - b.rest.length);
+    if (!mount) return [];
+    const volume = this.#volumes.find((each) => at(each, 'name') === at(mount.each, 'name'));
+    return keysAt(volume, posix.join(textAt(mount.each, 'subPath') ?? '', mount.rest));
+  }
+
+  /** The keys that may be mounted under this file name, in any volume. */
+  filesNamed(name: string): readonly KeyRef[] {
+    return listAt(this.#container, 'volumeMounts').flatMap((mount) => {
+      const path = textAt(mount, 'mountPath') ?? '';
+      return this.fileAt(posix.basename(path) === name ? path : posix.join(path, name));
+    });
+  }
+
+  /** Whether the container is given this Secret key, as a variable or a file. */
+  references({ name, key }: Pick<KeyRef, 'name' | 'key'>): boolean {
+    const isKeyRef = (ref: unknown) => at(ref, 'name') === name && at(ref, 'key') === key;
+    const isMounted = (mount: unknown): boolean => {
+      const volume = this.#volumes.find((each) => at(each, 'name') === at(mount, 'name'));
+      const subPath = textAt(mount, 'subPath');
+      return sourcesIn(volume)
+        .filter((source) => source.kind === 'Secret' && source.name === name)
+        .flatMap(({ items }) =>
+          items.length === 0 ? key : items.filter((item) => at(item, 'key') === key).map((item) => at(item, 'path')),
+        )
+        .some((path) => subPath === undefined || `${String(path)}/`.startsWith(`${subPath}/`));
+    };
+    return (
+      listAt(this.#container, 'env').some((each) => isKeyRef(at(each, 'valueFrom', 'secretKeyRef'))) ||
+      listAt(this.#container, 'envFrom').some((each) => at(each, 'secretRef', 'name') === name) ||
+      listAt(this.#container, 'volumeMounts').some(isMounted)
+    );
+  }
+
+  /** Whether the kubelet probes this port over HTTPS. */
+  isProbedWithTls(port: number): boolean {
+    const portName = listAt(this.#container, 'ports').find((each) => at(each, 'containerPort') === port);
+    return ['readinessProbe', 'livenessProbe', 'startupProbe']
+      .map((probe) => at(this.#container, probe, 'httpGet'))
+      .some((get) => at(get, 'scheme') === 'HTTPS' && [port, at(portName, 'name')].includes(at(get, 'port')));
+  }
+
+  #imported(variable: string): readonly KeyRef[] {
+    return listAt(this.#container, 'envFrom')
+      .toReversed()
+      .flatMap((each) => {
+        const [name, prefix = ''] = [textAt(each, 'secretRef', 'name'), textAt(each, 'prefix')];
+        const isMatch = name !== undefined && variable.startsWith(prefix);
+        return isMatch ? { kind: 'Secret', name, key: variable.slice(prefix.length) } : [];
+      });
+  }
+}
+
+function keysAt(volume: unknown, path: string): readonly KeyRef[] {
+  return sourcesIn(volume).flatMap(({ kind, name, items }) => {
+    const key =
+      items.length === 0
+        ? path
+        : textAt(
+            items.find((item) => at(item, 'path') === path),
+            'key',
+          );
+    return key === undefined || !/^[-.\w]*\w[-.\w]*$/.test(key) ? [] : { kind, name, key };
+  });
+}
+
+function sourcesIn(volume: unknown) {
+  return [volume, ...listAt(volume, 'projected', 'sources')].flatMap((each) => {
+    const secret = at(each, 'secret');
+    const source = secret ?? at(each, 'configMap');
+    const name = textAt(source, 'secretName') ?? textAt(source, 'name');
+    const kind: KeyRef['kind'] = secret === undefined ? 'ConfigMap' : 'Secret';
+    return name === undefined ? [] : { kind, name, items: listAt(source, 'items') };
+  });
+}

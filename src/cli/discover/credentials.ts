@@ -1,0 +1,166 @@
+import { readFile } from 'node:fs/promises';
+
+import { z } from 'zod';
+
+import { stores } from '../../api/stores.ts';
+import { Failure, messageOf } from '../failure.ts';
+import { Container } from './container.ts';
+import type { KeyRef, Source } from './container.ts';
+import type { StoreFlags } from './flags.ts';
+import type { UsersFile } from './stores.ts';
+import type { Found, Values } from './values.ts';
+import type { Workload } from './workloads.ts';
+
+export interface Credential<S extends Source = Source> extends Found<S> {
+  /** The user named it. Otherwise the pod template references it. */
+  readonly isNamed: boolean;
+  /** It is only a part of `source`. */
+  readonly isEmbedded?: boolean;
+  /** Another key with the same value, which a RaftCluster can refer to. */
+  readonly copy?: KeyRef | undefined;
+}
+
+export interface StoreCredentials {
+  readonly token?: Credential | undefined;
+  readonly password?: Credential | undefined;
+  readonly username?: Found | undefined;
+  readonly apiKey?: Credential<KeyRef> | undefined;
+  readonly certificate?: Credential<KeyRef> | undefined;
+  readonly privateKey?: Credential<KeyRef> | undefined;
+}
+
+export interface CredentialQuery {
+  readonly workload: Workload;
+  readonly flags: StoreFlags;
+  readonly values: Values;
+  readonly isTls: boolean;
+  /** The credentials are for a RaftCluster. */
+  readonly isForManifest: boolean;
+}
+
+/** The credentials that the user named, and otherwise those that the pod template references. */
+export async function findCredentials(query: CredentialQuery): Promise<StoreCredentials> {
+  const { flags, values } = query;
+  return {
+    ...((await namedLogin(query)) ?? (await derivedLogin(query))),
+    ...(flags.username !== undefined && { username: literal('--username', flags.username) }),
+    ...(await clientCertificate(query)),
+    apiKey: flags.apiKeySecret && named(await values.named(flags.apiKeySecret, 'apiKey')),
+  };
+}
+
+/**
+ * The first credential that a pod with this spec must not get. It may get a Secret key that it references itself, and what
+ * the user named together with its StatefulSet. A user who can only create pods thus gains nothing from being queried.
+ */
+export function withheldFrom(podSpec: unknown, isOfNamedSet: boolean, found: StoreCredentials): Credential | undefined {
+  const containers = Container.allIn(podSpec);
+  const isOwn = ({ source, value }: Credential): boolean =>
+    containers.some((container) =>
+      source.kind === 'literal'
+        ? container.spec.env.values().some((each) => each === value)
+        : source.kind === 'ConfigMap' || container.references(source),
+    );
+  return [found.token, found.password, found.apiKey, found.privateKey].find(
+    (credential) => credential && !(credential.isNamed && isOfNamedSet) && !isOwn(credential),
+  );
+}
+
+async function namedLogin({ flags, values, workload }: CredentialQuery): Promise<StoreCredentials | undefined> {
+  const { tokenSecret, tokenFile, passwordSecret } = flags;
+  const { name, auth } = stores[workload.type];
+  if ([tokenSecret, tokenFile, passwordSecret].filter((flag) => flag !== undefined).length > 1)
+    throw new Failure('Pass only one of --token-secret, --token-file and --password-secret.');
+  if (passwordSecret) {
+    if (!auth.password) throw new Failure(`${name} does not use passwords. Pass --token-secret.`);
+    const password = named(await values.named(passwordSecret, 'password'));
+    // As in the operator, only a Secret in the shape of kubernetes.io/basic-auth names the user.
+    const beside = password.source.key === 'password' ? [{ ...password.source, key: 'username' }] : [];
+    return { password, username: await values.first(beside) };
+  }
+  if (tokenSecret === undefined && tokenFile === undefined) return undefined;
+  if (!auth.token) throw new Failure(`${name} does not use tokens. Pass --password-secret.`);
+  return { token: named(tokenSecret ? await values.named(tokenSecret, 'token') : await readToken(tokenFile ?? '')) };
+}
+
+async function readToken(path: string): Promise<Found> {
+  const text = await readFile(path, 'utf8').catch((error: unknown) => {
+    // Without the path, which may be a token that was pasted in its place.
+    throw new Failure(`Cannot read the file of --token-file: ${messageOf(error).replace(/,.*/s, '')}.`);
+  });
+  if (text.trim() === '') throw new Failure(`File ${path} is empty.`);
+  return literal(`file ${path}`, text.trim());
+}
+
+async function derivedLogin(query: CredentialQuery): Promise<StoreCredentials> {
+  const { values, workload } = query;
+  const { hints } = workload;
+  if (hints.usersFile) return userIn(hints.usersFile, query);
+  const password = derived(await values.first(hints.password));
+  return {
+    token: derived(await values.first(hints.token)),
+    password,
+    username: password && (await values.first(hints.username)),
+  };
+}
+
+const users = z.array(
+  z.object({ username: z.string(), password: z.string().default(''), perms: z.array(z.string()).default([]) }),
+);
+
+async function userIn(usersFile: UsersFile, { flags, values, isForManifest }: CredentialQuery) {
+  const file = await values.first(usersFile.file);
+  if (!file) return {};
+  const known = parseUsers(file.value).filter(({ password }) => password !== '');
+  const admins = known.filter(({ perms }) => perms.includes('all'));
+  const user =
+    flags.username === undefined
+      ? (admins.find(({ username }) => username === usersFile.username) ?? admins[0])
+      : known.find(({ username }) => username === flags.username);
+  if (!user) return {};
+  // The pod does not reference the copy, so it counts only if the pod has that very password already.
+  const copy = await values.first(isForManifest ? [usersFile.copyOf(file.source)] : [], (it) => it === user.password);
+  return {
+    password: { source: file.source, value: user.password, isNamed: false, isEmbedded: true, copy: copy?.source },
+    username: literal('the users file', user.username),
+  };
+}
+
+function parseUsers(text: string): z.output<typeof users> {
+  try {
+    return users.parse(JSON.parse(text));
+  } catch {
+    // The error would quote the file.
+    return [];
+  }
+}
+
+async function clientCertificate({ flags, values, workload, isTls }: CredentialQuery): Promise<StoreCredentials> {
+  if (flags.clientCertSecret) {
+    const { name, key = 'tls.crt' } = flags.clientCertSecret;
+    return {
+      certificate: named(await values.named({ name, key }, key)),
+      privateKey: named(await values.named({ name, key: 'tls.key' }, 'tls.key')),
+    };
+  }
+  for (const { cert, key } of isTls ? (workload.hints.clientCertificates ?? []) : []) {
+    const privateKey = derived(await values.first(key.filter(({ kind }) => kind === 'Secret')));
+    // A RaftCluster takes both from one Secret.
+    const beside = cert.filter(({ kind, name }) => kind === 'Secret' && name === privateKey?.source.name);
+    const certificate = derived(await values.first(beside));
+    if (certificate) return { certificate, privateKey };
+  }
+  return {};
+}
+
+function named<S extends Source>(found: Found<S>): Credential<S> {
+  return { ...found, isNamed: true };
+}
+
+function derived<S extends Source>(found: Found<S> | undefined): Credential<S> | undefined {
+  return found && { ...found, isNamed: false };
+}
+
+function literal(origin: string, value: string): Found {
+  return { source: { kind: 'literal', origin, value }, value };
+}

@@ -1,0 +1,91 @@
+import { decodeRaftCluster } from '../../api/decode.ts';
+import type { RaftClusterSpec } from '../../api/raftcluster.ts';
+import { defaultRestPort } from '../../api/spec/admin.ts';
+import { stores } from '../../api/stores.ts';
+import type { Store } from '../../api/stores.ts';
+import { Failure } from '../failure.ts';
+import type { KeyRef } from './container.ts';
+import type { Credential, StoreCredentials } from './credentials.ts';
+import { inTermsOfFlags } from './flags.ts';
+import type { Group } from './workloads.ts';
+
+/** Everything that is known about how to reach the pods of a store. */
+export interface Derived {
+  readonly group: Group;
+  readonly port: number;
+  readonly isTls: boolean;
+  readonly serverName: string | undefined;
+  readonly ca: KeyRef | undefined;
+  readonly credentials: StoreCredentials;
+  /** By StatefulSet, where the member is not named after its pod. */
+  readonly memberIds: ReadonlyMap<string, string>;
+}
+
+/** The spec of a RaftCluster in Observe mode, without fields that have their default value. */
+export function specOf(derived: Derived) {
+  const { group, memberIds } = derived;
+  const admin = { ...endpointOf(derived), ...loginOf(derived), ...restApiOf(derived) };
+  return {
+    store: { type: group[0].type },
+    members: group.map(({ set: { name } }) => ({
+      statefulSet: name,
+      ...(memberIds.has(name) && { memberId: memberIds.get(name) }),
+    })),
+    ...(Object.keys(admin).length > 0 && { admin }),
+    removal: { mode: 'Observe' },
+  };
+}
+
+/** The same as the operator reads it. Throws `Failure` if the API server would reject it. */
+export function validSpecOf(derived: Derived): RaftClusterSpec {
+  const metadata = { name: '-', namespace: '-', uid: '-', resourceVersion: '-', generation: 1, creationTimestamp: '-' };
+  const { spec } = decodeRaftCluster({ metadata, spec: specOf(derived) });
+  if ('invalid' in spec) throw new Failure(`Invalid setting: ${inTermsOfFlags(spec.invalid)}.`);
+  return spec;
+}
+
+/** The Secret key that holds exactly this credential, if there is one. */
+export function secretKeyOf(credential: Credential | undefined): Pick<KeyRef, 'name' | 'key'> | undefined {
+  const source = credential?.isEmbedded === true ? credential.copy : credential?.source;
+  return source?.kind === 'Secret' ? { name: source.name, key: source.key } : undefined;
+}
+
+function endpointOf({ group, port, isTls, serverName, ca, credentials: { certificate, privateKey } }: Derived) {
+  return {
+    ...(port !== stores[group[0].type].port && { port }),
+    ...(isTls && { scheme: 'HTTPS' }),
+    ...(ca && { [ca.kind === 'Secret' ? 'caSecretRef' : 'caConfigMapRef']: { name: ca.name, key: ca.key } }),
+    ...(serverName !== undefined && { serverName }),
+    ...(certificate &&
+      privateKey && {
+        clientCertificateSecretRef: {
+          name: certificate.source.name,
+          ...(certificate.source.key !== 'tls.crt' && { certificateKey: certificate.source.key }),
+          ...(privateKey.source.key !== 'tls.key' && { privateKeyKey: privateKey.source.key }),
+        },
+      }),
+  };
+}
+
+function loginOf({ group, credentials: { token, password, username } }: Derived) {
+  const tokenSecretRef = secretKeyOf(token);
+  const passwordSecretRef = secretKeyOf(password);
+  if (!passwordSecretRef) return tokenSecretRef && { tokenSecretRef };
+  const { source } = username ?? {};
+  if (source?.kind === 'Secret' && source.name === passwordSecretRef.name)
+    return { passwordSecretRef: { ...passwordSecretRef, usernameKey: source.key } };
+  const { auth }: Store = stores[group[0].type];
+  // Under the key `password`, the operator would prefer a username in the same Secret to the store's default.
+  const name = username?.value ?? auth.username;
+  const isImplied = name === auth.username && passwordSecretRef.key !== 'password';
+  return { ...(!isImplied && name !== undefined && { username: name }), passwordSecretRef };
+}
+
+function restApiOf({ group: [{ hints }], credentials: { apiKey } }: Derived) {
+  const { restPort: port = defaultRestPort } = hints;
+  const restApi = {
+    ...(port !== defaultRestPort && { port }),
+    ...(apiKey && { apiKeySecretRef: secretKeyOf(apiKey) }),
+  };
+  return Object.keys(restApi).length > 0 && { restApi };
+}

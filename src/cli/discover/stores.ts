@@ -1,0 +1,147 @@
+import type { StoreType } from '../../api/stores.ts';
+import { runsEtcd } from '../../stores/etcd/startup.ts';
+import type { Container, KeyRef, Source } from './container.ts';
+
+/** What a container shows about the admin API of its store. Lists are candidates, of which the first that exists counts. */
+export interface Hints {
+  readonly port?: number | undefined;
+  readonly isTls?: boolean | undefined;
+  readonly ca?: readonly KeyRef[];
+  readonly clientCertificates?: readonly { readonly cert: readonly KeyRef[]; readonly key: readonly KeyRef[] }[];
+  readonly token?: readonly Source[];
+  readonly password?: readonly Source[];
+  readonly username?: readonly Source[];
+  readonly usersFile?: UsersFile;
+  readonly restPort?: number | undefined;
+  /** StatefulSets of one namespace with the same value form one Raft cluster. */
+  readonly cluster?: string | undefined;
+  /** Its pods join a cluster that another StatefulSet bootstraps. */
+  readonly isAuxiliary?: boolean;
+  /** What a query changes in the store. */
+  readonly sideEffect?: string;
+}
+
+/** A JSON list of users with their passwords. */
+export interface UsersFile {
+  readonly file: readonly KeyRef[];
+  readonly username: string | undefined;
+  /** Where a chart keeps that user's password by itself, so that a RaftCluster can refer to it. */
+  readonly copyOf: (file: KeyRef) => KeyRef;
+}
+
+interface Profile {
+  /** Whether the container is a server of this store. */
+  readonly matches: (container: Container) => boolean;
+  readonly hints: (container: Container) => Hints;
+}
+
+/** How each store and its charts configure a pod. The first match counts. */
+export const profiles: Readonly<Record<StoreType, Profile>> = {
+  Arc: {
+    matches: ({ spec }) => spec.env.keys().some((name) => name.startsWith('ARC_CLUSTER_')),
+    hints: (container) => {
+      const seeds = container.variable('ARC_CLUSTER_SEEDS');
+      // Every role lists the writers as its seeds.
+      const writers = seeds?.includes('$') === false ? /^[^.:,]+/.exec(seeds.trim())?.[0] : undefined;
+      return {
+        port: portIn(container.variable('ARC_SERVER_PORT')),
+        isTls: container.variable('ARC_SERVER_TLS_ENABLED') === 'true' || undefined,
+        token: container.sourcesOf('ARC_AUTH_BOOTSTRAP_TOKEN'),
+        cluster: writers?.replace(/-\d+$/, ''),
+        isAuxiliary: (container.variable('ARC_CLUSTER_ROLE') ?? 'writer') !== 'writer',
+      };
+    },
+  },
+  Etcd: {
+    matches: (container) =>
+      (runsEtcd(container.spec) || container.image === 'etcd') && !container.runs(/(^|etcd )(gateway|grpc-proxy)\b/),
+    hints: (container) => {
+      const setting = (name: string) =>
+        container.flag(name) ?? container.variable(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`);
+      const urls = (setting('listen-client-urls') ?? '').split(',');
+      // The operator cannot reach a loopback listener.
+      const url = urls.find((each) => !/\/\/(127\.|localhost|\[::1\])/.test(each)) ?? urls[0];
+      const pair = (cert?: string, key?: string) => ({ cert: container.fileAt(cert), key: container.fileAt(key) });
+      // A trusted CA alone makes etcd require a client certificate.
+      const isMutual = setting('trusted-ca-file') !== undefined || setting('client-cert-auth') === 'true';
+      return {
+        ...endpointIn(url),
+        ca: [container.variable('ETCDCTL_CACERT'), setting('trusted-ca-file'), setting('cert-file')].flatMap((path) =>
+          container.fileAt(path),
+        ),
+        clientCertificates: isMutual
+          ? [
+              pair(container.variable('ETCDCTL_CERT'), container.variable('ETCDCTL_KEY')),
+              pair(setting('cert-file'), setting('key-file')),
+            ]
+          : [],
+        password: [
+          ...container.fileAt(container.variable('ETCD_ROOT_PASSWORD_FILE')),
+          ...container.sourcesOf('ETCD_ROOT_PASSWORD'),
+        ],
+      };
+    },
+  },
+  Rqlite: {
+    matches: (container) => container.image === 'rqlite' || container.runs(/\brqlited\b/),
+    hints: (container) => ({
+      port: portIn(container.flag('http-addr') ?? container.variable('HTTP_ADDR')),
+      isTls: container.flag('http-cert') !== undefined || undefined,
+      ca: ['http-ca-cert', 'http-cert'].flatMap((flag) => container.fileAt(container.flag(flag))),
+      usersFile: {
+        file: container.fileAt(container.flag('auth')),
+        username: container.flag('join-as'),
+        copyOf: ({ name }) => ({ kind: 'Secret', name: `${name}-internal`, key: 'rqlitePassword' }),
+      },
+      cluster: container.flag('disco-config'),
+      isAuxiliary: container.flag('raft-non-voter') === 'true',
+    }),
+  },
+  OpenBao: {
+    matches: (container) => isVaultServer(container, /^openbao\b/, 'BAO'),
+    hints: (container) => vaultHints(container, ['BAO', 'VAULT']),
+  },
+  Vault: {
+    matches: (container) => isVaultServer(container, /^vault(-enterprise)?$/, 'VAULT'),
+    hints: (container) => vaultHints(container, ['VAULT']),
+  },
+  Weaviate: {
+    matches: ({ image, spec }) => image === 'weaviate' || spec.env.has('CLUSTER_GOSSIP_BIND_PORT'),
+    hints: (container) => {
+      const gossip = portIn(container.variable('CLUSTER_GOSSIP_BIND_PORT'));
+      return {
+        port: portIn(container.variable('CLUSTER_DATA_BIND_PORT')) ?? (gossip && gossip + 1),
+        password: container.sourcesOf('CLUSTER_BASIC_AUTH_PASSWORD'),
+        username: container.sourcesOf('CLUSTER_BASIC_AUTH_USERNAME'),
+        restPort: portIn(container.flag('port')),
+      };
+    },
+  },
+};
+
+/** Agent sidecars run the same image, with another subcommand. */
+function isVaultServer(container: Container, image: RegExp, prefix: string): boolean {
+  const isServer = image.test(container.image) && container.runs(/(^|\b(bao|vault) )server\b/);
+  return isServer || container.variable(`${prefix}_CLUSTER_ADDR`) !== undefined;
+}
+
+/** The listener is in a configuration file, but the charts repeat its address in variables. No chart provides a token. */
+function vaultHints(container: Container, prefixes: readonly string[]): Hints {
+  const variable = (name: string) => prefixes.map((prefix) => container.variable(`${prefix}_${name}`)).find(Boolean);
+  return {
+    ...endpointIn(variable('ADDR') ?? variable('API_ADDR')),
+    ca: container.fileAt(variable('CACERT')),
+    sideEffect: 'Each query renews the token, which is a write to the store.',
+  };
+}
+
+function endpointIn(url: string | undefined): Pick<Hints, 'port' | 'isTls'> {
+  const scheme = /^(https?):/i.exec(url?.trim() ?? '')?.[1];
+  return { port: portIn(url), isTls: scheme === undefined ? undefined : scheme.toLowerCase() === 'https' };
+}
+
+/** The port of `8000`, `host:8000` or `https://host:8000/`. */
+function portIn(address: string | undefined): number | undefined {
+  const port = Number(/(?:^|:)(\d{1,5})\/?$/.exec(address?.trim() ?? '')?.[1]);
+  return port >= 1 && port <= 65_535 ? port : undefined;
+}

@@ -1,0 +1,96 @@
+import type { KubeObject } from '../../kube/kube-object.ts';
+import { configMaps, secrets } from '../../kube/resource.ts';
+import type { SecretFlag } from '../arguments.ts';
+import { Failure } from '../failure.ts';
+import { Forbidden } from '../kube/api.ts';
+import type { Api } from '../kube/api.ts';
+import { at, textAt } from '../kube/fields.ts';
+import type { KeyRef, Source } from './container.ts';
+
+export interface Found<S extends Source = Source> {
+  readonly source: S;
+  /** Never printed. */
+  readonly value: string;
+}
+
+/** Reads keys of the Secrets and ConfigMaps of one namespace, each object once. */
+export class Values {
+  /** Why a candidate could not be read. */
+  readonly obstacles = new Set<string>();
+  readonly #api: Pick<Api, 'find'>;
+  readonly #namespace: string;
+  readonly #mayUseSecrets: boolean;
+  readonly #objects = new Map<string, Promise<KubeObject | undefined>>();
+
+  constructor(api: Pick<Api, 'find'>, namespace: string, mayUseSecrets: boolean) {
+    this.#api = api;
+    this.#namespace = namespace;
+    this.#mayUseSecrets = mayUseSecrets;
+  }
+
+  /** The first candidate that exists and passes `test`. */
+  async first<S extends Source>(
+    candidates: readonly S[] = [],
+    test: (value: string) => boolean = () => true,
+  ): Promise<Found<S> | undefined> {
+    for (const source of candidates) {
+      const value = await this.#tryToRead(source);
+      if (value !== undefined && test(value)) return { source, value };
+    }
+    return undefined;
+  }
+
+  /** A key that the user named. Without a key it is `usualKey`, or the Secret's only one. Throws `Failure`. */
+  async named({ name, key }: SecretFlag, usualKey: string): Promise<Found<KeyRef>> {
+    const secret = await this.#object({ kind: 'Secret', name });
+    // The name is not quoted: it may be a credential that was pasted in its place.
+    if (!secret)
+      throw new Failure(
+        `The Secret that was named for the key ${key ?? usualKey} does not exist in namespace ${this.#namespace}.`,
+      );
+    const keys = Object.keys(at(secret, 'data') ?? {});
+    const source = { kind: 'Secret', name, key: key ?? (keys.length === 1 ? keys.join('') : usualKey) } as const;
+    const value = await this.#read(source);
+    if (value !== undefined) return { source, value };
+    throw new Failure(
+      `Key ${source.key} of Secret ${name} is missing or empty. Its keys: ${keys.join(', ') || 'none'}.`,
+    );
+  }
+
+  async #tryToRead(source: Source): Promise<string | undefined> {
+    if (source.kind !== 'ConfigMap' && !this.#mayUseSecrets) {
+      this.obstacles.add('Its pods reference credentials or certificates. Pass --use-secrets to use them.');
+      return undefined;
+    }
+    try {
+      return source.kind === 'literal' ? source.value : await this.#read(source);
+    } catch (error) {
+      if (!(error instanceof Forbidden)) throw error;
+      this.obstacles.add(error.message);
+      return undefined;
+    }
+  }
+
+  /** Trimmed, as the operator reads it. */
+  async #read(ref: KeyRef): Promise<string | undefined> {
+    const stored = textAt(await this.#object(ref), 'data', ref.key) ?? '';
+    return (
+      Buffer.from(stored, ref.kind === 'Secret' ? 'base64' : 'utf8')
+        .toString()
+        .trim() || undefined
+    );
+  }
+
+  async #object({ kind, name }: Omit<KeyRef, 'key'>): Promise<KubeObject | undefined> {
+    const id = `${kind}/${name}`;
+    const resource = kind === 'Secret' ? secrets : configMaps;
+    const object = this.#objects.get(id) ?? this.#api.find(resource, { namespace: this.#namespace, name });
+    this.#objects.set(id, object);
+    return object;
+  }
+}
+
+/** `key token of Secret admin` */
+export function describeSource(source: Source): string {
+  return source.kind === 'literal' ? source.origin : `key ${source.key} of ${source.kind} ${source.name}`;
+}

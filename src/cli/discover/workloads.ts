@@ -1,0 +1,85 @@
+import { stores, storeTypes } from '../../api/stores.ts';
+import type { StoreType } from '../../api/stores.ts';
+import { projectSet } from '../../controller/observe/projections.ts';
+import type { CachedSet } from '../../controller/observe/projections.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import { Failure } from '../failure.ts';
+import { at } from '../kube/fields.ts';
+import { Container } from './container.ts';
+import { profiles } from './stores.ts';
+import type { Hints } from './stores.ts';
+
+/** A StatefulSet that runs a supported store. */
+export interface Workload {
+  readonly set: CachedSet;
+  readonly type: StoreType;
+  readonly podSpec: unknown;
+  readonly container: Container;
+  readonly hints: Hints;
+}
+
+/** The StatefulSets of one Raft cluster. The first one bootstraps it. */
+export type Group = readonly [Workload, ...Workload[]];
+
+/** Every Raft cluster among these StatefulSets. */
+export function groupsIn(objects: readonly KubeObject[]): readonly Group[] {
+  const workloads = objects.flatMap((object) => workloadOf(object) ?? []);
+  return [...Map.groupBy(workloads, clusterKey).values()].flatMap((members) => {
+    const [first, ...others] = inOrder(members);
+    return first ? [[first, ...others] as const] : [];
+  });
+}
+
+/** The named StatefulSets of a namespace with their siblings. `type` overrides what they are recognised as. */
+export function groupOf(
+  objects: readonly KubeObject[],
+  { namespace, names }: { readonly namespace: string; readonly names: readonly string[] },
+  type: StoreType | undefined,
+): Group {
+  const named = names.map((name) => {
+    const object = objects.find(({ metadata }) => metadata.name === name);
+    if (!object)
+      throw new Failure(`StatefulSet ${name} does not exist in namespace ${namespace}.${alternatives(objects)}`);
+    const workload = workloadOf(object, type);
+    if (workload) return workload;
+    const choices = storeTypes.join('|');
+    throw new Failure(
+      `StatefulSet ${name} is not recognised as a supported store. If it is one, pass --store=${choices}.`,
+    );
+  });
+  const keys = new Set(named.map(clusterKey));
+  const siblings = objects
+    .filter(({ metadata }) => !names.includes(metadata.name))
+    .flatMap((object) => workloadOf(object) ?? [])
+    .filter((workload) => keys.has(clusterKey(workload)));
+  const [first, ...rest] = inOrder([...named, ...siblings]);
+  if (first && rest.every((workload) => workload.type === first.type)) return [first, ...rest];
+  const found = named.map((each) => `${each.set.name} runs ${stores[each.type].name}`).join(', ');
+  throw new Failure(`The StatefulSets do not form one Raft cluster: ${found}.`);
+}
+
+function alternatives(objects: readonly KubeObject[]): string {
+  const names = groupsIn(objects).map(([{ set }]) => `sts/${set.name}`);
+  return names.length > 0 ? ` Stores there: ${names.join(', ')}.` : ' Run `kubectl raft scan -A` to find stores.';
+}
+
+function workloadOf(object: KubeObject, forced?: StoreType): Workload | undefined {
+  const podSpec = at(object, 'spec', 'template', 'spec');
+  const containers = Container.allIn(podSpec);
+  const matches = containers.flatMap((container) =>
+    (forced ? [forced] : storeTypes)
+      .filter((type) => profiles[type].matches(container))
+      .map((type) => ({ type, container })),
+  );
+  const [first] = containers;
+  const found = matches[0] ?? (forced && first && { type: forced, container: first });
+  return found && { ...found, set: projectSet(object), podSpec, hints: profiles[found.type].hints(found.container) };
+}
+
+function clusterKey({ set, type, hints }: Workload): string {
+  return JSON.stringify([set.namespace, type, hints.cluster ?? [set.name]]);
+}
+
+function inOrder(workloads: readonly Workload[]): readonly Workload[] {
+  return workloads.toSorted((a, b) => Number(a.hints.isAuxiliary === true) - Number(b.hints.isAuxiliary === true));
+}

@@ -1,0 +1,184 @@
+import { stores } from '../../api/stores.ts';
+import { ordinalIn } from '../../membership/views/answers.ts';
+import { findCredentials, withheldFrom } from '../discover/credentials.ts';
+import type { Credential, StoreCredentials } from '../discover/credentials.ts';
+import type { StoreFlags } from '../discover/flags.ts';
+import { validSpecOf } from '../discover/manifest.ts';
+import type { Derived } from '../discover/manifest.ts';
+import { deriveMemberId } from '../discover/member-id.ts';
+import { anchors, presentedChain, serverNameIn } from '../discover/tls.ts';
+import { describeSource, Values } from '../discover/values.ts';
+import type { Group } from '../discover/workloads.ts';
+import { Failure } from '../failure.ts';
+import { snapshotOf } from '../kube/snapshot.ts';
+import type { Pod, Snapshot } from '../kube/snapshot.ts';
+import type { Session } from '../session.ts';
+import { observe } from './observe.ts';
+import type { Observed, Query } from './observe.ts';
+import { Tunnels } from './tunnels.ts';
+
+export interface Request {
+  readonly group: Group;
+  /** The StatefulSets that the user named. */
+  readonly named: readonly string[];
+  readonly pods: Snapshot['pods'];
+  readonly flags: StoreFlags;
+  readonly mayUseSecrets: boolean;
+  readonly isForManifest?: boolean;
+  readonly scaling?: Query['scaling'];
+}
+
+export interface Inspection extends Observed {
+  readonly derived: Derived;
+  readonly snapshot: Snapshot;
+  /** Why a pod was not reached, by name, where the cause is not the store. */
+  readonly unreached: ReadonlyMap<string, string>;
+  /** Why credentials or certificates of the pod template were not used. */
+  readonly obstacles: readonly string[];
+}
+
+/** Derives how to reach a store from its pod template, and queries its pods through port forwarding. */
+export async function inspect(session: Session, request: Request): Promise<Inspection> {
+  const { flags, named } = request;
+  const [workload] = request.group;
+  const { set, type, hints, container } = workload;
+  const port = flags.port ?? hints.port ?? stores[type].port;
+  const isImplied = [flags.caSecret, flags.serverName, flags.clientCertSecret].some((flag) => flag !== undefined);
+  const isTls = flags.scheme ? flags.scheme === 'HTTPS' : isImplied || (hints.isTls ?? container.isProbedWithTls(port));
+  const values = new Values(session.api, set.namespace, request.mayUseSecrets);
+  const credentials = await findCredentials({
+    workload,
+    flags,
+    values,
+    isTls,
+    isForManifest: request.isForManifest === true,
+  });
+  const namedCa = flags.caSecret && (await values.named(flags.caSecret, 'ca.crt'));
+  const tell = (text: string): void => session.terminal.note(`${set.namespace}/${set.name}: ${text}`);
+
+  const group = eligibleSets(request, credentials, tell);
+  const snapshot = snapshotOf(
+    set.namespace,
+    group.map((each) => each.set),
+    request.pods,
+  );
+  const { eligible, unreached } = eligiblePods(snapshot, named, credentials);
+  const { memberId } = flags;
+  const memberIds = new Map(memberId === undefined ? [] : named.map((name) => [name, memberId]));
+  const given = { group, port, isTls, serverName: flags.serverName, ca: namedCa?.source, credentials, memberIds };
+  // Before anything is sent.
+  validSpecOf(given);
+  for (const line of describeUse(credentials, hints.sideEffect)) tell(line);
+
+  const tunnels = new Tunnels(session.forward);
+  try {
+    await tunnels.prepare(eligible, port);
+    const server = isTls ? await firstCertificate(session, tunnels, eligible, port) : undefined;
+    const candidates = [...container.filesNamed('ca.crt'), ...(hints.ca ?? [])];
+    const ca = namedCa ?? (server && (await values.first(candidates, (pem) => anchors(pem, server.chain))));
+    if (ca) tell(`using the CA in ${describeSource(ca.source)}.`);
+    const serverName = flags.serverName ?? (server && serverNameIn(server.certificate, server.pod));
+    const query = async (derived: Derived): Promise<Observed> =>
+      observe({
+        spec: validSpecOf(derived),
+        snapshot,
+        credentials: valuesOf(credentials, ca?.value),
+        username: credentials.username?.value,
+        tunnels,
+        clock: session.clock,
+        scaling: request.scaling,
+      });
+
+    const assumed = { ...given, ca: ca?.source, serverName };
+    const first = await query(assumed);
+    const learnt = memberIdsIn(first).filter(([name]) => !memberIds.has(name));
+    const derived = { ...assumed, memberIds: new Map([...memberIds, ...learnt]) };
+    const observed = learnt.length > 0 ? await query(derived) : first;
+    for (const { name, uid } of eligible) {
+      const failure = tunnels.failureOf(uid);
+      if (failure !== undefined) unreached.set(name, failure);
+    }
+    return { ...observed, derived, snapshot, unreached, obstacles: [...values.obstacles] };
+  } finally {
+    tunnels.close();
+  }
+}
+
+/** A RaftCluster sends its credentials to all its StatefulSets, so a sibling that must not get them is left out. */
+function eligibleSets(request: Request, credentials: StoreCredentials, tell: (text: string) => void): Group {
+  const { group, named, isForManifest = false } = request;
+  const [first = group[0], ...rest] = group.filter(({ set, podSpec }) => {
+    const isNamed = named.includes(set.name);
+    const withheld = withheldFrom(podSpec, isNamed, credentials);
+    if (!withheld || (isNamed && !isForManifest)) return true;
+    const cause = `StatefulSet ${set.name} does not reference ${describeSource(withheld.source)}`;
+    if (isNamed) throw new Failure(`${cause}. To let the operator send it there, name it with a flag.`);
+    tell(`${cause}, and is skipped. To include it, name both with a flag and sts/${set.name}.`);
+    return false;
+  });
+  return [first, ...rest];
+}
+
+function eligiblePods({ sets, pods }: Snapshot, named: readonly string[], credentials: StoreCredentials) {
+  const eligible: Pod[] = [];
+  const unreached = new Map<string, string>();
+  for (const pod of pods.values()) {
+    const owner = sets.get(pod.ownerName ?? '');
+    if (owner?.uid !== pod.ownerUid || pod.ip === null) continue;
+    const withheld = withheldFrom(pod.spec, named.includes(owner.name), credentials);
+    if (withheld)
+      unreached.set(pod.name, `Not queried: the pod does not reference ${describeSource(withheld.source)}.`);
+    else eligible.push(pod);
+  }
+  return { eligible, unreached };
+}
+
+function describeUse(
+  { token, password, apiKey, certificate }: StoreCredentials,
+  sideEffect?: string,
+): readonly string[] {
+  const used: Readonly<Record<string, Credential | undefined>> = {
+    token,
+    password,
+    'API key': apiKey,
+    'client certificate': certificate,
+  };
+  return Object.entries(used).flatMap(([what, credential]) => {
+    if (!credential) return [];
+    const effect = credential === token && sideEffect !== undefined ? ` ${sideEffect}` : '';
+    return `using the ${what} in ${describeSource(credential.source)}.${effect}`;
+  });
+}
+
+function valuesOf(credentials: StoreCredentials, ca: string | undefined): Query['credentials'] {
+  const { token, password, apiKey, certificate, privateKey } = credentials;
+  return {
+    kind: 'read',
+    ...(token && { token: token.value }),
+    ...(password && { password: password.value }),
+    ...(apiKey && { apiKey: apiKey.value }),
+    ...(ca !== undefined && { ca }),
+    ...(certificate && privateKey && { client: { cert: certificate.value, key: privateKey.value } }),
+  };
+}
+
+async function firstCertificate({ clock }: Session, tunnels: Tunnels, pods: readonly Pod[], port: number) {
+  for (const pod of pods.toSorted((a, b) => Number(b.ready) - Number(a.ready))) {
+    const tunnel = await tunnels.take(pod.uid, port).catch(() => undefined);
+    const chain = tunnel ? await presentedChain(tunnel, clock) : [];
+    if (chain[0]) return { pod, chain, certificate: chain[0] };
+  }
+  return undefined;
+}
+
+/** A template for each StatefulSet whose pods do not name their members after themselves. */
+function memberIdsIn({ context: { judgement, settings } }: Observed): readonly (readonly [string, string])[] {
+  return settings.targets.flatMap(({ set }) => {
+    const pods = [...judgement.views, ...judgement.strangers].flatMap(({ pod, view }) => {
+      const ordinal = ordinalIn(set, pod);
+      return ordinal === undefined ? [] : { ordinal, member: view.name };
+    });
+    const template = deriveMemberId(set, settings.namespace, pods);
+    return template === undefined || template === '{pod}' ? [] : [[set, template] as const];
+  });
+}

@@ -1,0 +1,101 @@
+import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
+import { AdminAccess, isForEachPod } from '../../controller/admin/admin-access.ts';
+import type { Credentials } from '../../controller/admin/credentials.ts';
+import { Caches } from '../../controller/observe/caches.ts';
+import type { ReadableCluster } from '../../controller/observe/facts.ts';
+import { Observer } from '../../controller/observe/observer.ts';
+import type { CachedCluster, CachedPod, CachedSet } from '../../controller/observe/projections.ts';
+import { ObjectStore } from '../../kube/watch/object-store.ts';
+import { contextOf } from '../../membership/assess/context-of.ts';
+import { decide } from '../../membership/decide.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
+import type { Context } from '../../membership/state/context.ts';
+import { newMemory } from '../../membership/state/memory.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { drivers } from '../../stores/drivers.ts';
+import type { Snapshot } from '../kube/snapshot.ts';
+import { slowClock } from './slow-clock.ts';
+import { createTunnelClient } from './tunnel-client.ts';
+import type { Tunnels } from './tunnels.ts';
+
+export interface Query {
+  readonly spec: RaftClusterSpec;
+  readonly snapshot: Snapshot;
+  readonly credentials: Extract<Credentials, { kind: 'read' }>;
+  /** The user of a password that is not in `spec`. */
+  readonly username: string | undefined;
+  readonly tunnels: Tunnels;
+  readonly clock: Clock;
+  /** Also read what a scale-down to this size would put at risk. */
+  readonly scaling: { readonly statefulSet: string; readonly replicas: number } | undefined;
+}
+
+export interface Observed {
+  /** What the operator would write for this spec at its first reconcile. */
+  readonly status: RaftClusterStatus;
+  readonly context: Context;
+}
+
+/** One poll by the operator's `Observer`, assessed by its `decide`. The action that `decide` returns is dropped. */
+export async function observe(query: Query): Promise<Observed> {
+  const { spec, snapshot, scaling } = query;
+  const clock = slowClock(query.clock);
+  const driver = drivers[spec.store.type];
+  const settings = settingsOf(snapshot.namespace, spec);
+  const http = createTunnelClient(query.tunnels, tlsOf(query));
+  const access = new AdminAccess({
+    store: settings.store,
+    driver,
+    admin: { ...spec.admin, username: query.username ?? spec.admin.username },
+    credentials: query.credentials,
+    clients: { reads: http, removals: http },
+    clock,
+  });
+  const cluster = clusterOf(
+    snapshot.namespace,
+    scaling ? { ...spec, replicas: scaling.replicas, scaling: { statefulSet: scaling.statefulSet } } : spec,
+  );
+  const observer = new Observer({
+    caches: cachesOf(snapshot),
+    // The observer reads PVCs only for a RaftCluster that has a history.
+    client: { get: async () => Promise.reject(new TypeError('unexpected read')) },
+    clock,
+    // A busy observer skips its test of the right to remove, which for some stores is a removal request.
+    isBusy: () => true,
+  });
+  const memory = newMemory(cluster.uid, clock.now().monotonic, 0);
+  try {
+    const { observation } = await observer.cached(cluster, access, memory, new AbortController().signal);
+    const facts = { ...observation, cluster: { ...observation.cluster, settings } };
+    const environment = { traits: driver.traits, holder: cluster.uid };
+    const now = clock.now();
+    return {
+      status: decide(facts, memory, now, environment).status,
+      context: contextOf(facts, settings, memory, now, environment),
+    };
+  } finally {
+    await http.close();
+  }
+}
+
+function tlsOf({ spec, credentials: { ca, client } }: Query) {
+  const { scheme, serverName } = spec.admin;
+  const isShared = serverName !== undefined && !isForEachPod(serverName);
+  return scheme === 'HTTPS'
+    ? { ...(ca !== undefined && { ca }), ...client, ...(isShared && { serverName }) }
+    : undefined;
+}
+
+function clusterOf(namespace: string, spec: RaftClusterSpec): ReadableCluster {
+  const identity = { namespace, name: spec.members[0]?.statefulSet ?? '', uid: 'kubectl-raft', resourceVersion: '1' };
+  const metadata = { ...identity, generation: 1, creationTimestamp: '1970-01-01T00:00:00Z' };
+  return { ...identity, metadata, spec, status: {} };
+}
+
+function cachesOf({ sets, pods }: Snapshot): Caches {
+  const [setStore, podStore] = [new ObjectStore<CachedSet>(), new ObjectStore<CachedPod>()];
+  const caches = new Caches(new ObjectStore<CachedCluster>(), setStore, podStore);
+  for (const set of sets.values()) setStore.set(set);
+  for (const pod of pods.values()) for (const event of podStore.set(pod)) caches.indexPod(event);
+  return caches;
+}

@@ -1,0 +1,116 @@
+import { createHttpClient } from '../../http/client.ts';
+import { KubeClient } from '../../kube/kube-client.ts';
+import type { ObjectKey, Selection } from '../../kube/kube-client.ts';
+import type { KubeConnection } from '../../kube/kube-config.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import { field } from '../../kube/kube-object.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import { KubeTransport } from '../../kube/kube-transport.ts';
+import type { KubeRequest } from '../../kube/kube-transport.ts';
+import type { Resource } from '../../kube/resource.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { noMetrics } from '../../ports/metrics.ts';
+import { Failure } from '../failure.ts';
+
+export interface Permission {
+  readonly verb: string;
+  readonly resource: Resource;
+  readonly subresource?: string;
+  readonly name?: string;
+  /** Undefined: all namespaces, or a resource without any. */
+  readonly namespace?: string | undefined;
+}
+
+/** The API server denied a request. */
+export class Forbidden extends Failure {
+  constructor(...permissions: readonly Permission[]) {
+    super(`Missing permission: ${permissions.map(describePermission).join(' and ')}.`);
+  }
+}
+
+/** `list statefulsets.apps in namespace demo` */
+export function describePermission({ verb, resource, subresource, name, namespace }: Permission): string {
+  const type = [resource.plural, resource.group].filter(Boolean).join('.') + (subresource ? `/${subresource}` : '');
+  const scope = namespace === undefined ? 'in all namespaces' : `in namespace ${namespace}`;
+  return [verb, type, name, resource.namespaced && scope].filter(Boolean).join(' ');
+}
+
+/** Milliseconds for one request. */
+const timeout = 30_000;
+
+/** The API server, with no method that changes anything. Throws `Forbidden` or `KubeError`. */
+export class Api {
+  readonly #client: KubeClient;
+  /** For responses that are not stored objects. */
+  readonly #transport: KubeTransport;
+
+  constructor(connection: KubeConnection, clock: Clock) {
+    this.#client = new KubeClient(connection, createHttpClient, clock);
+    this.#transport = new KubeTransport(connection, createHttpClient, clock, noMetrics);
+  }
+
+  /** Undefined if the object does not exist, or its kind is not installed. */
+  async find(resource: Resource, key: ObjectKey): Promise<KubeObject | undefined> {
+    try {
+      return await this.#client.get(resource, key, { timeout });
+    } catch (error) {
+      if (error instanceof KubeError && error.status === 404) return undefined;
+      throw explained(error, { verb: 'get', resource, ...key });
+    }
+  }
+
+  async list(resource: Resource, selection: Selection): Promise<readonly KubeObject[]> {
+    const items: KubeObject[] = [];
+    let from: string | undefined;
+    try {
+      do {
+        const page = await this.#client.list(resource, { ...selection, limit: 500, from }, { timeout });
+        items.push(...page.items);
+        from = page.continue;
+      } while (from !== undefined);
+      return items;
+    } catch (error) {
+      throw explained(error, { verb: 'list', resource, namespace: selection.namespace });
+    }
+  }
+
+  /** Such as `v1.34.1-eks-1`. */
+  async version(): Promise<string> {
+    return String(field(await this.#send({ what: 'GET version', method: 'GET', path: '/version' }), 'gitVersion'));
+  }
+
+  /** Whether the current user, or else `account`, has the permission. A review is not stored. */
+  async allows(permission: Permission, account?: Required<ObjectKey>): Promise<boolean> {
+    const { resource, ...attributes } = permission;
+    const kind = account ? 'SubjectAccessReview' : 'SelfSubjectAccessReview';
+    const reviews = { group: 'authorization.k8s.io', version: 'v1', plural: `${kind.toLowerCase()}s` };
+    const spec = {
+      resourceAttributes: { ...attributes, group: resource.group, resource: resource.plural },
+      ...(account && {
+        user: `system:serviceaccount:${account.namespace}:${account.name}`,
+        groups: ['system:authenticated', 'system:serviceaccounts', `system:serviceaccounts:${account.namespace}`],
+      }),
+    };
+    const review = await this.#send({
+      what: `POST ${reviews.plural}`,
+      method: 'POST',
+      path: `/apis/${reviews.group}/v1/${reviews.plural}`,
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ apiVersion: `${reviews.group}/v1`, kind, spec }),
+    }).catch((error: unknown) => {
+      throw explained(error, { verb: 'create', resource: { ...reviews, namespaced: false } });
+    });
+    return field(field(review, 'status'), 'allowed') === true;
+  }
+
+  async #send(request: Omit<KubeRequest, 'timeout'>): Promise<unknown> {
+    const { body } = await this.#transport.send({ ...request, timeout });
+    return JSON.parse(new TextDecoder().decode(body));
+  }
+}
+
+function explained(error: unknown, permission: Permission): unknown {
+  if (!(error instanceof KubeError)) return error;
+  if (error.status === 401) return new Failure('The API server rejected your credentials. Log in again.');
+  return error.code === 'forbidden' ? new Forbidden(permission) : error;
+}

@@ -1,0 +1,58 @@
+import { statSync } from 'node:fs';
+import { delimiter } from 'node:path';
+
+import { KubeConfig } from '@kubernetes/client-node';
+
+import type { Environment } from '../../http/proxy-from-environment.ts';
+import { connectionOf } from '../../kube/kube-config.ts';
+import type { KubeConnection } from '../../kube/kube-config.ts';
+import { Failure, messageOf } from '../failure.ts';
+
+export interface KubeconfigFlags {
+  readonly kubeconfig?: string;
+  readonly context?: string;
+}
+
+/** Finds the API server and the credentials that kubectl would use with the same flags. Throws `Failure`. */
+export async function connect(flags: KubeconfigFlags, env: Environment): Promise<KubeConnection> {
+  try {
+    return await connectionOf(() => load(flags, env), env);
+  } catch (error) {
+    // A YAML error continues with an excerpt of the file, which holds credentials.
+    const [cause] = messageOf(error).trim().split('\n');
+    throw error instanceof Failure ? error : new Failure(`Cannot load the kubeconfig or its credentials: ${cause}`);
+  }
+}
+
+function load({ kubeconfig, context }: KubeconfigFlags, env: Environment): KubeConfig {
+  const listed = env['KUBECONFIG'] ? env['KUBECONFIG'].split(delimiter).filter(hasContent) : undefined;
+  const files = kubeconfig === undefined ? listed : [kubeconfig];
+  if (files?.length === 0) throw new Failure('No kubeconfig found: the files in KUBECONFIG are missing or empty.');
+  const config = new KubeConfig();
+  if (files) config.loadFromOptions(merge(files));
+  else config.loadFromDefault();
+  if (context !== undefined) config.setCurrentContext(context);
+  if (config.getContextObject(config.currentContext)) return config;
+  const state = config.currentContext ? `has no context "${config.currentContext}"` : 'has no current context';
+  throw new Failure(`The kubeconfig ${state}. Pass --context with a name from \`kubectl config get-contexts\`.`);
+}
+
+function hasContent(file: string): boolean {
+  return file !== '' && (statSync(file, { throwIfNoEntry: false })?.size ?? 0) > 0;
+}
+
+/** As in kubectl, the first file to set something wins. client-node would take the last current context. */
+function merge(files: readonly string[]) {
+  const configs = files.map((file) => {
+    const config = new KubeConfig();
+    config.loadFromFile(file);
+    return config;
+  });
+  // Look-ups by name return the first match.
+  return {
+    clusters: configs.flatMap(({ clusters }) => clusters),
+    users: configs.flatMap(({ users }) => users),
+    contexts: configs.flatMap(({ contexts }) => contexts),
+    currentContext: configs.find(({ currentContext }) => currentContext)?.currentContext ?? '',
+  };
+}

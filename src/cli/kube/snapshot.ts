@@ -1,0 +1,41 @@
+import { projectPod } from '../../controller/observe/projections.ts';
+import type { CachedPod, CachedSet } from '../../controller/observe/projections.ts';
+import { field } from '../../kube/kube-object.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import { pods } from '../../kube/resource.ts';
+import type { Api } from './api.ts';
+import { listAt, textAt } from './fields.ts';
+
+export interface Pod extends CachedPod {
+  readonly spec: unknown;
+  /** As in the STATUS column of `kubectl get pods`. */
+  readonly phase: string;
+}
+
+/** The StatefulSets of one store, and the pods of all StatefulSets in their namespace. Both by name. */
+export interface Snapshot {
+  readonly namespace: string;
+  readonly sets: ReadonlyMap<string, CachedSet>;
+  readonly pods: ReadonlyMap<string, Pod>;
+}
+
+/** Selects by the operator's label, not by a StatefulSet's selector: a pod that was relabelled or orphaned still runs. */
+export async function listPods(api: Api, namespace: string): Promise<Snapshot['pods']> {
+  const objects = await api.list(pods, { namespace, labelSelector: 'statefulset.kubernetes.io/pod-name' });
+  return new Map(
+    objects.map((object) => [
+      object.metadata.name,
+      { ...projectPod(object), spec: field(object, 'spec'), phase: phaseOf(object) },
+    ]),
+  );
+}
+
+export function snapshotOf(namespace: string, sets: readonly CachedSet[], all: Snapshot['pods']): Snapshot {
+  return { namespace, sets: new Map(sets.map((set) => [set.name, set])), pods: all };
+}
+
+function phaseOf(pod: KubeObject): string {
+  if (pod.metadata.deletionTimestamp !== undefined) return 'Terminating';
+  const waiting = listAt(pod, 'status', 'containerStatuses').map((each) => textAt(each, 'state', 'waiting', 'reason'));
+  return waiting.find(Boolean) ?? textAt(pod, 'status', 'reason') ?? textAt(pod, 'status', 'phase') ?? 'Unknown';
+}

@@ -1,0 +1,23 @@
+#!/usr/bin/env node
+// oxlint-disable-next-line import/no-unassigned-import -- must run before the other imports
+import './node-version.ts';
+import { createClock } from '../ports/real-clock.ts';
+import { Terminal } from './output/terminal.ts';
+import { run } from './program.ts';
+import { exitCodes } from './verdict.ts';
+
+const { stdout, stderr, env, argv } = process;
+
+// A reader such as `head` has seen enough. Node.js would print a stack trace and exit with 1, which means findings.
+stdout.on('error', () => process.exit(exitCodes.unknown));
+process.on('uncaughtException', (error) => {
+  new Terminal(stdout, stderr, env).error(error.message);
+  process.exit(exitCodes.unknown);
+});
+// The clock's timers do not keep the process alive.
+setInterval(() => {}, 60_000);
+
+// The executable is CommonJS, which has no top-level await.
+void run(argv.slice(2), { terminal: new Terminal(stdout, stderr, env), clock: createClock(), env }).then((code) =>
+  stderr.write('', () => stdout.write('', () => process.exit(code))),
+);

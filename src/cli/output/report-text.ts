@@ -1,0 +1,56 @@
+import { inWords } from '../../page/signs/duration.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import type { MemberReport } from '../report/members.ts';
+import type { Report } from '../report/report.ts';
+import type { Verdict } from '../verdict.ts';
+import { table } from './table.ts';
+import type { Line } from './terminal.ts';
+
+const tones: Readonly<Record<MemberReport['state'], Verdict>> = {
+  live: 'healthy',
+  dead: 'findings',
+  'not live': 'findings',
+  unknown: 'unknown',
+};
+
+/** A report for people: the verdict first. `now` is wall time in milliseconds. */
+export function reportText(report: Report, now: number): readonly Line[] {
+  const { namespace, name, verdict, summary, members, notes, preview, removals = [] } = report;
+  const paragraphs: readonly (readonly Line[])[] = [
+    [[`${namespace}/${name}: `, { text: summary, tone: verdict }], ...countsOf(report)],
+    members.length > 0 ? memberTable(members) : [],
+    notes,
+    removals.length > 0 ? removalTable(removals, now) : [],
+    preview ? [{ text: preview.summary, tone: preview.verdict }, ...preview.notes] : [],
+  ];
+  return paragraphs.filter((lines) => lines.length > 0).flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines));
+}
+
+function countsOf({ voters, liveVoters, quorum }: Report): readonly Line[] {
+  return voters === undefined ? [] : [`Voters ${voters}, live ${liveVoters ?? 'unknown'}, quorum ${quorum}`];
+}
+
+function memberTable(members: readonly MemberReport[]): readonly Line[] {
+  const hasReasons = members.some(({ reason }) => reason !== undefined);
+  return table([
+    ['MEMBER', 'ROLE', 'POD', 'STATE', hasReasons ? 'REASON' : ''],
+    ...members.map(({ name, role, podStatus, state, reason = '' }) => [
+      name,
+      role,
+      podStatus,
+      { text: state, tone: tones[state] },
+      reason,
+    ]),
+  ]);
+}
+
+function removalTable(removals: NonNullable<Report['removals']>, now: number): readonly Line[] {
+  return table([
+    ['REMOVAL', 'RESULT', 'AGE'],
+    ...removals.map(({ member, pod, result, finishedAt }) => [
+      pod ?? member,
+      result,
+      inWords(now - (parseTime(finishedAt) ?? now)),
+    ]),
+  ]);
+}

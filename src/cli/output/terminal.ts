@@ -1,0 +1,81 @@
+import { styleText } from 'node:util';
+
+import { stringify } from 'yaml';
+
+import type { Environment } from '../../http/proxy-from-environment.ts';
+import type { Verdict } from '../verdict.ts';
+import { escapeData, escapeText } from './escape.ts';
+
+export type Format = 'json' | 'yaml';
+
+export type Span = string | { readonly text: string; readonly tone: Verdict };
+export type Line = Span | readonly Span[];
+
+interface Stream {
+  readonly isTTY?: boolean;
+  write(text: string): unknown;
+}
+
+const colours = { healthy: 'green', findings: 'red', unknown: 'yellow' } as const;
+const eraseLine = '\r\x1b[K';
+
+/** The only way to the user's screen. Everything is escaped here, so no caller can pass on a control character. */
+export class Terminal {
+  readonly #out: Stream;
+  readonly #err: Stream;
+  readonly #hasColour: boolean;
+  readonly #hasProgress: boolean;
+  #progress = '';
+
+  constructor(out: Stream, err: Stream, env: Environment) {
+    this.#out = out;
+    this.#err = err;
+    const isCapable = env['TERM'] !== 'dumb';
+    this.#hasColour = out.isTTY === true && isCapable && !env['NO_COLOR'];
+    this.#hasProgress = err.isTTY === true && isCapable;
+  }
+
+  print(lines: readonly Line[]): void {
+    this.progress('');
+    const spansOf = (line: Line): readonly Span[] => (typeof line === 'string' || 'text' in line ? [line] : line);
+    const render = (line: Line) => spansOf(line).map((span) => this.#render(span));
+    this.#out.write(lines.map((line) => `${render(line).join('').trimEnd()}\n`).join(''));
+  }
+
+  printData(data: unknown, format: Format): void {
+    this.progress('');
+    const safe = escapeData(data);
+    // kubectl reads YAML 1.1, in which a StatefulSet named `on` would be a boolean.
+    const text =
+      format === 'json'
+        ? `${JSON.stringify(safe, undefined, 2)}\n`
+        : stringify(safe, { compat: 'yaml-1.1', lineWidth: 0 });
+    this.#out.write(text);
+  }
+
+  /** On standard error, so that the result can be piped. */
+  note(...lines: readonly string[]): void {
+    const progress = this.#progress;
+    this.progress('');
+    this.#err.write(lines.map((line) => `${escapeText(line)}\n`).join(''));
+    this.progress(progress);
+  }
+
+  error(message: string): void {
+    this.progress('');
+    this.note(`error: ${message}`);
+  }
+
+  /** A line on standard error that the next output replaces. Only on a terminal. */
+  progress(text: string): void {
+    if (!this.#hasProgress || text === this.#progress) return;
+    this.#progress = text;
+    this.#err.write(eraseLine + escapeText(text));
+  }
+
+  #render(span: Span): string {
+    if (typeof span === 'string') return escapeText(span);
+    const text = escapeText(span.text);
+    return this.#hasColour ? styleText(colours[span.tone], text, { validateStream: false }) : text;
+  }
+}

@@ -1,0 +1,125 @@
+import { Command, CommanderError } from 'commander';
+
+import manifest from '../../package.json' with { type: 'json' };
+import { storeTypes } from '../api/stores.ts';
+import { parseChoice, parseCount, parseName, parseSecret, parseTargets, withShortValues } from './arguments.ts';
+import { check } from './commands/check.ts';
+import type { CheckFlags } from './commands/check.ts';
+import { explain } from './commands/explain.ts';
+import { init } from './commands/init.ts';
+import { scan } from './commands/scan.ts';
+import type { ScanFlags } from './commands/scan.ts';
+import { status } from './commands/status.ts';
+import type { StatusFlags } from './commands/status.ts';
+import type { StoreFlags } from './discover/flags.ts';
+import { messageOf } from './failure.ts';
+import { openSession } from './session.ts';
+import type { GlobalFlags, Host, Session } from './session.ts';
+import { exitCodes } from './verdict.ts';
+import type { Verdict } from './verdict.ts';
+
+const epilogue = `
+Examples:
+  kubectl raft scan -A
+  kubectl raft status sts/etcd
+  kubectl raft status sts/etcd --replicas=3
+  kubectl raft init sts/etcd | kubectl apply -f -
+
+Exit status: 0 healthy, 1 findings, 2 unknown or an error.`;
+
+/** Runs one command line and returns its exit code. Never throws. */
+export async function run(words: readonly string[], host: Host): Promise<number> {
+  let verdict: Verdict = 'healthy';
+  const program = createProgram(host);
+  const connected = async (command: (session: Session) => Promise<Verdict>): Promise<void> => {
+    verdict = await command(await openSession(program.opts<GlobalFlags>(), host));
+  };
+
+  program
+    .command('scan')
+    .description('Find supported stores and count their dead voters')
+    .option('-A, --all-namespaces', 'Scan all namespaces')
+    .option('--use-secrets', 'Authenticate to each pod with the Secret keys that it references')
+    .action(async (flags: ScanFlags) => connected(async (session) => scan(session, flags)));
+
+  const statusCommand = program
+    .command('status')
+    .description('Show the members of a StatefulSet or a RaftCluster')
+    .argument('<target...>', 'sts/NAME queries the pods, NAME reads a RaftCluster')
+    .option('--replicas <n>', 'Preview a scale-down of the first StatefulSet', (text) => parseCount(text, '--replicas'))
+    .option('-w, --watch', 'Print a RaftCluster again whenever it changes');
+  withStoreFlags(statusCommand)
+    .option('--token-file <path>', 'File with a token')
+    .action(async (targets: string[], flags: StatusFlags) => {
+      const parsed = parseTargets(targets, 'RaftCluster');
+      await connected(async (session) => status(session, parsed, flags));
+    });
+
+  const initCommand = program
+    .command('init')
+    .description('Print a RaftCluster in Observe mode for a StatefulSet')
+    .argument('<target...>', 'sts/NAME');
+  withStoreFlags(initCommand).action(async (targets: string[], flags: StoreFlags) => {
+    const parsed = parseTargets(targets, 'StatefulSet');
+    await connected(async (session) => init(session, parsed, flags));
+  });
+
+  program
+    .command('check')
+    .description('Check the installation of the operator')
+    .option('--pre', 'Check what is needed to install it')
+    .option('-A, --all-namespaces', 'Check the RaftClusters of all namespaces')
+    .action(async (flags: CheckFlags) => connected(async (session) => check(session, flags)));
+
+  program
+    .command('explain')
+    .description('Explain a reason of a condition, member or event')
+    .argument('[reason]', 'Such as QuorumLost (default: list all)')
+    .action((reason: string | undefined) => explain(host.terminal, program.opts<GlobalFlags>().output, reason));
+
+  try {
+    await program.parseAsync(withShortValues(words), { from: 'user' });
+    return exitCodes[verdict];
+  } catch (error) {
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : exitCodes.unknown;
+    host.terminal.error(messageOf(error));
+    return exitCodes.unknown;
+  }
+}
+
+function createProgram({ terminal }: Host): Command {
+  return new Command('kubectl raft')
+    .description('Find dead Raft voters. Never changes membership or workloads.')
+    .option('-n, --namespace <name>', 'Namespace (default: from the context)', (text) => parseName(text, 'namespace'))
+    .option('--context <name>', 'Context of the kubeconfig')
+    .option('--kubeconfig <path>', 'Path of the kubeconfig')
+    .option('-o, --output <format>', 'json or yaml', (text) => parseChoice(text, '--output', ['json', 'yaml']))
+    .version(manifest.version, '--version', 'Print the version')
+    .helpOption('-h, --help', 'Print help')
+    .helpCommand('help [command]', 'Print help for a command')
+    .addHelpText('after', epilogue)
+    .configureHelp({ showGlobalOptions: true })
+    .configureOutput({
+      writeOut: (text) => terminal.print(text.trimEnd().split('\n')),
+      writeErr: (text) => terminal.note(...text.trimEnd().split('\n')),
+    })
+    .exitOverride();
+}
+
+/** Flags that override what is derived from the pod template. */
+function withStoreFlags(command: Command): Command {
+  const secret = (flag: string) => (text: string) => parseSecret(text, flag);
+  return command
+    .optionsGroup('Overrides of the pod template:')
+    .option('--store <type>', storeTypes.join(', '), (text) => parseChoice(text, '--store', storeTypes))
+    .option('--port <port>', 'Port of the admin API', (text) => parseCount(text, '--port'))
+    .option('--scheme <scheme>', 'HTTP or HTTPS', (text) => parseChoice(text, '--scheme', ['HTTP', 'HTTPS']))
+    .option('--server-name <name>', 'Name in the server certificates. {pod} stands for the pod name')
+    .option('--member-id <template>', 'Maps a pod to its member, such as node-{ordinal}')
+    .option('--ca-secret <name[:key]>', 'Secret with the CA', secret('--ca-secret'))
+    .option('--client-cert-secret <name>', 'Secret with tls.crt and tls.key', secret('--client-cert-secret'))
+    .option('--token-secret <name[:key]>', 'Secret with a token', secret('--token-secret'))
+    .option('--password-secret <name[:key]>', 'Secret with a password', secret('--password-secret'))
+    .option('--username <name>', 'User of that password')
+    .option('--api-key-secret <name[:key]>', 'Secret with a key to read shard placement', secret('--api-key-secret'));
+}

@@ -1,0 +1,90 @@
+import { stores } from '../../api/stores.ts';
+import type { Store } from '../../api/stores.ts';
+import { whyNotLive } from '../../membership/assess/not-live.ts';
+import { inTermsOfFlags } from '../discover/flags.ts';
+import type { Inspection } from '../inspect/inspect.ts';
+import { dataRisks } from './data-risks.ts';
+import { memberReport } from './members.ts';
+import type { MemberReport } from './members.ts';
+import { conclude, faultsIn, gainOf } from './report.ts';
+import type { Report } from './report.ts';
+
+/** The report on a store that the plugin queried itself. */
+export function reportFromPods(inspection: Inspection): Report {
+  const { status, context, snapshot, derived } = inspection;
+  const responded = new Set(context.judgement.views.map(({ view }) => view.memberId));
+  const members = (status.members ?? [])
+    .map((row) => memberReport(row, status, snapshot, responded.has(row.id)))
+    .toSorted(byName);
+  const conclusion = conclude(status, members);
+  const dead = members.filter(({ state }) => state === 'dead');
+  const causes = podCauses(inspection, members);
+  const notes = [
+    ...faultsIn(status).map(({ message }) => message),
+    ...(causes.length === 0 || context.judgement.newest.values().some(({ result }) => result.kind === 'view')
+      ? stateCause(inspection)
+      : []),
+    ...causes,
+    ...accessAdvice(inspection),
+    ...gainOf(conclusion),
+    ...dataRisks(dead, context),
+  ];
+  const [{ set, type }] = derived.group;
+  return {
+    namespace: set.namespace,
+    name: set.name,
+    store: type,
+    statefulSets: [...snapshot.sets.keys()],
+    ...conclusion,
+    notes: notes.map(inTermsOfFlags),
+  };
+}
+
+export function byName(a: MemberReport, b: MemberReport): number {
+  return a.name.localeCompare(b.name, 'en', { numeric: true });
+}
+
+/** Why no leader is verified, unless the cause is a pod that `podCauses` names. */
+function stateCause({ context: { state, judgement } }: Inspection): readonly string[] {
+  if (state.quorumHealthy !== 'Unknown') return [];
+  const { reason, message } = state.problem;
+  const isOfPod = judgement.newest
+    .values()
+    .some(({ result }) => result.kind !== 'view' && message.includes(result.message));
+  if (reason === 'LeaderUnmanaged') return ['The leader belongs to another StatefulSet. Name that one too.'];
+  return isOfPod ? [] : [message];
+}
+
+/** One line for each distinct reason why members are not live or pods gave no view. */
+function podCauses({ context, unreached }: Inspection, members: readonly MemberReport[]): readonly string[] {
+  const { judgement } = context;
+  const causes = new Map<string, string>();
+  for (const [pod, { result }] of judgement.newest) {
+    if (result.kind === 'view') continue;
+    // Without the address, so that pods with the same problem share a line.
+    const message = result.message.replace(/^(GET|POST) https?:\S+: /, '');
+    causes.set(pod, unreached.get(pod) ?? (/[.?!]$/.test(message) ? message : `${message}.`));
+  }
+  for (const member of judgement.configuration) {
+    const { name, pod, state } = members.find(({ id }) => id === member.id) ?? {};
+    if (name === undefined || state === 'live' || state === 'dead' || causes.has(pod ?? name)) continue;
+    const why = pod === undefined ? 'belongs to none of these StatefulSets' : whyNotLive(member, context);
+    if (why !== undefined) causes.set(name, `The member ${why}.`);
+  }
+  return [...Map.groupBy(causes, ([, cause]) => cause)].map(
+    ([cause, alike]) => `${alike.map(([name]) => name).join(', ')}: ${cause}`,
+  );
+}
+
+function accessAdvice({ context, obstacles, derived }: Inspection): readonly string[] {
+  const failures = new Set(
+    context.judgement.newest.values().map(({ result }) => result.kind === 'failed' && result.failure),
+  );
+  const isRefused = failures.has('unauthorized') || failures.has('forbidden');
+  if (obstacles.length > 0) return isRefused || failures.has('tls') ? obstacles : [];
+  if (!isRefused) return [];
+  const [{ set, type }] = derived.group;
+  const { auth }: Store = stores[type];
+  const flag = auth.password ? '--password-secret' : '--token-secret';
+  return [`Name valid credentials: kubectl raft status sts/${set.name} -n ${set.namespace} ${flag}=NAME[:KEY]`];
+}

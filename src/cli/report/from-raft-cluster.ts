@@ -1,0 +1,64 @@
+import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { Snapshot } from '../kube/snapshot.ts';
+import { byName } from './from-pods.ts';
+import { memberReport } from './members.ts';
+import { conclude, conditionOf, faultsIn, gainOf } from './report.ts';
+import type { Report } from './report.ts';
+
+export interface StoredCluster {
+  readonly name: string;
+  readonly generation: number;
+  readonly spec: RaftClusterSpec;
+  readonly status: RaftClusterStatus;
+}
+
+const shownRemovals = 5;
+
+/** The report on a store as the operator last saw it, checked against the pods that exist now. */
+export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot): Report {
+  const { name, spec, status } = cluster;
+  const rows = status.members ?? [];
+  // Only a member that responded has a version.
+  const members = rows
+    .map((row) => ({
+      ...memberReport(row, status, snapshot, row.version !== undefined),
+      ...(row.reason !== 'InRange' && { reason: row.reason }),
+    }))
+    .toSorted(byName);
+  const conclusion = conclude(status, members);
+  const health = conditionOf(status, 'QuorumHealthy');
+  const unwell = members.flatMap(({ id, state, name: member }) => {
+    const row = rows.find((each) => each.id === id);
+    return row && !row.live && (health?.status === 'True' || state === 'dead') ? { member, message: row.message } : [];
+  });
+  const isBehind = members.some(({ id, state }) => state !== 'live' && rows.some((row) => row.id === id && row.live));
+  const notes = [
+    ...faultsIn(status).map(({ message }) => message),
+    ...(health?.status === 'Unknown' ? [health.message] : []),
+    ...[...Map.groupBy(unwell, ({ message }) => message)].map(
+      ([message, alike]) => `${alike.map(({ member }) => member).join(', ')}: ${message}`,
+    ),
+    ...gainOf(conclusion),
+    ...(isBehind
+      ? ['The status does not show the latest pod changes. If this persists, run `kubectl raft check`.']
+      : []),
+  ];
+  const stale = staleness(cluster);
+  return {
+    namespace: snapshot.namespace,
+    name,
+    store: spec.store.type,
+    statefulSets: spec.members.map(({ statefulSet }) => statefulSet),
+    ...conclusion,
+    ...(stale !== undefined && { verdict: 'unknown', summary: stale }),
+    notes,
+    removals: (status.removals ?? []).slice(-shownRemovals).toReversed(),
+  };
+}
+
+/** Why the status says nothing about the present. */
+function staleness({ generation, spec, status }: StoredCluster): string | undefined {
+  if (status.observedGeneration !== generation)
+    return 'The operator has not reconciled the current spec. If this persists, run `kubectl raft check`.';
+  return spec.suspend ? 'Suspended: the operator does not poll the store while spec.suspend is true.' : undefined;
+}

@@ -1,0 +1,60 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { inRange, podName } from '../../membership/model/observation.ts';
+import type { MemberRow } from '../../membership/status/rows.ts';
+import type { Snapshot } from '../kube/snapshot.ts';
+
+export interface MemberReport {
+  readonly name: string;
+  readonly id: string;
+  readonly isVoter: boolean;
+  readonly role: 'leader' | 'follower' | 'voter' | 'non-voter';
+  /** Absent: it belongs to none of the StatefulSets. */
+  readonly pod?: string;
+  readonly podStatus: string;
+  /**
+   * - `dead`: its pod was scaled away and is gone.
+   * - `not live`: it responds without following the leader, or its desired pod does not exist.
+   * - `unknown`: its pod exists and was not reached, or it has no known pod.
+   */
+  readonly state: 'live' | 'dead' | 'not live' | 'unknown';
+  /** What the operator does about it. Only from a RaftCluster. */
+  readonly reason?: string;
+}
+
+/** With these, an absent pod does not show that the member is gone. */
+const doubts: ReadonlySet<string> = new Set(['IdentityAmbiguous', 'StillAlive', 'Hibernating', 'TargetReplaced']);
+
+/** Combines a member's row in the status with its pod as it is now. `hasResponded`: the member itself gave a view. */
+export function memberReport(
+  row: MemberRow,
+  status: RaftClusterStatus,
+  snapshot: Snapshot,
+  hasResponded: boolean,
+): MemberReport {
+  const { id, name = id, statefulSet, ordinal } = row;
+  const pod = statefulSet === undefined || ordinal === undefined ? undefined : podName(statefulSet, ordinal);
+  const { podStatus, state } = standingOf(row, status, snapshot, hasResponded);
+  const isVoter = row.suffrage === 'Voter';
+  const liveRole = [id, name].includes(status.leader ?? '') ? 'leader' : 'follower';
+  const voterRole = state === 'live' && status.leader !== undefined ? liveRole : 'voter';
+  return { name, id, isVoter, role: isVoter ? voterRole : 'non-voter', ...(pod && { pod }), podStatus, state };
+}
+
+function standingOf(
+  { statefulSet = '', ordinal, live, reason }: MemberRow,
+  status: RaftClusterStatus,
+  { sets, pods }: Snapshot,
+  hasResponded: boolean,
+): Pick<MemberReport, 'podStatus' | 'state'> {
+  const set = sets.get(statefulSet);
+  if (!set || ordinal === undefined) return { podStatus: '-', state: live ? 'live' : 'unknown' };
+  const pod = pods.get(podName(set.name, ordinal));
+  if (pod) {
+    const isJudged = hasResponded && status.liveVoters !== undefined;
+    return { podStatus: pod.phase, state: live ? 'live' : isJudged ? 'not live' : 'unknown' };
+  }
+  if (inRange(set, ordinal)) return { podStatus: 'missing', state: 'not live' };
+  // A StatefulSet without pods cannot confirm its member IDs, and has no pod that could own this one either.
+  const isMisread = reason === 'IdentityMismatch' && set.statusReplicas > 0;
+  return { podStatus: 'scaled away', state: doubts.has(reason) || isMisread ? 'unknown' : 'dead' };
+}

@@ -1,0 +1,76 @@
+import { counted } from '../../api/counted.ts';
+import { podName } from '../../membership/model/observation.ts';
+import { ordinalIn } from '../../membership/views/answers.ts';
+import { faultTolerance } from '../../membership/views/quorum.ts';
+import { inTermsOfFlags } from '../discover/flags.ts';
+import { Failure } from '../failure.ts';
+import type { Inspection } from '../inspect/inspect.ts';
+import { dataRisks } from './data-risks.ts';
+import type { Preview, Report } from './report.ts';
+
+/** What scaling one StatefulSet down in one step would do. Whether that is safe is the operator's `minSafeReplicas`. */
+export function previewOf(inspection: Inspection, report: Report, statefulSet: string, replicas: number): Preview {
+  const { status, snapshot, context } = inspection;
+  const set = snapshot.sets.get(statefulSet);
+  const row = status.statefulSets?.find(({ name }) => name === statefulSet);
+  if (!set || !row) throw new TypeError(`StatefulSet ${statefulSet} was not inspected`);
+  if (replicas >= set.replicas)
+    throw new Failure(
+      `--replicas=${replicas} is not a scale-down: ${statefulSet} has ${counted(set.replicas, 'replica')}.`,
+    );
+  const about = { statefulSet, replicas };
+  const step = `Scaling ${statefulSet} to ${replicas}`;
+  const { voters, liveVoters, quorum, members } = report;
+  if (voters === undefined || liveVoters === undefined || quorum === undefined)
+    return {
+      ...about,
+      verdict: 'unknown',
+      summary: `${step} cannot be assessed without a verified leader.`,
+      notes: [],
+    };
+
+  const stopped = members.filter(
+    ({ pod = '', state }) => state !== 'dead' && (ordinalIn(statefulSet, pod) ?? -1) >= set.start + replicas,
+  );
+  const staying = members.filter((member) => member.isVoter && !stopped.includes(member));
+  const live = staying.filter(({ state }) => state === 'live').length;
+  const unknown = staying.filter(({ state }) => state === 'unknown').length;
+  const { minSafeReplicas, scaleDownWarning } = row;
+  const risks = dataRisks(stopped, context);
+  const isSafe = replicas >= minSafeReplicas;
+  const isLost = live + unknown < quorum;
+  const dead = members.filter(
+    (member) => member.isVoter && (member.state === 'dead' || stopped.includes(member)),
+  ).length;
+  const tolerance = `Fault tolerance is ${live - quorum}, and ${faultTolerance(voters - dead, live)} once the dead voters are removed.`;
+  const notes = [
+    `${live} of ${voters} voters stay live (quorum: ${quorum}).${live >= quorum && dead > 0 ? ` ${tolerance}` : ''}`,
+    ...(isSafe ? [] : [safeStep(minSafeReplicas, set.replicas)]),
+    ...risks.map(inTermsOfFlags),
+    ...(set.deletesClaims === true
+      ? [`The PVCs of ${podName(statefulSet, set.start + replicas)} and later pods are deleted (whenScaled: Delete).`]
+      : []),
+    ...(scaleDownWarning === undefined ? [] : [scaleDownWarning]),
+  ];
+  const outcome = isLost
+    ? 'loses quorum'
+    : isSafe
+      ? 'keeps quorum'
+      : unknown > 0
+        ? 'may lose quorum'
+        : 'is not safe now';
+  const isFinding = isLost || risks.length > 0 || (!isSafe && unknown === 0);
+  return {
+    ...about,
+    minSafeReplicas,
+    verdict: isFinding ? 'findings' : isSafe ? 'healthy' : 'unknown',
+    summary: `${step} ${outcome}${risks.length > 0 ? `, ${isSafe ? 'but' : 'and'} puts data at risk` : ''}.`,
+    notes,
+  };
+}
+
+function safeStep(minSafeReplicas: number, replicas: number): string {
+  return minSafeReplicas < replicas
+    ? `The lowest safe replica count in one step is ${minSafeReplicas}.`
+    : 'No scale-down is safe now. Remove dead voters, restore the others, and let rollouts and joins finish first.';
+}

@@ -1,0 +1,127 @@
+import type { Condition, ConditionType } from '../../api/conditions.ts';
+import { counted } from '../../api/counted.ts';
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { StoreType } from '../../api/stores.ts';
+import { faultTolerance } from '../../membership/views/quorum.ts';
+import type { Verdict } from '../verdict.ts';
+import type { MemberReport } from './members.ts';
+
+/** What `status` and `scan` print, and the schema of their JSON and YAML. A count that is not known is absent. */
+export interface Report extends Counts {
+  readonly namespace: string;
+  readonly name: string;
+  readonly store: StoreType;
+  readonly statefulSets: readonly string[];
+  readonly verdict: Verdict;
+  readonly summary: string;
+  readonly members: readonly MemberReport[];
+  readonly notes: readonly string[];
+  readonly removals?: NonNullable<RaftClusterStatus['removals']>;
+  readonly preview?: Preview;
+}
+
+export interface Preview {
+  readonly statefulSet: string;
+  readonly replicas: number;
+  readonly minSafeReplicas?: number;
+  readonly verdict: Verdict;
+  readonly summary: string;
+  readonly notes: readonly string[];
+}
+
+interface Counts {
+  readonly voters?: number;
+  readonly liveVoters?: number;
+  readonly deadVoters?: number;
+  readonly quorum?: number;
+  /** Unknown members count as not live, so with any of them this is a lower bound. */
+  readonly faultTolerance?: number;
+}
+
+export function conditionOf({ conditions = [] }: RaftClusterStatus, type: ConditionType): Condition | undefined {
+  return conditions.find((condition) => condition.type === type);
+}
+
+/** The verdict on a status and its members, with the counts behind it. */
+export function conclude(
+  status: RaftClusterStatus,
+  members: readonly MemberReport[],
+): Counts & Pick<Report, 'verdict' | 'summary' | 'members'> {
+  const counts = countsOf(status, members);
+  const findings = [...memberFindings(members), ...clusterFindings(status)];
+  const unknown = members.filter(({ state }) => state === 'unknown').length;
+  // Such a pod may lead a second cluster.
+  const silent = status.absentees?.filter(({ why }) => ['Unreachable', 'Unauthorized', 'NotAsked'].includes(why)) ?? [];
+  const health = conditionOf(status, 'QuorumHealthy');
+  const isKnown = health !== undefined && health.status !== 'Unknown';
+  const doubts = [
+    ...(isKnown ? [] : [`Cannot verify the leader${health ? ` (${health.reason})` : ''}.`]),
+    ...(isKnown && unknown > 0 ? [`${counted(unknown, 'member')} unknown.`] : []),
+    ...(isKnown && silent.length > 0 ? [`Cannot query ${silent.map(({ pod }) => pod).join(', ')}.`] : []),
+  ];
+  const verdict = findings.length > 0 ? 'findings' : doubts.length > 0 ? 'unknown' : 'healthy';
+  const margin = health?.status === 'True' ? marginOf(counts, members) : [];
+  const summary = [...(verdict === 'healthy' ? ['Healthy.'] : []), ...findings, ...doubts, ...margin].join(' ');
+  return { verdict, summary, ...counts, members };
+}
+
+/** What removing the dead voters would gain, if anything. */
+export function gainOf({ voters = 0, liveVoters = 0, deadVoters = 0, faultTolerance: now }: Counts): readonly string[] {
+  const after = faultTolerance(voters - deadVoters, liveVoters);
+  if (now === undefined || now < 0 || after <= now) return [];
+  const whom = ['the dead voter', 'both'][deadVoters - 1] ?? `all ${deadVoters}`;
+  return [`Removing ${whom} raises fault tolerance from ${now} to ${after}.`];
+}
+
+function countsOf({ voters, quorum, liveVoters: known }: RaftClusterStatus, members: readonly MemberReport[]): Counts {
+  if (voters === undefined || quorum === undefined) return {};
+  const count = (wanted: MemberReport['state']) =>
+    members.filter(({ isVoter, state }) => isVoter && state === wanted).length;
+  const counts = { voters, deadVoters: count('dead'), quorum };
+  if (known === undefined) return counts;
+  return { ...counts, liveVoters: count('live'), faultTolerance: faultTolerance(voters, count('live')) };
+}
+
+function memberFindings(members: readonly MemberReport[]): readonly string[] {
+  const dead = members.filter(({ state }) => state === 'dead');
+  const deadVoters = dead.filter(({ isVoter }) => isVoter).length;
+  const notLive = members.filter(({ state }) => state === 'not live').length;
+  return [
+    deadVoters > 0 && `${counted(deadVoters, 'dead voter')}.`,
+    dead.length > deadVoters && `${counted(dead.length - deadVoters, 'dead non-voter')}.`,
+    notLive > 0 && `${counted(notLive, 'member')} not live.`,
+  ].filter((finding) => finding !== false);
+}
+
+const headlines: Readonly<Record<string, string>> = {
+  QuorumLost: 'Quorum is lost.',
+  NoLeader: 'There is no leader.',
+  SplitBrain: 'The pods form more than one cluster.',
+  MemberMissing: 'A pod is not a member.',
+  StoreAlarm: 'The store has raised an alarm.',
+};
+
+/** The conditions that report a fault, other than dead members. */
+export function faultsIn(status: RaftClusterStatus): readonly Condition[] {
+  const [health, sync, stalled] = (['QuorumHealthy', 'MembersInSync', 'Stalled'] as const).map((type) =>
+    conditionOf(status, type),
+  );
+  return [
+    health?.status === 'False' && health,
+    sync?.reason === 'MemberMissing' && sync,
+    // Otherwise it only repeats why the state is unknown.
+    health?.status === 'True' && stalled?.status === 'True' && stalled,
+  ].filter((condition) => condition !== false);
+}
+
+function clusterFindings(status: RaftClusterStatus): readonly string[] {
+  return faultsIn(status).map(({ type, reason }) => headlines[reason] ?? `${type}: ${reason}.`);
+}
+
+function marginOf({ faultTolerance: tolerance = -1 }: Counts, members: readonly MemberReport[]): readonly string[] {
+  const isExact = !members.some(({ isVoter, state }) => isVoter && state === 'unknown');
+  if (tolerance > 0) return [`Tolerates ${isExact ? '' : 'at least '}${counted(tolerance, 'failure')}.`];
+  if (tolerance < 0) return [];
+  const isReduced = members.some(({ isVoter, state }) => isVoter && state !== 'live');
+  return [`One ${isReduced ? 'more ' : ''}failure ${isExact ? 'breaks' : 'may break'} quorum.`];
+}

@@ -1,0 +1,81 @@
+import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
+
+import { parseSecret, parseTargets } from '../../src/cli/arguments.ts';
+import { Failure } from '../../src/cli/failure.ts';
+
+const seeded = { seed: 1, numRuns: 300 };
+const name = fc.stringMatching(/^[a-z0-9]([-a-z0-9]{0,20}[a-z0-9])?$/);
+const spelling = fc.constantFrom(
+  'sts',
+  'STS',
+  'statefulset',
+  'StatefulSet',
+  'statefulsets',
+  'statefulset.apps',
+  'statefulsets.v1.apps',
+);
+
+test('every spelling that kubectl accepts names the same StatefulSet', () => {
+  fc.assert(
+    fc.property(name, spelling, (set, kind) => {
+      for (const words of [[`${kind}/${set}`], [kind, set], [` ${kind}/${set}\r`], [`${kind}/${set}`, `sts/${set}`]])
+        expect(parseTargets(words, 'RaftCluster')).toEqual({ kind: 'StatefulSet', names: [set] });
+    }),
+    seeded,
+  );
+});
+
+test.each([['etcd'], ['raft/etcd'], ['raft etcd'], ['raftcluster.raftcluster.dev/etcd']])(
+  '%s is a RaftCluster',
+  (line) => {
+    expect(parseTargets(line.split(' '), 'RaftCluster')).toEqual({ kind: 'RaftCluster', names: ['etcd'] });
+  },
+);
+
+test.each([
+  ['pod/etcd-0', 'is not a StatefulSet or a RaftCluster'],
+  ['demo/etcd', '-n NAMESPACE'],
+  ['sts/', 'not a valid StatefulSet name'],
+  ['sts/../secrets', 'not a valid StatefulSet name'],
+  ['sts/Etcd', 'lower-case'],
+  ['sts/a b', 'not both'],
+])('%s is refused with its cause', (line, cause) => {
+  expect(() => parseTargets(line.split(' '), 'RaftCluster')).toThrow(cause);
+});
+
+test('any other text gives valid names or a message', () => {
+  const word = fc.oneof(
+    fc.string(),
+    fc.string().map((text) => `sts/${text}`),
+  );
+  fc.assert(
+    fc.property(fc.array(word, { minLength: 1, maxLength: 3 }), (words) => {
+      let names: readonly string[];
+      try {
+        ({ names } = parseTargets(words, 'StatefulSet'));
+      } catch (error) {
+        return error instanceof Failure;
+      }
+      return names.every((each) => /^[a-z0-9][-a-z0-9.]*$/.test(each));
+    }),
+    seeded,
+  );
+});
+
+test('a Secret is read with or without its kind and key', () => {
+  fc.assert(
+    fc.property(name, fc.stringMatching(/^[-.\w]{1,20}$/), (secret, key) => {
+      expect(parseSecret(`secret/${secret}`, '--flag')).toEqual({ name: secret });
+      for (const text of [`${secret}:${key}`, `secret/${secret}:${key} `, `Secret/${secret}/${key}`])
+        expect(parseSecret(text, '--flag')).toEqual({ name: secret, key });
+    }),
+    seeded,
+  );
+});
+
+test('a credential in place of a Secret is not repeated', () => {
+  expect(() => parseSecret('hvs.CAESIcanary', '--token-secret')).toThrow(
+    /^--token-secret takes the name of a Secret, as NAME or NAME:KEY\.$/,
+  );
+});

@@ -1,0 +1,131 @@
+import { X509Certificate } from 'node:crypto';
+
+import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
+
+import { deriveMemberId } from '../../src/cli/discover/member-id.ts';
+import { anchors, serverNameIn } from '../../src/cli/discover/tls.ts';
+import { groupOf, groupsIn } from '../../src/cli/discover/workloads.ts';
+import { memberIdOf } from '../../src/membership/model/identity.ts';
+import { certificate } from '../ports/self-signed.ts';
+
+const seeded = { seed: 1, numRuns: 300 };
+
+function set(name: string, ...containers: readonly unknown[]) {
+  return {
+    metadata: { name, namespace: 'demo', uid: name, resourceVersion: '1' },
+    spec: { template: { spec: { containers } } },
+  };
+}
+
+function container(image: string, args: readonly string[] = [], values: Readonly<Record<string, string>> = {}) {
+  return { image, args, env: Object.entries(values).map(([name, value]) => ({ name, value })) };
+}
+
+const agent = container('hashicorp/vault:2.0', ['agent', '-config=/x'], { VAULT_ADDR: 'https://vault:8200' });
+
+test.each([
+  [container('registry.example.com:5000/etcd@sha256:0'), { type: 'Etcd' }],
+  [
+    container('etcd', ['--listen-client-urls=http://127.0.0.1:1,https://0.0.0.0:2479']),
+    { hints: { port: 2479, isTls: true } },
+  ],
+  [
+    container('rqlite/rqlite:10', ['-http-addr', '0.0.0.0:443', '-http-cert=/c']),
+    { type: 'Rqlite', hints: { port: 443, isTls: true } },
+  ],
+  [
+    container('hashicorp/vault', ['vault server -config=/x'], { VAULT_ADDR: 'https://[::1]:8300/' }),
+    { type: 'Vault', hints: { port: 8300, isTls: true } },
+  ],
+  [container('openbao/openbao', ['bao server'], { VAULT_CLUSTER_ADDR: 'https://x:8201' }), { type: 'OpenBao' }],
+  [
+    container('weaviate', ['--port', '8081'], { CLUSTER_GOSSIP_BIND_PORT: '7100' }),
+    { type: 'Weaviate', hints: { port: 7101, restPort: 8081 } },
+  ],
+  [
+    container('private', [], { ARC_CLUSTER_ENABLED: 'true', ARC_SERVER_PORT: '9000', ARC_SERVER_TLS_ENABLED: 'true' }),
+    { type: 'Arc', hints: { port: 9000, isTls: true } },
+  ],
+])('recognises %j behind a sidecar', (server, expected) => {
+  expect(groupsIn([set('store', agent, server)])).toMatchObject([[expected]]);
+});
+
+test.each([
+  [agent],
+  [container('postgres:18')],
+  [container('etcd', ['etcd', 'grpc-proxy', 'start'])],
+  [container('etcd-backup', [], { ETCD_ENDPOINTS: 'http://etcd:2379' })],
+])('%j is no store, unless --store says so', (other) => {
+  const target = { namespace: 'demo', names: ['app'] };
+  expect(groupsIn([set('app', other)])).toEqual([]);
+  expect(() => groupOf([set('app', other)], target, undefined)).toThrow('pass --store=');
+  expect(groupOf([set('app', other)], target, 'Etcd')).toMatchObject([{ type: 'Etcd' }]);
+});
+
+test('read-only rqlite nodes follow their voters, and another release stays apart', () => {
+  const rqlite = (release: string, ...args: readonly string[]) =>
+    container('rqlite', [`-disco-config={"name":"${release}"}`, ...args]);
+  const sets = [set('a-readonly', rqlite('a', '-raft-non-voter=true')), set('a', rqlite('a')), set('b', rqlite('b'))];
+  expect(groupsIn(sets).map((group) => group.map((each) => each.set.name))).toEqual([['a', 'a-readonly'], ['b']]);
+});
+
+test('a pod template of any shape is read without an error', () => {
+  const keys = ['image', 'args', 'command', 'env', 'envFrom', 'volumeMounts'];
+  const shapes = fc.dictionary(
+    fc.constantFrom(...keys),
+    fc.oneof(fc.jsonValue({ maxDepth: 2 }), fc.constantFrom('etcd', 'rqlite')),
+  );
+  fc.assert(
+    fc.property(shapes, (shape) => groupsIn([set('a', shape)]).length <= 1),
+    seeded,
+  );
+});
+
+test('a derived memberId also gives the IDs of pods that are gone', () => {
+  const text = fc.stringMatching(/^[a-z0-9.-]{0,6}$/);
+  fc.assert(
+    fc.property(text, fc.constantFrom('{pod}', '{ordinal}'), text, fc.nat(20), (prefix, placeholder, suffix, start) => {
+      const idOf = (template: string, ordinal: number) => memberIdOf(template, { set: 'db-1', ordinal }, 'demo');
+      const template = prefix + placeholder + suffix;
+      const pods = [start, start + 1].map((ordinal) => ({ ordinal, member: idOf(template, ordinal) }));
+      const derived = deriveMemberId('db-1', 'demo', pods) ?? '';
+      for (const ordinal of [0, 7, 30]) expect(idOf(derived, ordinal)).toBe(idOf(template, ordinal));
+    }),
+    seeded,
+  );
+});
+
+test.each([[['db-1', 'db-2']], [['db-0-17', 'db-1-23']], [['3f0a9c']], [['db-0\n']]])(
+  'no memberId gives %j',
+  (members) => {
+    expect(
+      deriveMemberId(
+        'db',
+        'demo',
+        members.map((member, ordinal) => ({ ordinal, member })),
+      ),
+    ).toBeUndefined();
+  },
+);
+
+test.each([
+  ['*.db.demo.svc', '{pod}.db.demo.svc'],
+  ['db-0.db', '{pod}.db'],
+  ['db.example.com', 'db.example.com'],
+  ['*.db', undefined],
+  [undefined, undefined],
+])('a certificate for %s is verified as %s', (name, expected) => {
+  const { cert } = certificate(name === undefined ? {} : { name });
+  expect(serverNameIn(new X509Certificate(cert), { name: 'db-0', subdomain: 'db', namespace: 'demo' })).toBe(expected);
+});
+
+test('only the CA that signed the server certificate is chosen', () => {
+  const [issuer, other] = [certificate(), certificate()];
+  const chain = [new X509Certificate(certificate({ name: 'db', issuer }).cert)];
+  expect([other.cert + issuer.cert, other.cert, 'text'].map((bundle) => anchors(bundle, chain))).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});

@@ -1,0 +1,96 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { afterAll, expect, test } from '@jest/globals';
+
+import { reasons, reasonTexts } from '../../src/api/reasons.ts';
+import { checkVersion, supportedMinors } from '../../src/cli/check/prerequisites.ts';
+import { createTunnelClient } from '../../src/cli/inspect/tunnel-client.ts';
+import { Tunnels } from '../../src/cli/inspect/tunnels.ts';
+import { Tunnel } from '../../src/cli/kube/port-forward.ts';
+import { run } from '../../src/cli/program.ts';
+import { createClock } from '../../src/ports/real-clock.ts';
+import { supportedVersions } from '../testbed/control-plane/versions.ts';
+import { screen } from './screen.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'kubectl-raft-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** Without any cluster. */
+async function plugin(...words: readonly string[]) {
+  const { terminal, written } = screen();
+  const code = await run(words, { terminal, clock: createClock(), env: { KUBECONFIG: join(folder, 'missing') } });
+  return { code, ...written };
+}
+
+test('explain knows every reason offline', async () => {
+  for (const reason of reasons)
+    expect(await plugin('explain', reason)).toEqual({
+      code: 0,
+      err: '',
+      out: expect.stringContaining(reasonTexts[reason].meaning),
+    });
+  expect((await plugin('explain')).out.trim().split('\n')).toHaveLength(reasons.length + 1);
+});
+
+test.each(['quorumlost', 'quorum-lost', 'Quorum Lost', '"QuorumLost",'])('explain reads %s', async (typed) => {
+  expect(JSON.parse((await plugin('explain', typed, '-o=JSON')).out)).toMatchObject({ reason: 'QuorumLost' });
+});
+
+test.each([
+  ['explain QuorumLoss', 'Did you mean QuorumGuard or QuorumLost?'],
+  ['stauts', 'Did you mean status?'],
+  ['status', 'missing required argument'],
+  ['status sts/a --replicas=-1', '--replicas takes a whole number'],
+  ['status sts/a --store=consul', '--store takes one of Arc, '],
+  ['scan -o wide', '--output takes one of json, yaml'],
+  ['scan --token-secret=a', "unknown option '--token-secret"],
+  ['scan', 'No kubeconfig found'],
+  ['', 'Usage: kubectl raft'],
+])('"%s" exits with 2 and names the cause', async (line, cause) => {
+  expect(await plugin(...line.split(' ').filter(Boolean))).toEqual({
+    code: 2,
+    out: '',
+    err: expect.stringContaining(cause),
+  });
+});
+
+test.each(['--help', '--version', 'help init'])('%s exits with 0', async (line) => {
+  expect(await plugin(...line.split(' '))).toEqual({ code: 0, err: '', out: expect.stringMatching(/\S/) });
+});
+
+test('a broken kubeconfig is not quoted', async () => {
+  const file = join(folder, 'broken');
+  writeFileSync(file, 'users:\n- user:\n    token: canary\n   name: [\n');
+  const { code, err } = await plugin('scan', '--kubeconfig', file);
+  expect([code, err]).toEqual([2, expect.stringMatching(/^error: Cannot load the kubeconfig(?![^]*canary)/)]);
+});
+
+test('check accepts the Kubernetes versions that are tested', () => {
+  const { oldest, newest } = supportedMinors;
+  expect([`1.${oldest}`, `1.${newest}`]).toEqual([supportedVersions[0], supportedVersions.at(-1)]);
+  expect([`v1.${oldest - 1}.9-eks-1`, `v1.${oldest}.0+k3s1`].map((each) => checkVersion(each).verdict)).toEqual([
+    'findings',
+    'healthy',
+  ]);
+});
+
+test('the client that drivers get sends no change, even over an open connection', async () => {
+  const sent: string[] = [];
+  class Store extends Tunnel {
+    override _write(chunk: Buffer, _: BufferEncoding, done: () => void): void {
+      sent.push(chunk.toString().split(' ')[0] ?? '');
+      setImmediate(() => this.push('HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n'));
+      done();
+    }
+  }
+  const tunnels = new Tunnels(async () => new Store());
+  await tunnels.prepare([{ uid: 'uid', name: 'db-0', namespace: 'demo' }], 1);
+  const client = createTunnelClient(tunnels, undefined);
+  const request = { origin: 'http://127.0.0.1:1', peer: 'uid', path: '/', timeout: 60_000, maxBytes: 1 };
+  expect(await client.send({ ...request, method: 'GET' })).toMatchObject({ status: 200 });
+  expect(await client.sendNow({ ...request, method: 'DELETE' }, () => true)).toEqual({ notSent: 'noOpenConnection' });
+  expect(sent).toEqual(['GET']);
+  await client.close();
+});

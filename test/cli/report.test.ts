@@ -1,0 +1,81 @@
+import { expect, test } from '@jest/globals';
+
+import { raftClusterSpec, raftClusterStatus } from '../../src/api/raftcluster.ts';
+import { snapshotOf } from '../../src/cli/kube/snapshot.ts';
+import { reportFromRaftCluster } from '../../src/cli/report/from-raft-cluster.ts';
+import { projectPod, projectSet } from '../../src/controller/observe/projections.ts';
+
+const time = '2027-01-31T12:00:00Z';
+
+interface Situation {
+  readonly replicas?: number;
+  readonly pods?: number;
+  /** What the status says about db-2. */
+  readonly last?: object;
+  readonly status?: object;
+  readonly spec?: object;
+}
+
+function reportOf({ replicas = 3, pods = replicas, last, status, spec }: Situation) {
+  const metadata = (name: string) => ({ name, namespace: 'demo', uid: name, resourceVersion: '1' });
+  const set = projectSet({ metadata: metadata('db'), spec: { replicas }, status: { replicas: pods } });
+  const existing = Array.from({ length: pods }, (_, n) => ({
+    ...projectPod({ metadata: metadata(`db-${n}`) }),
+    spec: {},
+    phase: 'Running',
+  }));
+  const row = {
+    suffrage: 'Voter',
+    statefulSet: 'db',
+    live: true,
+    verdict: 'Keep',
+    reason: 'InRange',
+    since: time,
+    message: '-',
+  };
+  const cluster = {
+    name: 'db',
+    generation: 1,
+    spec: raftClusterSpec.parse({ store: { type: 'Etcd' }, members: [{ statefulSet: 'db' }], ...spec }),
+    status: raftClusterStatus.parse({
+      observedGeneration: 1,
+      leader: 'db-0',
+      voters: 3,
+      liveVoters: 3,
+      quorum: 2,
+      members: [0, 1, 2].map((ordinal) => ({ ...row, id: `db-${ordinal}`, ordinal, ...(ordinal === 2 && last) })),
+      conditions: [
+        { type: 'QuorumHealthy', status: 'True', reason: 'Healthy', message: '-', observedGeneration: 1, lastTransitionTime: time },
+      ],
+      ...status,
+    }),
+  };
+  return reportFromRaftCluster(cluster, snapshotOf('demo', [set], new Map(existing.map((pod) => [pod.name, pod]))));
+}
+
+const down = (more: object = {}) => ({ last: { live: false, ...more } });
+
+test.each<[string, Situation, string, string]>([
+  ['is live', {}, 'live', 'healthy'],
+  ['was not reached', down(), 'unknown', 'unknown'],
+  ['responds without following', down({ version: '3.7.0' }), 'not live', 'findings'],
+  ['has no pod although it is desired', { pods: 2, ...down() }, 'not live', 'findings'],
+  ['was scaled away and is gone', { replicas: 2, ...down({ reason: 'Settling' }) }, 'dead', 'findings'],
+  ['went while the operator was down', { replicas: 2 }, 'dead', 'findings'],
+  ['was scaled away and still has a pod', { replicas: 2, pods: 3, ...down() }, 'unknown', 'unknown'],
+  ['has no pod but sends heartbeats', { replicas: 2, ...down({ reason: 'StillAlive' }) }, 'unknown', 'unknown'],
+  ['may belong to another pod', { replicas: 2, ...down({ reason: 'IdentityMismatch' }) }, 'unknown', 'unknown'],
+  ['belongs to no StatefulSet', down({ statefulSet: undefined, ordinal: undefined }), 'unknown', 'unknown'],
+])('a member that %s', (_, situation, state, verdict) => {
+  const report = reportOf(situation);
+  expect([report.members[2]?.state, report.verdict]).toEqual([state, verdict]);
+});
+
+test.each<[string, Situation]>([
+  ['an older spec', { status: { observedGeneration: 0 } }],
+  ['a suspended RaftCluster', { spec: { suspend: true } }],
+  [
+    'a pod that may run another cluster',
+    { status: { absentees: [{ pod: 'db-3', why: 'Unauthorized', message: '-' }] } },
+  ],
+])('a status with %s is not called healthy', (_, situation) => expect(reportOf(situation).verdict).toBe('unknown'));
