@@ -10,7 +10,7 @@ OPERATOR_ARCHIVE := $(or $(OPERATOR_IMAGE),dist/image.tar)
 
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 .DEFAULT_GOAL := help
-.PHONY: help dashboard picture image release publish e2e-container cluster e2e-cluster demo test test-times test-long check unit e2e e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate contract contract-etcd fixtures-compare simulate soak exhaustive planted told conformance bench bench-scale page-picture build generate format install clean needs-node needs-all needs-namespaces
+.PHONY: help dashboard picture image release publish e2e-container cluster e2e-cluster demo test test-times test-long check unit e2e e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate contract contract-etcd fixtures-compare simulate soak exhaustive planted told conformance bench bench-scale page-picture build plugin bench-plugin generate format install clean needs-node needs-all needs-namespaces
 
 help: ## List the targets.
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -33,7 +33,7 @@ check: needs-node install ## Check formatting, lint, import rules, types, unused
 unit: needs-node install ## Run the unit tests (under 1 minute). ONLY=quorum runs matching files.
 	@$(JEST) --selectProjects unit
 
-e2e: needs-all install dist/operator.js ## Run the end-to-end tests. ONLY=… runs matching files.
+e2e: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Run the end-to-end tests. ONLY=… runs matching files.
 	@STORIES=all $(JEST) --selectProjects e2e --runInBand
 
 e2e-container: needs-all install dist/operator.js ## Test the image with production security settings. Needs a container engine, or Linux and root.
@@ -63,7 +63,7 @@ dashboard: needs-all install dist/operator.js ## Render every dashboard panel fr
 image: needs-node install dist/operator.js ## Build the image into the container engine and dist/image.tar. ARCH=arm64 cross-builds.
 	@scripts/with-engine.sh node scripts/image/main.ts $(if $(ARCH),--architecture=$(ARCH))
 
-release: needs-all install dist/operator.js ## Build the release artifacts into dist/release. REPOSITORY=… sets the image repository, TAG=v… checks the version.
+release: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Build the release artifacts into dist/release. REPOSITORY=… sets the image repository, TAG=v… checks the version.
 	@$(if $(IMAGES),,scripts/with-engine.sh) node scripts/release/main.ts $(if $(REPOSITORY),--repository='$(REPOSITORY)') $(if $(TAG),--tag='$(TAG)') $(if $(IMAGES),--images='$(IMAGES)')
 
 publish: ## Push the image to REPOSITORY and publish dist/release as the GitHub release TAG.
@@ -118,10 +118,16 @@ bench: needs-all install dist/operator.js ## Measure memory, idle requests, the 
 	@node bench/guard.ts
 	@node bench/floor-freshness.ts
 
+bench-plugin: needs-all install ## Measure `kubectl raft status`, and `scan` of 50 stores (about 2 minutes).
+	@node bench/plugin.ts
+
 bench-scale: needs-all needs-namespaces install dist/operator.js ## Compare with a Go operator at 1,000 RaftClusters, over mutual TLS and plain HTTP (about 20 minutes). STORE=etcd-tls or arc-http, SIZE=10000 and WITH=ours or go-lean select a run, ROUNDS=3 gives medians.
 	@node bench/scale/main.ts $(or $(ROUNDS),1) $(SIZE)
 
 build: needs-node install dist/operator.js ## Bundle the operator into dist/operator.js.
+
+plugin: needs-node install ## Build the kubectl plugin as the self-contained dist/bin/kubectl-raft.
+	@node scripts/build-plugin.ts --executable
 
 page-picture: needs-node install ## Take the status page screenshot for docs/ with Chromium.
 	@node test/page/picture.ts
@@ -143,6 +149,9 @@ dist/image.tar: $(SOURCES) Dockerfile | install
 
 dist/operator.js: $(SOURCES) | install
 	@node scripts/build.ts
+
+dist/kubectl-raft.cjs: $(SOURCES) scripts/build-plugin.ts | install
+	@node scripts/build-plugin.ts
 
 needs-node:
 	@PATH='$(SYSTEM_PATH)' scripts/prerequisites.sh node

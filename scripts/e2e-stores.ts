@@ -41,7 +41,12 @@ function vaultVersions(): readonly string[] {
 
 function storiesOf(store: string, version: Readonly<Record<string, string>> = {}): Step {
   const results = join(folder, `${store}.json`);
-  const tests = ['--testPathPatterns', 'test/e2e/e2e\\.test', '--testNamePattern', `^${store}, `];
+  const tests = [
+    '--testPathPatterns',
+    'test/e2e/(e2e|plugin)\\.test',
+    '--testNamePattern',
+    `^${store}, |chart: .*${store.split(' ')[0]}`,
+  ];
   return {
     name: `${store}: end-to-end scenarios`,
     command: 'jest',

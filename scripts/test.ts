@@ -42,7 +42,12 @@ const binaries: Step = {
   shown: /^(building|built|downloading|waiting|tests with|the real) /,
   waits: true,
 };
-const bundle: Step = { name: 'bundle', command: 'node', args: ['scripts/build.ts'], waits: true };
+const bundle: Step = {
+  name: 'bundle',
+  command: 'sh',
+  args: ['-c', 'node scripts/build.ts && node scripts/build-plugin.ts'],
+  waits: true,
+};
 
 /** With a control plane of its own: that is up and at work long before the last scenario is over. */
 const onTheBed = { after: [binaries.name, bundle.name], waits: true } as const;

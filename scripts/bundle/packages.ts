@@ -12,8 +12,13 @@ export function bundledPackages(): readonly BundledPackage[] {
   const { sources } = JSON.parse(readFileSync('dist/operator.js.map', 'utf8')) as {
     readonly sources: readonly string[];
   };
+  return packagesOf(sources.map((source) => `dist/${source}`));
+}
+
+/** The packages that these source files belong to. */
+export function packagesOf(sources: readonly string[]): readonly BundledPackage[] {
   const folders = sources.flatMap((source) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(source) ?? []);
-  return [...new Set(folders)].toSorted().map((folder) => describe(`dist/${folder}`));
+  return [...new Set(folders)].toSorted().map(describe);
 }
 
 function describe(folder: string): BundledPackage {

@@ -16,6 +16,7 @@ import { releaseImages } from './images.ts';
 import { writeInstallManifest } from './install-manifest.ts';
 import { notesOf } from './notes.ts';
 import { packNpm } from './npm-package.ts';
+import { packagePlugin } from './plugin.ts';
 
 const FOLDER = 'dist/release';
 
@@ -37,6 +38,9 @@ const changelog = readFileSync('CHANGELOG.md', 'utf8');
 writeFileSync(join(FOLDER, 'notes.md'), notesOf(changelog, version, values.tag === undefined));
 packNpm(FOLDER);
 writeFileSync(join(FOLDER, 'npm-package.sbom.json'), `${JSON.stringify(bundleSbom(), undefined, 2)}\n`);
+// Outside GitHub Actions there is no download address: krew then needs --archive.
+const { GITHUB_SERVER_URL = 'https://example.com', GITHUB_REPOSITORY = 'raftcluster-operator' } = process.env;
+packagePlugin(FOLDER, version, `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}`);
 await packageChart(FOLDER, values.repository);
 await writeInstallManifest(join(FOLDER, 'install.yaml'), { repository: values.repository, version });
 const missing = releaseImages(FOLDER, version, values.images);

@@ -28,6 +28,7 @@ export const parts: readonly Part[] = [
       { name: 'recorded rqlite responses', command: 'node', args: ['test/stores/rqlite/fixtures/compare.ts'] },
       { name: 'recorded OpenBao responses', command: 'node', args: ['test/stores/openbao/fixtures/compare.ts'] },
       { name: 'npm install from the git URL', command: 'node', args: ['test/release/git-install.check.ts'] },
+      { name: 'the plugin’s release archive', command: 'node', args: ['test/release/plugin-archive.check.ts'] },
       counting('Kubernetes 1.31 to 1.37, Helm 3', 'scripts/e2e-versions.ts'),
       { name: 'end-to-end tests: all scenarios', command: 'make', args: ['e2e', 'ONLY=e2e/e2e.test'] },
       counting('etcd 3.5, 3.6 and 3.7: end-to-end scenarios', 'scripts/e2e-stores.ts', '3.5', '3.6', '3.7'),

@@ -5,8 +5,11 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 
 import { admitOperatorPods } from '../../documents/operator-pods.ts';
+import { arcCluster } from '../../testbed/arc-cluster.ts';
 import type { Bed } from '../../testbed/bed.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
 import { raftClustersServed } from '../harness/served.ts';
+import { shell } from '../plugin/shell.ts';
 import { GuardedStore, isReady } from './guarded-store.ts';
 import { Installation } from './installation.ts';
 
@@ -24,6 +27,8 @@ export async function byNpm(bed: Bed, source: string): Promise<void> {
   await run('npm', ['install', '--prefer-offline', '--silent', `--prefix=${folder}`, source], { cwd: folder });
   const command = join(folder, 'node_modules/.bin/raftcluster-operator');
   assert.match(refusal(command), /^raftcluster-operator: Node.js 24 or newer is required/);
+  assert.match(refusal(join(dirname(command), 'kubectl-raft')), /^error: Node.js 24 or newer is required/);
+  await findsDeadVoter(bed, [dirname(command), dirname(process.execPath)]);
 
   const store = await GuardedStore.start(bed, 'by-npm', 4);
   const operator = new Installation(bed, store.namespace);
@@ -42,6 +47,27 @@ export async function byNpm(bed: Bed, source: string): Promise<void> {
   running.signal('SIGTERM');
   assert.deepEqual(await running.exited, { code: 0, signal: null }, running.lastWords());
   await store.end();
+}
+
+/** `kubectl raft` works with only kubectl and these folders on the PATH. */
+export async function findsDeadVoter(bed: Bed, folders: readonly string[]): Promise<void> {
+  const namespace = await bed.namespace('by-plugin');
+  const env = {
+    PATH: [...folders, dirname(bed.controlPlane.kubectl)].join(':'),
+    HOME: bed.run.folder('home'),
+    KUBECONFIG: bed.adminKubeconfig,
+  };
+  const shows = async (text: string) =>
+    waitUntil(text, { timeout: 60_000, interval: 1000 }, async () => {
+      const { stdout, stderr } = await shell(`kubectl raft status sts/arc -n ${namespace}`, env);
+      assert.ok(stdout.includes(text), stdout + stderr);
+      return true;
+    });
+  await bed.kube.apply(arcCluster({ namespace, name: 'arc', replicas: 3, leave: 'none' }));
+  await shows('Voters 3, live 3');
+  await bed.kube.scale(namespace, 'arc', 2);
+  await shows('1 dead voter.');
+  await bed.kube.scale(namespace, 'arc', 0);
 }
 
 /** `kubectl apply -k` takes a folder of `config/` from a git URL, at a tag. */
