@@ -25,6 +25,7 @@ import { drained } from './scenarios/19-drained.ts';
 import { podKilled } from './scenarios/19-pod-killed.ts';
 import { disruptions } from './scenarios/disruptions.ts';
 import { failovers } from './scenarios/failover.ts';
+import { plugin } from './scenarios/plugin.ts';
 import { rolled, upgradedAndBack } from './scenarios/rollout.ts';
 import { ClusterSuite } from './scenarios/suite.ts';
 
@@ -71,7 +72,7 @@ afterAll(async () => {
 for (const scenario of scenarios) test.concurrent(scenario.title, () => play(scenario), sceneTimeout);
 
 // One after the other: what they do to nodes and to the operator would disturb the rest.
-const alone = [lostNode, livesOn, podKilled, drained, ...failovers, rolled, upgradedAndBack, ...disruptions];
+const alone = [plugin, lostNode, livesOn, podKilled, drained, ...failovers, rolled, upgradedAndBack, ...disruptions];
 for (const scenario of alone) test(scenario.title, () => play(scenario), sceneTimeout);
 
 test(

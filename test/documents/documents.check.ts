@@ -12,6 +12,7 @@ import { arcCluster, tokenSecret } from '../testbed/arc-cluster.ts';
 import { type Bed, startBed } from '../testbed/bed.ts';
 import { buildEtcd } from '../testbed/build/etcd.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
+import { installPlugin } from '../testbed/build/plugin-bundle.ts';
 import { etcdCluster, etcdImage } from '../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../testbed/etcd-node.ts';
 import type { KubeObject } from '../testbed/kube-object.ts';
@@ -45,6 +46,7 @@ const images = {
 };
 const bed = await startBed({ say: () => undefined, images });
 try {
+  await installPlugin(bed.run.folder('plugin'));
   await bed.namespace(ETCD);
   await bed.kube.apply(etcdCluster({ namespace: ETCD, name: 'etcd', replicas: 5, initialSize: 3 }));
   await startArc(bed, STORE, 5);
@@ -78,6 +80,7 @@ async function fromSource(reader: Reader): Promise<void> {
   const process = reader.startEndless(INSTALLATION);
   await kubectl('rollout', 'status', '-n', ETCD, 'statefulset/etcd', '--timeout=120s');
   await reader.follow('README.md', 'Run');
+  await reader.follow('README.md', 'Find dead voters');
   await process.stop(10_000);
   await kubectl('delete', '-n', ETCD, 'raft', 'etcd');
   await kubectl('delete', 'namespace', SYSTEM, '--timeout=60s');
@@ -123,10 +126,11 @@ async function readmeAndQuickstart(reader: Reader): Promise<void> {
       );
     });
   };
-  const healthy = await step('1. Create a RaftCluster', { voters: 5, faultTolerance: 2 });
-  assert.equal(healthy.statefulSets?.[0]?.minSafeReplicas, 3);
-  await step('2. Scale down', { voters: 5, faultTolerance: 0 });
-  await step('3. Find the dead voters', { voters: 5, faultTolerance: 0 });
+  await reader.follow(QUICKSTART, '1. Preview a scale-down');
+  assert.match(reader.output, /Voters 5, live 5[^]*Scaling etcd to 3 keeps quorum\./);
+  await reader.follow(QUICKSTART, '2. Find the dead voters');
+  assert.match(reader.output, /2 dead voters\.[^]*exit status 1/);
+  await step('3. Create a RaftCluster', { voters: 5, faultTolerance: 0 });
   const { removals } = await step('4. Remove them', { voters: 3, faultTolerance: 1 });
   assert.deepEqual(removals?.map(({ pod, result }) => `${pod} ${result}`).toSorted(), [
     'etcd-3 Removed',

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Bed } from '../testbed/bed.ts';
 import { kubeconfig } from '../testbed/kubeconfig.ts';
@@ -17,7 +17,7 @@ const ENDLESS = /^.*dist\/operator\.js --kubeconfig.*$/m;
 /** The first line of a block that is a file of the reader’s. */
 const FILE = /^# ([\w-]+\/[\w.-]+)\n/;
 
-/** Somebody with a clone, a shell, kubectl and Helm, who does what the documents say, word for word. */
+/** Somebody with a clone, a shell, kubectl, its plugin and Helm, who does what the documents say, word for word. */
 export class Reader {
   readonly #bed: Bed;
   readonly #folder: string;
@@ -32,7 +32,7 @@ export class Reader {
     this.#folder = run.folder('reader', namespace);
     for (const name of CLONE) symlinkSync(join(ROOT, name), join(this.#folder, name));
     this.#env = {
-      PATH: [dirname(controlPlane.kubectl), dirname(helm), process.env['PATH']].join(':'),
+      PATH: [dirname(controlPlane.kubectl), dirname(helm), run.folder('plugin'), process.env['PATH']].join(':'),
       HOME: run.folder('home'),
       KUBECONFIG: run.file(`${namespace}.kubeconfig`, kubeconfig(controlPlane.access, namespace)),
       // Another program of this machine may listen on the usual ones.
@@ -44,6 +44,11 @@ export class Reader {
   /** How many lines of shell were run so far. */
   get lines(): number {
     return this.#lines;
+  }
+
+  /** What all commands printed so far. */
+  get output(): string {
+    return readFileSync(this.#bed.run.file('reader.log'), 'utf8');
   }
 
   /** Whether all that can be run of a page was run. */

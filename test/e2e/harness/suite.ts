@@ -45,10 +45,10 @@ export class Suite {
     this.histories = new Histories(bed.kube);
   }
 
-  /** A bed with `config/rbac`, without the CRD. */
-  static async start(): Promise<Suite> {
+  /** A bed with `config/rbac`, without the CRD. `images` are executables by image name, beside the stores'. */
+  static async start(images: Readonly<Record<string, string>> = {}): Promise<Suite> {
     const controllers = ['horizontal-pod-autoscaler-controller', 'persistentvolume-binder-controller'];
-    const bed = await startBed({ ...kubernetesVersion, controllers, images: await storeImages() });
+    const bed = await startBed({ ...kubernetesVersion, controllers, images: { ...(await storeImages()), ...images } });
     try {
       const own = bed.run.file('operator.mjs');
       copyFileSync(await operatorBundle(), own);

@@ -1,0 +1,46 @@
+/** How long `kubectl raft status` and `scan` take, from the start of kubectl to its exit: `make bench-plugin`. */
+import assert from 'node:assert/strict';
+
+import { shell, userEnvironment } from '../test/e2e/plugin/shell.ts';
+import { arcCluster } from '../test/testbed/arc-cluster.ts';
+import { startBed } from '../test/testbed/bed.ts';
+import { buildEtcd } from '../test/testbed/build/etcd.ts';
+import { installPlugin } from '../test/testbed/build/plugin-bundle.ts';
+import { etcdCluster, etcdImage } from '../test/testbed/etcd-cluster.ts';
+import { waitUntil } from '../test/testbed/wait-until.ts';
+
+const stores = 50;
+const runs = 5;
+
+const bed = await startBed({ images: { [etcdImage('3.7')]: await buildEtcd('3.7', console.error) } });
+try {
+  const env = {
+    ...userEnvironment(bed, await installPlugin(bed.run.folder('plugin'))),
+    KUBECONFIG: bed.adminKubeconfig,
+  };
+  const measure = async (what: string, command: string, healthy: number): Promise<void> => {
+    const isHealthy = async () => (await shell(command, env)).stdout.match(/Healthy\./g)?.length === healthy;
+    await waitUntil(what, { timeout: 240_000, interval: 5000 }, isHealthy);
+    const seconds: number[] = [];
+    for (let run = 0; run < runs; run++) {
+      const start = performance.now();
+      assert.ok(await isHealthy(), `${command} did not find every store healthy`);
+      seconds.push((performance.now() - start) / 1000);
+    }
+    const sorted = seconds.toSorted((a, b) => a - b).map((each) => each.toFixed(2));
+    console.log(`${what}: median ${sorted[runs >> 1]} s, ${sorted[0]} to ${sorted.at(-1)} s in ${runs} runs`);
+  };
+
+  await bed.kube.apply(etcdCluster({ namespace: await bed.namespace('etcd'), name: 'etcd', replicas: 5 }));
+  await measure('status of 5 etcd members', 'kubectl raft status sts/etcd -n etcd', 1);
+  await bed.kube.scale('etcd', 'etcd', 0);
+
+  const namespace = await bed.namespace('arc');
+  // The stores share the processors with the plugin, so they send fewer heartbeats.
+  const flags = ['--time-scale=5', '--commit-timeout=1s'];
+  for (let index = 0; index < stores; index++)
+    await bed.kube.apply(arcCluster({ namespace, name: `arc${index}`, replicas: 3, storage: 'emptyDir', flags }));
+  await measure(`scan of ${stores} Arc stores with 3 members each`, 'kubectl raft scan -n arc', stores);
+} finally {
+  await bed.stop();
+}

@@ -1,0 +1,58 @@
+/** `kubectl raft` through real kubectl. SHOW=1 prints every command with its output. */
+import { afterAll, beforeAll, describe, test } from '@jest/globals';
+
+import { playsWeaviate } from './harness/plays-all.ts';
+import { vaultVersion } from './harness/vault-version.ts';
+import { credentialRules, likeKubectl } from './plugin/access.ts';
+import { beforeInstalling, broken, installed } from './plugin/check.ts';
+import { Site } from './plugin/site.ts';
+import { arc, etcdWithPassword, etcdWithTls, openBao, rqlite, vault, weaviate } from './plugin/stores.ts';
+import { User } from './plugin/user.ts';
+import { deadVoters, unreachable } from './plugin/verdicts.ts';
+
+type Case = readonly [title: string, namespace: string, play: (user: User) => Promise<void>];
+
+/** Milliseconds. The first run on a machine builds the bed's binaries. */
+const startTimeout = 1_500_000;
+const timeout = 900_000;
+
+const cases: readonly Case[] = [
+  ['finds dead voters, and follows their removal', 'demo', deadVoters],
+  ['calls a member dead only if its pod was scaled away and is gone', 'unreachable', unreachable],
+  ['sends a credential only where it belongs', 'credentials', credentialRules],
+  ['behaves like kubectl, and escapes what the cluster says', 'kubectl', likeKubectl],
+  ['check names the fix for each missing part', 'check', installed],
+  ['chart: Arc with two roles', 'arc', arc],
+  ['chart: Bitnami etcd with a password', 'etcd', etcdWithPassword],
+  ['chart: Bitnami etcd with mutual TLS', 'etcd-tls', etcdWithTls],
+  ['chart: rqlite with users', 'rqlite', rqlite],
+  ['chart: OpenBao', 'openbao', openBao],
+  ...(vaultVersion ? [['chart: Vault', 'vault', vault] as const] : []),
+  ...(playsWeaviate ? [['chart: Weaviate', 'weaviate', weaviate] as const] : []),
+];
+
+let site: Site;
+
+beforeAll(async () => void (site = await Site.start()), startTimeout);
+afterAll(async () => site.stop());
+
+async function as(namespace: string, play: Case[2]): Promise<void> {
+  const user = await User.in(site, namespace);
+  try {
+    await play(user);
+  } finally {
+    await user.leave();
+  }
+}
+
+describe('before the operator is installed', () => {
+  test('status and check --pre work', async () => as('before', beforeInstalling), timeout);
+});
+
+describe('the plugin', () => {
+  for (const [title, namespace, play] of cases) test.concurrent(title, async () => as(namespace, play), timeout);
+});
+
+describe('with a broken installation', () => {
+  test('check reports each fault', async () => as('broken', broken), timeout);
+});

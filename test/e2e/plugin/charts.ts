@@ -1,0 +1,263 @@
+/**
+ * Pod templates that configure each store the way its Helm chart does: the same names, variables, flags and Secrets.
+ * Where the test node stands in for the store, it takes its own settings from `ARCD_` variables, which the plugin ignores.
+ */
+import { etcdImage } from '../../testbed/etcd-cluster.ts';
+import type { Manifest } from '../../testbed/kube-object.ts';
+import { etcdVersion } from '../harness/etcd-version.ts';
+import type { Variables } from './shell.ts';
+
+export const emulatedImages = {
+  arc: 'registry.example.com/basekick-labs/arc:26.06.3',
+  rqlite: 'registry.example.com/rqlite/rqlite:10.2.7',
+  openbao: 'registry.example.com/openbao/openbao:2.6.2',
+} as const;
+
+export const credentials = {
+  arc: 'canary-arc-token-of-at-least-32-characters',
+  etcd: 'canary/etcd+root=password',
+  rqlite: 'canary-rqlite-system-password',
+  openbao: 'canary-openbao-token-0123456789',
+  weaviate: 'canary-weaviate-cluster-password',
+} as const;
+
+export function secret(name: string, stringData: Variables): Manifest {
+  return { apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData };
+}
+
+interface Template {
+  readonly name: string;
+  readonly service: string;
+  readonly replicas: number;
+  readonly image: string;
+  readonly command?: readonly string[];
+  readonly args?: readonly string[];
+  readonly values: Variables;
+  /** Variables from Secrets, as `[secret, key]`. */
+  readonly fromSecrets?: Readonly<Record<string, readonly [string, string]>>;
+  /** Secrets by mount path. */
+  readonly mounts?: Variables;
+  readonly data: string;
+  readonly probe: { readonly path: string; readonly port: number; readonly scheme?: string };
+}
+
+/** One role of the arc-enterprise chart with the release name `demo`. */
+export function arcChart(
+  namespace: string,
+  role: string,
+  replicas: number,
+  values: Variables = {},
+): readonly Manifest[] {
+  const [name, writer] = [`demo-arc-enterprise-${role}`, 'demo-arc-enterprise-writer'];
+  const host = (pod: string, set: string) => `${pod}.${set}-headless.${namespace}.svc.cluster.local`;
+  return [
+    secret('demo-arc-enterprise-bootstrap-token', { 'bootstrap-token': credentials.arc }),
+    secret('demo-arc-enterprise-license', { 'license-key': 'canary-license-key-is-not-a-token' }),
+    ...workload({
+      name,
+      service: `${name}-headless`,
+      replicas,
+      image: emulatedImages.arc,
+      fromSecrets: {
+        ARC_LICENSE_KEY: ['demo-arc-enterprise-license', 'license-key'],
+        ARC_AUTH_BOOTSTRAP_TOKEN: ['demo-arc-enterprise-bootstrap-token', 'bootstrap-token'],
+      },
+      values: {
+        ARC_CLUSTER_ENABLED: 'true',
+        ARC_CLUSTER_NODE_ID: '$(POD_NAME)',
+        ARC_CLUSTER_ROLE: role,
+        ARC_CLUSTER_RAFT_ADVERTISE_ADDR: `${host('$(POD_NAME)', name)}:9200`,
+        ARC_CLUSTER_SEEDS: [0, 1, 2].map((ordinal) => `${host(`${writer}-${ordinal}`, writer)}:9100`).join(','),
+        ...emulator('/app/data', 8000, 9200),
+        ARCD_TIME_SCALE: '2',
+        ...(role === 'writer' && { ARCD_BOOTSTRAP_ORDINAL: '0' }),
+        ...values,
+      },
+      data: '/app/data',
+      probe: { path: '/ready', port: 8000 },
+    }),
+  ];
+}
+
+/** Bitnami's chart with a root password. `tlsSecret` adds auth.client.secureTransport and enableAuthentication. */
+export function bitnamiChart(namespace: string, replicas: number, tlsSecret?: string): readonly Manifest[] {
+  const host = (pod: string) => `${pod}.etcd-headless.${namespace}.svc.cluster.local`;
+  const [scheme, certs] = [tlsSecret === undefined ? 'http' : 'https', '/opt/bitnami/etcd/certs/client'];
+  const peers = Array.from(
+    { length: replicas },
+    (_, ordinal) => `etcd-${ordinal}=http://${host(`etcd-${ordinal}`)}:2380`,
+  );
+  return [
+    secret('etcd', { 'etcd-root-password': credentials.etcd }),
+    ...workload({
+      name: 'etcd',
+      service: 'etcd-headless',
+      replicas,
+      image: etcdImage(etcdVersion),
+      fromSecrets: { ETCD_ROOT_PASSWORD: ['etcd', 'etcd-root-password'] },
+      values: {
+        ETCD_ON_K8S: 'yes',
+        ETCD_NAME: '$(POD_NAME)',
+        ETCD_DATA_DIR: '/bitnami/etcd/data',
+        ETCD_LISTEN_CLIENT_URLS: `${scheme}://0.0.0.0:2379`,
+        ETCD_ADVERTISE_CLIENT_URLS: `${scheme}://${host('$(POD_NAME)')}:2379`,
+        ETCD_LISTEN_PEER_URLS: 'http://0.0.0.0:2380',
+        ETCD_INITIAL_ADVERTISE_PEER_URLS: `http://${host('$(POD_NAME)')}:2380`,
+        ETCD_INITIAL_CLUSTER: peers.join(','),
+        ETCD_LISTEN_METRICS_URLS: 'http://0.0.0.0:2381',
+        ETCD_UNSAFE_NO_FSYNC: 'true',
+        ...(tlsSecret !== undefined && {
+          ETCD_CERT_FILE: `${certs}/cert.pem`,
+          ETCD_KEY_FILE: `${certs}/key.pem`,
+          ETCD_CLIENT_CERT_AUTH: 'true',
+          ETCD_TRUSTED_CA_FILE: `${certs}/ca.crt`,
+        }),
+      },
+      ...(tlsSecret !== undefined && { mounts: { [`${certs}/`]: tlsSecret } }),
+      data: '/bitnami/etcd',
+      probe: { path: '/health?serializable=true', port: 2381 },
+    }),
+  ];
+}
+
+/** rqlite's chart with config.users. The pods mount the users file, but not the Secret with the system password. */
+export function rqliteChart(namespace: string, replicas: number): readonly Manifest[] {
+  const users = [
+    { username: '*', perms: ['ready'] },
+    { username: 'app', password: 'canary-application-password', perms: ['all'] },
+    { username: '_system_rqlite', password: credentials.rqlite, perms: ['all'] },
+  ];
+  return [
+    secret('rqlite', { 'users.json': JSON.stringify(users) }),
+    secret('rqlite-internal', { rqlitePassword: credentials.rqlite }),
+    ...workload({
+      name: 'rqlite',
+      service: 'rqlite-headless',
+      replicas,
+      image: emulatedImages.rqlite,
+      command: ['/bin/sh', '-c', 'exec arcd', 'entrypoint'],
+      args: [
+        '-auth=/config/sensitive/users.json',
+        '-join-as=_system_rqlite',
+        '-disco-mode=dns-srv',
+        '-disco-config={"name":"rqlite-headless","service":"raft"}',
+        `-bootstrap-expect=${replicas}`,
+      ],
+      values: {
+        DATA_DIR: '/rqlite',
+        ...peer('rqlite', `rqlite-headless.${namespace}.svc.cluster.local`, replicas, 4002),
+        ...emulator('/rqlite', 4001, 4002),
+        ARCD_USERS: '/config/sensitive/users.json',
+      },
+      mounts: { '/config/sensitive': 'rqlite' },
+      data: '/rqlite',
+      probe: { path: '/readyz', port: 4001 },
+    }),
+  ];
+}
+
+/** OpenBao's chart with Raft storage. It provides no token: Secret `openbao-operator` is the user's. */
+export function openBaoChart(namespace: string, replicas: number): readonly Manifest[] {
+  return [
+    secret('openbao-operator', { token: credentials.openbao }),
+    ...workload({
+      name: 'openbao',
+      service: 'openbao-internal',
+      replicas,
+      image: emulatedImages.openbao,
+      command: ['/bin/sh', '-ec'],
+      args: [`ARC_AUTH_BOOTSTRAP_TOKEN=${credentials.openbao} exec arcd # bao server -config=/tmp/storageconfig.hcl`],
+      values: {
+        BAO_ADDR: 'http://127.0.0.1:8200',
+        BAO_API_ADDR: 'http://$(POD_IP):8200',
+        BAO_CLUSTER_ADDR: 'https://$(POD_NAME).openbao-internal:8201',
+        ...peer('openbao', `openbao-internal.${namespace}.svc.cluster.local`, replicas, 8201),
+        ...emulator('/openbao/data', 8200, 8201),
+      },
+      data: '/openbao/data',
+      probe: { path: '/v1/sys/health?standbyok=true', port: 8200 },
+    }),
+  ];
+}
+
+function emulator(data: string, http: number, raft: number): Variables {
+  return {
+    ARCD_DATA_DIR: data,
+    ARCD_HTTP_ADDR: `$(POD_IP):${http}`,
+    ARCD_RAFT_ADDR: `$(POD_IP):${raft}`,
+    ARCD_COORDINATOR_ADDR: '$(POD_IP):9100',
+    ARCD_COMMIT_TIMEOUT: '250ms',
+  };
+}
+
+function peer(store: string, domain: string, replicas: number, raft: number): Variables {
+  return {
+    ARCD_STORE: store,
+    ARCD_NODE_ID: '$(POD_NAME)',
+    ARCD_RAFT_ADVERTISE: `$(POD_NAME).${domain}:${raft}`,
+    ARCD_SEEDS: Array.from({ length: replicas }, (_, ordinal) => `${store}-${ordinal}.${domain}:9100`).join(','),
+    ARCD_BOOTSTRAP_EXPECT: String(replicas),
+  };
+}
+
+function workload(template: Template): readonly Manifest[] {
+  const {
+    name,
+    service,
+    replicas,
+    image,
+    command,
+    args,
+    values,
+    fromSecrets = {},
+    mounts = {},
+    data,
+    probe,
+  } = template;
+  const labels = { app: name };
+  const fields = {
+    POD_NAME: 'metadata.name',
+    POD_IP: 'status.podIP',
+    POD_INDEX: "metadata.labels['apps.kubernetes.io/pod-index']",
+  };
+  const env = [
+    ...Object.entries(fields).map(([key, fieldPath]) => ({ name: key, valueFrom: { fieldRef: { fieldPath } } })),
+    ...Object.entries(fromSecrets).map(([variable, [from, key]]) => ({
+      name: variable,
+      valueFrom: { secretKeyRef: { name: from, key } },
+    })),
+    ...Object.entries(values).map(([key, value]) => ({ name: key, value })),
+  ];
+  const volumeMounts = Object.entries({ ...mounts, [data]: 'data' }).map(([mountPath, volume]) => ({
+    name: volume,
+    mountPath,
+  }));
+  const spec = {
+    automountServiceAccountToken: false,
+    containers: [{ name: 'server', image, command, args, env, volumeMounts, readinessProbe: { httpGet: probe } }],
+    volumes: [
+      { name: 'data', emptyDir: {} },
+      ...Object.values(mounts).map((secretName) => ({ name: secretName, secret: { secretName } })),
+    ],
+  };
+  return [
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: service },
+      spec: { clusterIP: 'None', publishNotReadyAddresses: true, selector: labels },
+    },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata: { name },
+      spec: {
+        serviceName: service,
+        replicas,
+        podManagementPolicy: 'Parallel',
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec },
+      },
+    },
+  ];
+}

@@ -1,0 +1,153 @@
+import { expect } from '@jest/globals';
+
+import type { Report } from '../../../src/cli/report/report.ts';
+import type { Manifest } from '../../testbed/kube-object.ts';
+import { kubeconfig } from '../../testbed/kubeconfig.ts';
+import type { KubectlResult } from '../../testbed/kubectl.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { leaksIn } from '../harness/leaks.ts';
+import { shell } from './shell.ts';
+import type { Variables } from './shell.ts';
+import type { Site } from './site.ts';
+
+/** The rules of docs/guides/kubectl-plugin.md. None of them can change a workload. */
+export const rules = {
+  statefulSets: { apiGroups: ['apps'], resources: ['statefulsets'], verbs: ['get', 'list'] },
+  pods: { apiGroups: [''], resources: ['pods'], verbs: ['list'] },
+  portForward: { apiGroups: [''], resources: ['pods/portforward'], verbs: ['get', 'create'] },
+  secrets: { apiGroups: [''], resources: ['secrets', 'configmaps'], verbs: ['get'] },
+  raftClusters: { apiGroups: ['raftcluster.dev'], resources: ['raftclusters'], verbs: ['get'] },
+} as const;
+
+/** Requests that change membership or leadership, in any store. */
+const changes = /^(DELETE|PUT) |^POST \S*(remove|join|member\/add|promote|transfer|step-down)/m;
+
+/** A user of one namespace. Every output is checked for credentials and control characters. */
+export class User {
+  readonly site: Site;
+  readonly namespace: string;
+  /** With the permissions in `rules`. */
+  readonly env: Variables;
+  readonly asAdmin: Variables;
+  readonly #secrets: string[] = [];
+
+  private constructor(site: Site, namespace: string, config: string) {
+    const { run, controlPlane } = site.bed;
+    this.site = site;
+    this.namespace = namespace;
+    this.env = { ...site.env, KUBECONFIG: config };
+    this.asAdmin = { KUBECONFIG: run.file(`${namespace}-admin`, kubeconfig(controlPlane.access, namespace)) };
+  }
+
+  static async in(site: Site, namespace: string): Promise<User> {
+    const { bed } = site;
+    if (!(await bed.kube.find({ apiVersion: 'v1', kind: 'Namespace', name: namespace })))
+      await bed.namespace(namespace);
+    bed.agent.ungraceful(namespace);
+    return new User(site, namespace, await account(site, namespace, 'user', Object.values(rules)));
+  }
+
+  /** The variables of another user, who lacks one rule. */
+  async without(rule: keyof typeof rules): Promise<Variables> {
+    const rest = Object.values(rules).filter((each) => each !== rules[rule]);
+    return { KUBECONFIG: await account(this.site, this.namespace, `no-${rule.toLowerCase()}`, rest) };
+  }
+
+  async apply(manifests: readonly Manifest[]): Promise<void> {
+    for (const { stringData = {} } of manifests as readonly { stringData?: Variables }[])
+      this.keepSecret(...Object.values(stringData).filter((value) => value.length > 12));
+    const { namespace } = this;
+    await this.site.bed.kube.apply(manifests.map((each) => ({ ...each, metadata: { ...each.metadata, namespace } })));
+  }
+
+  keepSecret(...secrets: readonly string[]): void {
+    this.#secrets.push(...secrets);
+  }
+
+  async run(line: string, env: Variables = {}): Promise<KubectlResult> {
+    const result = await shell(line, { ...this.env, ...env });
+    const output = result.stdout + result.stderr;
+    if (process.env['SHOW'] && !line.includes('json'))
+      process.stderr.write(`\n$ ${line}\n${result.stderr}${result.stdout}[${result.code}]\n`);
+    expect(leaksIn(output, this.#secrets)).toEqual([]);
+    expect(output.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u);
+    expect(this.sentTo('')).not.toMatch(changes);
+    return result;
+  }
+
+  /** Runs a command until it prints `expected`, as the store settles. */
+  async until(line: string, expected: string | RegExp, env: Variables = {}): Promise<KubectlResult> {
+    let last: KubectlResult | undefined;
+    const matches = ({ stdout }: KubectlResult) =>
+      typeof expected === 'string' ? stdout.includes(expected) : expected.test(stdout);
+    let fault: unknown;
+    await waitUntil(`${String(expected)} from \`${line}\``, { timeout: 60_000, interval: 1500 }, async () => {
+      last = await this.run(line, env).catch((error: unknown) => void (fault = error));
+      return fault !== undefined || (last !== undefined && matches(last));
+    }).catch((cause: unknown) => {
+      throw new Error(`last output:\n${last?.stdout}${last?.stderr}`, { cause });
+    });
+    if (!last) throw fault;
+    return last;
+  }
+
+  async report(args: string, summary: string): Promise<Report> {
+    return JSON.parse(
+      (await this.until(`kubectl raft status ${args} -o json`, `"summary": "${summary}`)).stdout,
+    ) as Report;
+  }
+
+  /** Waits until the StatefulSet has exactly this many pods, all of them Ready. */
+  async ready(name: string, replicas: number): Promise<void> {
+    const ref = { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: this.namespace, name };
+    await waitUntil(`${replicas} pods of ${name}`, { timeout: 120_000, interval: 250 }, async () => {
+      const { status } = await this.site.bed.kube.get<Manifest & { status: Readonly<Record<string, number>> }>(ref);
+      return status['replicas'] === replicas && (status['readyReplicas'] ?? 0) === replicas;
+    });
+  }
+
+  async scale(name: string, replicas: number): Promise<void> {
+    await this.site.bed.kube.scale(this.namespace, name, replicas);
+    await this.ready(name, replicas);
+  }
+
+  /** `init | kubectl apply -f -`, until the operator calls the result Ready. Returns its spec as `init` printed it. */
+  async initAndApply(args: string, name: string): Promise<unknown> {
+    await this.site.operator();
+    const applied = await this.run(`kubectl raft init ${args} | kubectl apply -f -`, this.asAdmin);
+    expect(applied).toMatchObject({ code: 0, stdout: `raftcluster.raftcluster.dev/${name} created\n` });
+    const wait = `kubectl wait raft/${name} --for=condition=Ready --timeout=100s || kubectl get raft -o wide`;
+    expect((await this.run(wait, this.asAdmin)).stdout).toContain('condition met');
+    const stored = await this.run(`kubectl apply view-last-applied raft/${name} -o json`, this.asAdmin);
+    return (JSON.parse(stored.stdout) as { readonly spec: unknown }).spec;
+  }
+
+  addressOf(pod: string): string {
+    return this.site.bed.agent.pods.findLast(({ key }) => key === `${this.namespace}/${pod}`)?.address ?? '';
+  }
+
+  /** Everything that went through tunnels to the pods whose names start with `prefix`. */
+  sentTo(prefix: string): string {
+    return this.site.bed.agent.portForward.tunnels
+      .filter(({ pod }) => pod.startsWith(`${this.namespace}/${prefix}`))
+      .flatMap(({ sent }) => sent.map((chunk) => chunk.toString('latin1')))
+      .join('\n');
+  }
+
+  /** Frees the processors for the other tests. */
+  async leave(): Promise<void> {
+    await this.run('kubectl delete raft --all; kubectl delete statefulset,pod --all --wait=false', this.asAdmin);
+  }
+}
+
+async function account({ bed }: Site, namespace: string, name: string, granted: readonly object[]): Promise<string> {
+  const metadata = { name, namespace };
+  const apiVersion = 'rbac.authorization.k8s.io/v1';
+  const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name };
+  await bed.kube.apply([
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
+    { apiVersion, kind: 'Role', metadata, rules: granted },
+    { apiVersion, kind: 'RoleBinding', metadata, roleRef, subjects: [{ kind: 'ServiceAccount', ...metadata }] },
+  ]);
+  return bed.operatorKubeconfig(namespace, name);
+}

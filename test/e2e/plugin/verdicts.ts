@@ -1,0 +1,103 @@
+import { expect } from '@jest/globals';
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+
+import { blocksOf } from '../../documents/pages.ts';
+import { arcCluster } from '../../testbed/arc-cluster.ts';
+import { etcdCluster } from '../../testbed/etcd-cluster.ts';
+import { EtcdNode } from '../../testbed/etcd-node.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { etcdVersion } from '../harness/etcd-version.ts';
+import type { User } from './user.ts';
+
+/** The path of a new user on real etcd, which the README shows: preview, dead voters, `init`, removal. */
+export async function deadVoters(user: User): Promise<void> {
+  const { namespace, site } = user;
+  await user.apply(etcdCluster({ namespace, name: 'etcd', replicas: 5, version: etcdVersion }));
+  await user.ready('etcd', 5);
+  const node = new EtcdNode(user.addressOf('etcd-0'));
+  await waitUntil('etcd-0 to lead', { timeout: 30_000 }, async () => {
+    if ((await node.leader()) === 'etcd-0') return true;
+    await new EtcdNode(user.addressOf(await node.leader())).handOverTo('etcd-0');
+    return false;
+  });
+  expect((await user.until('kubectl raft status sts/etcd', 'Healthy. Tolerates 2 failures.')).code).toBe(0);
+  const safe = await user.until('kubectl raft status sts/etcd --replicas=3', 'Scaling etcd to 3 keeps quorum.');
+  expect(safe).toMatchObject({ code: 0, stdout: expect.stringContaining('Fault tolerance is 0, and 1 once') });
+  const unsafe = await user.until('kubectl raft status sts/etcd --replicas 2', 'in one step is 3.');
+  expect(unsafe).toMatchObject({ code: 1, stdout: expect.stringContaining('Scaling etcd to 2 loses quorum.') });
+
+  await user.scale('etcd', 3);
+  const found = await user.until('kubectl raft status sts/etcd', '2 dead voters. One more failure breaks quorum.');
+  const shown = blocksOf('README.md').find(({ text }) => text.startsWith('$ kubectl raft status sts/etcd\n'));
+  // Under load, leadership may have moved.
+  const roles = (text: string) => text.replaceAll('leader  ', 'follower').trim();
+  expect(roles(`$ kubectl raft status sts/etcd\n${found.stdout}`)).toBe(roles(shown?.text ?? ''));
+  expect(found).toMatchObject({ code: 1, stderr: '' });
+  expect(await node.voters()).toHaveLength(5);
+
+  await site.operator();
+  const applied = await user.run('kubectl raft init statefulset.apps/etcd | kubectl apply -f -', user.asAdmin);
+  expect(applied.stderr).toContain('3 of 3 pods responded with these settings. 2 dead voters.');
+  const log = site.bed.run.file(`${namespace}-watch.log`);
+  const args = ['-c', 'exec kubectl raft status etcd -w'];
+  const watch = site.bed.processes.start({ name: 'watch', file: '/bin/sh', args, env: user.env, log });
+  const watched = async (pattern: RegExp) =>
+    waitUntil(`${pattern.source} in ${log}`, { timeout: 90_000 }, () => pattern.test(readFileSync(log, 'utf8')));
+  await watched(/etcd-4 +voter +scaled away +dead +Settling/);
+  expect((await user.run('kubectl raft status etcd')).code).toBe(1);
+  await user.run(
+    `kubectl patch raft etcd --type=merge -p '{"spec":{"removal":{"mode":"Automatic","delay":"10s"}}}'`,
+    user.asAdmin,
+  );
+  await watched(/Healthy\. Tolerates 1 failure\.[^]*\netcd-3 +Removed +\d+s\netcd-4 +Removed +\d+s\n/);
+  await watch.stop(5000);
+  const { stdout, code } = await user.until('kubectl raft status raft/etcd -o yaml', 'verdict: healthy');
+  expect([code, parse(stdout)]).toMatchObject([
+    0,
+    { voters: 3, deadVoters: 0, removals: [{ pod: 'etcd-3' }, { pod: 'etcd-4' }] },
+  ]);
+}
+
+/** A member is dead only if its pod was scaled away and is gone. */
+export async function unreachable(user: User): Promise<void> {
+  const { namespace, site } = user;
+  const { agent } = site.bed;
+  const { faults } = agent.portForward;
+  const sets = ['arc', 'other'].flatMap((name) => arcCluster({ namespace, name, replicas: name === 'arc' ? 5 : 1 }));
+  await user.apply(sets);
+  await Promise.all([user.ready('arc', 5), user.ready('other', 1)]);
+  await user.report('sts/arc', 'Healthy. Tolerates 2 failures.');
+
+  // Longer than the operator waits for a straggler, and than a response stays valid for it.
+  faults.set(`${namespace}/arc-3`, { delay: 2500 });
+  await user.report('sts/arc', 'Healthy. Tolerates 2 failures.');
+  for (const ordinal of [0, 1, 2, 3, 4]) faults.set(`${namespace}/arc-${ordinal}`, { delay: 700 });
+  await user.report('sts/arc', 'Healthy. Tolerates 2 failures.');
+
+  for (const ordinal of [0, 1, 2, 3, 4]) faults.set(`${namespace}/arc-${ordinal}`, { hangs: true });
+  const scan = await user.run('kubectl raft scan');
+  expect(scan.code).toBe(2);
+  expect(scan.stdout).toMatch(/^arc +Arc +- +- +- +- +Cannot verify.*\nother +Arc +1 +1 +0 +0 +Healthy\./m);
+  expect(scan.stdout).toContain('Port forwarding failed');
+  for (const ordinal of [0, 1, 2, 3, 4]) faults.delete(`${namespace}/arc-${ordinal}`);
+
+  await agent.killAndStayDown(`${namespace}/arc-1`);
+  const down = await user.until('kubectl raft status sts/arc', '1 member unknown. Tolerates at least 1 failure.');
+  expect(down).toMatchObject({ code: 2, stdout: expect.stringContaining('arc-1: Nothing listens on localhost:8000') });
+  expect((await user.run('kubectl raft status sts/arc --replicas=3')).stdout).toContain('to 3 may lose quorum.');
+
+  agent.neverConfirmDeletion(`${namespace}/arc-4`);
+  await site.bed.kube.scale(namespace, 'arc', 4);
+  await user.until('kubectl raft status sts/arc', /2 members unknown[^]*arc-4 +voter +Terminating +unknown/);
+  agent.confirmDeletion(`${namespace}/arc-4`);
+  const gone = await user.until(
+    'kubectl raft status sts/arc',
+    '1 dead voter. 1 member unknown. One more failure may break',
+  );
+  expect(gone.code).toBe(1);
+
+  await site.bed.kube.scale(namespace, 'arc', 1);
+  const lost = await user.until('kubectl raft status sts/arc', '4 dead voters. Quorum is lost.');
+  expect(lost).toMatchObject({ code: 1, stdout: expect.stringContaining('kubectl scale') });
+}
