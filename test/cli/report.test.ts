@@ -45,7 +45,14 @@ function reportOf({ replicas = 3, pods = replicas, last, status, spec }: Situati
       quorum: 2,
       members: [0, 1, 2].map((ordinal) => ({ ...row, id: `db-${ordinal}`, ordinal, ...(ordinal === 2 && last) })),
       conditions: [
-        { type: 'QuorumHealthy', status: 'True', reason: 'Healthy', message: '-', observedGeneration: 1, lastTransitionTime: time },
+        {
+          type: 'QuorumHealthy',
+          status: 'True',
+          reason: 'Healthy',
+          message: '-',
+          observedGeneration: 1,
+          lastTransitionTime: time,
+        },
       ],
       ...status,
     }),
