@@ -7,6 +7,8 @@ export interface Targets {
 
 /** A Secret, and optionally a key in it. */
 export interface SecretFlag {
+  /** Such as `--token-secret`. */
+  readonly flag: string;
   readonly name: string;
   readonly key?: string;
 }
@@ -50,7 +52,7 @@ export function parseName(text: string, kind: string): string {
 export function parseSecret(text: string, flag: string): SecretFlag {
   const [, name = '', key] = /^(?:secrets?\/)?([^:/]+)(?:[:/]([-.\w]+))?$/i.exec(text.trim()) ?? [];
   if (!objectName.test(name)) throw new Failure(`${flag} takes the name of a Secret, as NAME or NAME:KEY.`);
-  return { name, ...(key !== undefined && { key }) };
+  return { flag, name, ...(key !== undefined && { key }) };
 }
 
 export function parseCount(text: string, flag: string): number {

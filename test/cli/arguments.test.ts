@@ -66,9 +66,9 @@ test('any other text gives valid names or a message', () => {
 test('a Secret is read with or without its kind and key', () => {
   fc.assert(
     fc.property(name, fc.stringMatching(/^[-.\w]{1,20}$/), (secret, key) => {
-      expect(parseSecret(`secret/${secret}`, '--flag')).toEqual({ name: secret });
+      expect(parseSecret(`secret/${secret}`, '--flag')).toEqual({ flag: '--flag', name: secret });
       for (const text of [`${secret}:${key}`, `secret/${secret}:${key} `, `Secret/${secret}/${key}`])
-        expect(parseSecret(text, '--flag')).toEqual({ name: secret, key });
+        expect(parseSecret(text, '--flag')).toEqual({ flag: '--flag', name: secret, key });
     }),
     seeded,
   );

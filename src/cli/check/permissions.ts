@@ -15,9 +15,13 @@ export async function checkNeed(api: Api, need: Need, account?: Required<ObjectK
   const { check, permissions, fix } = need;
   return attempt(check, async () => {
     const allowed = await Promise.all(permissions.map(async (permission) => api.allows(permission, account)));
-    const missing = new Set(permissions.filter((_, index) => !allowed[index]).map(describePermission));
-    if (missing.size === 0) return passed(check, 'Granted.');
-    return failed(check, `${account ? 'The operator' : 'You'} cannot ${[...missing].join(', ')}.`, fix);
+    const missing = permissions.filter((_, index) => !allowed[index]);
+    if (missing.length === 0) return passed(check, 'Granted.');
+    const byTarget = Map.groupBy(missing, (permission) => describePermission({ ...permission, verb: '' }));
+    const described = [...byTarget].map(
+      ([target, alike]) => `${[...new Set(alike.map(({ verb }) => verb))].join(', ')} ${target}`,
+    );
+    return failed(check, `${account ? 'The operator' : 'You'} cannot ${described.join('; ')}.`, fix);
   });
 }
 

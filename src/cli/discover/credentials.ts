@@ -137,10 +137,10 @@ function parseUsers(text: string): z.output<typeof users> {
 
 async function clientCertificate({ flags, values, workload, isTls }: CredentialQuery): Promise<StoreCredentials> {
   if (flags.clientCertSecret) {
-    const { name, key = 'tls.crt' } = flags.clientCertSecret;
+    const { flag, name, key = 'tls.crt' } = flags.clientCertSecret;
     return {
-      certificate: named(await values.named({ name, key }, key)),
-      privateKey: named(await values.named({ name, key: 'tls.key' }, 'tls.key')),
+      certificate: named(await values.named({ flag, name, key }, key)),
+      privateKey: named(await values.named({ flag, name, key: 'tls.key' }, 'tls.key')),
     };
   }
   for (const { cert, key } of isTls ? (workload.hints.clientCertificates ?? []) : []) {

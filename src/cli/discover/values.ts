@@ -41,13 +41,10 @@ export class Values {
   }
 
   /** A key that the user named. Without a key it is `usualKey`, or the Secret's only one. Throws `Failure`. */
-  async named({ name, key }: SecretFlag, usualKey: string): Promise<Found<KeyRef>> {
+  async named({ flag, name, key }: SecretFlag, usualKey: string): Promise<Found<KeyRef>> {
     const secret = await this.#object({ kind: 'Secret', name });
     // The name is not quoted: it may be a credential that was pasted in its place.
-    if (!secret)
-      throw new Failure(
-        `The Secret that was named for the key ${key ?? usualKey} does not exist in namespace ${this.#namespace}.`,
-      );
+    if (!secret) throw new Failure(`The Secret of ${flag} does not exist in namespace ${this.#namespace}.`);
     const keys = Object.keys(at(secret, 'data') ?? {});
     const source = { kind: 'Secret', name, key: key ?? (keys.length === 1 ? keys.join('') : usualKey) } as const;
     const value = await this.#read(source);

@@ -23,8 +23,8 @@ export interface Permission {
 
 /** The API server denied a request. */
 export class Forbidden extends Failure {
-  constructor(...permissions: readonly Permission[]) {
-    super(`Missing permission: ${permissions.map(describePermission).join(' and ')}.`);
+  constructor(permission: Permission) {
+    super(`Missing permission: ${describePermission(permission)}.`);
   }
 }
 

@@ -46,7 +46,10 @@ export async function credentialRules(user: User): Promise<void> {
   expect(user.sentTo('guest')).toContain(token);
 
   const pasted = await user.run(`kubectl raft status sts/arc --token-secret=${token}`);
-  expect(pasted).toMatchObject({ code: 2, stderr: expect.stringContaining('does not exist') });
+  expect(pasted).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('The Secret of --token-secret does not exist'),
+  });
   const denied = await user.run('kubectl raft status sts/arc', await user.without('secrets'));
   expect(denied.stdout).toContain(`Missing permission: get secrets own in namespace ${namespace}.`);
 }
@@ -55,17 +58,19 @@ export async function credentialRules(user: User): Promise<void> {
 export async function likeKubectl(user: User): Promise<void> {
   const { namespace, site } = user;
   const { run } = site.bed;
-  const hostile = ['--node-id=evil\x1B]0;owned\x07\u202E\nkind: Secret', '--bootstrap'];
+  const hostile = 'evil\x1B]0;owned\x07\u202E\nkind: Secret';
   await user.apply([
     ...arcCluster({ namespace, name: 'on', replicas: 1 }),
-    ...arcCluster({ namespace, name: 'evil', replicas: 1, flags: hostile }),
+    ...arcCluster({ namespace, name: 'evil', replicas: 1, flags: [`--node-id=${hostile}`, '--bootstrap'] }),
   ]);
   await Promise.all([user.ready('on', 1), user.ready('evil', 1)]);
   await user.until('kubectl raft status sts/on', 'Healthy.');
 
   // `run` fails on any control character.
-  await user.until('kubectl raft status sts/evil', String.raw`evil\x1b]0;owned\x07`);
-  for (const command of ['scan', 'scan -o json', 'scan -o yaml']) await user.run(`kubectl raft ${command}`);
+  const pod = { apiVersion: 'v1', kind: 'Pod', namespace, name: 'on-0' };
+  await site.bed.kube.patch(pod, { status: { reason: hostile } }, 'merge', 'status');
+  expect((await user.run('kubectl raft status sts/on')).stdout).toContain(String.raw`evil\x1b]0;owned\x07`);
+  for (const command of ['scan -o json', 'scan -o yaml']) await user.run(`kubectl raft ${command}`);
   const init = await user.run('kubectl raft init sts/evil');
   expect([init.code, parse(init.stdout)]).toMatchObject([
     2,

@@ -168,6 +168,8 @@ export function openBaoChart(namespace: string, replicas: number): readonly Mani
       command: ['/bin/sh', '-ec'],
       args: [`ARC_AUTH_BOOTSTRAP_TOKEN=${credentials.openbao} exec arcd # bao server -config=/tmp/storageconfig.hcl`],
       values: {
+        // Without a read token, the test node would let a request without any token read.
+        ARCD_READ_TOKEN: 'unused',
         BAO_ADDR: 'http://127.0.0.1:8200',
         BAO_API_ADDR: 'http://$(POD_IP):8200',
         BAO_CLUSTER_ADDR: 'https://$(POD_NAME).openbao-internal:8201',

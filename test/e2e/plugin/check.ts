@@ -46,7 +46,7 @@ export async function installed(user: User): Promise<void> {
     /^FAILED .*: The operator cannot update statefulsets.apps\/scale .* Fix: Apply config\/rbac-scaling/m,
   );
   expect(stdout).toMatch(
-    /^FAILED .*: The operator cannot list poddisruptionbudgets.* Fix: Apply config\/rbac-disruption/m,
+    /^FAILED .*: The operator cannot list, create, update, delete poddisruptionbudgets.* Fix: Apply config\/rbac-disruption/m,
   );
   expect(stdout).toMatch(/^FAILED .*rollout policy: .* Fix: Apply config\/rbac-disruption/m);
   expect(stdout).toMatch(/^FAILED .*scale-down guard: /m);
@@ -62,7 +62,10 @@ export async function installed(user: User): Promise<void> {
   await user.run(fix, user.asAdmin);
   const ok = (what: string) => `^ok .*${what}: .*\n`;
   await check(
-    new RegExp(['to scale', 'guard disruptions', 'scale-down guard', 'rollout policy'].map(ok).join(''), 'm'),
+    new RegExp(
+      ['to scale', 'guard disruptions', 'scale-down guard', 'rollout policy', 'disruption guard'].map(ok).join(''),
+      'm',
+    ),
   );
 }
 
@@ -90,7 +93,11 @@ export async function broken(user: User): Promise<void> {
     `--patch=[{"op":"remove","path":"${path}"}]`,
   ]);
   await site.suite.kubectl(['delete', 'clusterrolebinding/raftcluster-operator']);
-  const { stdout, code } = await user.until('kubectl raft check', 'The operator cannot get raftclusters', user.asAdmin);
+  const { stdout, code } = await user.until(
+    'kubectl raft check',
+    'The operator cannot get, list, watch raftclusters',
+    user.asAdmin,
+  );
   expect(code).toBe(1);
   expect(stdout).toMatch(/^FAILED +CRD: .* lacks status\.pendingRemovals\./m);
   expect(stdout).toMatch(/^FAILED +Operator: .* 0 of 0 replicas available\. Fix: Run `kubectl scale/m);
