@@ -1,5 +1,6 @@
 /** How long `kubectl raft status` and `scan` take, from the start of kubectl to its exit: `make bench-plugin`. */
 import assert from 'node:assert/strict';
+import { loadavg } from 'node:os';
 
 import { shell, userEnvironment } from '../test/e2e/plugin/shell.ts';
 import { arcCluster } from '../test/testbed/arc-cluster.ts';
@@ -19,16 +20,19 @@ try {
     KUBECONFIG: bed.adminKubeconfig,
   };
   const measure = async (what: string, command: string, healthy: number): Promise<void> => {
-    const isHealthy = async () => (await shell(command, env)).stdout.match(/Healthy\./g)?.length === healthy;
+    const isHealthy = async () => healthyIn((await shell(command, env)).stdout) === healthy;
     await waitUntil(what, { timeout: 240_000, interval: 5000 }, isHealthy);
-    const seconds: number[] = [];
+    const [elapsed, cpu]: [number[], number[]] = [[], []];
     for (let run = 0; run < runs; run++) {
       const start = performance.now();
-      assert.ok(await isHealthy(), `${command} did not find every store healthy`);
-      seconds.push((performance.now() - start) / 1000);
+      const { stdout } = await shell(`${command}; times`, env);
+      elapsed.push((performance.now() - start) / 1000);
+      assert.equal(healthyIn(stdout), healthy, stdout);
+      // The last line of `times` has the user and system time of the shell's children.
+      const times = [...stdout.matchAll(/(\d+)m([\d.]+)s/g)].slice(-2);
+      cpu.push(times.reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0));
     }
-    const sorted = seconds.toSorted((a, b) => a - b).map((each) => each.toFixed(2));
-    console.log(`${what}: median ${sorted[runs >> 1]} s, ${sorted[0]} to ${sorted.at(-1)} s in ${runs} runs`);
+    console.log(`${what}: ${summary(elapsed)}, CPU ${summary(cpu)}, load average ${loadavg()[0]?.toFixed(1)}`);
   };
 
   await bed.kube.apply(etcdCluster({ namespace: await bed.namespace('etcd'), name: 'etcd', replicas: 5 }));
@@ -43,4 +47,14 @@ try {
   await measure(`scan of ${stores} Arc stores with 3 members each`, 'kubectl raft scan -n arc', stores);
 } finally {
   await bed.stop();
+}
+
+function healthyIn(output: string): number {
+  return output.match(/Healthy\./g)?.length ?? 0;
+}
+
+/** The median and the range. */
+function summary(seconds: readonly number[]): string {
+  const sorted = seconds.toSorted((a, b) => a - b).map((each) => each.toFixed(2));
+  return `${sorted[sorted.length >> 1]} s (${sorted[0]} to ${sorted.at(-1)})`;
 }

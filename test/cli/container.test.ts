@@ -50,9 +50,9 @@ test.each([
   const container = new Container(spec, { volumes: [volume] });
   expect(container.fileAt(path)).toEqual([{ kind: 'Secret', name: 's', key: 'k' }]);
   expect(container.fileAt('/tls-other/k')).toEqual([]);
-  expect(container.references({ name: 's', key: 'k' })).toBe(true);
-  expect(container.references({ name: 's', key: 'other' })).toBe(hasOtherKeys);
-  expect(container.references({ name: 'other', key: 'k' })).toBe(false);
+  expect(container.references({ kind: 'Secret', name: 's', key: 'k' })).toBe(true);
+  expect(container.references({ kind: 'Secret', name: 's', key: 'other' })).toBe(hasOtherKeys);
+  expect(container.references({ kind: 'Secret', name: 'other', key: 'k' })).toBe(false);
 });
 
 test('whatever a path or variable leads to, the container references', () => {
@@ -78,6 +78,21 @@ test('whatever a path or variable leads to, the container references', () => {
     { ...seeded, numRuns: 1000 },
   );
   expect(files).toBeGreaterThan(20);
+});
+
+test('a variable leads to a Secret also through another variable', () => {
+  const env = [
+    { name: 'ROOT', valueFrom: { secretKeyRef: { name: 's', key: 'k' } } },
+    { name: 'ALIAS', value: '$(ROOT)' },
+    { name: 'LITERAL', value: 'text' },
+  ];
+  const container = new Container({ env, envFrom: [{ prefix: 'DB_', secretRef: { name: 'all' } }] }, {});
+  expect(['ALIAS', 'LITERAL', 'DB_TOKEN', 'OTHER'].map((name) => container.sourcesOf(name))).toMatchObject([
+    [{ kind: 'Secret', name: 's', key: 'k' }],
+    [{ kind: 'literal', value: 'text' }],
+    [{ kind: 'Secret', name: 'all', key: 'TOKEN' }],
+    [],
+  ]);
 });
 
 const variable = (name: string, key: string) => ({ env: [{ name: 'X', valueFrom: { secretKeyRef: { name, key } } }] });

@@ -1,7 +1,7 @@
 /** `kubectl raft` through real kubectl. SHOW=1 prints every command with its output. */
 import { afterAll, beforeAll, describe, test } from '@jest/globals';
 
-import { playsWeaviate } from './harness/plays-all.ts';
+import { playsAll, playsWeaviate } from './harness/plays-all.ts';
 import { vaultVersion } from './harness/vault-version.ts';
 import { credentialRules, likeKubectl } from './plugin/access.ts';
 import { beforeInstalling, broken, installed } from './plugin/check.ts';
@@ -16,6 +16,12 @@ type Case = readonly [title: string, namespace: string, play: (user: User) => Pr
 const startTimeout = 1_500_000;
 const timeout = 900_000;
 
+const otherCharts: readonly Case[] = [
+  ['chart: Bitnami etcd with a password', 'etcd', etcdWithPassword],
+  ['chart: rqlite with users', 'rqlite', rqlite],
+  ['chart: OpenBao', 'openbao', openBao],
+];
+
 const cases: readonly Case[] = [
   ['finds dead voters, and follows their removal', 'demo', deadVoters],
   ['calls a member dead only if its pod was scaled away and is gone', 'unreachable', unreachable],
@@ -23,10 +29,8 @@ const cases: readonly Case[] = [
   ['behaves like kubectl, and escapes what the cluster says', 'kubectl', likeKubectl],
   ['check names the fix for each missing part', 'check', installed],
   ['chart: Arc with two roles', 'arc', arc],
-  ['chart: Bitnami etcd with a password', 'etcd', etcdWithPassword],
   ['chart: Bitnami etcd with mutual TLS', 'etcd-tls', etcdWithTls],
-  ['chart: rqlite with users', 'rqlite', rqlite],
-  ['chart: OpenBao', 'openbao', openBao],
+  ...(playsAll ? otherCharts : []),
   ...(vaultVersion ? [['chart: Vault', 'vault', vault] as const] : []),
   ...(playsWeaviate ? [['chart: Weaviate', 'weaviate', weaviate] as const] : []),
 ];

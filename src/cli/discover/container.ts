@@ -53,10 +53,13 @@ export class Container {
 
   /** Where a variable may come from, in order of precedence. */
   sourcesOf(name: string): readonly Source[] {
-    const variable = listAt(this.#container, 'env').findLast((each) => at(each, 'name') === name);
-    if (variable === undefined) return this.#imported(name);
-    const value = textAt(variable, 'value');
-    if (value !== undefined) return [{ kind: 'literal', origin: `variable ${name} of the pod template`, value }];
+    const value = this.variable(name);
+    // One variable may stand for another: `$(ROOT_PASSWORD)`.
+    const origin = value === undefined ? name : /^\$\((\w+)\)$/.exec(value)?.[1];
+    if (origin === undefined)
+      return [{ kind: 'literal', origin: `variable ${name} of the pod template`, value: value ?? '' }];
+    const variable = listAt(this.#container, 'env').findLast((each) => at(each, 'name') === origin);
+    if (variable === undefined) return this.#imported(origin);
     const [secret, key] = ['name', 'key'].map((part) => textAt(variable, 'valueFrom', 'secretKeyRef', part));
     return secret !== undefined && key !== undefined ? [{ kind: 'Secret', name: secret, key }] : [];
   }
@@ -81,24 +84,23 @@ export class Container {
     });
   }
 
-  /** Whether the container is given this Secret key, as a variable or a file. */
-  references({ name, key }: Pick<KeyRef, 'name' | 'key'>): boolean {
+  /** Whether the container is given this key, as a variable or a file. */
+  references({ kind, name, key }: KeyRef): boolean {
     const isKeyRef = (ref: unknown) => at(ref, 'name') === name && at(ref, 'key') === key;
     const isMounted = (mount: unknown): boolean => {
       const volume = this.#volumes.find((each) => at(each, 'name') === at(mount, 'name'));
       const subPath = textAt(mount, 'subPath');
       return sourcesIn(volume)
-        .filter((source) => source.kind === 'Secret' && source.name === name)
+        .filter((source) => source.kind === kind && source.name === name)
         .flatMap(({ items }) =>
           items.length === 0 ? key : items.filter((item) => at(item, 'key') === key).map((item) => at(item, 'path')),
         )
         .some((path) => subPath === undefined || `${String(path)}/`.startsWith(`${subPath}/`));
     };
-    return (
+    const isVariable =
       listAt(this.#container, 'env').some((each) => isKeyRef(at(each, 'valueFrom', 'secretKeyRef'))) ||
-      listAt(this.#container, 'envFrom').some((each) => at(each, 'secretRef', 'name') === name) ||
-      listAt(this.#container, 'volumeMounts').some(isMounted)
-    );
+      listAt(this.#container, 'envFrom').some((each) => at(each, 'secretRef', 'name') === name);
+    return (kind === 'Secret' && isVariable) || listAt(this.#container, 'volumeMounts').some(isMounted);
   }
 
   /** Whether the kubelet probes this port over HTTPS. */

@@ -59,7 +59,7 @@ export function withheldFrom(podSpec: unknown, isOfNamedSet: boolean, found: Sto
     containers.some((container) =>
       source.kind === 'literal'
         ? container.spec.env.values().some((each) => each === value)
-        : source.kind === 'ConfigMap' || container.references(source),
+        : container.references(source),
     );
   return [found.token, found.password, found.apiKey, found.privateKey].find(
     (credential) => credential && !(credential.isNamed && isOfNamedSet) && !isOwn(credential),

@@ -18,6 +18,7 @@ export interface StoreFlags {
 }
 
 const flagsByField: Readonly<Record<string, string>> = {
+  'store.type': '--store',
   'admin.port': '--port',
   'admin.scheme': '--scheme',
   'admin.serverName': '--server-name',
@@ -34,7 +35,7 @@ const flagsByField: Readonly<Record<string, string>> = {
 /** The operator's messages name fields of a RaftCluster. Without one, the user sets flags. */
 export function inTermsOfFlags(message: string): string {
   return message.replaceAll(
-    /\bspec\.((?:admin|members\[\d*\])(?:\.\w+)+)/g,
+    /\bspec\.((?:store|admin|members\[\d*\])(?:\.\w+)+)/g,
     (field, path: string) => flagsByField[path.replace(/\[\d+\]/, '[]')] ?? field,
   );
 }

@@ -55,7 +55,7 @@ export class Values {
   }
 
   async #tryToRead(source: Source): Promise<string | undefined> {
-    if (source.kind !== 'ConfigMap' && !this.#mayUseSecrets) {
+    if (!this.#mayUseSecrets) {
       this.obstacles.add('Its pods reference credentials or certificates. Pass --use-secrets to use them.');
       return undefined;
     }
