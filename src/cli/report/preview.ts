@@ -42,9 +42,10 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
   const dead = members.filter(
     (member) => member.isVoter && (member.state === 'dead' || stopped.includes(member)),
   ).length;
-  const tolerance = `Fault tolerance is ${live - quorum}, and ${faultTolerance(voters - dead, live)} once the dead voters are removed.`;
+  const [before, after] = [faultTolerance(voters, live), faultTolerance(voters - dead, live)];
+  const tolerance = `Fault tolerance is ${before}${after > before ? `, and ${after} once the dead voters are removed` : ''}.`;
   const notes = [
-    `${live} of ${voters} voters stay live (quorum: ${quorum}).${live >= quorum && dead > 0 ? ` ${tolerance}` : ''}`,
+    `${live} of ${voters} voters stay live (quorum: ${quorum}).${before >= 0 ? ` ${tolerance}` : ''}`,
     ...(isSafe ? [] : [safeStep(minSafeReplicas, set.replicas)]),
     ...risks.map(inTermsOfFlags),
     ...(set.deletesClaims === true
