@@ -39,7 +39,9 @@ try {
 /** Those whose title matches; an empty text matches all. Returns the exit code. */
 async function playAll(titles: string): Promise<number> {
   const config = join(import.meta.dirname, 'jest.config.json');
-  const jest = spawn('jest', ['--config', config, '--runInBand', '--json', `--outputFile=${results}`, '-t', titles], {
+  // A scenario that timed out keeps running, and would keep Jest from exiting.
+  const options = ['--config', config, '--runInBand', '--forceExit', '--json', `--outputFile=${results}`];
+  const jest = spawn('jest', [...options, '-t', titles], {
     stdio: ['ignore', 'inherit', 'inherit'],
     env: { ...process.env, NODE_OPTIONS: '--experimental-vm-modules --disable-warning=ExperimentalWarning' },
   });

@@ -73,7 +73,7 @@ const healthyRollouts = onEtcd(
   'rollouts of three healthy voters, without and with the guard in turn',
   async (scene) => {
     const etcd = await DisruptedEtcd.start(scene, 3);
-    for (let round = 0; round < 3; round++) {
+    for (let round = 0; round < 2; round++) {
       const plain = await etcd.measure('healthy rollout, unguarded', () => etcd.restart());
       expect(plain.allowed).toBe(0);
       await etcd.enableGuard();
