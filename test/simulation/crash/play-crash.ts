@@ -1,4 +1,5 @@
 import { scenarios } from '../scenarios/all.ts';
+import { disruptionScenarios } from '../scenarios/disruptions/all.ts';
 import { etcdsOwn } from '../scenarios/etcd/all.ts';
 import { isPlayedBy, type Scenario } from '../scenarios/scenario.ts';
 import type { Ending } from '../variations/ending.ts';
@@ -48,11 +49,12 @@ export async function playCrash(task: CrashTask): Promise<CrashReport & Varied> 
  * Without row 19, whose stories are crashes of their own; 1c, in which one of two equal ghosts may go, whichever; 31b and 34b
  * and c, which end in the middle of something; 47x, where a new operator keeps a place for longer; and 41, where people scale
  * down once a minute whatever the operator says: a settling delay that begins anew with a new operator costs them the quorum,
- * as `ScaleDownSafe` warns. 47g and 47ze pause the operator to decide a race, which a crash decides otherwise.
+ * as `ScaleDownSafe` warns. 47g and 47ze pause the operator to decide a race, which a crash decides otherwise. Row 54
+ * breaks quorum on purpose.
  */
-const leftOut = /^(1c|19[a-l]|31b|34[bc]|41|47(g|x|ze))$/;
+const leftOut = /^(1c|19[a-l]|31b|34[bc]|41|47(g|x|ze)|54[a-z])$/;
 
-export const crashScenarios: readonly Scenario[] = [...scenarios, ...etcdsOwn].filter(
+export const crashScenarios: readonly Scenario[] = [...scenarios, ...etcdsOwn, ...disruptionScenarios].filter(
   ({ number }) => !leftOut.test(number),
 );
 

@@ -1,5 +1,6 @@
 import type { Arrival, Host } from '../engine/host.ts';
 import type { Seeded } from '../engine/seeded.ts';
+import type { EvictionApi } from './disruption/eviction-api.ts';
 import type { Volumes } from './nodes/volumes.ts';
 import { type Call, callOf } from './serving/call.ts';
 import { Pages } from './serving/pages.ts';
@@ -7,7 +8,7 @@ import { selectionOf } from './serving/selection.ts';
 import { type Trouble, Troubles } from './serving/troubles.ts';
 import { WatchCache } from './serving/watch-cache.ts';
 import { WatchStream } from './serving/watch-stream.ts';
-import { type Answer, write } from './serving/writes.ts';
+import { type Answer, evict, write } from './serving/writes.ts';
 import type { CachedView } from './storage/cached-view.ts';
 import { type Kind, kindNames } from './storage/kinds.ts';
 import type { Objects } from './storage/objects.ts';
@@ -22,6 +23,7 @@ export interface ApiServerOptions {
   readonly watchLag?: (call: Call) => number;
   /** Without them there is neither a claim nor a volume. */
   readonly volumes?: Pick<Volumes, 'claimObject' | 'volumeObject'>;
+  readonly evictions: EvictionApi;
   /** Told of every trouble that really befell somebody: `refused TooManyRequests`, `watch reset`. */
   readonly count?: (what: string) => void;
 }
@@ -64,8 +66,9 @@ export class ApiServer implements Host {
   }
 
   /** What this server's cache shows: `hold` it, and every watch of the kind stands still. */
-  cache(kind: Kind): CachedView<Kind> {
-    return this.#cacheOf(kind).view;
+  cache<K extends Kind>(kind: K): CachedView<K> {
+    // Each cache holds the kind under which it is kept.
+    return this.#cacheOf(kind).view as unknown as CachedView<K>;
   }
 
   receive(arrival: Arrival): void {
@@ -138,6 +141,7 @@ export class ApiServer implements Host {
   #serve(arrival: Arrival, call: Call, trouble: Trouble | undefined): void {
     try {
       if (call.verb === 'watch') return this.#watch(arrival, call);
+      if (call.subresource === 'eviction') return evict(this.#options.evictions, call, arrival);
       const { status, text } = this.#answerTo(call);
       if (trouble?.kind === 'failedAfterEffect') return this.#refuse(arrival, trouble);
       arrival.answer(status, text);

@@ -1,11 +1,14 @@
 import type { Seeded } from '../engine/seeded.ts';
 import { controllerOf } from './sets/pod-of-set.ts';
 import type { Objects } from './storage/objects.ts';
-import type { PodObject, SetObject } from './storage/objects-of.ts';
+import type { BudgetObject, PodObject, SetObject } from './storage/objects-of.ts';
 
 const actor = 'garbage-collector';
 
-/** What becomes of the pods of a StatefulSet that is deleted: they follow it, or (`orphan`) are set free before it goes. */
+/**
+ * What becomes of the pods of a StatefulSet that is deleted: they follow it, or (`orphan`) are set free before it goes.
+ * A PodDisruptionBudget follows the RaftCluster that owns it.
+ */
 export class GarbageCollector {
   readonly #objects: Objects;
   readonly #random: Seeded;
@@ -26,6 +29,21 @@ export class GarbageCollector {
       // A controller with a stale cache may create a pod for a set that is gone.
       if (before === undefined && after !== undefined) this.#soon(() => this.#collect(after.object));
       if (before !== undefined && after === undefined) this.#soon(() => this.#finish(before.object));
+    });
+    objects.watch('raftclusters', ({ after }) => {
+      if (after === undefined) for (const budget of objects.list('poddisruptionbudgets')) this.#collectBudget(budget);
+    });
+    objects.watch('poddisruptionbudgets', ({ before, after }) => {
+      if (before === undefined && after !== undefined) this.#collectBudget(after.object);
+    });
+  }
+
+  #collectBudget({ metadata: { namespace = '', name, uid, ownerReferences: [owner] = [] } }: BudgetObject): void {
+    this.#soon(() => {
+      if (owner === undefined || this.#objects.get('raftclusters', namespace, owner.name)?.metadata.uid === owner.uid)
+        return;
+      if (this.#objects.get('poddisruptionbudgets', namespace, name)?.metadata.uid === uid)
+        this.#objects.delete('poddisruptionbudgets', { namespace, name }, actor);
     });
   }
 

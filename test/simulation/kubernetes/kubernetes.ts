@@ -1,5 +1,8 @@
 import type { Timeline } from '../engine/timeline.ts';
 import { ApiServer, type ApiServerOptions } from './api-server.ts';
+import { DisruptionController } from './disruption/disruption-controller.ts';
+import { EvictionApi } from './disruption/eviction-api.ts';
+import { RolloutPolicy } from './disruption/rollout-policy.ts';
 import { GarbageCollector } from './garbage-collector.ts';
 import { Kubelets } from './kubelets.ts';
 import { Volumes } from './nodes/volumes.ts';
@@ -9,12 +12,12 @@ import { Objects } from './storage/objects.ts';
 import { Users } from './users.ts';
 import type { Workload } from './workload.ts';
 
-export interface KubernetesOptions extends Omit<ApiServerOptions, 'objects'> {
+export interface KubernetesOptions extends Omit<ApiServerOptions, 'objects' | 'evictions'> {
   readonly timeline: Timeline;
   /** What runs in every pod. */
   readonly workload: Workload;
   readonly nodes?: readonly string[];
-  /** Milliseconds by which the caches of the StatefulSet controller are behind; drawn for each change. */
+  /** Milliseconds by which the caches of the StatefulSet and disruption controllers are behind; drawn for each change. */
   readonly controllerLag?: () => number;
   /** 1.37 without it. */
   readonly release?: Release;
@@ -26,6 +29,9 @@ export class Kubernetes {
   readonly server: ApiServer;
   readonly volumes: Volumes;
   readonly sets: StatefulSetController;
+  readonly evictions: EvictionApi;
+  readonly disruptionController: DisruptionController;
+  readonly rolloutPolicy: RolloutPolicy;
   readonly kubelets: Kubelets;
   readonly users: Users;
   readonly #options: KubernetesOptions;
@@ -38,11 +44,15 @@ export class Kubernetes {
     const { objects } = this;
     this.volumes = new Volumes(objects);
     const { volumes } = this;
-    this.server = new ApiServer({ ...options, objects, random, volumes });
+    this.evictions = new EvictionApi(objects, random, options.count);
+    this.server = new ApiServer({ ...options, objects, random, volumes, evictions: this.evictions });
+    this.disruptionController = new DisruptionController(objects, random, lag);
+    this.rolloutPolicy = new RolloutPolicy(objects, () => this.server.cache('raftclusters'));
     this.sets = new StatefulSetController({
       objects,
       random,
       volumes,
+      policy: this.rolloutPolicy,
       ...(lag !== undefined && { lag }),
       ...(release !== undefined && { release }),
     });
@@ -59,6 +69,7 @@ export class Kubernetes {
     return new ApiServer({
       ...options,
       volumes: this.volumes,
+      evictions: this.evictions,
       ...(count !== undefined && { count }),
       objects: this.objects,
       random,

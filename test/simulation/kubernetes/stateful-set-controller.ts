@@ -1,4 +1,5 @@
 import type { Seeded } from '../engine/seeded.ts';
+import type { RolloutPolicy } from './disruption/rollout-policy.ts';
 import type { Volumes } from './nodes/volumes.ts';
 import { type Plan, planOf, type Release } from './sets/plan.ts';
 import { controllerOf, identityOf, ownerOf, podOf, revisionOf } from './sets/pod-of-set.ts';
@@ -14,6 +15,7 @@ export interface StatefulSetControllerOptions {
   readonly objects: Objects;
   readonly random: Seeded;
   readonly volumes: Volumes;
+  readonly policy: Pick<RolloutPolicy, 'denies'>;
   /** Milliseconds by which its caches are behind; drawn for each change. */
   readonly lag?: () => number;
   /** 1.37 without it. */
@@ -28,18 +30,23 @@ export class StatefulSetController {
   readonly #objects: Objects;
   readonly #random: Seeded;
   readonly #volumes: Volumes;
+  readonly #policy: StatefulSetControllerOptions['policy'];
   readonly #release: Release;
   /** Keys that wait for their pass, and how often they have failed in a row. */
   readonly #queued = new Set<string>();
   readonly #failures = new Map<string, number>();
+  /** Keys that were denied a deletion since their last success, and when they are retried. */
+  readonly #denied = new Set<string>();
+  readonly #retries = new Map<string, number>();
   /** Templates by the revision that they are: the ControllerRevisions, which outlive the process. */
   readonly #templates = new Map<string, PodTemplate>();
   #isUp = true;
 
-  constructor({ objects, random, volumes, lag, release = '1.37' }: StatefulSetControllerOptions) {
+  constructor({ objects, random, volumes, policy, lag, release = '1.37' }: StatefulSetControllerOptions) {
     this.#objects = objects;
     this.#random = random.fork(actor);
     this.#volumes = volumes;
+    this.#policy = policy;
     this.#release = release;
     this.sets = new CachedView(objects, 'statefulsets', lag);
     this.pods = new CachedView(objects, 'pods', lag);
@@ -88,13 +95,28 @@ export class StatefulSetController {
     try {
       this.#sync(set);
       this.#failures.delete(key);
+      this.#denied.delete(key);
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       const failures = this.#failures.get(key) ?? 0;
       this.#failures.set(key, failures + 1);
       // As client-go's rate limiter: 5 ms, doubled each time, up to 1000 s.
-      this.#enqueue(key, Math.min(5 * 2 ** failures, 1_000_000));
+      const backoff = Math.min(5 * 2 ** failures, 1_000_000);
+      if (error.reason === 'Forbidden') this.#denied.add(key);
+      if (this.#denied.has(key)) this.#retry(key, backoff);
+      else this.#enqueue(key, backoff);
     }
+  }
+
+  /** A backoff that can grow long: events still trigger a sync meanwhile, and only the earliest retry is kept. */
+  #retry(key: string, backoff: number): void {
+    const { timeline } = this.#objects;
+    const due = timeline.now + backoff;
+    if ((this.#retries.get(key) ?? Infinity) <= due) return;
+    this.#retries.set(key, due);
+    timeline.at(due, () => {
+      if (this.#retries.get(key) === due && this.#retries.delete(key)) this.#enqueue(key, 0);
+    });
   }
 
   #sync(set: SetObject): void {
@@ -116,6 +138,9 @@ export class StatefulSetController {
     }
     for (const pod of remove) {
       if (isCondemned(set, pod)) this.#volumes.condemn(set, pod);
+      const current = this.#objects.get('pods', namespace, pod.metadata.name);
+      if (current && this.#policy.denies(current))
+        throw Refusal.of('Forbidden', 'pods', pod.metadata.name, 'is forbidden: the rollout guard holds it');
       // Without a precondition, as the real one: with a stale cache it may hit the successor of the pod that it means.
       this.#objects.delete('pods', { namespace, name: pod.metadata.name }, actor);
     }

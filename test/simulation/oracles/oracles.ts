@@ -1,5 +1,7 @@
 import type { World } from '../world/world.ts';
 import { Admissions } from './admissions.ts';
+import { BudgetHistory } from './budget-history.ts';
+import { Disruptions } from './disruptions.ts';
 import { KubeHistory } from './kube-history.ts';
 import { Looks } from './looks.ts';
 import { Requests } from './requests.ts';
@@ -13,6 +15,7 @@ import { Writes } from './writes.ts';
 export class Oracles {
   readonly history: KubeHistory;
   readonly sends: Sends;
+  readonly budgets: BudgetHistory;
   readonly #world: World;
   readonly #violations: Violation[] = [];
 
@@ -25,6 +28,8 @@ export class Oracles {
     void new Steps(world, looks, tell);
     void new Admissions(world, looks, tell);
     void new TakenBack(world, tell);
+    this.budgets = new BudgetHistory(world, tell);
+    void new Disruptions(world, this.budgets, tell);
     void new Writes(world, tell);
     void new Requests(world, this.history, tell);
   }

@@ -1,6 +1,6 @@
 /** Something that must never happen, and did. */
 export interface Violation {
-  /** `S1` to `S15`, `S0` for defects of the program itself, `L` for liveness. */
+  /** An invariant of README.md, such as `S1`, `D1` or `L`. */
   readonly rule: string;
   /** Virtual milliseconds. */
   readonly at: number;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 
 import { scenarios } from '../scenarios/all.ts';
+import { disruptionScenarios } from '../scenarios/disruptions/all.ts';
 import { etcdsOwn } from '../scenarios/etcd/all.ts';
 import { vaultsOwn } from '../scenarios/vault/all.ts';
 import { root } from './damaged-copy.ts';
@@ -23,7 +24,8 @@ describe('a planted defect', () => {
   });
 
   test('names a scenario that exists', () => {
-    const numbers = new Set([...scenarios, ...etcdsOwn, ...vaultsOwn].map(({ number }) => number));
+    const all = [...scenarios, ...etcdsOwn, ...vaultsOwn, ...disruptionScenarios];
+    const numbers = new Set(all.map(({ number }) => number));
     expect(defects.flatMap(({ likely }) => likely ?? []).filter((likely) => !numbers.has(likely))).toEqual([]);
   });
 

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 
 import type { StoreType } from '../world/world.ts';
 import { scenarios } from './all.ts';
+import { disruptionScenarios } from './disruptions/all.ts';
 import { etcdsOwn } from './etcd/all.ts';
 import { vaultsOwn } from './vault/all.ts';
 import { play, type Outcome } from './play.ts';
@@ -17,7 +18,7 @@ const stores = (['Arc', 'Etcd', 'Vault'] as const).filter((store) => (onlyStore 
 /** Lines of the trace before the failure. */
 const lead = Number(process.env['LINES'] ?? 60);
 
-const chosen = [...scenarios, ...etcdsOwn, ...vaultsOwn].filter(isAsked);
+const chosen = [...scenarios, ...etcdsOwn, ...vaultsOwn, ...disruptionScenarios].filter(isAsked);
 let passed = 0;
 let failed = 0;
 for (const [index, scenario] of chosen.entries()) {

@@ -41,6 +41,16 @@ export class Pods {
     this.crash(name);
   }
 
+  /** Stays down, with the status of a container that has exited again and again. The kubelet model reports no last state. */
+  crashLoop(name: string): void {
+    this.stayDown(name);
+    this.#world.kubernetes.objects.change('pods', { namespace, name }, 'kubelet', (pod) => {
+      const { creationTimestamp: at } = pod.metadata;
+      const lastState = { terminated: { startedAt: at, finishedAt: at } };
+      return { ...pod, status: { ...pod.status, containerStatuses: [{ restartCount: 3, ready: false, lastState }] } };
+    });
+  }
+
   /** As a kubelet evicts that needs room. */
   evict(name: string): void {
     this.#world.kubernetes.kubelets.evict({ namespace, name });

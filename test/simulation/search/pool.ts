@@ -17,7 +17,7 @@ export interface Report {
 
 /** Plays seeds from `from` on, one after the other on every core, until `count` are done or `told` says that it is enough. */
 export async function playSeeds(
-  { from, count }: { readonly from: number; readonly count: number },
+  { from, count, sign }: { readonly from: number; readonly count: number; readonly sign: 1 | -1 },
   told: (report: Report) => 'go on' | 'enough',
 ): Promise<void> {
   let next = from;
@@ -28,7 +28,7 @@ export async function playSeeds(
     const feed = (): void => {
       if (isEnough || next >= from + count) resolve();
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker of Node has none
-      else worker.postMessage(next++);
+      else worker.postMessage(sign * next++);
     };
     worker.on('message', (report: Report) => {
       if (told(report) === 'enough') isEnough = true;

@@ -1,11 +1,13 @@
 /**
- * `node test/simulation/search/random.ts [--seeds=5000] [--from=1] [--first]`: plays seeds on all cores, prints how often
+ * `node test/simulation/search/random.ts [--seeds=5000] [--from=1] [--first] [--guard]`: plays seeds on all cores, prints how often
  * each trouble really happened, and for every violation the command that replays it. `--first` ends at the first one,
- * `--from=today` takes the seeds of the day, up to 1,000 that nobody chose. The last line is `N passed, N failed`.
+ * `--from=today` takes the seeds of the day, up to 1,000 that nobody chose. `--guard` plays their negatives, which
+ * enable the disruption guard. The last line is `N passed, N failed`.
  */
 import { parseArgs } from 'node:util';
 
 import { Counts } from '../world/counts.ts';
+import { disruptions } from './classes/disruptions.ts';
 import { playSeeds, type Report } from './pool.ts';
 import { troubles } from './troubles.ts';
 
@@ -14,6 +16,7 @@ const { values } = parseArgs({
     seeds: { type: 'string', default: '5000' },
     from: { type: 'string', default: '1' },
     first: { type: 'boolean', default: false },
+    guard: { type: 'boolean', default: false },
   },
 });
 const day = 86_400_000;
@@ -29,7 +32,7 @@ const counts = new Counts();
 const ends = new Counts();
 let [played, failed, steps, lasted, toldAt] = [0, 0, 0, 0, startedAt];
 
-await playSeeds({ from, count }, (report) => {
+await playSeeds({ from, count, sign: values.guard ? -1 : 1 }, (report) => {
   played++;
   steps += report.steps;
   lasted += report.lasted;
@@ -50,7 +53,9 @@ console.log('\nwhat happened:');
 for (const [what, times] of counts.all) console.log(`  ${String(times).padStart(8)}  ${what}`);
 console.log('how the seeds ended:');
 for (const [end, times] of ends.all) console.log(`  ${String(times).padStart(8)}  ${end}`);
-const never = troubles.filter(({ name }) => counts.of(name) === 0).map(({ name }) => name);
+const never = (values.guard ? disruptions : troubles)
+  .filter(({ name }) => counts.of(name) === 0)
+  .map(({ name }) => name);
 if (never.length > 0) console.log(`never happened: ${never.join(', ')}`);
 console.log(
   `${played} seeds from ${from}, ${rate()} a second; ${steps} events in ${(lasted / 3_600_000).toFixed(1)} hours of virtual time`,
@@ -67,5 +72,5 @@ function rate(): string {
 function describe({ seed, violations }: Report): void {
   for (const { rule, at, message } of violations.slice(0, 3))
     console.log(`seed ${seed}: ${rule} at ${(at / 1000).toFixed(3)} s: ${message}`);
-  console.log(`  node test/simulation/search/replay.ts ${seed}`);
+  console.log(`  node test/simulation/search/replay.ts ${seed < 0 ? `--guard ${-seed}` : seed}`);
 }

@@ -1,5 +1,5 @@
 /**
- * `node test/simulation/search/replay.ts SEED [--whole]`: plays a seed again. If it fails, the troubles that do not matter
+ * `node test/simulation/search/replay.ts SEED [--whole] [--guard]`: plays a seed again. If it fails, the troubles that do not matter
  * are left out first, and the rest is drawn as a picture; `--whole` shows all of it as it was.
  */
 import { parseArgs } from 'node:util';
@@ -10,9 +10,9 @@ import { shrink } from './shrink.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { whole: { type: 'boolean', default: false } },
+  options: { whole: { type: 'boolean', default: false }, guard: { type: 'boolean', default: false } },
 });
-const seed = Number(positionals[0]);
+const seed = Number(positionals[0]) * (values.guard ? -1 : 1);
 if (!Number.isInteger(seed)) throw new RangeError('which seed?');
 
 const outcome = await runSeed(seed);

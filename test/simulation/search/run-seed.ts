@@ -12,7 +12,8 @@ import { calm, expectRest } from './rest.ts';
 import { shapeOf } from './shape.ts';
 import type { Shape } from './shape.ts';
 import type { Stage, Trouble } from './trouble.ts';
-import { drawDeed, drawTrouble } from './troubles.ts';
+import { drawDeed, drawDisruption, drawTrouble } from './troubles.ts';
+import { expectUnblocked } from './unblocked.ts';
 
 /** What became of one seed. */
 export interface Outcome {
@@ -62,7 +63,8 @@ export async function runSeed(seed: number, { only }: SeedOptions = {}): Promise
   await world.pass(world.random.fork('begin').between(1_000, 20_000));
   const begin = world.now;
   const happened = new Set<number>();
-  for (let number = 0; number < shape.events + shape.sizes + shape.disks + shape.scalings; number++) {
+  const count = shape.events + shape.sizes + shape.disks + shape.scalings + shape.disruptions;
+  for (let number = 0; number < count; number++) {
     // Drawn before it is known whether it happens: leaving one out must not change the others.
     const chance = random.fork(`trouble ${number}`);
     // First somebody does something, so that there is something to do for the operator while all the rest happens.
@@ -87,6 +89,7 @@ export async function runSeed(seed: number, { only }: SeedOptions = {}): Promise
     calm(world, stage);
     end = await expectRest(world, oracles, isBroken, seed % 200 === 0);
     if (!beyondRepair.has(end)) await expectDesiredSize(world, oracles);
+    if (shape.disruptions > 0) await expectUnblocked(world, oracles);
     if (isBroken()) end = 'violated';
   }
   for (const operator of world.operators) operator.crash();
@@ -105,7 +108,8 @@ export async function runSeed(seed: number, { only }: SeedOptions = {}): Promise
   };
 }
 
-function troubleOf(number: number, { events, sizes, disks }: Shape, chance: Seeded): Trouble {
+function troubleOf(number: number, { events, sizes, disks, scalings }: Shape, chance: Seeded): Trouble {
+  if (number >= events + sizes + disks + scalings) return drawDisruption(chance);
   if (number >= events + sizes + disks) return scalingTrouble;
   if (number >= events + sizes) return diskTrouble;
   if (number >= events) return wantedSize;
@@ -117,6 +121,7 @@ function shapedWorld(seed: number) {
   const shape = shapeOf(seed, random.fork('shape'));
   const world = new World(shape.world);
   weatherOf(world);
+  if (shape.disruptions > 0) world.kubernetes.rolloutPolicy.install();
   return { world, shape, random };
 }
 

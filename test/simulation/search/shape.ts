@@ -17,10 +17,30 @@ export interface Shape {
   readonly disks: number;
   /** And how many times a scale-down is taken back, or meets a pod without a member. */
   readonly scalings: number;
+  /** And how many drains, rollouts and faults of the disruption guard there are. */
+  readonly disruptions: number;
+}
+
+/** Negative seeds enable the disruption guard, so that the others keep their history. */
+export function shapeOf(seed: number, random: Seeded): Shape {
+  const shape = unguardedShapeOf(seed, random);
+  if (seed >= 0) return shape;
+  const chance = random.fork('guard');
+  const { world } = shape;
+  const disruptionGuard = { evictions: true, rollouts: chance.chance(0.8), spareVoters: chance.pick([0, 0, 0, 0, 1]) };
+  return {
+    ...shape,
+    world: { ...world, spec: { ...world.spec, disruptionGuard } },
+    // Fewer faults over a longer time: the guard promises nothing about a fault that the operator has yet to notice.
+    troubled: chance.between(60_000, 150_000),
+    events: chance.whole(0, 5),
+    sizes: Math.max(shape.sizes, chance.whole(0, 1)),
+    disruptions: chance.whole(3, 7),
+  };
 }
 
 /** Drawn from the seed: small clusters of one or two sets, so that little room is left for luck. */
-export function shapeOf(seed: number, random: Seeded): Shape {
+function unguardedShapeOf(seed: number, random: Seeded): Shape {
   // Every third seed plays etcd, and one in twelve Vault.
   const isEtcd = seed % 3 === 0;
   const generation = random.chance(0.3) ? 'B' : 'A';
@@ -64,7 +84,7 @@ export function shapeOf(seed: number, random: Seeded): Shape {
               ...(isAnnounced && { joins: 'announced', addsRemoved: false }),
             },
           }
-        : seed % 12 === 11
+        : Math.abs(seed) % 12 === 11
           ? { store: 'Vault', vault: { multiplier: random.fork('vault').pick([1, 5]) } }
           : { arc: { generation } }),
       lag: { watch: drawn, cache: drawn, controller: drawn },
@@ -77,6 +97,7 @@ export function shapeOf(seed: number, random: Seeded): Shape {
     sizes: isAnnounced ? sizes + 1 : sizes,
     disks,
     scalings: random.fork('scalings').chance(isAnnounced ? 0.5 : 0.15) ? 1 : 0,
+    disruptions: 0,
   };
 }
 

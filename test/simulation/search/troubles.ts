@@ -1,5 +1,6 @@
 import type { Seeded } from '../engine/seeded.ts';
 import { apiServer } from './classes/api-server.ts';
+import { disruptions } from './classes/disruptions.ts';
 import { mistakes } from './classes/mistakes.ts';
 import { network } from './classes/network.ts';
 import { nodes } from './classes/nodes.ts';
@@ -26,6 +27,10 @@ export function drawDeed(random: Seeded): Trouble {
 /** Anything at all. */
 export function drawTrouble(random: Seeded): Trouble {
   return draw(troubles, random);
+}
+
+export function drawDisruption(random: Seeded): Trouble {
+  return draw(disruptions, random);
 }
 
 /** The heavier the likelier. */

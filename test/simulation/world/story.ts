@@ -1,6 +1,6 @@
 import type { Trace } from '../engine/trace.ts';
 import type { Objects } from '../kubernetes/storage/objects.ts';
-import type { ClusterObject, PodObject, SetObject } from '../kubernetes/storage/objects-of.ts';
+import type { BudgetObject, ClusterObject, PodObject, SetObject } from '../kubernetes/storage/objects-of.ts';
 import type { Change } from '../kubernetes/storage/stored.ts';
 
 /** Tells of every write that belongs to the story; the others go into the hash alone. */
@@ -16,6 +16,7 @@ function told(change: Change): string | undefined {
   const { kind, before, after, shown } = change;
   const name = `${kind.replace(/s$/, '')} ${shown.name}`;
   if (kind === 'leases' || kind === 'events' || kind === 'nodes') return undefined;
+  if (kind === 'poddisruptionbudgets' && after !== undefined) return budgetChange(name, after.object as BudgetObject);
   if (before === undefined) return `creates ${name}`;
   if (after === undefined) return `${name} is gone`;
   if (kind === 'pods') return podChange(name, before.object as PodObject, after.object as PodObject);
@@ -23,6 +24,12 @@ function told(change: Change): string | undefined {
   if (kind === 'raftclusters')
     return clusterChange(name, before.object as ClusterObject, after.object as ClusterObject);
   return `changes ${name}`;
+}
+
+function budgetChange(name: string, { spec, status }: BudgetObject): string {
+  const pods = spec.selector?.matchExpressions?.[0]?.values?.join(',') ?? 'its pods';
+  const { currentHealthy, disruptionsAllowed, observedGeneration = 0 } = status;
+  return `${name} needs ${spec.minAvailable} of ${pods}: ${currentHealthy} healthy, ${disruptionsAllowed} allowed (generation ${observedGeneration})`;
 }
 
 function podChange(name: string, before: PodObject, after: PodObject): string | undefined {

@@ -11,7 +11,7 @@ export interface Call {
   readonly namespace: string | undefined;
   /** Undefined: the collection. */
   readonly name: string | undefined;
-  readonly subresource: 'status' | 'scale' | undefined;
+  readonly subresource: 'status' | 'scale' | 'eviction' | undefined;
   readonly query: URLSearchParams;
   readonly body: string | undefined;
   /** The process that asks. */
@@ -31,13 +31,14 @@ export function callOf({ method, path, headers, body, from }: Arrival): Call | u
   const kind = kindNames.find((each) => each === plural);
   if (kind === undefined || factsOf(kind).group !== group || factsOf(kind).version !== version) return undefined;
   const query = new URLSearchParams(search);
-  const verb = verbOf(method, name !== undefined, query.get('watch') === 'true');
+  const verb = verbOf(method, name !== undefined && subresource !== 'eviction', query.get('watch') === 'true');
   if (verb === undefined || !isServed(kind, subresource)) return undefined;
   const identity = (headers['authorization'] ?? '').replace(/^Bearer /, '');
   return { verb, kind, namespace, name, subresource, query, body, from, identity };
 }
 
 function isServed(kind: Kind, subresource: string | undefined): subresource is Call['subresource'] {
+  if (subresource === 'eviction') return kind === 'pods';
   return subresource === undefined || subresource === 'status' || (subresource === 'scale' && kind === 'statefulsets');
 }
 

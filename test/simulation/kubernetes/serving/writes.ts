@@ -1,3 +1,5 @@
+import type { Arrival } from '../../engine/host.ts';
+import type { EvictionApi } from '../disruption/eviction-api.ts';
 import { factsOf } from '../storage/kinds.ts';
 import { isRecord, mergePatch } from '../storage/merge-patch.ts';
 import type { Objects } from '../storage/objects.ts';
@@ -10,6 +12,8 @@ export interface Answer {
   readonly status: number;
   readonly text: string;
 }
+
+const success = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success' };
 
 /** Does what a call asks for; throws `Refusal` where the API server would answer with one. */
 export function write(objects: Objects, call: Call): Answer {
@@ -37,6 +41,15 @@ export function write(objects: Objects, call: Call): Answer {
     case 'watch':
       throw new TypeError(`${call.verb} writes nothing`);
   }
+}
+
+/** Responds once the eviction has ended, which takes several steps. */
+export function evict(evictions: EvictionApi, call: Call, arrival: Arrival): void {
+  const { namespace = '', name = '', from: actor } = call;
+  const { deleteOptions } = parse(call) as { readonly deleteOptions?: { readonly preconditions?: Deletion } };
+  const done = (refusal: Refusal | undefined): void =>
+    arrival.answer(refusal?.code ?? 201, refusal?.toStatus() ?? { ...success, code: 201 });
+  evictions.evict({ namespace, name, actor, uid: deleteOptions?.preconditions?.uid, done });
 }
 
 /** Of a StatefulSet: the size alone, on the terms of the version that the body names. */
@@ -87,7 +100,7 @@ function deletionOf(call: Call): Deletion {
 
 function deleted({ kind, name = '' }: Call): string {
   const details = { name, kind, group: factsOf(kind).group };
-  return JSON.stringify({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details });
+  return JSON.stringify({ ...success, details });
 }
 
 function parse({ body = '' }: Call): unknown {

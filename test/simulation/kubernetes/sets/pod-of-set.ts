@@ -1,3 +1,4 @@
+import type { Objects } from '../storage/objects.ts';
 import type { Draft, PodObject, PodTemplate, SetObject } from '../storage/objects-of.ts';
 
 /** The labels that every pod of a StatefulSet carries. */
@@ -43,6 +44,16 @@ export function revisionOf({ metadata, spec }: SetObject): string {
   const text = JSON.stringify(spec.template);
   for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
   return `${metadata.name}-${(hash >>> 0).toString(36)}`;
+}
+
+/** The names of the pods that a rollout has yet to replace. */
+export function outdatedPods(objects: Objects): readonly string[] {
+  return objects.list('statefulsets').flatMap((set) =>
+    objects
+      .list('pods', set.metadata.namespace)
+      .filter((pod) => controllerOf(pod)?.uid === set.metadata.uid)
+      .flatMap(({ metadata: { name, labels } }) => (labels?.[revisionLabel] === revisionOf(set) ? [] : name)),
+  );
 }
 
 /** Undefined for a pod whose name no StatefulSet gives. */

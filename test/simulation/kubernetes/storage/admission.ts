@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { z } from 'zod';
 import { raftClusterSpec, raftClusterStatus } from '../../../../src/api/raftcluster.ts';
 import type { Kind } from './kinds.ts';
-import type { AnyObject, Draft, SetSpec } from './objects-of.ts';
+import type { AnyObject, BudgetObject, Draft, SetSpec } from './objects-of.ts';
 import { Refusal } from './refusal.ts';
 
 /** The fields of an object besides its metadata. */
@@ -26,6 +26,11 @@ export function admit(kind: Kind, draft: Draft, previous: AnyObject | undefined)
       checkMicroTimes(fields['series'], ['lastObservedTime']);
       checkNote(metadata.name, fields['note']);
       return fields;
+    case 'poddisruptionbudgets':
+      checkSelector(metadata.name, fields['spec'] as BudgetObject['spec']);
+      return { status: { expectedPods: 0, currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0 }, ...fields };
+    case 'validatingadmissionpolicies':
+    case 'validatingadmissionpolicybindings':
     case 'secrets':
     case 'nodes':
       return fields;
@@ -59,6 +64,11 @@ function setSpec(spec: Partial<SetSpec>): Partial<SetSpec> {
   const rollingUpdate = updateStrategy.rollingUpdate ?? { partition: 0 };
   const strategy = updateStrategy.type === 'OnDelete' ? updateStrategy : { ...updateStrategy, rollingUpdate };
   return { ...spec, replicas, podManagementPolicy, updateStrategy: strategy };
+}
+
+function checkSelector(name: string, { selector }: BudgetObject['spec']): void {
+  if (selector?.matchExpressions?.some(({ operator, values = [] }) => operator.endsWith('In') && values.length === 0))
+    throw Refusal.of('Invalid', 'poddisruptionbudgets', name, 'is invalid: In and NotIn need values');
 }
 
 /** The server answers 400 to fewer than six fractional digits. */

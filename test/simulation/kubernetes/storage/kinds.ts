@@ -16,6 +16,7 @@ export interface KindFacts {
 }
 
 const namespaced = { namespaced: true, hasStatus: false, counts: false, conditional: false };
+const admission = { ...namespaced, namespaced: false, group: 'admissionregistration.k8s.io', version: 'v1' };
 
 export const kinds = {
   [plural]: { ...namespaced, group, version, kind: 'RaftCluster', hasStatus: true, counts: true, conditional: true },
@@ -25,6 +26,17 @@ export const kinds = {
   nodes: { ...namespaced, group: '', version: 'v1', kind: 'Node', namespaced: false, hasStatus: true },
   leases: { ...namespaced, group: 'coordination.k8s.io', version: 'v1', kind: 'Lease', conditional: true },
   events: { ...namespaced, group: 'events.k8s.io', version: 'v1', kind: 'Event' },
+  poddisruptionbudgets: {
+    ...namespaced,
+    group: 'policy',
+    version: 'v1',
+    kind: 'PodDisruptionBudget',
+    hasStatus: true,
+    counts: true,
+    conditional: true,
+  },
+  validatingadmissionpolicies: { ...admission, kind: 'ValidatingAdmissionPolicy' },
+  validatingadmissionpolicybindings: { ...admission, kind: 'ValidatingAdmissionPolicyBinding' },
 } as const satisfies Record<string, KindFacts>;
 
 /** A kind by its plural. */

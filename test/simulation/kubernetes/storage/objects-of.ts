@@ -10,6 +10,9 @@ export interface ObjectsOf {
   readonly nodes: AnyObject;
   readonly leases: AnyObject;
   readonly events: AnyObject;
+  readonly poddisruptionbudgets: BudgetObject;
+  readonly validatingadmissionpolicies: AnyObject;
+  readonly validatingadmissionpolicybindings: AnyObject;
 }
 
 export interface AnyObject {
@@ -125,6 +128,36 @@ export interface PodStatus {
     readonly ready: boolean;
     readonly state: Readonly<Record<'running' | 'terminated', { readonly startedAt: string } | undefined>>;
   }[];
+}
+
+/** A PodDisruptionBudget. Percentages are not modelled. */
+export interface BudgetObject extends AnyObject {
+  readonly spec: {
+    readonly selector?: {
+      readonly matchLabels?: Readonly<Record<string, string>>;
+      readonly matchExpressions?: readonly LabelRequirement[];
+    };
+    readonly minAvailable?: number;
+    readonly maxUnavailable?: number;
+    readonly unhealthyPodEvictionPolicy?: 'IfHealthyBudget' | 'AlwaysAllow';
+  };
+  readonly status: BudgetStatus;
+}
+
+export interface LabelRequirement {
+  readonly key: string;
+  readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';
+  readonly values?: readonly string[];
+}
+
+export interface BudgetStatus {
+  readonly observedGeneration?: number;
+  readonly expectedPods: number;
+  readonly currentHealthy: number;
+  readonly desiredHealthy: number;
+  readonly disruptionsAllowed: number;
+  /** When each eviction was granted whose deletion the controller has not seen yet. */
+  readonly disruptedPods?: Readonly<Record<string, string>>;
 }
 
 /** An object as somebody writes it, before the server has looked at it. */

@@ -1,6 +1,7 @@
 import type { Defect } from '../defect.ts';
 import { admissions } from './admissions.ts';
 import { clauses } from './clauses.ts';
+import { disruptionDefects } from './disruptions.ts';
 import { etcdDefects } from './etcd.ts';
 import { factDefects } from './facts.ts';
 import { floorDefects } from './floors.ts';
@@ -28,4 +29,5 @@ export const defects: readonly Defect[] = [
   ...votesFirst,
   ...admissions,
   ...lostDisks,
+  ...disruptionDefects,
 ];

@@ -1,0 +1,50 @@
+import { disruptionGuardKey, liftedValue, rolloutPolicyName as name } from '../../../../src/api/disruption-guard.ts';
+import type { CachedView } from '../storage/cached-view.ts';
+import type { Objects } from '../storage/objects.ts';
+import type { ClusterObject, PodObject } from '../storage/objects-of.ts';
+import { isTerminating } from '../sets/pod-of-set.ts';
+
+const parts = ['validatingadmissionpolicies', 'validatingadmissionpolicybindings'] as const;
+
+/** A model of the admission policy that stops the StatefulSet controller from deleting held pods (`scripts/guard`). */
+export class RolloutPolicy {
+  readonly #objects: Objects;
+  readonly #parameters: () => CachedView<'raftclusters'>;
+
+  /** `parameters` is the API server's cache of RaftClusters, which may lag. */
+  constructor(objects: Objects, parameters: () => CachedView<'raftclusters'>) {
+    this.#objects = objects;
+    this.#parameters = parameters;
+  }
+
+  get isInstalled(): boolean {
+    return parts.every((kind) => this.#objects.get(kind, '', name) !== undefined);
+  }
+
+  install(): void {
+    for (const kind of parts) this.#objects.create(kind, { metadata: { name } }, 'user');
+  }
+
+  uninstall(): void {
+    for (const kind of parts) this.#objects.delete(kind, { namespace: '', name }, 'user');
+  }
+
+  denies(pod: PodObject): boolean {
+    if (!this.isInstalled || pod.status.phase !== 'Running' || isTerminating(pod)) return false;
+    return this.#parameters()
+      .list(pod.metadata.namespace)
+      .some(
+        (cluster) => holdsRollouts(cluster) && cluster.status?.disruptionGuard?.heldPods?.includes(pod.metadata.name),
+      );
+  }
+}
+
+export function holdsRollouts(cluster: ClusterObject): boolean {
+  return guardsEvictions(cluster) && cluster.spec.disruptionGuard?.rollouts === true && !cluster.spec.suspend;
+}
+
+/** Whether the RaftCluster asks for the guard, and is neither lifted nor being deleted. */
+export function guardsEvictions({ metadata, spec }: ClusterObject): boolean {
+  const isLifted = metadata.annotations?.[disruptionGuardKey] === liftedValue;
+  return spec.disruptionGuard?.evictions === true && !isLifted && metadata.deletionTimestamp === undefined;
+}

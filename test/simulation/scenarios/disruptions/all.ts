@@ -1,0 +1,15 @@
+import type { Scenario } from '../scenario.ts';
+import { evictionScenarios } from './50-evictions.ts';
+import { ownStepScenarios } from './51-own-steps.ts';
+import { rolloutScenarios } from './52-rollouts.ts';
+import { wayOutScenarios } from './53-way-out.ts';
+import { limitScenarios } from './54-limits.ts';
+
+/** The scenarios of the disruption guard. */
+export const disruptionScenarios: readonly Scenario[] = [
+  ...evictionScenarios,
+  ...ownStepScenarios,
+  ...rolloutScenarios,
+  ...wayOutScenarios,
+  ...limitScenarios,
+];

@@ -1,0 +1,93 @@
+import { Drain } from '../../kubernetes/disruption/drain.ts';
+import { cluster, namespace } from '../../world/world.ts';
+import { somePod, someSet, type Stage, type Trouble } from '../trouble.ts';
+
+/** Drawn only for seeds with the disruption guard, in addition to the other troubles. */
+export const disruptions: readonly Trouble[] = [
+  { name: 'guard: drain', weight: 10, happen: drain },
+  { name: 'guard: constant evictions', weight: 10, happen: keepEvicting },
+  { name: 'guard: rollout', weight: 8, happen: rollOut },
+  { name: 'guard: voter cut off for long', weight: 5, happen: isolate },
+  { name: 'guard: operator down for long', weight: 2, happen: stopOperators },
+  { name: 'guard: disruption controller down', weight: 2, happen: stopController },
+  { name: 'guard: foreign budget', weight: 1, happen: addBudget },
+  { name: 'guard: turned off and on', weight: 1, happen: turnOff },
+];
+
+function drain({ world, random, later }: Stage): string {
+  const pods = world.kubernetes.objects
+    .list('pods')
+    .flatMap(({ metadata }) => (random.chance(0.7) ? metadata.name : []));
+  const running = new Drain(
+    world.kubernetes,
+    pods.map((pod) => world.pod(pod)),
+    random.pick([200, 5_000]),
+  );
+  later(random.between(10_000, 120_000), () => running.cancel());
+  return `drains ${pods.join(', ')}`;
+}
+
+function keepEvicting(stage: Stage): string {
+  const { world, random, later } = stage;
+  const period = random.pick([300, 2_000, 8_000]);
+  let isOver = false;
+  const evict = (): void => {
+    if (isOver) return;
+    const pod = somePod(stage);
+    if (pod !== undefined) world.kubernetes.evictions.evict({ ...world.pod(pod), actor: 'descheduler' });
+    world.timeline.after(random.between(0, period), evict);
+  };
+  evict();
+  later(random.between(10_000, 90_000), () => void (isOver = true));
+  return `evicts a pod every ${period / 2} ms`;
+}
+
+function rollOut(stage: Stage): string | undefined {
+  const { world, random } = stage;
+  const name = someSet(stage);
+  if (name === undefined) return undefined;
+  const maxUnavailable = random.pick([1, 1, 2, 3]);
+  world.kubernetes.users.setMaxUnavailable(world.set(name), maxUnavailable);
+  world.kubernetes.users.restart(world.set(name));
+  return `restarts ${name} with maxUnavailable ${maxUnavailable}`;
+}
+
+function isolate({ world, random, later }: Stage): string | undefined {
+  if (world.store.nodes.size === 0) return undefined;
+  const node = random.pick([...world.store.nodes.values()]);
+  node.isolate(true);
+  later(random.between(30_000, 120_000), () => node.isolate(false));
+  return `${node.id} is cut off`;
+}
+
+function stopOperators({ operators, random, later, start }: Stage): string {
+  for (const operator of operators) operator.crash();
+  later(random.between(20_000, 90_000), start);
+  return 'every operator is killed';
+}
+
+function stopController({ world, random, later }: Stage): string {
+  const { disruptionController } = world.kubernetes;
+  disruptionController.stop();
+  later(random.between(1_000, 40_000), () => disruptionController.start());
+  return 'the disruption controller stops';
+}
+
+function addBudget({ world, random, later }: Stage): string | undefined {
+  const { objects } = world.kubernetes;
+  const key = { namespace, name: 'chart' };
+  if (objects.get('poddisruptionbudgets', namespace, key.name)) return undefined;
+  const spec = { selector: { matchLabels: { app: 'arc' } }, maxUnavailable: 1 };
+  objects.create('poddisruptionbudgets', { metadata: key, spec }, 'user');
+  later(random.between(1_000, 40_000), () => void objects.delete('poddisruptionbudgets', key, 'user'));
+  return 'a chart adds its own budget';
+}
+
+function turnOff({ world, random, later }: Stage): string | undefined {
+  const { objects, users } = world.kubernetes;
+  const disruptionGuard = objects.get('raftclusters', namespace, cluster.name)?.spec.disruptionGuard;
+  if (disruptionGuard === undefined) return undefined;
+  users.editCluster(cluster, (spec) => ({ ...spec, disruptionGuard: undefined }));
+  later(random.between(100, 20_000), () => users.editCluster(cluster, (spec) => ({ ...spec, disruptionGuard })));
+  return 'turns the guard off, and later on';
+}
