@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 
+import { disruptionsOnArc } from './disruption/all.ts';
 import { apiServerAway } from './errors/api-server-away.ts';
 import { missingPermission } from './errors/missing-permission.ts';
 import { noCrd } from './errors/no-crd.ts';
@@ -129,6 +130,7 @@ const scenarios = [
   operatorDown,
   sameMoment,
   hibernation,
+  ...disruptionsOnArc,
   decommission,
   exLeaderShowsRemoval,
   tokenRotated,

@@ -17,6 +17,8 @@ export interface OperatorOptions {
   readonly kubeconfig?: string;
   /** Default false: it leads from the start. */
   readonly leaderElect?: boolean;
+  /** Default: the bundle of this checkout. */
+  readonly bundle?: string;
 }
 
 /** What scenarios know of an operator, whatever runs it. */
@@ -37,7 +39,7 @@ export class OperatorProcess extends ObservedOperator {
 
   /** Resolves when it serves its health endpoints. */
   static async start(suite: Suite, namespace: string, options: OperatorOptions = {}): Promise<OperatorProcess> {
-    const { name = 'operator', kubeconfig = suite.kubeconfig, leaderElect = false } = options;
+    const { name = 'operator', kubeconfig = suite.kubeconfig, leaderElect = false, bundle = suite.bundle } = options;
     const log = suite.bed.run.file(`${namespace}-${name}-${started++}.log`);
     const flags = {
       kubeconfig,
@@ -51,7 +53,7 @@ export class OperatorProcess extends ObservedOperator {
     const child = suite.bed.processes.start({
       name,
       file: process.execPath,
-      args: [suite.bundle, ...Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, value])],
+      args: [bundle, ...Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, value])],
       // As in the image.
       env: { PATH: process.env['PATH'] ?? '', POD_NAME: name, NODE_COMPILE_CACHE: suite.bed.run.file('compile-cache') },
       log,

@@ -21,6 +21,7 @@ export interface SpecOptions {
   readonly suspend?: boolean;
   readonly scaleDownGuard?: 'Warn' | 'Enforce';
   readonly scaling?: Given;
+  readonly disruptionGuard?: Given;
 }
 
 /** What the spec says of every store of this kind. */
@@ -73,6 +74,7 @@ export class RaftCluster {
       suspend = false,
       scaleDownGuard,
       scaling,
+      disruptionGuard,
     } = options;
     const { kube } = this.#suite.bed;
     const spec = {
@@ -84,6 +86,7 @@ export class RaftCluster {
       suspend,
       ...(scaleDownGuard && { scaleDownGuard }),
       ...(scaling && { scaling }),
+      ...(disruptionGuard && { disruptionGuard }),
     };
     await kube.apply([{ ...raftClusters, metadata: { name: this.#name, namespace: this.#namespace }, spec }]);
     const { metadata } = await kube.get<KubeObject>({ ...raftClusters, namespace: this.#namespace, name: this.#name });

@@ -1,4 +1,6 @@
 import type { EtcdVersion } from '../../testbed/build/etcd.ts';
+import { disruptionsOnEtcd } from '../disruption/all.ts';
+import { refusedThenAllowed } from '../disruption/evictions.ts';
 import { playsAll, playsEveryStore } from '../harness/plays-all.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { ungracefulScaleDown } from './01-ungraceful-scale-down.ts';
@@ -46,9 +48,9 @@ import { leftOverMember, lostDisk, lostDiskBySample, lostDiskByStatus, lostDiskF
 import { downAndUp, fixedPeerList, newerPvc, plannedDownAndUp, quickstart } from './etcd-old-data.ts';
 
 const first = [leaderGoes, quorumLost, downAndUp];
-const siblings = [ungracefulScaleDown, gracefulLeave, inRangePods, rollingRestart, thereAndBack];
+const siblings = [ungracefulScaleDown, gracefulLeave, inRangePods, rollingRestart, thereAndBack, refusedThenAllowed];
 
-const own = [fixedPeerList, lostDisk, lostDiskReplaced, secured, voteFirst];
+const own = [fixedPeerList, lostDisk, lostDiskReplaced, secured, voteFirst, ...disruptionsOnEtcd];
 const ownSiblings = [alarm, otherKeys, admitted, addingThemselves, leaderLast, notPermitted, lostDiskAdmitted];
 
 /** Every version has a start of its own for a pod without data. */

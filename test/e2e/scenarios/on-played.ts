@@ -1,3 +1,4 @@
+import { refusedThenAllowed } from '../disruption/evictions.ts';
 import { playsEveryStore } from '../harness/plays-all.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import type { PlayedStoreName } from '../../testbed/played-cluster.ts';
@@ -38,6 +39,7 @@ const more = [
   hangsAfterSuccess,
   resetAfterSuccess,
   observeAndSuspend,
+  refusedThenAllowed,
 ];
 
 /** Arc's stories on nodes that play another store, and what only that does. */

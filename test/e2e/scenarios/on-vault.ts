@@ -1,3 +1,4 @@
+import { refusedThenAllowed } from '../disruption/evictions.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { vaultVersion } from '../harness/vault-version.ts';
 import { ungracefulScaleDown } from './01-ungraceful-scale-down.ts';
@@ -27,6 +28,7 @@ const scenarios = [
   hangsAfterSuccess,
   resetAfterSuccess,
   observeAndSuspend,
+  refusedThenAllowed,
   loginGuide,
   loginLifetime,
   loginWithoutQuorum,

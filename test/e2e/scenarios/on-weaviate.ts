@@ -1,3 +1,4 @@
+import { refusedThenAllowed } from '../disruption/evictions.ts';
 import { playsWeaviate } from '../harness/plays-all.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { ungracefulScaleDown } from './01-ungraceful-scale-down.ts';
@@ -34,6 +35,7 @@ const stories = [
   hangsAfterSuccess,
   resetAfterSuccess,
   observeAndSuspend,
+  refusedThenAllowed,
 ];
 
 /** Arc's stories with real Weaviate servers, and what only Weaviate does: `make e2e-weaviate`. */

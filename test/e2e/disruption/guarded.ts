@@ -1,0 +1,125 @@
+import { expect } from '@jest/globals';
+
+import { statefulSetController } from '../../../scripts/guard/rollout-policy.ts';
+import type { AuditEntry } from '../../testbed/audit-log.ts';
+import { KubeAnswerError } from '../../testbed/kube-answer-error.ts';
+import type { KubeObject } from '../../testbed/kube-object.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { runScript } from '../harness/follow-page.ts';
+import type { RaftCluster } from '../harness/raft-cluster.ts';
+import type { Scenario } from '../harness/scenario.ts';
+import type { Scene } from '../harness/scene.ts';
+
+/** The API server may need 30 s to discover the parameter kind of a new policy. */
+const patience = { timeout: 90_000, interval: 200 };
+
+export const evictions = { disruptionGuard: { evictions: true } } as const;
+export const bothGuards = { disruptionGuard: { evictions: true, rollouts: true } } as const;
+
+interface Budget extends KubeObject {
+  readonly spec: {
+    readonly minAvailable?: number;
+    readonly selector: { readonly matchExpressions?: readonly { readonly values: readonly string[] }[] };
+  };
+  readonly status: { readonly observedGeneration?: number; readonly disruptionsAllowed: number };
+}
+
+/** A scenario on a bed with `config/rbac-disruption`. */
+export function guarded(title: string, play: (scene: Scene, guard: Guard) => Promise<void>): Scenario {
+  return {
+    title: `disruption guard: ${title}`,
+    isSeenElsewhere: true,
+    play: async (scene) => {
+      await scene.suite.crds();
+      await scene.suite.permit('rbac-disruption');
+      scene.timeNothing();
+      await play(scene, new Guard(scene));
+    },
+  };
+}
+
+/** The disruption guard of the RaftCluster `arc`, as Kubernetes enforces it. */
+export class Guard {
+  readonly #scene: Scene;
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+  }
+
+  kubectl(...args: readonly string[]): Promise<string> {
+    return this.#scene.suite.kubectl([...args, '-n', this.#scene.namespace]);
+  }
+
+  budgets(): Promise<readonly Budget[]> {
+    const { suite, namespace } = this.#scene;
+    return suite.bed.kube.list<Budget>({ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', namespace });
+  }
+
+  /** Waits until exactly these budgets exist. */
+  async budgetsAre(...names: readonly string[]): Promise<void> {
+    await waitUntil(`the budgets [${names.join(', ')}]`, patience, async () => {
+      expect((await this.budgets()).map(({ metadata }) => metadata.name)).toEqual(names);
+      return true;
+    });
+  }
+
+  /** Waits until the operator's budget is this one, and the disruption controller has counted its pods. */
+  async needs(minAvailable: number, pods: readonly string[], allowed = pods.length - minAvailable): Promise<void> {
+    await waitUntil(`a budget of ${minAvailable} of ${pods.join(', ')}`, patience, async () => {
+      const budget = (await this.budgets()).find(({ metadata }) => metadata.name === 'raftcluster-arc');
+      expect(budget).toMatchObject({
+        spec: { minAvailable, selector: { matchExpressions: [{ values: pods.toSorted() }] } },
+        status: { observedGeneration: budget?.metadata.generation, disruptionsAllowed: allowed },
+      });
+      return true;
+    });
+  }
+
+  async evict(pod: string): Promise<void> {
+    await this.#scene.suite.bed.kube.evict(this.#scene.namespace, pod);
+  }
+
+  async expectRefused(...pods: readonly string[]): Promise<void> {
+    for (const pod of pods) {
+      const outcome: unknown = await this.evict(pod).catch((error: unknown) => error);
+      expect([pod, outcome instanceof KubeAnswerError ? outcome.status : outcome]).toEqual([pod, 429]);
+    }
+  }
+
+  /** Waits until the admission policy denies the StatefulSet controller a dry-run deletion of this pod. */
+  async holds(pod: string): Promise<void> {
+    const { suite, namespace } = this.#scene;
+    const uri = `/api/v1/namespaces/${namespace}/pods/${pod}?dryRun=All`;
+    await waitUntil(`${pod} to be held`, patience, async () => {
+      const { stderr } = await suite.bed.kubectl(['delete', '--raw', uri, `--as=${statefulSetController}`]);
+      return stderr.includes('denied request');
+    });
+  }
+
+  /** Waits until the StatefulSet controller has been denied a deletion. */
+  async rolloutHeld(): Promise<void> {
+    const selector = '--field-selector=reason=FailedDelete';
+    await waitUntil('a FailedDelete event', patience, () =>
+      this.kubectl('get', 'events', selector, '-o=name').then(Boolean),
+    );
+  }
+
+  /** Runs the command that the condition offers for lifting the guard, as printed. */
+  async liftAsAdvised(raft: Pick<RaftCluster, 'status'>): Promise<void> {
+    const { message = '' } = raft.status.conditions?.find(({ type }) => type === 'DisruptionGuarded') ?? {};
+    const [, command] = /To lift the guard: (.*)$/.exec(message) ?? [];
+    if (command === undefined) throw new Error(`no command lifts the guard: ${message}`);
+    await runScript(this.#scene.suite.bed, command);
+  }
+
+  /** The operator's writes in this namespace so far. */
+  get writes(): readonly AuditEntry[] {
+    const { suite, namespace } = this.#scene;
+    const isRead = (verb: string): boolean => ['get', 'list', 'watch'].includes(verb);
+    return suite.bed
+      .auditLog()
+      .filter(
+        (entry) => entry.namespace === namespace && entry.user.endsWith(':raftcluster-operator') && !isRead(entry.verb),
+      );
+  }
+}
