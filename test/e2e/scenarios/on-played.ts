@@ -1,5 +1,6 @@
 import { refusedThenAllowed } from '../disruption/evictions.ts';
 import { playsEveryStore } from '../harness/plays-all.ts';
+import { hasReleasedCommit } from '../installation/released-operator.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import type { PlayedStoreName } from '../../testbed/played-cluster.ts';
 import { ungracefulScaleDown } from './01-ungraceful-scale-down.ts';
@@ -14,14 +15,15 @@ import { answeredButStays } from './15-answered-but-stays.ts';
 import { errorAfterSuccess } from './16-error-after-success.ts';
 import { hangs, hangsAfterSuccess, resetAfterSuccess } from './17-unknown-outcome.ts';
 import { observeAndSuspend } from './27-observe-and-suspend.ts';
-import { logsIn } from './openbao-login.ts';
+import { loginRolledBack, logsIn } from './openbao-login.ts';
 import { withoutVote } from './openbao-without-vote.ts';
 import { comesBack } from './rqlite-comes-back.ts';
 
 /** What is special in each store. */
-const own = { rqlite: [comesBack], openbao: [withoutVote, logsIn] } as const satisfies Readonly<
-  Record<PlayedStoreName, readonly Scenario[]>
->;
+const own = {
+  rqlite: [comesBack],
+  openbao: [withoutVote, logsIn, ...(playsEveryStore && hasReleasedCommit ? [loginRolledBack] : [])],
+} as const satisfies Readonly<Record<PlayedStoreName, readonly Scenario[]>>;
 
 /** These take a few minutes: `make e2e-rqlite`, `make e2e-openbao`. */
 const more = [

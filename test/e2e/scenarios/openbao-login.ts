@@ -1,10 +1,12 @@
 import { expect } from '@jest/globals';
 
+import { waitUntil } from '../../testbed/wait-until.ts';
 import { runScript } from '../harness/follow-page.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
+import { buildReleased } from '../installation/released-operator.ts';
 
 const token = 'canary-0123456789-0123456789';
 /** How every JWT and every token that the test node issues begins. */
@@ -14,16 +16,7 @@ const as = (name: string) => ({ admin: { kubernetesAuth: { role: 'operator', ser
 
 export const logsIn = scenario('Kubernetes login, set up with the commands in the status', async (scene) => {
   const { namespace, suite } = scene;
-  await scene.token('root', token);
-  scene.keepSecret(...prefixes);
-  const flags = [
-    // Otherwise the test node takes a missing token for the one that may read.
-    '--read-token=unused',
-    `--login-subject=system:serviceaccount:${namespace}:login`,
-    `--login-audience=raftcluster.dev/${namespace}/arc`,
-  ];
-  const played = { flags, access: { 'x-vault-token': token } };
-  const [store] = await Promise.all([scene.store(4, { tokenSecret: 'root', played }), namespacedOperator(scene)]);
+  const [store] = await Promise.all([startStore(scene), namespacedOperator(scene)]);
   const leader = await store.leader();
   const tokenRequests = () =>
     suite.bed.auditLog().filter(({ uri, user }) => uri.endsWith('/token') && user.includes(`:${namespace}:`));
@@ -54,6 +47,49 @@ export const logsIn = scenario('Kubernetes login, set up with the commands in th
   expect(raft.status.absentees).toMatchObject([{ pod: 'arc-3', why: 'OldData' }]);
   expect(logins()).toHaveLength(2);
 });
+
+export const loginRolledBack = scenario('the released operator cannot log in, and removes nothing', async (scene) => {
+  const { namespace, suite } = scene;
+  const released = buildReleased(suite.bed.run.folder(`${namespace}-released`));
+  const [store, { bundle }] = await Promise.all([startStore(scene, 'raftcluster-login'), released]);
+  await runScript(suite.bed, `kubectl apply -n ${namespace} -f config/samples/kubernetes-login.yaml`);
+  const raft = await scene.raftCluster(as('raftcluster-login'));
+  const current = await scene.operator();
+  await raft.settledAs({ voters: ids(4) }, store);
+  await store.leadBy('arc-0');
+  await current.stop();
+
+  const previous = await scene.operator({ bundle });
+  store.ungraceful();
+  await store.scaleTo(3);
+  await raft.conditionIs('Ready', { reason: 'AdminUnauthorized' });
+  const due = Date.now() + 15_000;
+  await waitUntil('a poll after the removal delay', { timeout: 60_000 }, () =>
+    scene.requests.some(({ at }) => at > due),
+  );
+  await previous.stop();
+  scene.expectDeletes([]);
+
+  scene.timeNothing();
+  await scene.operator();
+  await raft.settledAs({ voters: ids(3) }, store);
+  scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
+});
+
+/** Four nodes with a role for this ServiceAccount. */
+async function startStore(scene: Scene, account = 'login') {
+  const { namespace } = scene;
+  await scene.token('root', token);
+  scene.keepSecret(...prefixes);
+  const flags = [
+    // Otherwise the test node takes a missing token for the one that may read.
+    '--read-token=unused',
+    `--login-subject=system:serviceaccount:${namespace}:${account}`,
+    `--login-audience=raftcluster.dev/${namespace}/arc`,
+  ];
+  const played = { flags, access: { 'x-vault-token': token } };
+  return scene.store(4, { tokenSecret: 'root', played });
+}
 
 /** An operator whose own ServiceAccount is in the scene's namespace. */
 async function namespacedOperator(scene: Scene): Promise<void> {
