@@ -48,6 +48,19 @@ test('a connection says at once whether somebody is there, whatever other record
   expect(signAfter(connected(false))).toEqual({ kind: 'notSeen' });
 });
 
+test.each([
+  ['it has been silent for over 10 s', 20_000, 10_001, false, 0, { kind: 'notSeen' }],
+  ['it was last heard before its pod was deleted', 4_995, 6_000, false, 0, { kind: 'notYetKnown', at: 9_000 }],
+  ['the report may be from before that', 9_995, 9_900, false, 0, { kind: 'notYetKnown', at: 11_250 }],
+  ['it was heard since', 4_995, 2_500, false, 0, { kind: 'seen', askAgainAt: 10_000 }],
+  ['a new leader has not heard it yet', 59_995, 1_000, true, 0, { kind: 'notYetKnown', at: 69_000 }],
+  ['it is heard, and no pod is known', 4_995, 1_000, false, Infinity, { kind: 'seen', askAgainAt: 10_000 }],
+])('by the age of the last contact: %s', (_, at, silentFor, isPresumed, absentSince, sign) => {
+  const { view, ...rest } = answer(at, undefined);
+  const leader = { ...rest, view: { ...view, records: new Map([['arc-4', { silentFor, isPresumed }]]) } };
+  expect(signOfLife('arc-4', leader, hear(undefined, leader, interval, 0), absentSince, null)).toEqual(sign);
+});
+
 test('a connection over which nothing comes is none, however the store counts it', () => {
   const received = (at: number, bytes: string) => {
     const { view, ...rest } = answer(at, undefined);

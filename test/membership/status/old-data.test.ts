@@ -113,6 +113,13 @@ describe('a PVC is not named', () => {
     expect(absentee(world)).toContain(newer);
   });
 
+  test('if it is newer, and the pod is still sealed', () => {
+    const sealed = { kind: 'failed', failure: 'sealed', message: 'It is sealed' } as const;
+    expect(absentee(withNewerPvc(scaledBackUp()).answers('etcd-3', sealed))).toMatch(
+      /^Joining: The pod is sealed, and joins once it is unsealed\. Its PVC is newer/,
+    );
+  });
+
   test('if its age is unknown', () => {
     const world = scaledBackUp();
     world.pvcs.set('data-etcd-3', 'unreadable');
