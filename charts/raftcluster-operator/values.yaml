@@ -82,7 +82,7 @@ priorityClass:
 networkPolicy:
   # -- Create a NetworkPolicy that allows the traffic of the operator, for default-deny networks.
   enabled: false
-  # -- The `spec.admin.port` values of your RaftClusters. Defaults to the ports of Arc, etcd, rqlite, OpenBao and
+  # -- The `spec.admin.port` values of your RaftClusters. Defaults to the ports of Arc, etcd, rqlite, OpenBao, Vault and
   # Weaviate.
   storePorts: [8000, 2379, 4001, 8200, 7001]
   # -- Service port and target port of the API server. minikube: 8443, k3s: 6444, MicroK8s: 16443.

@@ -27,7 +27,7 @@ spec:
           port: 443
         - protocol: TCP
           port: 6443
-    # spec.admin.port of your RaftClusters. These are the defaults for Arc, etcd, rqlite, OpenBao and Weaviate. The
+    # spec.admin.port of your RaftClusters. These are the default ports of the supported stores. The
     # store namespaces must also allow ingress from the operator: see config/samples/ingress.yaml.
     - to:
         - namespaceSelector: {}

@@ -20,7 +20,7 @@ spec:
     # Unless global.tlsDisable is true, add these:
     #   scheme: HTTPS
     #   caSecretRef: { name: openbao-ca, key: ca.crt }
-    #   serverName: '{pod}.openbao-internal'
+    #   serverName: '{pod}.openbao-internal.openbao.svc.cluster.local'
   removal:
     # Change to Automatic once `kubectl describe raft openbao` shows the plan that you expect.
     mode: Observe

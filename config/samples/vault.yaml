@@ -20,7 +20,7 @@ spec:
     # Unless global.tlsDisable is true, add these:
     #   scheme: HTTPS
     #   caSecretRef: { name: vault-ca, key: ca.crt }
-    #   serverName: '{pod}.vault-internal'
+    #   serverName: '{pod}.vault-internal.vault.svc.cluster.local'
   removal:
     # Change to Automatic once `kubectl describe raft vault` shows the plan that you expect.
     mode: Observe

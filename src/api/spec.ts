@@ -65,7 +65,7 @@ export const raftClusterSpec = withRules(
   }),
   {
     cel: `!(${typeIn(tokenOnly)}) || !has(self.admin.passwordSecretRef)`,
-    message: `is not supported for ${tokenOnly.join(' and ')}, which authenticate with tokens: use tokenSecretRef`,
+    message: `is not supported for ${tokenOnly.join(', ')}, which authenticate with tokens: use tokenSecretRef`,
     holds: ({ store: { type }, admin: { passwordSecretRef } }) =>
       !tokenOnly.includes(type) || passwordSecretRef === undefined,
     field: 'admin.passwordSecretRef',

@@ -92,7 +92,7 @@ spec:
                 - members
               x-kubernetes-validations:
                 - rule: "!(self.store.type in ['Arc', 'OpenBao', 'Vault']) || !has(self.admin.passwordSecretRef)"
-                  message: 'is not supported for Arc and OpenBao and Vault, which authenticate with tokens: use tokenSecretRef'
+                  message: 'is not supported for Arc, OpenBao, Vault, which authenticate with tokens: use tokenSecretRef'
                   fieldPath: .admin.passwordSecretRef
                 - rule: "!(self.store.type in ['Rqlite', 'Weaviate']) || !has(self.admin.tokenSecretRef)"
                   message: 'is not supported for Rqlite and Weaviate, which authenticate with passwords: use passwordSecretRef'

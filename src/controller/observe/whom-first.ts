@@ -18,8 +18,8 @@ export function whomFirst(
 /** The pod that leads by what another one says. */
 export function leaderIn(result: ReadResult, pods: readonly AddressedPod[], settings: Settings): string | undefined {
   if (result.kind !== 'view' || result.view.role === 'Leader') return undefined;
-  const { leaderId, configuration } = result.view;
-  return podOf(leaderId === null ? undefined : nameOf(leaderId, configuration), pods, settings);
+  const { leaderId, leaderName, configuration } = result.view;
+  return podOf(leaderId === null ? undefined : (leaderName ?? nameOf(leaderId, configuration)), pods, settings);
 }
 
 /** Whose member has this name. */
