@@ -49,8 +49,8 @@ function fileAt(path: string): GrowingFile<LoggedRequest> {
 
 function requestIn(line: string, by: Pick<LoggedRequest, 'pod' | 'podUid'>): readonly LoggedRequest[] {
   const entry = JSON.parse(line) as Omit<LoggedRequest, 'pod' | 'podUid' | 'at'>;
-  // A poll of a Vault standby without an active node ends with its health, 474.
-  const isProbe = /^\/(readyz?|v1\/sys\/health)$/.test(entry.path) && entry.status !== 474;
+  // Probes never get a standby's 429 or 474. A poll of a Vault without an active node may consist of little else.
+  const isProbe = /^\/(readyz?|v1\/sys\/health)$/.test(entry.path) && entry.status !== 474 && entry.status !== 429;
   return isProbe ? [] : [{ ...entry, ...by, at: milliseconds(entry.time) }];
 }
 

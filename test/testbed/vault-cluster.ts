@@ -16,6 +16,8 @@ export interface VaultSet {
   readonly setNodeId?: boolean;
   /** A folder with `tls.crt`, `tls.key` and `ca.crt`, which a test may rewrite before a reload. Default: plain HTTP. */
   readonly tlsFolder?: string;
+  /** The host that all pods advertise in `api_addr`, as with a Service. Default: each pod's IP. */
+  readonly apiHost?: string;
   /** More settings, at the top level and for the listener. */
   readonly config?: Readonly<Record<string, unknown>>;
   readonly listener?: Readonly<Record<string, unknown>>;
@@ -72,7 +74,7 @@ function podSpec(set: VaultSet, service: string): unknown {
   const field = (name: string, fieldPath: string) => ({ name, valueFrom: { fieldRef: { fieldPath } } });
   const values = {
     VAULT_BINARY: named ? resolve(named) : 'vault',
-    VAULT_API_ADDR: `${scheme}://$(POD_IP):${VAULT_PORTS.api}`,
+    VAULT_API_ADDR: `${scheme}://${set.apiHost ?? '$(POD_IP)'}:${VAULT_PORTS.api}`,
     VAULT_CLUSTER_ADDR: `https://$(HOSTNAME).${service}:${VAULT_PORTS.cluster}`,
     VAULT_RAFT_PATH: DATA,
     VAULT_CONFIG: JSON.stringify(configOf(set, scheme, service)),
@@ -103,14 +105,18 @@ function podSpec(set: VaultSet, service: string): unknown {
   };
 }
 
-function configOf({ name, tlsFolder, config, listener }: VaultSet, scheme: string, service: string): unknown {
+function configOf(
+  { name, namespace, tlsFolder, config, listener }: VaultSet,
+  scheme: string,
+  service: string,
+): unknown {
   const tls =
     tlsFolder === undefined
       ? { tls_disable: true }
       : { tls_cert_file: join(tlsFolder, 'tls.crt'), tls_key_file: join(tlsFolder, 'tls.key') };
   const addresses = { address: `0.0.0.0:${VAULT_PORTS.api}`, cluster_address: `0.0.0.0:${VAULT_PORTS.cluster}` };
   const retry_join = [0, 1].map((ordinal) => ({
-    leader_api_addr: `${scheme}://${name}-${ordinal}.${service}:${VAULT_PORTS.api}`,
+    leader_api_addr: `${scheme}://${name}-${ordinal}.${service}.${namespace}.svc.cluster.local:${VAULT_PORTS.api}`,
     ...(tlsFolder !== undefined && { leader_ca_cert_file: join(tlsFolder, 'ca.crt') }),
   }));
   return {

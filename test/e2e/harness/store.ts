@@ -21,7 +21,7 @@ export type StoreOptions = Omit<ArcSet, 'namespace' | 'name' | 'replicas'> & {
   /** What only an rqlite is told; the headers by which it and OpenBao let our own questions in. */
   readonly played?: Pick<PlayedSet, 'usersSecret' | 'flags'> & { readonly access?: Readonly<Record<string, string>> };
   /** What only a Vault is told. */
-  readonly vault?: Pick<VaultSet, 'setNodeId' | 'tlsFolder' | 'config' | 'listener'>;
+  readonly vault?: Omit<VaultSet, 'namespace' | 'name' | 'replicas'>;
   /** What only a Weaviate is told; the headers by which it lets our own questions in. */
   readonly weaviate?: Pick<WeaviateSet, 'basicAuthSecret' | 'voters'> & {
     readonly access?: Readonly<Record<string, string>>;

@@ -21,6 +21,11 @@ const patience = { timeout: 120_000, interval: 250 };
 
 type Host = Pick<Scene, 'suite' | 'namespace' | 'afterwards' | 'keepSecret'>;
 
+export function asVault(store: Store): VaultStore {
+  if (store instanceof VaultStore) return store;
+  throw new Error('this scenario needs Vault');
+}
+
 /** One StatefulSet of real Vault pods: initialized, unsealed whenever a pod starts, and written to throughout. */
 export class VaultStore extends Store {
   override readonly canBeCutOff = false;

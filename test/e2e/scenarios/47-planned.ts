@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { blocksOf } from '../../documents/pages.ts';
+import { EtcdStore } from '../harness/etcd-store.ts';
 import { followPage } from '../harness/follow-page.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
@@ -26,7 +27,7 @@ export const planned = scenario('47: kubectl scale raft/arc, and an autoscaler',
   const missing = raft.history.map(({ object: { status } }) =>
     (status?.leader === undefined ? [] : (status.members ?? [])).filter(({ id, live }) => !live && leaving.has(id)),
   );
-  expect(Math.max(...missing.map(({ length }) => length))).toBe(store.takesBack ? 1 : 0);
+  expect(Math.max(...missing.map(({ length }) => length))).toBe(store instanceof EtcdStore ? 0 : 1);
   scene.expectDeletes([
     { member: 'arc-4', status: 200 },
     { member: 'arc-3', status: 200 },
