@@ -9,7 +9,7 @@ import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import { operatorToken, VaultStore } from '../harness/vault-store.ts';
+import { asVault, operatorToken, type VaultStore } from '../harness/vault-store.ts';
 import { vaultVersion } from '../harness/vault-version.ts';
 
 const page = 'docs/guides/tls-and-auth.md';
@@ -89,8 +89,8 @@ export const loginWithoutQuorum = scenario('login: the token expires while there
 
 /** A healthy Vault whose RaftCluster has a static token, and then the steps of the guide. */
 async function switchToLogin(scene: Scene, replicas: number, ttl = '15m', maxTtl = '1h') {
-  const { store, raft } = await scene.healthy(replicas);
-  if (!(store instanceof VaultStore)) throw new Error('the store is not Vault');
+  const healthy = await scene.healthy(replicas);
+  const [store, raft] = [asVault(healthy.store), healthy.raft];
   const { namespace, suite } = scene;
   scene.keepSecret(...prefixes);
   const [cli, connection] = await Promise.all([vaultCli(store), apiServerConnection(scene)]);

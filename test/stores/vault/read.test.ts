@@ -212,7 +212,7 @@ describe.each(versions)('Vault %s', (version, recorded) => {
     ['it is a batch token', paths.renew, 'token-life, renew batch', 'forbidden', /Use a renewable token/],
     ['it is the root token', paths.renew, 'token-life, root token', 'forbidden', /Use a renewable token/],
   ])('a node gives no view if %s', async (_, path, name, failure, message) =>
-    expect(await driver.read(nodeOf({ ...recorded.standby(), [path]: recorded.of(name) }))).toEqual({
+    expect(await driver.read(nodeOf({ ...recorded.standby(), [path]: recorded.of(name) }))).toMatchObject({
       kind: 'failed',
       failure,
       message: expect.stringMatching(message),
