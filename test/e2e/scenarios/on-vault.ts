@@ -12,7 +12,11 @@ import { answeredButStays } from './15-answered-but-stays.ts';
 import { errorAfterSuccess } from './16-error-after-success.ts';
 import { hangs, hangsAfterSuccess, resetAfterSuccess } from './17-unknown-outcome.ts';
 import { observeAndSuspend } from './27-observe-and-suspend.ts';
+import { planned } from './47-planned.ts';
+import { guardedWhileSealed } from './vault-guard.ts';
 import { loginGuide, loginLifetime, loginWithoutQuorum } from './vault-login.ts';
+import { pollCost } from './vault-poll-cost.ts';
+import { oldData, sealedPods, tlsReload } from './vault-settings.ts';
 
 const scenarios = [
   ungracefulScaleDown,
@@ -28,6 +32,12 @@ const scenarios = [
   hangsAfterSuccess,
   resetAfterSuccess,
   observeAndSuspend,
+  planned,
+  sealedPods,
+  tlsReload,
+  oldData,
+  pollCost,
+  guardedWhileSealed,
   refusedThenAllowed,
   loginGuide,
   loginLifetime,
