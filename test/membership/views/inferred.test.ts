@@ -73,7 +73,10 @@ describe('when no member shows a configuration', () => {
 
 test('sealed voters also count where a member shows the configuration', () => {
   const world = reporting(undefined, 'sealed', 'sealed').leader(undefined);
-  expect(health(world)).toMatchObject({ reason: 'QuorumLost', message: expect.stringContaining('Sealed: arc-1, arc-2.') });
+  expect(health(world)).toMatchObject({
+    reason: 'QuorumLost',
+    message: expect.stringContaining('Sealed: arc-1, arc-2.'),
+  });
 });
 
 describe('beside a leader', () => {
