@@ -87,6 +87,7 @@ fixtures-compare: needs-all install ## Compare the test node with recorded Arc r
 simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a crash at every step (about 10 minutes).
 	@node test/simulation/scenarios/main.ts
 	@node test/simulation/search/random.ts --seeds=$(or $(SEEDS),5000) --from=$(or $(FROM),1)
+	@node test/simulation/search/random.ts --guard --seeds=200
 	@node test/simulation/crash/main.ts
 	@node test/simulation/guarded/main.ts
 

@@ -140,6 +140,12 @@ const steps: readonly Step[] = [
     shown: /^\d+ seeds from/,
   },
   {
+    name: 'simulation: 30 random seeds with the disruption guard',
+    command: 'node',
+    args: ['test/simulation/search/random.ts', '--guard', '--seeds=30'],
+    shown: /^\d+ seeds from/,
+  },
+  {
     name: 'simulation: random scaling against the scale-down guard',
     command: 'node',
     args: ['test/simulation/guarded/main.ts', '--seeds=150'],

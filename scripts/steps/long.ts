@@ -62,6 +62,13 @@ export const parts: readonly Part[] = [
     steps: [
       counting('random seeds', `${SIMULATION}/search/random.ts`, '--from=501', '--seeds=4500'),
       counting('random seeds of the day', `${SIMULATION}/search/random.ts`, '--from=today', '--seeds=300'),
+      counting(
+        'disruption guard: random seeds',
+        `${SIMULATION}/search/random.ts`,
+        '--guard',
+        '--from=31',
+        '--seeds=500',
+      ),
       counting('scale-down guard: 10,000 random seeds', `${SIMULATION}/guarded/main.ts`, '--seeds=10000'),
       withSmallest('stale caches', [`${SIMULATION}/stale/main.ts`], ['--only=3']),
       withSmallest('lost watch events', [`${SIMULATION}/unobserved/main.ts`], ['--only=8a']),
