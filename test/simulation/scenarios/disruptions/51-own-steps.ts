@@ -141,7 +141,10 @@ const beforeReservation = guarded(
   'an eviction is granted after the confirming reads, and the disruption controller has not seen it',
   { store: 'Etcd' },
   async (stage, guard) => {
-    const { disruptionController } = stage.world.kubernetes;
+    const { disruptionController, evictions } = stage.world.kubernetes;
+    // The budget is charged at once, and the pod shows nothing for 3 s.
+    const latencies = [1];
+    evictions.latency = () => latencies.pop() ?? 3_000;
     // The dry run of the scale request comes between the confirming reads and the reservation.
     const isDryRun: Matching = ({ path }) => path.includes('/scale?dryRun');
     const outcome = evictDuring(stage, guard, isDryRun, 'arc-1');
