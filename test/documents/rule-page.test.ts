@@ -6,7 +6,8 @@ import { clauses } from '../../src/membership/checks/removal-checks.ts';
 import { refusals } from '../membership/checks/rows.ts';
 import { clauses as dropped } from '../simulation/planted/defects/clauses.ts';
 import { scenarios } from '../simulation/scenarios/all.ts';
-import { clausesOfPage, situationsOfPage, storiesOfPage } from './rule-page.ts';
+import { disruptionScenarios } from '../simulation/scenarios/disruptions/all.ts';
+import { clausesOfPage, disruptionScenariosOfPage, situationsOfPage, storiesOfPage } from './rule-page.ts';
 
 const told = new Set(scenarios.map(({ number }) => number));
 
@@ -34,6 +35,12 @@ test('every story that docs/development/safety-rules.md names is told', () => {
 test('docs/development/safety-rules.md lists the situations that are told, in their order', () => {
   const situations = new Set(scenarios.map(({ number }) => String(Number.parseInt(number, 10))));
   expect(situationsOfPage()).toEqual([...situations]);
+});
+
+test('every disruption scenario that docs/development/safety-rules.md names exists', () => {
+  const named = disruptionScenariosOfPage();
+  expect(named).not.toEqual([]);
+  expect(disruptionScenarios.map(({ number }) => number)).toEqual(expect.arrayContaining([...named]));
 });
 
 // The alert fires for whatever keeps a dead voter for long: a reason that is meant to last needs an answer there, too.

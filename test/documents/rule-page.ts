@@ -31,6 +31,12 @@ export function situationsOfPage(): readonly string[] {
   return [...page.matchAll(/^\| (\d+) +\|/gm)].map(([, number = '']) => number);
 }
 
+/** The scenarios in the tables of the section on disruptions. */
+export function disruptionScenariosOfPage(): readonly string[] {
+  const [, section = ''] = page.split(/^## \d+\. Disruptions$/m);
+  return section.match(/\b\d\d[a-z]\b/g) ?? [];
+}
+
 function point(text: string, name: string): string {
   return new RegExp(`^- ${name}: (.+)$`, 'm').exec(text)?.[1] ?? '';
 }
