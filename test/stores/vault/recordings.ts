@@ -19,7 +19,7 @@ export const paths = {
 } as const;
 
 /** The responses of real servers of one version. A recording is named `situation, step`. */
-export class Recorded {
+class Recorded {
   readonly #recordings;
 
   constructor(version: string) {
