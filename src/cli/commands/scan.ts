@@ -20,13 +20,11 @@ export interface ScanFlags {
   readonly useSecrets?: true;
 }
 
-/** Stores that are queried at once. */
+/** Stores that are queried at once. With more, a slow API server would let healthy stores time out. */
 const concurrency = 8;
-/** Milliseconds after which a store that is still waiting for its pods gives up its slot to the next one. */
-const slotTime = 1000;
 
 export async function scan(session: Session, flags: ScanFlags): Promise<Verdict> {
-  const { api, terminal, clock, output } = session;
+  const { api, terminal, output } = session;
   const namespace = flags.allNamespaces ? undefined : session.namespace;
   terminal.progress('Listing StatefulSets...');
   const groups = groupsIn(await api.list(statefulSets, { namespace }));
@@ -36,23 +34,16 @@ export async function scan(session: Session, flags: ScanFlags): Promise<Verdict>
     return pods.get(name) ?? new Map();
   };
 
-  const started: Promise<Report>[] = [];
+  const reports: Report[] = [];
   let done = 0;
-  const scanOne = async (group: Group): Promise<Report> => {
-    const report = await reportOn(session, group, podsIn, flags);
-    terminal.progress(`Scanned ${++done} of ${counted(groups.length, 'store')}...`);
-    return report;
-  };
-  const queue = groups.values();
+  const queue = groups.entries();
   const work = async (): Promise<void> => {
-    for (const group of queue) {
-      const report = scanOne(group);
-      started.push(report);
-      await Promise.race([report, clock.sleep(slotTime)]);
+    for (const [index, group] of queue) {
+      reports[index] = await reportOn(session, group, podsIn, flags);
+      terminal.progress(`Scanned ${++done} of ${counted(groups.length, 'store')}...`);
     }
   };
   await Promise.all(Array.from({ length: concurrency }, work));
-  const reports = await Promise.all(started);
 
   terminal.progress('');
   if (output) terminal.printData({ items: reports }, output);

@@ -1,0 +1,44 @@
+import { setImmediate } from 'node:timers/promises';
+
+import { expect, test } from '@jest/globals';
+
+import { scan } from '../../src/cli/commands/scan.ts';
+import type { Session } from '../../src/cli/session.ts';
+import { statefulSets } from '../../src/kube/resource.ts';
+import { waitUntil } from '../testbed/wait-until.ts';
+import { screen } from './screen.ts';
+
+const stores = 30;
+
+/** A scan of one store per namespace, each of which waits for its entry in `waiting`. Every sleep ends at once. */
+function startScan() {
+  const waiting: (() => void)[] = [];
+  const sets = Array.from({ length: stores }, (_, index) => ({
+    metadata: { name: 'db', namespace: `team-${index}`, uid: String(index), resourceVersion: '1' },
+    spec: { template: { spec: { containers: [{ image: 'etcd' }] } } },
+  }));
+  const list = async (resource: unknown) =>
+    resource === statefulSets ? sets : new Promise((_, reject) => waiting.push(() => reject(new Error('no response'))));
+  const { terminal, written } = screen();
+  const session = { api: { list }, terminal, clock: { sleep: async () => {} }, output: 'json' } as unknown as Session;
+  return { waiting, written, verdict: scan(session, { allNamespaces: true }) };
+}
+
+test('slow stores do not make scan start more of them', async () => {
+  const { waiting } = startScan();
+  await setImmediate();
+  expect(waiting).toHaveLength(8);
+});
+
+test('a store that hangs holds up no other, and keeps its row', async () => {
+  const { waiting, written, verdict } = startScan();
+  await waitUntil('all other stores', { timeout: 10_000, interval: 1 }, () => {
+    for (const release of waiting.slice(1)) release();
+    return waiting.length === stores;
+  });
+  for (const release of waiting) release();
+  expect(await verdict).toBe('unknown');
+  const { items } = JSON.parse(written.out) as { readonly items: readonly object[] };
+  expect(items).toHaveLength(stores);
+  expect(items[0]).toMatchObject({ namespace: 'team-0', notes: ['no response'] });
+});
