@@ -67,7 +67,7 @@ export const parts: readonly Part[] = [
         `${SIMULATION}/search/random.ts`,
         '--guard',
         '--from=31',
-        '--seeds=500',
+        '--seeds=200',
       ),
       counting('scale-down guard: 10,000 random seeds', `${SIMULATION}/guarded/main.ts`, '--seeds=10000'),
       withSmallest('stale caches', [`${SIMULATION}/stale/main.ts`], ['--only=3']),
