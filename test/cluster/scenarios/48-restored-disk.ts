@@ -48,7 +48,7 @@ export const restoredDisk: Scenario = {
     ]);
     await startOnOthers(scene, pod);
     await suite.kubectl(['delete', 'pv', name, '--wait=false']);
-    const wasThere = new RegExp(`may hold data: PersistentVolume ${restored} existed before its PVC`);
+    const wasThere = new RegExp(`may contain data: PersistentVolume ${restored} existed before its PVC`);
     await raft.verdictIs(pod, 'Keep', 'MayHaveLostDisk', wasThere);
     await scene.pollsLater();
     scene.expectDeletes([]);
