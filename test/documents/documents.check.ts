@@ -19,7 +19,7 @@ import type { KubeObject } from '../testbed/kube-object.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
 import { admitOperatorPods } from './operator-pods.ts';
 import { blocksOf } from './pages.ts';
-import { players } from './players.ts';
+import { loginSections, players } from './players.ts';
 import { Reader } from './reader.ts';
 
 const US = 'test/documents/documents.check.ts';
@@ -62,7 +62,9 @@ try {
   const mine = Object.keys(players).filter((page) => players[page] === US);
   for (const page of mine) {
     const skipped = new Set(newcomer.unread(page).map(({ text }) => text));
-    const unread = reader.unread(page).filter(({ text }) => skipped.has(text));
+    const unread = reader
+      .unread(page)
+      .filter(({ text, section }) => skipped.has(text) && !loginSections.includes(section));
     assert.deepEqual(unread, [], `no test runs these commands of ${page}`);
   }
   console.log(`${newcomer.lines + reader.lines} lines of commands on ${mine.length} pages work as written`);

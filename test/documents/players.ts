@@ -32,6 +32,13 @@ export const players: Readonly<Record<string, string>> = {
   'docs/quickstart.md': 'test/documents/documents.check.ts',
 };
 
+/** Sections of docs/guides/tls-and-auth.md that need real Vault. `make e2e-vault` follows them, in this order. */
+export const loginSections: readonly string[] = [
+  '1. Create a ServiceAccount',
+  '2. Create a role',
+  '3. Switch the RaftCluster',
+];
+
 /** Lines of documented commands that no test runs as they stand, and why. */
 export const notRun: readonly { readonly line: RegExp; readonly why: string }[] = [
   { line: /^make \w+$/, why: 'a target of the Makefile: `make test` does what it does, step by step' },

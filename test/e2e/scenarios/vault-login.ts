@@ -11,6 +11,7 @@ import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { asVault, operatorToken, type VaultStore } from '../harness/vault-store.ts';
 import { vaultVersion } from '../harness/vault-version.ts';
+import { loginSections } from '../../documents/players.ts';
 
 const page = 'docs/guides/tls-and-auth.md';
 const rolePath = 'auth/kubernetes/role/raftcluster-operator';
@@ -104,8 +105,7 @@ async function switchToLogin(scene: Scene, replicas: number, ttl = '15m', maxTtl
       .replace('token_ttl=15m token_max_ttl=1h', `token_ttl=${ttl} token_max_ttl=${maxTtl}`)
       .replace('kubernetes_host=https://kubernetes.default.svc', connection);
   raft.changedByOthers();
-  for (const step of ['1. Create a ServiceAccount', '2. Create a role', '3. Switch the RaftCluster'])
-    await followPage(suite.bed, page, step, adapted);
+  for (const step of loginSections) await followPage(suite.bed, page, step, adapted);
   await waitUntil('the new spec', patience, () => raft.latest?.metadata.generation === 2);
   await raft.settledAs({ voters: ids(replicas) }, store);
   return { store, raft };
