@@ -22,6 +22,8 @@ export class BudgetHistory {
   readonly #world: World;
   readonly #tell: (message: string) => void;
   readonly #drops = new Map<string, Drop>();
+  /** When each pod last became desired again after a scale-down. */
+  readonly #desiredAgainAt = new Map<string, number>();
   #createdAt = Infinity;
   #holdsSince = Infinity;
   /** When the guard was last off, or another budget last existed. Infinity while that lasts. */
@@ -32,6 +34,12 @@ export class BudgetHistory {
     this.#tell = (message) => tell('D2', message);
     const { objects } = world.kubernetes;
     objects.watch('poddisruptionbudgets', (change) => this.#changed(change));
+    objects.watch('statefulsets', ({ before, after, shown }) => {
+      if (!before || !after) return;
+      const { replicas, ordinals } = after.object.spec;
+      for (let index = before.object.spec.replicas; index < replicas; index++)
+        this.#desiredAgainAt.set(`${shown.name}-${(ordinals?.start ?? 0) + index}`, world.now);
+    });
     objects.watch('raftclusters', ({ shown, after }) => {
       if (shown.name !== cluster.name) return;
       this.#holdsSince = after && holdsRollouts(after.object) ? Math.min(this.#holdsSince, world.now) : Infinity;
@@ -93,7 +101,8 @@ export class BudgetHistory {
     const { store, kubernetes, now } = this.#world;
     const pod = kubernetes.objects.get('pods', namespace, name);
     const id = availableVoters(this.#world).find((voter) => store.podOf(voter) === name);
-    return pod !== undefined && isReady(pod) && now - (store.node(id ?? '')?.startedAt ?? now) > reaction;
+    const since = Math.max(store.node(id ?? '')?.startedAt ?? now, this.#desiredAgainAt.get(name) ?? 0);
+    return pod !== undefined && isReady(pod) && now - since > reaction;
   }
 }
 
