@@ -94,17 +94,11 @@ function setsStable({ to }: Step, scaling: ScalingContext): Refusal | undefined 
     // A pod without a vote never becomes Ready. It holds up a rolling update until it is deleted, or added and promoted.
     const unblocksRollout =
       lastPodOf(set) === leavingPod(facts, settings) || (set === scaling.set && to === set.replicas);
-    const isRolling = rollingIn(set, facts.pods) > 0 && !unblocksRollout && !growsPastHeldRollout(to, scaling);
+    const isRolling = rollingIn(set, facts, settings) > 0 && !unblocksRollout;
     if (!isSeen || isShrinking(set, facts.pods) || isRolling)
       return waiting(`StatefulSet ${set.name} is still being updated.`);
   }
   return undefined;
-}
-
-/** A rollout that the disruption guard holds may be waiting for one more voter. It shares the budget with the step. */
-function growsPastHeldRollout(to: number, { set, context: { facts } }: ScalingContext): boolean {
-  const { conditions = [] } = facts.cluster.status;
-  return to > set.replicas && conditions.some(({ reason }) => reason === 'RolloutWaiting');
 }
 
 /** A member that may return with an empty disk must not get the deciding vote in any change. */

@@ -1,7 +1,5 @@
-import type { RaftClusterSpec } from '../../../src/api/raftcluster.ts';
-import { outdatedPods } from '../kubernetes/sets/pod-of-set.ts';
 import type { Oracles } from '../oracles/oracles.ts';
-import { quorumOf, votersOf } from '../store/raft/configuration.ts';
+import { votersOf } from '../store/raft/configuration.ts';
 import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
 
@@ -30,22 +28,9 @@ function shortfall(world: World): string | undefined {
   if (stalled?.status !== 'True') return `${state} and is not Stalled: ${scaled?.reason}: ${scaled?.message}`;
   // A deadline turns every deadlock into Stalled. That counts only if a pod really needs a person.
   const isTimedOut = stalled.message.includes('no progress for');
-  if (
-    isTimedOut &&
-    !isBehindHeldRollout(world, spec, set.spec.replicas) &&
-    !needsPerson(world, spec.scaling?.addMembers === true ? name : undefined)
-  )
+  if (isTimedOut && !needsPerson(world, spec.scaling?.addMembers === true ? name : undefined))
     return `${state} and is Stalled, although nothing needs a person: ${stalled.message}`;
   return undefined;
-}
-
-/** A scale-down waits for a rollout. If the disruption guard can never allow that, a person must lift it. */
-function isBehindHeldRollout({ store, kubernetes }: World, spec: RaftClusterSpec, replicas: number): boolean {
-  const { rollouts = false, spareVoters = 0 } = spec.disruptionGuard ?? {};
-  const hasNoSpare = votersOf(store.committed).length <= quorumOf(store.committed) + spareVoters;
-  return (
-    rollouts && hasNoSpare && (spec.replicas ?? replicas) < replicas && outdatedPods(kubernetes.objects).length > 0
-  );
 }
 
 /** Whether a voter is down, or a pod is not a running member. Adding an empty pod of `managedSet` is the operator's job. */

@@ -40,7 +40,7 @@ export function marginOf(company: Company, facts: Facts, settings: Settings): Ma
     live: company.live,
     joining: wanted - joined.size - notJoining.size,
     leaving,
-    rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts.pods), 0),
+    rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts, settings), 0),
     minVoters: settings.minVoters,
   };
 }

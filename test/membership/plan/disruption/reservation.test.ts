@@ -94,3 +94,24 @@ test('two voters whose rollout is held can be scaled up, which lets it continue'
   guard.world.spec({ replicas: 3 });
   expect(guard.settle()).toMatchObject({ kind: 'Scale', to: 3 });
 });
+
+test.each([
+  [false, 'RemoveMember'],
+  [true, undefined],
+])('a planned 2→1 behind a held rollout, with the guard lifted %s, plans %s', (isGuardLifted, kind) => {
+  const guard = new Guarded(wanting(2, 2, toOne).set('arc', { rolling: 1 }), { rollouts: true });
+  guard.settle();
+  guard.world.spec({ replicas: 1, removal: { minVoters: 1 } }).facts({ isGuardLifted });
+  expect(guard.pass().action?.kind).toBe(kind);
+});
+
+test.each<[string, (world: Cluster) => Cluster]>([
+  ['is in progress', (world) => world],
+  ['only waits for a voter to return', (world) => world.hangs('arc-3')],
+])('a step waits for a guarded rollout that %s', (_, change) => {
+  const guard = new Guarded(change(podFirst(4, 4).set('arc', { rolling: 1 })), { rollouts: true });
+  guard.world.pod('arc-3', { revision: 'new' }).spec({ replicas: 3 });
+  guard.settle();
+  guard.settle();
+  expect(scaled(guard.world)?.message).toContain('still being updated');
+});

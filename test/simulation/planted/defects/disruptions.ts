@@ -150,8 +150,8 @@ const rolloutDefects = [
     replace: '',
   }),
   defect('held rollout blocks a scale-up', 'the rollout may be waiting for that voter', '52h', {
-    file: 'src/membership/plan/cluster-checks.ts',
-    find: ' && !growsPastHeldRollout(to, scaling)',
+    file: 'src/membership/assess/min-safe-replicas/rolling.ts',
+    find: 'if (isRolloutHeld(facts.cluster, settings)) return 0;',
     replace: '',
   }),
 ];

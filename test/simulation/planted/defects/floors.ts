@@ -32,8 +32,8 @@ export const floorDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/assess/min-safe-replicas/margin.ts',
-        find: 'rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts.pods), 0),',
-        replace: 'rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts.pods), 0) - 1,',
+        find: 'rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts, settings), 0),',
+        replace: 'rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts, settings), 0) - 1,',
       },
     ],
     guards: true,

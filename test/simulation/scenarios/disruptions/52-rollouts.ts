@@ -141,6 +141,20 @@ const thirdVoter = guarded(
   },
 );
 
+const toOneVoter = guarded(
+  '52l',
+  'a rollout on two voters waits, and a planned 2→1 still works',
+  { replicas: 2, store: 'Etcd', spec: { scaling: { removedMembersStayOut: true } } },
+  async (stage, guard) => {
+    restart(stage);
+    await guard.expectKept(...ids(2));
+    stage.users.wantSize(cluster, 1);
+    await guard.needs(1, ids(1));
+    await stage.until('the second pod to be gone', () => stage.pods.all.length === 1);
+    stage.expectDeletes(['arc-1']);
+  },
+);
+
 const brokenWithoutQuorum = guarded(
   '52i',
   'a pod crash-loops while quorum is lost, and can be evicted',
@@ -199,6 +213,7 @@ export const rolloutScenarios = [
   brokenPod,
   fixWithoutQuorum,
   thirdVoter,
+  toOneVoter,
   brokenWithoutQuorum,
   briefOutage,
   withoutPvc,
