@@ -88,10 +88,12 @@ export class Disruptions {
     const victim = pod && to < from ? this.#stopping(pod) : undefined;
     if (victim !== undefined) this.#check({ ...step, victim });
     const hasVoters = this.#voters().some((id) => store.podOf(id).replace(/-\d+$/, '') === set);
+    // The pod may have joined and left since an earlier step added it.
+    this.#joining.delete(name);
     if (to > from && hasVoters && !this.#isMember(name)) {
       this.#check({ ...step, growth: 1 });
       this.#joining.add(name);
-    } else this.#joining.delete(name);
+    }
   }
 
   #sending(exchange: Exchange): void {
