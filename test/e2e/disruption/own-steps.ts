@@ -24,12 +24,19 @@ export const conflictingWrite = guarded(
     raft.changedByOthers();
     suite.bed.agent.hold(store.pod('arc-1'));
 
-    // The operator is paused meanwhile, so that it does not time out and write again.
+    const firstUpdate = () =>
+      guard.writes.find(({ verb, resource }) => verb === 'update' && resource === 'poddisruptionbudgets');
+    // The operator is paused until the API server has responded, so that it does not time out and abort the write.
     const whileHeld = async (intercepted: Promise<Held>, action: () => Promise<void>): Promise<void> => {
       const held = await intercepted;
       operator.freeze();
       await action();
       held.release();
+      await waitUntil(
+        'the response to the write',
+        { timeout: 30_000, interval: 200 },
+        () => firstUpdate() !== undefined,
+      );
       operator.thaw();
     };
     const reservation = proxy.intercept('request', ({ path }) => path.includes('/poddisruptionbudgets/'));
@@ -37,9 +44,7 @@ export const conflictingWrite = guarded(
     await whileHeld(reservation, () => guard.evict('arc-1'));
     await guard.needs(2, ['arc-0', 'arc-2']);
     await scene.pollsLater(1);
-    expect(
-      guard.writes.find(({ verb, resource }) => verb === 'update' && resource === 'poddisruptionbudgets'),
-    ).toMatchObject({ status: 409 });
+    expect(firstUpdate()).toMatchObject({ status: 409 });
     scene.expectDeletes([]);
 
     await guard.kubectl('scale', 'raft/arc', '--replicas=3');

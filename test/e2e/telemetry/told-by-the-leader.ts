@@ -50,7 +50,13 @@ export function toldByTheLeader(told: (text: string) => void) {
         'raftcluster_admin_request_duration_seconds_count{store="Arc",operation="remove",result="removed"}';
       expect(series[removals]).toBe(2);
       expect(Object.keys(series).filter((name) => name.includes(token) || /arc-\d/.test(name))).toEqual([]);
-      expect(silentIn(text)).toEqual(['raftcluster_removal_blocked', 'raftcluster_stalled']);
+      expect(silentIn(text)).toEqual([
+        'raftcluster_removal_blocked',
+        'raftcluster_stalled',
+        'raftcluster_disruption_guarded',
+        'raftcluster_evictions_allowed',
+        'raftcluster_disruption_blocked',
+      ]);
 
       const standbyText = await standby.metrics();
       const other = seriesIn(standbyText);
