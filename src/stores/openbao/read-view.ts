@@ -30,7 +30,7 @@ export async function readView(node: AdminNode, cluster: HealthAnswer, closely: 
     leaderId,
     indexes: after,
     hasWritten: hasWritten && hasGrown(before, after),
-    // A view without signs of life is still a view.
-    records: closely && isLeader ? await readRecords(node, memberId).catch(() => new Map()) : new Map(),
+    // 403: the policy may leave this path out. 404: autopilot is disabled.
+    records: closely && isLeader ? await readRecords(node, memberId, [403, 404]) : new Map(),
   });
 }

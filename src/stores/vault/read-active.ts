@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { shownText } from '../answer-fields.ts';
 import type { AdminNode } from '../driver.ts';
-import { Refused } from '../refused.ts';
 import { configuration, indexes } from '../vault-api/answers.ts';
 import { ask } from '../vault-api/ask.ts';
 import { readRecords } from '../vault-api/autopilot.ts';
@@ -35,21 +34,9 @@ export async function readActive(node: AdminNode, closely: boolean): Promise<Nod
     configuration: members,
     leaderContact: confirmed ? 0 : null,
     confirmed,
-    records: closely ? await readSignsOfLife(node, id) : new Map(),
+    // 404: autopilot is disabled. A missing permission fails the read, because removing a running standby seals it for good.
+    records: closely ? await readRecords(node, id, [404]) : new Map(),
   };
-}
-
-/**
- * Removing a running standby can seal it for good, so a failure here fails the whole read. Only 404 does not: autopilot is
- * disabled, and Vault gives no sign of life.
- */
-async function readSignsOfLife(node: AdminNode, self: string): Promise<NodeView['records']> {
-  try {
-    return await readRecords(node, self);
-  } catch (error) {
-    if (error instanceof Refused && error.answer.status === 404) return new Map();
-    throw error;
-  }
 }
 
 async function readLeadership(node: AdminNode): Promise<z.output<typeof leadership>> {

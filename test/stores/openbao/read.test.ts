@@ -173,6 +173,12 @@ describe('a sign of life', () => {
     expect(await closely({ [path]: answerOf('30-auth, active removerAutopilot', path) })).toEqual([]);
     expect(await closely(standby)).toEqual([]);
   });
+
+  test('is unknown if autopilot is disabled, but a failure that may pass fails the read', async () => {
+    expect(await closely({ [path]: answered(404, { errors: [] }) })).toEqual([]);
+    expect(await closely({ [path]: answered(500, { errors: ['internal error'] }) })).toMatchObject({ kind: 'failed' });
+    expect(await closely({ [path]: new HttpError('timeout', 'late') })).toMatchObject({ failure: 'timeout' });
+  });
 });
 
 describe('no view', () => {
