@@ -100,7 +100,7 @@ export class Operator {
     });
     const clients = new TlsClients(options.createHttpClient);
     const measured = perStore((type) => measuredDriver(type, drivers[type], clock, metrics));
-    const accesses = new AdminAccessCache(client, clock, clients, measured);
+    const accesses = new AdminAccessCache(client, clock, clients, measured, log);
     const statuses = new StatusStore({
       writer: new StatusWriter(client, raftClusters),
       recorder,

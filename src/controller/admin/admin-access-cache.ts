@@ -7,6 +7,7 @@ import type { Reading } from '../../membership/model/evidence.ts';
 import type { StoreTraits } from '../../membership/model/observation.ts';
 import { longestLockout } from '../../membership/model/lockout.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { Log } from '../../ports/log.ts';
 import type { Drivers } from '../../stores/drivers.ts';
 import { certificateEnd } from '../../ports/certificate-end.ts';
 import { AdminAccess, isForEachPod } from './admin-access.ts';
@@ -55,14 +56,22 @@ export class AdminAccessCache {
   readonly #clock: Clock;
   readonly #clients: TlsClients;
   readonly #drivers: Drivers;
+  readonly #log: Log;
   readonly #tokens: ServiceAccountTokens;
   readonly #entries = new Map<string, Entry>();
 
-  constructor(client: Pick<KubeClient, 'get'> & TokenClient, clock: Clock, clients: TlsClients, drivers: Drivers) {
+  constructor(
+    client: Pick<KubeClient, 'get'> & TokenClient,
+    clock: Clock,
+    clients: TlsClients,
+    drivers: Drivers,
+    log: Log,
+  ) {
     this.#client = client;
     this.#clock = clock;
     this.#clients = clients;
     this.#drivers = drivers;
+    this.#log = log;
     this.#tokens = new ServiceAccountTokens(client);
   }
 
@@ -148,7 +157,15 @@ export class AdminAccessCache {
     if (!auth || !api) return undefined;
     const scope = JSON.stringify([spec.admin, spec.members.map(({ statefulSet }) => statefulSet)]);
     if (before?.scope === scope) return before;
-    const options = { api, tokens: this.#tokens, clock: this.#clock, namespace, raftCluster: name, auth };
+    const options = {
+      api,
+      tokens: this.#tokens,
+      clock: this.#clock,
+      log: this.#log,
+      namespace,
+      raftCluster: name,
+      auth,
+    };
     return { scope, session: new KubernetesLogin(options) };
   }
 

@@ -3,6 +3,7 @@ import type { Reading } from '../../membership/model/evidence.ts';
 import { longestLoginPause } from '../../membership/model/lockout.ts';
 import { AbortWatch } from '../../ports/abort-watch.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { Log } from '../../ports/log.ts';
 import type { AdminNode, Failure, LoginApi } from '../../stores/driver.ts';
 import { failed } from '../../stores/read-failure.ts';
 import { audienceOf } from './service-account-tokens.ts';
@@ -27,6 +28,7 @@ export interface KubernetesLoginOptions {
   readonly api: LoginApi;
   readonly tokens: ServiceAccountTokens;
   readonly clock: Clock;
+  readonly log: Log;
   readonly namespace: string;
   readonly raftCluster: string;
   readonly auth: KubernetesAuth;
@@ -137,9 +139,18 @@ export class KubernetesLogin {
       watch.end();
       done.abort();
     }
-    this.#failure = failures.find(({ failure }) => failure === 'unauthorized') ?? failures[0] ?? noActiveNode;
+    const failure = failures.find((each) => each.failure === 'unauthorized') ?? failures[0] ?? noActiveNode;
+    if (!signal.aborted) this.#warnOf(failure);
+    this.#failure = failure;
     // Looking for the active node costs neither a TokenRequest nor a log entry.
     if (issued) this.#backOff(startedAt, true);
+  }
+
+  /** The status reports a failed login only once the old token is rejected, which may be minutes later. */
+  #warnOf({ message }: Failure): void {
+    if (!this.#token || this.#isRejected || message === this.#failure?.message) return;
+    const { log, namespace, raftCluster } = this.#options;
+    log.warn({ raftCluster: `${namespace}/${raftCluster}` }, `Cannot replace the expiring store token: ${message}`);
   }
 
   async #exchange(node: AdminNode, jwt: string): Promise<Failure | undefined> {

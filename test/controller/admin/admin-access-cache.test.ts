@@ -16,6 +16,7 @@ import { ManualClock } from '../../kube/manual-clock.ts';
 import { FakeKube } from '../fakes/fake-kube.ts';
 import { FakeHttp, FakeStore } from '../fakes/fake-store.ts';
 import { pod, raftCluster, secret } from '../fakes/objects.ts';
+import { testLog } from '../../kube/test-log.ts';
 
 const key = 'store/arc';
 const { signal } = new AbortController();
@@ -32,7 +33,7 @@ function addressed(ip: string): AddressedPod {
   return projected;
 }
 
-function setUp() {
+function setUp(clients?: TlsClients) {
   const clock = new ManualClock();
   const kube = new FakeKube();
   const http = new FakeHttp();
@@ -40,8 +41,9 @@ function setUp() {
   const accesses = new AdminAccessCache(
     kube,
     clock,
-    new TlsClients(http.create),
+    clients ?? new TlsClients(http.create),
     perStore(() => store),
+    testLog(),
   );
   kube.put(secret('token', { token: 'first' }));
   const reads = () => kube.count('get', 'secrets');
@@ -250,16 +252,8 @@ describe('a pod that wants to know its clients', () => {
     ['under the one name that all have a certificate for', 'HTTPS', 'etcd.svc', undefined],
     ['under its name in DNS without TLS, for the sidecars of a mesh', 'HTTP', undefined, 'arc-0.peers.store.svc:8000'],
   ])('is asked by its address, %s', async (_, scheme, serverName, host) => {
-    const { kube, clock } = setUp();
     const http = new ScriptedHttp(httpAnswer(200, ''));
-    const clients = new TlsClients(() => http);
-    const store = new FakeStore();
-    const accesses = new AdminAccessCache(
-      kube,
-      clock,
-      clients,
-      perStore(() => store),
-    );
+    const { accesses } = setUp(new TlsClients(() => http));
     const access = await accesses.of(key, cluster({ scheme, ...(serverName !== undefined && { serverName }) }), signal);
     const node = access.readNode(addressed('10.0.0.1'), signal);
     await node.http.send({ method: 'GET', origin: node.origin, path: '/', timeout: 1, maxBytes: 1 });

@@ -146,13 +146,16 @@ describe('the life of a token', () => {
     });
   });
 
-  test('the old token is used for as long as it works while logins fail', async () => {
+  test('the old token is used for as long as it works while logins fail, with one warning', async () => {
     const world = loginWorld();
     await running(world, minutes, async () => {
       const reasons = readyReasons(world);
       failTokenRequests(world, new KubeError('unavailable', 'POST serviceaccounts/token: 503'));
       await world.clock.advance(58 * minutes);
       expect([[...reasons], tokenRequests(world) > 2]).toEqual([['Healthy'], true]);
+      expect(world.log.lines.filter(({ level }) => level === 'warn')).toMatchObject([
+        { message: expect.stringMatching(/^Cannot replace the expiring store token: .*503/) },
+      ]);
       await world.clock.advance(3 * minutes);
       expect(ready(world)).toMatchObject({ reason: 'AdminUnreachable', message: expect.stringContaining(': 503') });
     });

@@ -64,6 +64,7 @@ export class World {
     this.clock,
     new TlsClients(this.http.create),
     perStore(() => this.driver),
+    this.log,
   );
   readonly counts = new RemovalCounts();
   readonly statuses = new StatusStore({
