@@ -28,10 +28,16 @@ process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 process.exitCode = await runSteps(
   asked.flatMap((name) => {
     if (name === 'weaviate') return [built, { ...storiesOf(name), after: [built.name] }];
-    if (name === 'vault') return vaultVersions().map((VAULT) => storiesOf(`vault ${VAULT}`, { VAULT }));
+    if (name === 'vault') return vaultSteps();
     return [/^\d/.test(name) ? storiesOf(`etcd ${name}`, { ETCD: name }) : storiesOf(name)];
   }),
 );
+
+/** One version at a time: on two cores, the servers of both respond too slowly for the operator to act. */
+function vaultSteps(): readonly Step[] {
+  const steps = vaultVersions().map((VAULT) => storiesOf(`vault ${VAULT}`, { VAULT }));
+  return steps.map((step, index) => ({ ...step, after: steps.slice(0, index).map(({ name }) => name) }));
+}
 
 function vaultVersions(): readonly string[] {
   const { VAULT, VAULT_BINARY } = process.env;

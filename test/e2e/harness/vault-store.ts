@@ -34,8 +34,8 @@ export class VaultStore extends Store {
   readonly keptSealed = new Set<string>();
   readonly #scene: Host;
   readonly #names: MemberNames;
-  /** Process IDs. */
-  readonly #unsealed = new Set<number | undefined>();
+  /** When each process is sent the unseal key again, by process ID. */
+  readonly #unsealAt = new Map<number | undefined, number>();
   #keys = { rootToken: '', unsealKey: '' };
   #secrets: VaultSecrets | undefined;
 
@@ -55,6 +55,10 @@ export class VaultStore extends Store {
     this.#names.learn(servers.map(({ node_id, address }) => ({ id: node_id, name: nameIn(address) })));
     this.#secrets = new VaultSecrets(this.#scene, () => this.running.map(({ address }) => this.nodeAt(address)));
     await this.#secrets.write();
+  }
+
+  get scheme(): 'http' | 'https' {
+    return this.options.vault?.tlsFolder === undefined ? 'http' : 'https';
   }
 
   /** The node of this pod, with the root token. */
@@ -85,7 +89,8 @@ export class VaultStore extends Store {
   /** A node that steps down picks the first standby with the longest log, so the target's rivals miss a write. */
   override async leadBy(name: string): Promise<void> {
     const { agent } = this.#scene.suite.bed;
-    for (let leader = await this.leader(); leader !== name; leader = await this.leader()) {
+    for (let attempts = 0, leader = await this.leader(); leader !== name; leader = await this.leader()) {
+      if (++attempts > 10) throw new Error(`${name} did not become the active node after 10 step-downs`);
       const others = this.running
         .map(({ key }) => key)
         .filter((key) => ![name, leader].some((pod) => key === this.pod(pod)));
@@ -106,8 +111,7 @@ export class VaultStore extends Store {
   }
 
   protected override nodeAt(address: string): VaultNode {
-    const scheme = this.options.vault?.tlsFolder === undefined ? 'http' : 'https';
-    return new VaultNode(address, { scheme, token: this.#keys.rootToken });
+    return new VaultNode(address, { scheme: this.scheme, token: this.#keys.rootToken });
   }
 
   async #initialize(): Promise<void> {
@@ -136,12 +140,13 @@ export class VaultStore extends Store {
 
   async #unsealAll(): Promise<void> {
     const kept = new Set([...this.keptSealed].map((pod) => this.pod(pod)));
-    const due = this.running.filter(({ key, pid }) => !this.#unsealed.has(pid) && !kept.has(key));
+    const due = this.running.filter(({ key, pid }) => (this.#unsealAt.get(pid) ?? 0) <= Date.now() && !kept.has(key));
     await Promise.allSettled(
       due.map(async ({ address, pid }) => {
         const node = this.nodeAt(address);
         const { sealed } = await node.call<{ sealed: boolean }>('POST', 'sys/unseal', { key: this.#keys.unsealKey });
-        if (!sealed) this.#unsealed.add(pid);
+        // A joining node unseals in the background. A second key meanwhile unseals it twice, and it then ignores step-downs.
+        this.#unsealAt.set(pid, sealed ? Date.now() + 20_000 : Infinity);
       }),
     );
     await sleep(500);

@@ -15,8 +15,9 @@ import { observeAndSuspend } from './27-observe-and-suspend.ts';
 import { planned } from './47-planned.ts';
 import { guardedWhileSealed } from './vault-guard.ts';
 import { loginGuide, loginLifetime, loginWithoutQuorum } from './vault-login.ts';
+import { oldData, oldDataUnderNewLeader } from './vault-old-data.ts';
 import { pollCost } from './vault-poll-cost.ts';
-import { oldData, sealedPods, tlsReload } from './vault-settings.ts';
+import { sealedPods, tlsReload } from './vault-settings.ts';
 
 const scenarios = [
   ungracefulScaleDown,
@@ -36,6 +37,7 @@ const scenarios = [
   sealedPods,
   tlsReload,
   oldData,
+  oldDataUnderNewLeader,
   pollCost,
   guardedWhileSealed,
   refusedThenAllowed,

@@ -1,22 +1,15 @@
 import { expect } from '@jest/globals';
 
 import { requestAnnotation } from '../../../src/api/request.ts';
-import { findVault } from '../../testbed/build/vault.ts';
-import { VAULT_PORTS } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { followPage } from '../harness/follow-page.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import { asVault, operatorToken, type VaultStore } from '../harness/vault-store.ts';
-import { vaultVersion } from '../harness/vault-version.ts';
-import { loginSections } from '../../documents/players.ts';
+import { asVault, operatorToken } from '../harness/vault-store.ts';
+import { followLoginGuide, type TokenLifetime } from '../harness/vault-login-guide.ts';
 
-const page = 'docs/guides/tls-and-auth.md';
 const rolePath = 'auth/kubernetes/role/raftcluster-operator';
-/** How every JWT and every service token begins. */
-const prefixes = ['eyJhbGciOi', 'hvs.'];
 const patience = { timeout: 90_000, interval: 250 };
 
 export const loginGuide = scenario(
@@ -36,7 +29,7 @@ export const loginGuide = scenario(
 export const loginLifetime = scenario(
   'login: maximum TTL, revocation, a deleted role, another audience',
   async (scene) => {
-    const { store, raft } = await switchToLogin(scene, 3, '45s', '70s');
+    const { store, raft } = await switchToLogin(scene, 3, { ttl: '45s', maxTtl: '70s' });
     const root = store.at('arc-0');
     const since = raft.history.length - 1;
     const nthLogin = (count: number) => waitUntil(`login ${count}`, patience, () => logins(scene)[count - 1]);
@@ -69,7 +62,7 @@ export const loginLifetime = scenario(
 );
 
 export const loginWithoutQuorum = scenario('login: the token expires while there is no quorum', async (scene) => {
-  const { store, raft } = await switchToLogin(scene, 3, '20s');
+  const { store, raft } = await switchToLogin(scene, 3, { ttl: '20s', maxTtl: '1h' });
   const since = raft.history.length - 1;
   const leader = await store.leader();
   await store.stopWriting();
@@ -89,44 +82,12 @@ export const loginWithoutQuorum = scenario('login: the token expires while there
 });
 
 /** A healthy Vault whose RaftCluster has a static token, and then the steps of the guide. */
-async function switchToLogin(scene: Scene, replicas: number, ttl = '15m', maxTtl = '1h') {
+async function switchToLogin(scene: Scene, replicas: number, lifetime?: TokenLifetime) {
   const healthy = await scene.healthy(replicas);
   const [store, raft] = [asVault(healthy.store), healthy.raft];
-  const { namespace, suite } = scene;
-  scene.keepSecret(...prefixes);
-  const [cli, connection] = await Promise.all([vaultCli(store), apiServerConnection(scene)]);
-  const adapted = (script: string) =>
-    cli +
-    script
-      .replaceAll('-n vault', `-n ${namespace}`)
-      .replace('raft vault', 'raft arc')
-      .replace('namespaces=vault', `namespaces=${namespace}`)
-      .replace('raftcluster.dev/vault/vault', `raftcluster.dev/${namespace}/arc`)
-      .replace('token_ttl=15m token_max_ttl=1h', `token_ttl=${ttl} token_max_ttl=${maxTtl}`)
-      .replace('kubernetes_host=https://kubernetes.default.svc', connection);
-  raft.changedByOthers();
-  for (const step of loginSections) await followPage(suite.bed, page, step, adapted);
-  await waitUntil('the new spec', patience, () => raft.latest?.metadata.generation === 2);
+  await followLoginGuide(scene, store, raft, lifetime);
   await raft.settledAs({ voters: ids(replicas) }, store);
   return { store, raft };
-}
-
-/** Shell lines that make `vault` an administrator's CLI. */
-async function vaultCli(store: VaultStore): Promise<string> {
-  const binary = await findVault(vaultVersion ?? '', console.error);
-  const { auth } = await store.at('arc-0').call<{ auth: { client_token: string } }>('POST', 'auth/token/create', {});
-  const address = `http://${store.running[0]?.address}:${VAULT_PORTS.api}`;
-  return `vault() { VAULT_ADDR=${address} VAULT_TOKEN=${auth.client_token} '${binary}' "$@"; }\n`;
-}
-
-/** What Vault reads from its ServiceAccount volume on a real node, with the binding that the chart creates. */
-async function apiServerConnection({ suite, namespace }: Scene): Promise<string> {
-  const binding = ['--clusterrole=system:auth-delegator', `--serviceaccount=${namespace}:vault`];
-  await suite.kubectl(['create', 'serviceaccount', 'vault', '-n', namespace]);
-  await suite.kubectl(['create', 'clusterrolebinding', `${namespace}-vault`, ...binding]);
-  const reviewer = (await suite.kubectl(['create', 'token', 'vault', '-n', namespace])).trim();
-  const { server, ca } = suite.bed.controlPlane.access;
-  return `kubernetes_host=${server} kubernetes_ca_cert='${ca}' token_reviewer_jwt=${reviewer}`;
 }
 
 function logins(scene: Scene) {

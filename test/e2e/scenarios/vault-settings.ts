@@ -10,7 +10,8 @@ import { VAULT_PORTS } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import { asVault } from '../harness/vault-store.ts';
+import { followLoginGuide } from '../harness/vault-login-guide.ts';
+import { asVault, operatorToken } from '../harness/vault-store.ts';
 
 export const sealedPods = scenario('setNodeId: one pod is sealed, then a second, then 3→2', async (scene) => {
   const healthy = await scene.healthy(3, {}, { vault: { setNodeId: true } });
@@ -31,7 +32,7 @@ export const sealedPods = scenario('setNodeId: one pod is sealed, then a second,
 });
 
 /** Queried on Vault's own port, so the front logs nothing. */
-export const tlsReload = scenario('TLS: 4→3 after a certificate reload', async (scene) => {
+export const tlsReload = scenario('TLS: a certificate reload, then Kubernetes login and 4→3', async (scene) => {
   const { suite, namespace } = scene;
   const tlsFolder = suite.bed.run.folder('tls', namespace);
   const domain = `arc-internal.${namespace}.svc.cluster.local`;
@@ -62,6 +63,9 @@ export const tlsReload = scenario('TLS: 4→3 after a certificate reload', async
   // The operator's connections outlive a reload, so a new process is needed to verify the new certificate.
   await healthy.operator.stop();
   await scene.operator();
+  await followLoginGuide(scene, store, raft);
+  await raft.settledAs({ voters: ids(4) }, store);
+  await store.at('arc-0').call('POST', 'auth/token/revoke', { token: operatorToken.id });
   await store.scaleTo(3);
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
   raft.expectRemovals(['arc-3 Removed']);
@@ -76,21 +80,3 @@ async function fingerprintAt(host: string): Promise<string> {
     socket.destroy();
   }
 }
-
-export const oldData = scenario(
-  'redacted and shared addresses: a removed pod returns on its old data',
-  async (scene) => {
-    const listener = { redact_addresses: true, redact_cluster_name: true, redact_version: true };
-    const { store, raft } = await scene.healthy(4, {}, { vault: { listener, apiHost: 'arc-0.arc-internal' } });
-    await store.scaleTo(3);
-    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-
-    await store.scaleTo(4);
-    await raft.absenteeIs('arc-3', 'OldData', /kubectl delete pvc data-arc-3/);
-    const [, commands = ''] = /`(kubectl delete pvc [^`]*)`/.exec(raft.status.absentees?.[0]?.message ?? '') ?? [];
-    for (const command of commands.split(' && ')) await scene.suite.kubectl(command.split(' ').slice(1));
-    await raft.becomes('four live voters', ({ liveVoters }) => liveVoters === 4);
-    await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);
-    scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
-  },
-);
