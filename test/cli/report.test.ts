@@ -86,3 +86,25 @@ test.each<[string, Situation]>([
     { status: { absentees: [{ pod: 'db-3', why: 'Unauthorized', message: '-' }] } },
   ],
 ])('a status with %s is not called healthy', (_, situation) => expect(reportOf(situation).verdict).toBe('unknown'));
+
+test('a pod that is not a member is named with its cause, once', () => {
+  const absentees = [
+    { pod: 'db-3', why: 'OldData', message: 'Its member was removed.' },
+    { pod: 'db-4', why: 'NotClustered', message: 'Vault is not initialized' },
+  ];
+  const common = { observedGeneration: 1, lastTransitionTime: time };
+  const conditions = [
+    { ...common, type: 'QuorumHealthy', status: 'True', reason: 'Healthy', message: '-' },
+    {
+      ...common,
+      type: 'MembersInSync',
+      status: 'False',
+      reason: 'MemberMissing',
+      message: 'db-3: Its member was removed.',
+    },
+  ];
+  expect(reportOf({ replicas: 5, status: { absentees, conditions } }).notes).toEqual([
+    'db-3: Its member was removed.',
+    'db-4: Vault is not initialized',
+  ]);
+});

@@ -32,10 +32,15 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     return row && !row.live && (health?.status === 'True' || state === 'dead') ? { member, message: row.message } : [];
   });
   const isBehind = members.some(({ id, state }) => state !== 'live' && rows.some((row) => row.id === id && row.live));
+  const faults = faultsIn(status).map(({ message }) => message);
+  // Without a verified leader, the health message gives the cause for all pods.
+  const absent = (health?.status === 'True' ? (status.absentees ?? []) : [])
+    .filter(({ message }) => !faults.some((fault) => fault.includes(message)))
+    .map(({ pod, message }) => ({ member: pod, message }));
   const notes = [
-    ...faultsIn(status).map(({ message }) => message),
+    ...faults,
     ...(health?.status === 'Unknown' ? [health.message] : []),
-    ...[...Map.groupBy(unwell, ({ message }) => message)].map(
+    ...[...Map.groupBy([...unwell, ...absent], ({ message }) => message)].map(
       ([message, alike]) => `${alike.map(({ member }) => member).join(', ')}: ${message}`,
     ),
     ...gainOf(conclusion),
