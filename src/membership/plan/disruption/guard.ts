@@ -11,7 +11,7 @@ import { guardState, unavailable, unheld } from './guard-state.ts';
 import type { GuardReport } from './guard-state.ts';
 import { reservationFor } from './reservation.ts';
 import { planRollout } from './rollout.ts';
-import { changeOf, closed, tightened } from './tighten.ts';
+import { changeOf, nextBudgets } from './tighten.ts';
 
 export interface GuardPlan extends GuardReport {
   /** The scaling step with its reservation, or else an action of the guard. */
@@ -33,8 +33,7 @@ export function planGuard(cluster: ClusterAssessment, step: Action | undefined):
   }
   const { guard, budgets } = state;
   const { own } = budgets;
-  const desired = desiredBudget(cluster, guard);
-  const current = own && (desired ? tightened(own, desired) : closed(own, facts, settings));
+  const { current, desired } = nextBudgets(own, desiredBudget(cluster, guard), cluster.context);
   const change = changeOf(own, current);
   const guarded = { ...cluster, guard, current, desired, healthy: change ? undefined : own?.healthy };
   const update = planUpdate(guarded);

@@ -4,20 +4,49 @@ import type { Budget, BudgetChange } from '../../model/budget.ts';
 import { inRange } from '../../model/observation.ts';
 import type { Facts, PodFacts } from '../../model/observation.ts';
 import type { Settings } from '../../model/settings.ts';
+import type { Context } from '../../state/context.ts';
 import { ordinalIn } from '../../views/answers.ts';
 import { isDown, runningPod } from './guard-context.ts';
 
+interface NextBudgets {
+  readonly current: Budget | undefined;
+  readonly desired: Budget | undefined;
+}
+
+/**
+ * `own` once it is tightened, and the budget to write after that. A pod that leaves the selector can be evicted at once, and may
+ * be a live voter that missed one read. So it leaves only when the live voters that are already selected are a quorum. Until
+ * then the budget is closed, and the other live voters are added first.
+ */
+export function nextBudgets(
+  own: Budget | undefined,
+  verified: Budget | undefined,
+  { facts, settings, judgement }: Pick<Context, 'facts' | 'settings' | 'judgement'>,
+): NextBudgets {
+  if (!own) return { current: undefined, desired: verified };
+  const narrowed = verified && tightened(own, verified);
+  if (narrowed && narrowed.pods.size >= judgement.quorum) return { current: narrowed, desired: verified };
+  const current = closed(own, facts, settings);
+  return { current, desired: current && verified ? widened(current, verified) : verified };
+}
+
+/** Selects the pods of both, and allows no eviction. */
+function widened(budget: Budget, verified: Budget): Budget {
+  const pods = new Map([...budget.pods, ...verified.pods]);
+  return { pods, minAvailable: Math.max(budget.minAvailable, verified.minAvailable, pods.size) };
+}
+
 /** `budget` moved towards `desired` as far as that allows no new eviction of a live voter. */
-export function tightened(budget: Budget, desired: Budget): Budget | undefined {
+function tightened(budget: Budget, desired: Budget): Budget {
   const pods = new Map([...desired.pods].filter(([name]) => budget.pods.has(name)));
-  return orNone({ pods, minAvailable: Math.max(budget.minAvailable, desired.minAvailable) });
+  return { pods, minAvailable: Math.max(budget.minAvailable, desired.minAvailable) };
 }
 
 /**
  * Without verified live voters, any selected pod may be needed, even one that is being recreated: all stay selected, and none
  * may be evicted. Only a pod that is scaled away or crash-looping is let go.
  */
-export function closed({ pods: selected, minAvailable }: Budget, facts: Facts, settings: Settings): Budget | undefined {
+function closed({ pods: selected, minAvailable }: Budget, facts: Facts, settings: Settings): Budget | undefined {
   const isBroken = (pod: PodFacts | undefined) => pod?.endsSoon === true && isDown(pod, facts);
   const pods = new Map(
     [...selected].filter(([name]) => !isScaledAway(name, facts, settings) && !isBroken(runningPod(name, facts))),

@@ -86,6 +86,18 @@ describe('with verified live voters', () => {
     expect(guard.budget).toBe('2 of arc-0 arc-1');
   });
 
+  test('a voter that misses a read stays selected until the voter that replaces it in the quorum is', () => {
+    const guard = guarded();
+    guard.world.hangs('arc-2');
+    guard.settle();
+    guard.world.answers('arc-2', {}).hangs('arc-1');
+    const { action } = guard.pass();
+    expect(guard.budget).toBe('2 of arc-0 arc-1');
+    expect(action?.kind === 'UpdateBudget' && summary(action.to)).toBe('3 of arc-0 arc-1 arc-2');
+    guard.settle();
+    expect(guard.budget).toBe('2 of arc-0 arc-2');
+  });
+
   test('one budget covers several StatefulSets, and ignores one of non-voters', () => {
     const world = cluster().set('arc', { replicas: 2 }).voters(2).set('b', { replicas: 1 }).voters(1, 'b');
     const guard = new Guarded(world.set('read', { replicas: 4 }).member('read-0', 'Nonvoter'));
