@@ -21,7 +21,7 @@ demo: needs-all install dist/operator.js $(if $(filter real,$(NODE)),$(OPERATOR_
 picture: needs-all install dist/operator.js ## Record the demo as docs/pictures/demo.svg.
 	@node test/demo/picture/main.ts
 
-test: needs-all install ## Run all checks and tests required for a change (about 40 minutes on two cores). STEP=simulation runs matching steps.
+test: needs-all install ## Run all checks and tests required for a change (about 30 minutes on two cores). STEP=simulation runs matching steps.
 	@node scripts/test.ts '$(STEP)'
 
 test-times: ## Show the duration of each step of the last `make test`.
