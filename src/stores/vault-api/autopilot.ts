@@ -9,7 +9,7 @@ import { ask } from './ask.ts';
 /**
  * When the active node last heard from each member: 0 to 5 s ago if it is well. `healthy` would not do, because a member that
  * lags is unhealthy but alive. The map is empty if the status is one of `unavailable`. Any other failure throws (`Refused`,
- * `InvalidAnswer` or `HttpError`), so that a passing fault cannot hide a running member.
+ * `InvalidAnswer` or `HttpError`), so that a transient error cannot hide a running member.
  */
 export async function readRecords(
   node: AdminNode,

@@ -174,7 +174,7 @@ describe('a sign of life', () => {
     expect(await closely(standby)).toEqual([]);
   });
 
-  test('is unknown if autopilot is disabled, but a failure that may pass fails the read', async () => {
+  test('is unknown if autopilot is disabled, but a transient error fails the read', async () => {
     expect(await closely({ [path]: answered(404, { errors: [] }) })).toEqual([]);
     expect(await closely({ [path]: answered(500, { errors: ['internal error'] }) })).toMatchObject({ kind: 'failed' });
     expect(await closely({ [path]: new HttpError('timeout', 'late') })).toMatchObject({ failure: 'timeout' });
