@@ -52,7 +52,8 @@ export class ArcCluster extends StoreCluster<ArcNode> {
   }
 
   boot({ pod, runtime, disk, chance, enter }: Boot<ArcNode>): void {
-    enter(new ArcNode(this, this.settings.identityOf(pod), runtime, disk, chance));
+    const identity = { ...this.settings.identityOf(pod), ...(pod.flaw === 'stray' && { bootstraps: true }) };
+    enter(new ArcNode(this, identity, runtime, disk, chance));
   }
 
   removalIn({ method, path }: Pick<Exchange, 'method' | 'path'>): string | undefined {

@@ -100,6 +100,11 @@ export class EtcdCluster extends StoreCluster<EtcdNode> {
     const begin = (): void => enter(new EtcdNode(this, pod, { runtime, disk, chance, exit }));
     const isRemoved = [...this.nodes.values()].some(({ removed }) => removed.has(disk.member ?? ''));
     if (isRemoved && this.settings.addsRemoved) disk.wipe();
+    if (pod.flaw === 'stray' && disk.member === undefined) {
+      disk.member = this.ids.next(pod.name);
+      disk.bootstrap(disk.member, addressOf(pod.name), this.nextLineage());
+      disk.appliedIndex = 1;
+    }
     if (disk.member === undefined) identify(this, pod, { runtime, disk, begin, exit });
     else begin();
   }

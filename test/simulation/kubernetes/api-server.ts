@@ -1,11 +1,11 @@
 import type { Arrival, Host } from '../engine/host.ts';
 import type { Seeded } from '../engine/seeded.ts';
 import type { EvictionApi } from './disruption/eviction-api.ts';
-import type { Volumes } from './nodes/volumes.ts';
 import { type Call, callOf } from './serving/call.ts';
 import { Pages } from './serving/pages.ts';
 import { selectionOf } from './serving/selection.ts';
-import { type Trouble, Troubles } from './serving/troubles.ts';
+import { type Trouble, Troubles, writesBudget } from './serving/troubles.ts';
+import { type ServedVolumes, servesVolume } from './serving/volume-reads.ts';
 import { WatchCache } from './serving/watch-cache.ts';
 import { WatchStream } from './serving/watch-stream.ts';
 import { type Answer, evict, write } from './serving/writes.ts';
@@ -22,13 +22,12 @@ export interface ApiServerOptions {
   /** Milliseconds by which one watch delivers an event later than that; drawn for each. 0 without it. */
   readonly watchLag?: (call: Call) => number;
   /** Without them there is neither a claim nor a volume. */
-  readonly volumes?: Pick<Volumes, 'claimObject' | 'volumeObject'>;
+  readonly volumes?: ServedVolumes;
   readonly evictions: EvictionApi;
   /** Told of every trouble that really befell somebody: `refused TooManyRequests`, `watch reset`. */
   readonly count?: (what: string) => void;
 }
 
-const diskPath = /^\/api\/v1\/(?:namespaces\/([^/]+)\/(persistentvolumeclaims)|(persistentvolumes))\/([^/?]+)/;
 /** Milliseconds that a read waits for a lagging cache. */
 const patience = 3_000;
 /** Milliseconds after which a server ends a watch: drawn between this and twice this (`--min-request-timeout`). */
@@ -73,24 +72,29 @@ export class ApiServer implements Host {
 
   receive(arrival: Arrival): void {
     if (!this.#isUp) return arrival.reset();
-    const [, ofClaim = '', claims, volumes = claims, disk] = diskPath.exec(arrival.path) ?? [];
-    if (volumes !== undefined && disk !== undefined) return this.#showDisk(arrival, ofClaim, volumes, disk);
+    if (servesVolume(arrival, this.#options.volumes)) return;
     const call = callOf(arrival);
     if (call === undefined || this.troubles.missing.has(call.kind))
       return arrival.answer(404, '404 page not found\n', { 'content-type': 'text/plain' });
     const trouble = this.troubles.befalling(call);
     if (trouble?.kind === 'silent') return this.#keepWaiting(arrival);
     if (trouble?.kind === 'refused') return this.#refuse(arrival, trouble);
+    const delay = this.#admissionOf(call);
+    if (delay > 0) return this.#admit(arrival, delay, () => this.#serve(arrival, call, trouble));
     this.#serve(arrival, call, trouble);
   }
 
-  /** Neither claims nor volumes are objects here: they can only be looked at. */
-  #showDisk(arrival: Arrival, namespace: string, kind: string, name: string): void {
-    const { volumes } = this.#options;
-    const found = kind === 'persistentvolumes' ? volumes?.volumeObject(name) : volumes?.claimObject(namespace, name);
-    if (found) return arrival.answer(200, JSON.stringify(found));
-    const refusal = new Refusal('NotFound', `${kind} "${name}" not found`, { name, group: '', kind });
-    arrival.answer(refusal.code, refusal.toStatus());
+  #admissionOf(call: Call): number {
+    if (call.subresource === 'eviction') return this.#options.evictions.admission;
+    return writesBudget(call) ? this.troubles.budgetAdmission : 0;
+  }
+
+  /** A request ends with its connection: if the client gives up during admission, nothing is written. */
+  #admit(arrival: Arrival, delay: number, serve: () => void): void {
+    this.#count('slow admission');
+    this.#waiting.add(arrival);
+    arrival.onGone(() => this.#waiting.delete(arrival));
+    this.#objects.timeline.after(delay, () => void (this.#waiting.delete(arrival) && serve()));
   }
 
   /** Every connection breaks, and nobody is let in. */

@@ -18,6 +18,8 @@ export interface KubeletsOptions {
   readonly workload: Workload;
   /** Names; one node without it. */
   readonly nodes?: readonly string[];
+  /** Whether container statuses have `lastState` and `CrashLoopBackOff`. Otherwise an exited container is only `terminated`. */
+  readonly reportsBackOff: boolean;
 }
 
 /** The scheduler and the kubelets of all nodes: from pods in the storage to processes, and all that nodes do to them. */
@@ -128,7 +130,7 @@ export class Kubelets {
   }
 
   #open(pod: PodObject): void {
-    const { objects, volumes, workload } = this.#options;
+    const { objects, volumes, workload, reportsBackOff } = this.#options;
     const { uid, namespace = '', name } = pod.metadata;
     const node = pod.spec.nodeName ?? '';
     const ip = this.addresses.take();
@@ -140,6 +142,7 @@ export class Kubelets {
       locks: this.#locks,
       node,
       pod: started,
+      reportsBackOff,
       isCutOff: () => this.nodes.isCutOff(node),
       // A process may outlive its pod, but nobody starts it again: the name leads to the successor.
       isHeld: () =>

@@ -21,6 +21,7 @@ export interface KubernetesOptions extends Omit<ApiServerOptions, 'objects' | 'e
   readonly controllerLag?: () => number;
   /** 1.37 without it. */
   readonly release?: Release;
+  readonly reportsBackOff?: boolean;
 }
 
 /** A whole cluster but for its network: attach `server` to an origin. */
@@ -37,7 +38,7 @@ export class Kubernetes {
   readonly #options: KubernetesOptions;
 
   constructor(options: KubernetesOptions) {
-    const { timeline, workload, nodes, controllerLag: lag, release } = options;
+    const { timeline, workload, nodes, controllerLag: lag, release, reportsBackOff = false } = options;
     const random = options.random.fork('kubernetes');
     this.#options = options;
     this.objects = new Objects(timeline, random);
@@ -56,10 +57,23 @@ export class Kubernetes {
       ...(lag !== undefined && { lag }),
       ...(release !== undefined && { release }),
     });
-    this.kubelets = new Kubelets({ objects, random, volumes, workload, ...(nodes !== undefined && { nodes }) });
+    this.kubelets = new Kubelets({
+      objects,
+      random,
+      volumes,
+      workload,
+      reportsBackOff,
+      ...(nodes !== undefined && { nodes }),
+    });
     this.users = new Users(objects);
     // It listens, and acts by itself.
     void new GarbageCollector(objects, random);
+  }
+
+  /** A webhook delays every budget write and eviction by so many milliseconds. 0 ends that. */
+  slowAdmission(delay: number): void {
+    this.server.troubles.budgetAdmission = delay;
+    this.evictions.admission = delay;
   }
 
   /** One more API server over the same storage, which may lag behind the first. */

@@ -3,6 +3,7 @@ import { requestAnnotation } from '../../../src/api/request.ts';
 import type { RaftClusterSpec } from '../../../src/api/raftcluster.ts';
 import type { Key, Objects } from './storage/objects.ts';
 import type { ClusterObject, Draft, SetObject, SetSpec } from './storage/objects-of.ts';
+import { type Flaw, flawAnnotation } from './workload.ts';
 
 const actor = 'user';
 
@@ -58,19 +59,23 @@ export class Users {
     this.editSet(set, (spec) => ({ ...spec, updateStrategy: { type: 'OnDelete' } }));
   }
 
+  /** `type: RollingUpdate` without a `rollingUpdate` block, as many charts write it. */
+  setBareRollingUpdate(set: Key): void {
+    this.editSet(set, (spec) => ({ ...spec, updateStrategy: { type: 'RollingUpdate' } }));
+  }
+
   /** `kubectl rollout restart` */
   restart(set: Key): void {
-    const restartedAt = `restart-${++this.#restarts}`;
-    this.editSet(set, ({ template, ...spec }) => ({
-      ...spec,
-      template: {
-        ...template,
-        metadata: {
-          ...template.metadata,
-          annotations: { ...template.metadata.annotations, 'kubectl.kubernetes.io/restartedAt': restartedAt },
-        },
-      },
-    }));
+    this.editSet(set, (spec) => this.#restarted(spec));
+  }
+
+  breakTemplate(set: Key, flaw: Flaw): void {
+    this.editSet(set, (spec) => annotated(spec, flawAnnotation, flaw));
+  }
+
+  /** Takes the flaw out. If nothing else has changed, the revision is the one before `breakTemplate`. */
+  revertTemplate(set: Key): void {
+    this.editSet(set, (spec) => annotated(spec, flawAnnotation, undefined));
   }
 
   editSet(set: Key, edit: (spec: SetSpec) => SetSpec, by: string = actor): void {
@@ -90,6 +95,11 @@ export class Users {
     const { name, namespace = '', labels = {} } = metadata;
     const draft = { metadata: { name, namespace, labels }, spec: { ...spec, replicas } };
     return this.#objects.create('statefulsets', draft, actor);
+  }
+
+  /** As `recreateSet`, with a new template. */
+  recreateSetUpdated(set: SetObject): SetObject {
+    return this.recreateSet({ ...set, spec: this.#restarted(set.spec) });
   }
 
   /** `spec` as a person writes it: what is left out gets its default. */
@@ -195,6 +205,18 @@ export class Users {
     if (this.#objects.get('pods', pod.namespace, pod.name) !== undefined)
       this.#objects.delete('pods', pod, actor, { gracePeriodSeconds: 0 });
   }
+
+  #restarted(spec: SetSpec): SetSpec {
+    return annotated(spec, 'kubectl.kubernetes.io/restartedAt', `restart-${++this.#restarts}`);
+  }
+}
+
+/** Sets an annotation of the pod template, or removes it. */
+function annotated({ template, ...spec }: SetSpec, key: string, value: string | undefined): SetSpec {
+  const { annotations: { [key]: _, ...others } = {}, ...rest } = template.metadata;
+  const annotations = value === undefined ? others : { ...others, [key]: value };
+  const metadata = Object.keys(annotations).length === 0 ? rest : { ...rest, annotations };
+  return { ...spec, template: { ...template, metadata } };
 }
 
 function draftOf(wanted: WantedSet): Draft {

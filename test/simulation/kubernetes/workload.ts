@@ -22,6 +22,20 @@ export interface StartedPod {
    * time: as with a lock on the data folder, the second waits until the first has ended.
    */
   readonly disk: string;
+  readonly flaw?: Flaw | undefined;
+}
+
+/**
+ * What is wrong with a pod template. `crash`: the process exits at every start. `stray`: it uses an empty data directory
+ * and does not know its peers, so it becomes a Ready cluster of its own. Neither touches the member's data.
+ */
+export type Flaw = (typeof flaws)[number];
+export const flaws = ['crash', 'stray'] as const;
+export const flawAnnotation = 'example.com/flaw';
+
+/** Of a pod or a template. */
+export function flawOf({ annotations }: { readonly annotations?: Readonly<Record<string, string>> }): Flaw | undefined {
+  return flaws.find((flaw) => flaw === annotations?.[flawAnnotation]);
 }
 
 /** A process from its start to its end. After `kill`, or once `done` was called, it is gone and nothing answers. */

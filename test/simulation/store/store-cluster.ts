@@ -67,6 +67,7 @@ export abstract class StoreCluster<Node extends StoreNode = StoreNode> {
   readonly #nodes = new Map<string, Node>();
   readonly #byStation = new Map<Station, Node>();
   readonly #disks = new Map<string, Disk>();
+  readonly #strayDisks = new Map<string, Disk>();
   /** By the UID of their pods. */
   readonly #attached = new Map<string, Disk>();
   readonly #tell: (who: string, what: string) => void;
@@ -214,6 +215,13 @@ export abstract class StoreCluster<Node extends StoreNode = StoreNode> {
     return attached;
   }
 
+  /** Another directory on the pod's volume. It is never attached, so its history is never the real cluster's. */
+  strayDisk({ disk: volume }: StartedPod): Disk {
+    const disk = this.#strayDisks.get(volume) ?? new Disk();
+    this.#strayDisks.set(volume, disk);
+    return disk;
+  }
+
   detach(uid: string): void {
     this.#attached.delete(uid);
   }
@@ -243,7 +251,7 @@ export abstract class StoreCluster<Node extends StoreNode = StoreNode> {
     this.#nodes.set(node.name, node);
     this.#byStation.set(node.raft.station, node);
     this.network.attach(this.#originOf(node), node.admin);
-    this.told(node.id, node.isSecondCluster ? 'starts and makes a cluster of its own' : 'starts');
+    this.told(node.id, node.isSecondCluster || node.isStray ? 'starts and makes a cluster of its own' : 'starts');
     node.start();
   }
 
@@ -271,9 +279,9 @@ export abstract class StoreCluster<Node extends StoreNode = StoreNode> {
 
   /** A node that has been cut off for no longer than `grace` milliseconds counts. */
   #isRunning(id: string, grace: number): boolean {
-    return [...this.#nodes.values()].some(({ id: its, runtime, raft, isolatedSince }) => {
+    return [...this.#nodes.values()].some(({ id: its, runtime, raft, isolatedSince, isStray }) => {
       const isCutOff = isolatedSince !== undefined && this.now - isolatedSince >= grace;
-      return its === id && runtime.isAwake && raft.state !== 'Shutdown' && !isCutOff;
+      return its === id && runtime.isAwake && raft.state !== 'Shutdown' && !isCutOff && !isStray;
     });
   }
 

@@ -19,6 +19,7 @@ export abstract class StoreNode {
   /** SIGTERM has come. */
   isStopping = false;
   #isolatedSince: number | undefined;
+  #isStray = false;
 
   constructor(cluster: StoreCluster, runtime: Runtime, ip: string) {
     this.cluster = cluster;
@@ -47,6 +48,11 @@ export abstract class StoreNode {
     return this.#isolatedSince;
   }
 
+  /** It runs on other data than the member of its pod, and never meets its peers. */
+  get isStray(): boolean {
+    return this.#isStray;
+  }
+
   abstract start(): void;
 
   /** Takes leave of the others before it ends. Returns how many milliseconds that takes. */
@@ -54,9 +60,15 @@ export abstract class StoreNode {
 
   /** Its machine is cut off from all others, or not any more. The admin API is the network's affair. */
   isolate(isIsolated: boolean): void {
+    if (this.#isStray) return;
     this.#isolatedSince = isIsolated ? (this.#isolatedSince ?? this.now) : undefined;
     this.raft.station.isIsolated = isIsolated;
     this.cluster.wire.changed();
+  }
+
+  stray(): void {
+    this.isolate(true);
+    this.#isStray = true;
   }
 
   /** It takes no Raft connections any more: frozen for long, it stays outside although it runs (arc-admin-api §5). */

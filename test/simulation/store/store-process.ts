@@ -21,7 +21,8 @@ export class StoreProcess<Node extends StoreNode = StoreNode> implements Running
     this.#cluster = cluster;
     this.#pod = pod;
     this.#exited = exited;
-    this.#disk = cluster.attach(pod);
+    const volume = cluster.attach(pod);
+    this.#disk = pod.flaw === 'stray' ? cluster.strayDisk(pod) : volume;
     const name = cluster.nextName(pod);
     this.#runtime = new Runtime(name, cluster.network.timeline, cluster.random.fork(`${name} runtime`));
     this.#runtime.onEnd(() => this.#ended());
@@ -78,6 +79,7 @@ export class StoreProcess<Node extends StoreNode = StoreNode> implements Running
 
   #boot(): void {
     if (this.#isStopping) return;
+    if (this.#pod.flaw === 'crash') return this.crash();
     if (this.#disk.holder !== undefined) return void this.#runtime.after(lockRetry, () => this.#boot());
     this.#disk.holder = this.#runtime.name;
     this.#cluster.boot({
@@ -87,6 +89,7 @@ export class StoreProcess<Node extends StoreNode = StoreNode> implements Running
       chance: this.#cluster.random.fork(this.#runtime.name),
       enter: (node) => {
         this.#node = node;
+        if (this.#pod.flaw === 'stray') node.stray();
         this.#cluster.enter(node);
       },
       exit: () => this.crash(),

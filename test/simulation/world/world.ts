@@ -94,6 +94,8 @@ export class World {
       workload: new StoreWorkload(this.store),
       nodes: ['node-1', 'node-2', 'node-3'],
       count,
+      // Only with the disruption guard, so that the other seeds keep their history.
+      reportsBackOff: options.spec?.['disruptionGuard'] !== undefined,
       ...(options.release && { release: options.release }),
       ...(lag.watch && { watchLag: lag.watch }),
       ...(lag.cache && { cacheLag: lag.cache }),

@@ -1,6 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
+import { podDisruptionBudgets } from '../../../../src/kube/resource.ts';
 import { arc, Harness } from '../harness.ts';
+import { budgetFailures } from '../serving/troubles.ts';
 import { Drain } from './drain.ts';
 
 const pod = (name: string) => ({ namespace: arc.namespace, name });
@@ -78,6 +80,43 @@ describe('an eviction', () => {
     const { kubernetes, evict } = await withBudget();
     kubernetes.objects.create('poddisruptionbudgets', { metadata: pod('other'), spec: { selector } }, 'user');
     expect(await evict('arc-0')).toBe('InternalError');
+  });
+});
+
+describe('admission', () => {
+  async function withWriter() {
+    const { harness, kubernetes } = await withBudget();
+    const client = harness.client();
+    const write = async (timeout: number) =>
+      harness.refusal(client.patch(podDisruptionBudgets, arc, { spec: { minAvailable: 3 } }, { timeout }));
+    const stored = () => kubernetes.objects.get('poddisruptionbudgets', arc.namespace, arc.name)?.spec.minAvailable;
+    return { harness, kubernetes, write, stored };
+  }
+
+  test('that is slow drops a write whose client has given up', async () => {
+    const { harness, kubernetes, write, stored } = await withWriter();
+    kubernetes.slowAdmission(3_000);
+    expect(await write(1_000)).not.toBe('none');
+    await harness.pass(10_000);
+    expect(stored()).toBe(2);
+    expect(await write(5_000)).toBe('none');
+    expect(stored()).toBe(3);
+  });
+
+  test('that is slow checks an eviction against the budget as it is afterwards', async () => {
+    const { kubernetes, evict } = await withBudget();
+    kubernetes.slowAdmission(3_000);
+    const outcome = evict('arc-0');
+    kubernetes.users.deletePod(pod('arc-1'));
+    kubernetes.kubelets.hold(pod('arc-1'));
+    expect(await outcome).toBe('TooManyRequests');
+  });
+
+  test.each(budgetFailures)('fails budget writes: %s', async (failure) => {
+    const { kubernetes, write, stored } = await withWriter();
+    kubernetes.server.troubles.budgetFailure = failure;
+    expect(await write(5_000)).not.toBe('none');
+    expect(stored()).toBe(2);
   });
 });
 

@@ -25,6 +25,8 @@ const retries = { steps: 20, delay: 500 };
 export class EvictionApi {
   /** Milliseconds between two steps. */
   latency: () => number;
+  /** Milliseconds for which a webhook delays each eviction, before the first step. */
+  admission = 0;
   readonly #objects: Objects;
   readonly #count: (what: string) => void;
   readonly #listeners: ((pod: PodObject, actor: string) => void)[] = [];
@@ -42,6 +44,12 @@ export class EvictionApi {
   }
 
   evict(eviction: Eviction): void {
+    if (this.admission === 0) this.evictAdmitted(eviction);
+    else this.#objects.timeline.after(this.admission, () => this.evictAdmitted(eviction));
+  }
+
+  /** For the API server, which has waited for admission itself. */
+  evictAdmitted(eviction: Eviction): void {
     this.#attempt(eviction, () => {
       const pod = this.#objects.get('pods', eviction.namespace, eviction.name);
       if (pod === undefined) throw Refusal.notFound('pods', eviction.name);

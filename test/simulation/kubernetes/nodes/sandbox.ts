@@ -3,8 +3,8 @@ import { formatTime } from '../../../../src/ports/wall-time.ts';
 import { epoch } from '../../engine/process.ts';
 import type { Seeded } from '../../engine/seeded.ts';
 import type { Objects } from '../storage/objects.ts';
-import type { PodObject, PodStatus } from '../storage/objects-of.ts';
-import type { RunningProcess, StartedPod, Workload } from '../workload.ts';
+import type { ContainerRun, ContainerStatus, PodObject, PodStatus } from '../storage/objects-of.ts';
+import { flawOf, type RunningProcess, type StartedPod, type Workload } from '../workload.ts';
 import type { DiskLocks } from './disk-locks.ts';
 
 /** Milliseconds between two readiness probes. */
@@ -21,6 +21,7 @@ export interface SandboxOptions {
   readonly locks: DiskLocks;
   readonly node: string;
   readonly pod: StartedPod;
+  readonly reportsBackOff: boolean;
   /** Whether the kubelet is cut off: then nothing is reported. */
   readonly isCutOff: () => boolean;
   /** Whether the process may not start. */
@@ -42,6 +43,7 @@ export class Sandbox {
   #ends = 0;
   #endsInARow = 0;
   #startedAt: number | undefined;
+  #lastRun: ContainerRun | undefined;
   #killAt = Number.POSITIVE_INFINITY;
   #killer: Timer | undefined;
   #pending: Timer | undefined;
@@ -123,14 +125,23 @@ export class Sandbox {
     const ready = this.#isReady && this.isRunning;
     if (this.#isEvicted) return { phase: 'Failed', reason: 'Evicted', conditions: condition(false) };
     if (this.#startedAt === undefined) return pod.status;
-    const run = { startedAt: formatTime(epoch + this.#startedAt) };
-    const [running, terminated] = this.isRunning ? [run, undefined] : [undefined, run];
+    const states = this.#states({ startedAt: formatTime(epoch + this.#startedAt) });
     return {
       phase: 'Running',
       podIP: this.pod.ip,
       conditions: condition(ready),
-      containerStatuses: [{ restartCount: this.#ends, ready, state: { running, terminated } }],
+      containerStatuses: [{ restartCount: this.#ends, ready, ...states }],
     };
+  }
+
+  #states(run: ContainerRun): Pick<ContainerStatus, 'state' | 'lastState'> {
+    const last = this.#lastRun;
+    if (!this.#options.reportsBackOff || last === undefined)
+      return { state: this.isRunning ? { running: run } : { terminated: run } };
+    if (this.isRunning) return { state: { running: run }, lastState: { terminated: last } };
+    // The first restart has no backoff.
+    if (this.#endsInARow === 1) return { state: { terminated: last } };
+    return { state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated: last } };
   }
 
   #startIn(delay: number): void {
@@ -174,6 +185,10 @@ export class Sandbox {
     locks.free(this.pod.disk, this);
     if (this.#phase === 'stopping') return this.#finish();
     this.#ends += 1;
+    this.#lastRun = {
+      startedAt: formatTime(epoch + (this.#startedAt ?? 0)),
+      finishedAt: formatTime(epoch + objects.timeline.now),
+    };
     if (objects.timeline.now - (this.#startedAt ?? 0) > steady) this.#endsInARow = 0;
     const index = this.#endsInARow++;
     this.#phase = 'restarting';
@@ -196,7 +211,7 @@ export class Sandbox {
 export function startedPodOf({ metadata }: PodObject, ip: string, disk: string, set: string): StartedPod {
   const { namespace = '', name, uid, labels = {} } = metadata;
   const ordinal = Number(/[0-9]+$/.exec(name)?.[0] ?? 0);
-  return { namespace, name, uid, ip, ordinal, labels, statefulSet: set, disk };
+  return { namespace, name, uid, ip, ordinal, labels, statefulSet: set, disk, flaw: flawOf(metadata) };
 }
 
 function hasFailed({ status }: PodObject): boolean {

@@ -12,10 +12,17 @@ export type Trouble =
   /** Never answered, and not done. */
   | { readonly kind: 'silent' };
 
+/** How writes of PodDisruptionBudgets fail: with 403, 422 or 500, or without a response. */
+export const budgetFailures = ['Forbidden', 'Invalid', 'InternalError', 'silent'] as const;
+export type BudgetFailure = (typeof budgetFailures)[number];
+
 /** What is wrong with an API server. Nothing, unless somebody turns a knob. */
 export class Troubles {
   /** Asked once for every call. */
   of: (call: Call) => Trouble | undefined = () => undefined;
+  /** Milliseconds for which a webhook delays each budget write, before its preconditions are checked. */
+  budgetAdmission = 0;
+  budgetFailure: BudgetFailure | undefined;
   /** Tokens or processes that are not known (401), and that may do nothing (403). */
   readonly unauthorized = new Set<string>();
   readonly forbidden = new Set<string>();
@@ -33,6 +40,12 @@ export class Troubles {
     const isIn = (set: ReadonlySet<string>): boolean => set.has(call.identity) || set.has(call.from);
     if (isIn(this.unauthorized)) return { kind: 'refused', reason: 'Unauthorized' };
     if (isIn(this.forbidden)) return { kind: 'refused', reason: 'Forbidden' };
-    return this.of(call);
+    const failure = writesBudget(call) ? this.budgetFailure : undefined;
+    if (failure === undefined) return this.of(call);
+    return failure === 'silent' ? { kind: failure } : { kind: 'refused', reason: failure };
   }
+}
+
+export function writesBudget({ kind, verb }: Call): boolean {
+  return kind === 'poddisruptionbudgets' && verb !== 'get' && verb !== 'list' && verb !== 'watch';
 }

@@ -49,7 +49,7 @@ export function evict(evictions: EvictionApi, call: Call, arrival: Arrival): voi
   const { deleteOptions } = parse(call) as { readonly deleteOptions?: { readonly preconditions?: Deletion } };
   const done = (refusal: Refusal | undefined): void =>
     arrival.answer(refusal?.code ?? 201, refusal?.toStatus() ?? { ...success, code: 201 });
-  evictions.evict({ namespace, name, actor, uid: deleteOptions?.preconditions?.uid, done });
+  evictions.evictAdmitted({ namespace, name, actor, uid: deleteOptions?.preconditions?.uid, done });
 }
 
 /** Of a StatefulSet: the size alone, on the terms of the version that the body names. */

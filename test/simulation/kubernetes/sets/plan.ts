@@ -1,7 +1,7 @@
 import type { PodObject, SetObject, SetStatus } from '../storage/objects-of.ts';
 import { identityOf, isHealthy, isReady, isTerminating, revisionLabel, revisionOf } from './pod-of-set.ts';
 
-/** Kubernetes 1.37, in which `maxUnavailable` is in use and an update by `OnDelete` ends, or a version before it. */
+/** Kubernetes 1.37, in which `maxUnavailable` is in use and an update by `OnDelete` ends, or 1.31 to 1.36. */
 export type Release = '1.36' | '1.37';
 
 /** What one pass of the StatefulSet controller does. */
@@ -126,10 +126,13 @@ function statusOf(set: SetObject, pods: readonly PodObject[], release: Release):
   return { ...status, currentReplicas: status.updatedReplicas, currentRevision: updateRevision };
 }
 
-/** What a pod that is missing is made of: the old template below the partition. */
+/**
+ * A missing pod gets the old template below the partition. Without a `rollingUpdate` block, the stored count of current
+ * replicas takes the partition's place (`newVersionedStatefulSetPod`).
+ */
 function revisionAt(set: SetObject, ordinal: number, { currentRevision = '', updateRevision = '' }: SetStatus): string {
   const { updateStrategy } = set.spec;
-  const partition = updateStrategy.rollingUpdate?.partition ?? 0;
+  const partition = updateStrategy.rollingUpdate?.partition ?? set.status.currentReplicas ?? 0;
   const isOld = updateStrategy.type === 'RollingUpdate' && ordinal < startOf(set) + partition;
   return isOld ? currentRevision : updateRevision;
 }

@@ -60,10 +60,10 @@ function invalidCluster(name: string, why: string): Refusal {
 }
 
 function setSpec(spec: Partial<SetSpec>): Partial<SetSpec> {
-  const { updateStrategy = { type: 'RollingUpdate' }, podManagementPolicy = 'OrderedReady', replicas = 1 } = spec;
-  const rollingUpdate = updateStrategy.rollingUpdate ?? { partition: 0 };
-  const strategy = updateStrategy.type === 'OnDelete' ? updateStrategy : { ...updateStrategy, rollingUpdate };
-  return { ...spec, replicas, podManagementPolicy, updateStrategy: strategy };
+  const { podManagementPolicy = 'OrderedReady', replicas = 1 } = spec;
+  // An explicit type gets no `rollingUpdate` block (`SetDefaults_StatefulSet`).
+  const { updateStrategy = { type: 'RollingUpdate', rollingUpdate: { partition: 0 } } } = spec;
+  return { ...spec, replicas, podManagementPolicy, updateStrategy };
 }
 
 function checkSelector(name: string, { selector }: BudgetObject['spec']): void {

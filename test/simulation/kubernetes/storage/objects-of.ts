@@ -123,11 +123,23 @@ export interface PodStatus {
   readonly reason?: string;
   readonly podIP?: string;
   readonly conditions?: readonly { readonly type: string; readonly status: 'True' | 'False' }[];
-  readonly containerStatuses?: readonly {
-    readonly restartCount: number;
-    readonly ready: boolean;
-    readonly state: Readonly<Record<'running' | 'terminated', { readonly startedAt: string } | undefined>>;
-  }[];
+  readonly containerStatuses?: readonly ContainerStatus[];
+}
+
+export interface ContainerStatus {
+  readonly restartCount: number;
+  readonly ready: boolean;
+  readonly state: {
+    readonly running?: ContainerRun;
+    readonly terminated?: ContainerRun;
+    readonly waiting?: { readonly reason: string };
+  };
+  readonly lastState?: { readonly terminated: ContainerRun };
+}
+
+export interface ContainerRun {
+  readonly startedAt: string;
+  readonly finishedAt?: string;
 }
 
 /** A PodDisruptionBudget. Percentages are not modelled. */
