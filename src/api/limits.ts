@@ -5,6 +5,8 @@
 export const limits = {
   /** StatefulSets of a spec, and their entries in a status. */
   sets: 16,
+  /** Replicas of one StatefulSet, and `spec.replicas`. The operator lists desired pods, so a RaftCluster with more is refused. */
+  replicas: 1000,
   /** Members in a status. A store that shows more is not believed. */
   members: 64,
   absentees: 64,

@@ -193,7 +193,10 @@ const texts = {
     meaning: 'The leader is outside the StatefulSets in spec.members, so the operator cannot query it.',
     cure: 'Add its StatefulSet to spec.members.',
   },
-  InvalidSpec: { meaning: 'The spec is invalid. The message names the field.', cure: 'Correct the field.' },
+  InvalidSpec: {
+    meaning: 'The spec is invalid, or a StatefulSet has too many replicas. The message names the field.',
+    cure: 'Correct the field.',
+  },
   DeadVoterPending: {
     meaning: 'A dead member is still in the Raft configuration.',
     cure:

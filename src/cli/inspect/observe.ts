@@ -1,3 +1,4 @@
+import { limits } from '../../api/limits.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { AdminAccess, isForEachPod } from '../../controller/admin/admin-access.ts';
 import type { Credentials } from '../../controller/admin/credentials.ts';
@@ -8,11 +9,13 @@ import type { CachedCluster, CachedPod, CachedSet } from '../../controller/obser
 import { ObjectStore } from '../../kube/watch/object-store.ts';
 import { contextOf } from '../../membership/assess/context-of.ts';
 import { decide } from '../../membership/decide.ts';
+import { exceededReplicaLimit } from '../../membership/model/replica-limit.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { drivers } from '../../stores/drivers.ts';
+import { Failure } from '../failure.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { slowClock } from './slow-clock.ts';
 import { createTunnelClient } from './tunnel-client.ts';
@@ -42,6 +45,8 @@ export async function observe(query: Query): Promise<Observed> {
   const clock = slowClock(query.clock);
   const driver = drivers[spec.store.type];
   const settings = settingsOf(snapshot.namespace, spec);
+  const tooLarge = exceededReplicaLimit(settings, (name) => snapshot.sets.get(name));
+  if (tooLarge) throw new Failure(tooLarge.invalid);
   const http = createTunnelClient(query.tunnels, tlsOf(query));
   const access = new AdminAccess({
     store: settings.store,
@@ -53,7 +58,13 @@ export async function observe(query: Query): Promise<Observed> {
   });
   const cluster = clusterOf(
     snapshot.namespace,
-    scaling ? { ...spec, replicas: scaling.replicas, scaling: { statefulSet: scaling.statefulSet } } : spec,
+    scaling
+      ? {
+          ...spec,
+          replicas: Math.min(scaling.replicas, limits.replicas),
+          scaling: { statefulSet: scaling.statefulSet },
+        }
+      : spec,
   );
   const observer = new Observer({
     caches: cachesOf(snapshot),

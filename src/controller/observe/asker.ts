@@ -9,7 +9,7 @@ import { isAddressed } from '../admin/admin-access.ts';
 import type { AdminAccess, AddressedPod } from '../admin/admin-access.ts';
 import { adminRound } from '../admin/admin-round.ts';
 import type { Caches } from './caches.ts';
-import { factsOf } from './facts.ts';
+import { factsOf, usableSettings } from './facts.ts';
 import type { ReadableCluster } from './facts.ts';
 import { leaderIn, whomFirst } from './whom-first.ts';
 
@@ -81,6 +81,7 @@ export class Asker {
 
   #round(question: Question, isCalm = false): Promise<Round> {
     const { cluster, access, signal } = question;
+    if ('invalid' in usableSettings(this.#caches, cluster)) return Promise.resolve({ readings: [], claim: undefined });
     return access.withLogin(this.podsToAsk(cluster), signal, () => this.#read(question, isCalm));
   }
 

@@ -2,6 +2,7 @@ import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.t
 import { isGuardLifted, requestedAt } from '../../api/request.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { ClusterFacts, Facts, PodFacts, Rival } from '../../membership/model/observation.ts';
+import { exceededReplicaLimit } from '../../membership/model/replica-limit.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/assess/absences.ts';
@@ -28,7 +29,7 @@ export function factsOf(
   mayRemove: Facts['mayRemove'],
   isCalm = false,
 ): Facts {
-  const facts = clusterFacts(cluster);
+  const facts = clusterFacts(caches, cluster);
   const { settings } = facts;
   const { namespace } = cluster;
   if ('invalid' in settings)
@@ -46,7 +47,15 @@ export function factsOf(
   };
 }
 
-function clusterFacts({ metadata, spec, status, namespace, name, uid }: CachedCluster): ClusterFacts {
+/** The settings of a RaftCluster, or why its spec or the size of one of its StatefulSets is refused. */
+export function usableSettings(caches: Caches, { namespace, spec }: CachedCluster): ClusterFacts['settings'] {
+  if ('invalid' in spec) return spec;
+  const settings = settingsOf(namespace, spec);
+  return exceededReplicaLimit(settings, (name) => caches.set(namespace, name)) ?? settings;
+}
+
+function clusterFacts(caches: Caches, cluster: CachedCluster): ClusterFacts {
+  const { metadata, status, name, uid } = cluster;
   return {
     name,
     uid,
@@ -55,7 +64,7 @@ function clusterFacts({ metadata, spec, status, namespace, name, uid }: CachedCl
     deleting: metadata.deletionTimestamp !== undefined,
     requestedAt: requestedAt(metadata.annotations),
     ...(isGuardLifted(metadata.annotations) && { isGuardLifted: true }),
-    settings: 'invalid' in spec ? spec : settingsOf(namespace, spec),
+    settings: usableSettings(caches, cluster),
     status: 'invalid' in status ? {} : status,
   };
 }

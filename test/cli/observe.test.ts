@@ -1,0 +1,29 @@
+import { expect, test } from '@jest/globals';
+
+import { raftClusterSpec } from '../../src/api/raftcluster.ts';
+import { observe, type Query } from '../../src/cli/inspect/observe.ts';
+import { Tunnels } from '../../src/cli/inspect/tunnels.ts';
+import { projectSet } from '../../src/controller/observe/projections.ts';
+import { statefulSet } from '../controller/fakes/objects.ts';
+import { ManualClock } from '../kube/manual-clock.ts';
+
+function queryOf(replicas: number, scaling?: Query['scaling']): Query {
+  const sets = new Map([['arc', projectSet(statefulSet({ replicas }))]]);
+  return {
+    spec: raftClusterSpec.parse({ store: { type: 'Arc' }, members: [{ statefulSet: 'arc' }] }),
+    snapshot: { namespace: 'store', sets, pods: new Map() },
+    credentials: { kind: 'read' },
+    username: undefined,
+    tunnels: new Tunnels(async () => Promise.reject(new Error('no pod is queried'))),
+    clock: new ManualClock(),
+    scaling,
+  };
+}
+
+test('a StatefulSet above the replica limit is refused', async () =>
+  expect(observe(queryOf(30_000_000))).rejects.toThrow('StatefulSet arc has 30000000 replicas'));
+
+test('a preview above the replica limit still observes the StatefulSet', async () => {
+  const { status } = await observe(queryOf(3, { statefulSet: 'arc', replicas: 30_000_000 }));
+  expect(status.statefulSets).toMatchObject([{ name: 'arc', replicas: 3 }]);
+});
