@@ -66,7 +66,7 @@ function foreignMeaning(answer: HttpAnswer): Refusal {
 
 /** A refusal in words, with its cure where one is known, and without anything that a Secret holds. */
 export function describe(answer: HttpAnswer, { token, session }: AdminNode): string {
-  const secrets = [token, session?.password, session?.token];
+  const secrets = [token, session?.username, session?.password, session?.token];
   const refusal = describeRefusal(answer.status, reasonOf(answer), ...secrets);
   const cure = cureOf(answer);
   return cure === undefined ? refusal : `${refusal}. ${cure}`;

@@ -28,5 +28,5 @@ export function classifyRefusedRead(answer: HttpAnswer, node: AdminNode): ReadRe
 /** rqlite refuses a wrong password and a missing permission alike. */
 function cureOf({ session }: AdminNode): string {
   if (!session) return 'Authentication is enabled in rqlite: set spec.admin.username and spec.admin.passwordSecretRef';
-  return `Check that rqlite user ${session.username} has the password in the Secret and the status permission`;
+  return 'Check that the rqlite user has the password in the Secret and the status permission';
 }

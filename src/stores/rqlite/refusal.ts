@@ -15,5 +15,5 @@ export function reasonOf({ body }: HttpAnswer): string {
 /** A refusal in words, without anything that a Secret holds. */
 export function describe(answer: HttpAnswer, { session }: AdminNode): string {
   const pair = session && `${session.username}:${session.password}`;
-  return describeRefusal(answer.status, reasonOf(answer), session?.password, pair);
+  return describeRefusal(answer.status, reasonOf(answer), session?.username, session?.password, pair);
 }
