@@ -470,8 +470,8 @@ spec:
                               message: must be a whole number, without quotes
                         apiKeySecretRef:
                           description:
-                            API key with the permissions read_collections and read_replicate on all collections. Omit it if Weaviate
-                            allows anonymous access.
+                            API key with the permissions read_collections and read_replicate on all collections. It must not be
+                            confined to a Weaviate namespace. Omit it if Weaviate allows anonymous access.
                           type: object
                           required:
                             - name

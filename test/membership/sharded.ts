@@ -1,10 +1,10 @@
 import type { DataPlacement, RemovalEffect } from '../../src/membership/model/evidence.ts';
 import type { Cluster } from './cluster.ts';
 
-const effects: Readonly<Record<string, RemovalEffect>> = { '1': 'keeps', '2': 'destroys' };
+const effects: Readonly<Record<string, RemovalEffect>> = { '1': 'keeps', '2': 'destroys', '4': 'mayDestroy' };
 
 /**
- * Makes the store one with shards, which a removal keeps in versions 1.x and destroys in 2.x; others are unknown.
+ * Makes the store one with shards, which a removal keeps in versions 1.x, destroys in 2.x and may destroy in 4.x; others are unknown.
  * `versions`: of arc-0, arc-1 and so on.
  */
 export function sharded(world: Cluster, ...versions: readonly (string | undefined)[]): Cluster {

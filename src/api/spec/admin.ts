@@ -60,8 +60,8 @@ const restApi = z.object({
     .optional()
     .meta({
       description:
-        'API key with the permissions read_collections and read_replicate on all collections. Omit it if Weaviate ' +
-        'allows anonymous access.',
+        'API key with the permissions read_collections and read_replicate on all collections. It must not be ' +
+        'confined to a Weaviate namespace. Omit it if Weaviate allows anonymous access.',
     }),
 });
 

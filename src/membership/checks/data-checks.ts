@@ -31,7 +31,8 @@ export function dataBlocksScaleDown(target: Target, scene: Scene): string | unde
 /** Whether this observation needs the store's shard placement: a member is about to be removed, and that would move shards. */
 export function needsPlacement(scene: Scene): boolean {
   const { facts, settings } = scene;
-  if (effectIn(scene).effect !== 'destroys') return false;
+  const { effect } = effectIn(scene);
+  if (effect === 'keeps' || effect === 'unknown') return false;
   const set = settings.size && facts.sets.get(settings.size.set);
   const isScalingDown = settings.size !== undefined && typeof set === 'object' && settings.size.replicas < set.replicas;
   return isScalingDown || settings.decommission.length > 0 || [...facts.pods.values()].includes('absent');
@@ -62,7 +63,7 @@ function effectIn({ traits: { data }, judgement }: Scene): { effect: RemovalEffe
   const cause =
     effect === 'unknown'
       ? `the operator does not know what a removal does in version ${version}`
-      : `version ${version} reassigns a removed member’s shards without copying them`;
+      : `version ${version} ${effect === 'destroys' ? 'reassigns' : 'may reassign'} a removed member’s shards without copying them`;
   return { effect, cause };
 }
 

@@ -66,12 +66,17 @@ export interface View {
   readonly configurationInferred?: boolean;
   /** The members in the store's other records (Arc: the registry), by id. */
   readonly records: ReadonlyMap<string, MemberRecord>;
+  /** Why `records` could not be read. Then a member's absence from them proves nothing. */
+  readonly recordsError?: string;
   /** IDs of the members that may hold files which the store deletes some time after their removal. Absent: none. */
   readonly mayHoldUnpublished?: ReadonlySet<string>;
 }
 
-/** What a version of a store does to a member's shards when it removes the member. */
-export type RemovalEffect = 'keeps' | 'destroys' | 'unknown';
+/**
+ * What a version of a store does to a member's shards when it removes the member. With `mayDestroy`, its shard placement can
+ * still be relied on. With `unknown` it cannot.
+ */
+export type RemovalEffect = 'keeps' | 'destroys' | 'mayDestroy' | 'unknown';
 
 /** Which members hold shards, according to the leader. */
 export type DataPlacement =

@@ -26,10 +26,14 @@ const releases: ReadonlyMap<number, MinorVersion> = new Map([
   [39, { checkedTo: 0, reassignsFrom: 0 }],
 ]);
 
-/** What a removal does to the member's shards in this release. Pre-releases and newer releases are unknown. */
+/**
+ * What a removal does to the member's shards in this release. A later patch may have gained the reassignment, as
+ * 1.33.16 did. Pre-releases and newer minor versions are unknown.
+ */
 export function removalEffect(version: string): RemovalEffect {
   const [, minor, patch] = /^1\.(\d+)\.(\d+)$/.exec(version) ?? [];
   const release = releases.get(Number(minor));
-  if (!release || Number(patch) > release.checkedTo) return 'unknown';
+  if (!release) return 'unknown';
+  if (Number(patch) > release.checkedTo) return 'mayDestroy';
   return Number(patch) >= (release.reassignsFrom ?? Infinity) ? 'destroys' : 'keeps';
 }

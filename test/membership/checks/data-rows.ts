@@ -14,6 +14,9 @@ export const dataRows: Cases<'dataSafe'> = {
     ['the version leaves shards alone', removed, () => holding(running('1.0'), { 'arc-4': 1 })],
     ['it holds no shard', removed, emptied],
     ['it holds a shard', blocked, withShard],
+    ['it holds no shard, on a later patch release', removed, () => emptied(running('4.0'))],
+    ['it holds a shard, on a later patch release', blocked, () => holding(running('4.0'), { 'arc-4': 1 })],
+    ['placement was not read, on a later patch release', blocked, () => running('4.0')],
     ['placement was not read', blocked, () => running('2.0')],
     ['placement cannot be read', blocked, () => placed(running('2.0'), { kind: 'unknown', cause: 'disabled' })],
     [

@@ -13,6 +13,10 @@ test.each(['1.33.16', '1.34.14', '1.35.7', '1.35.23', '1.36.0', '1.38.2', '1.39.
   expect(removalEffect(version)).toBe('destroys'),
 );
 
-test.each(['1.32.28', '1.39.1', '1.40.0', '2.25.0', '1.35.2-rc.0', '1.35', 'dev', ''])('"%s" is unknown', (version) =>
+test.each(['1.32.28', '1.35.24', '1.39.1', '1.39.40'])('%s is a later patch, which may reassign shards', (version) =>
+  expect(removalEffect(version)).toBe('mayDestroy'),
+);
+
+test.each(['1.24.9', '1.40.0', '2.25.0', '1.35.2-rc.0', '1.35', 'dev', ''])('"%s" is unknown', (version) =>
   expect(removalEffect(version)).toBe('unknown'),
 );
