@@ -1,29 +1,45 @@
-import type { Member, ReadResult } from './evidence.ts';
+import type { Member, ReadResult, View } from './evidence.ts';
+import { hostOf, isForeignAddress } from './foreign-address.ts';
 import { memberIdOf, placesOf } from './identity.ts';
 import type { Settings } from './settings.ts';
 
+/** What `pod` responded, with each member's name corrected by its peer address. */
+export function matchByAddress(result: ReadResult, pod: string, settings: Settings): ReadResult {
+  if (result.kind !== 'view') return result;
+  const own = result.view.configuration.find(({ id }) => id === result.view.memberId);
+  if (!own) return result;
+  const view = withoutForeign(withLocal(result.view, own, pod, settings), own, settings);
+  return view === result.view ? result : { ...result, view };
+}
+
 /**
- * What `pod` answered, with members that are named after something else, such as their node or StatefulSet, renamed to what the
- * template gives for the pod in their peer address.
+ * Renames members that are named after something else, such as their node or StatefulSet, to what the template gives for the
+ * pod in their peer address.
  *
  * Another namespace or Kubernetes cluster may have pods of the same names, so an address counts only in the domain that `pod`
  * uses for itself. A name that is derived from the pod's name is left to the template.
  */
-export function matchByAddress(result: ReadResult, pod: string, settings: Settings): ReadResult {
-  if (result.kind !== 'view') return result;
-  const { view } = result;
+function withLocal(view: View, own: Member, pod: string, settings: Settings): View {
   const isUnmatched = ({ name }: Member): boolean => placesOf(name, settings).length === 0;
-  if (!view.configuration.some(isUnmatched)) return result;
-  const isOwn = ({ id }: Member): boolean => id === view.memberId;
-  const own = view.configuration.find(isOwn);
-  const home = own && locate(own, settings);
-  if (!own || home?.pod !== pod) return result;
+  if (!view.configuration.some(isUnmatched)) return view;
+  const home = locate(own, settings);
+  if (home?.pod !== pod) return view;
   const renamed = (member: Member): Member => {
     const found = isUnmatched(member) ? locate(member, settings) : undefined;
     const isHere = found?.domains.some((domain) => home.domains.includes(domain));
     return found && isHere === true && !member.name.includes(found.pod) ? { ...member, name: found.name } : member;
   };
-  return { ...result, view: { ...view, name: renamed(own).name, configuration: view.configuration.map(renamed) } };
+  return { ...view, name: renamed(own).name, configuration: view.configuration.map(renamed) };
+}
+
+/** Renames a member that has a local pod's name, but lives in another namespace or Kubernetes cluster, to its host. */
+function withoutForeign(view: View, { address: home }: Member, settings: Settings): View {
+  const isForeign = ({ name, address }: Member): boolean =>
+    placesOf(name, settings).length > 0 && isForeignAddress(address, home, settings.namespace);
+  if (!view.configuration.some(isForeign)) return view;
+  const renamed = (member: Member): Member =>
+    isForeign(member) ? { ...member, name: hostOf(member.address) } : member;
+  return { ...view, configuration: view.configuration.map(renamed) };
 }
 
 /** The pod of the spec that an address names. Its domain comes twice, since each StatefulSet may have its own Service. */

@@ -44,3 +44,19 @@ test('a dead member that is named after its node is removed, because its peer ad
   await world.pass();
   expect(world.store.sent).toEqual(['arc-4']);
 });
+
+test('a member in another namespace is not removed as the absent local pod of the same name', async () => {
+  const world = World.healthy();
+  world.store.reading = (id) => {
+    const view = world.store.view(id);
+    const configuration = view.configuration.map((member) => ({
+      ...member,
+      address: `${member.id}.peers${member.id === 'arc-4' ? '.other.svc' : ''}:7000`,
+    }));
+    return { kind: 'view', view: { ...view, configuration } };
+  };
+  await world.settleAt(4);
+  await world.pass();
+  expect(world.store.sent).toEqual([]);
+  expect(world.verdicts()['arc-4']).toBe('Unmanaged');
+});

@@ -90,3 +90,35 @@ test('no address that lacks the domain of the pod that was asked is ever matched
     { numRuns: 300, seed: 1 },
   );
 });
+
+const withPeer = (home: string, peer: string) =>
+  namesIn([
+    ['etcd-0', `etcd-0${home}`],
+    ['etcd-3', `etcd-3${peer}`],
+  ]);
+
+test.each([
+  ['.peers:2380', '.peers.other'],
+  ['.peers:2380', '.peers.other.svc'],
+  ['.peers.db:2380', '.peers.other'],
+  ['.peers.db.svc:2380', '.peers.other.svc.cluster.local'],
+  ['.db.svc:2380', '.other.svc'],
+  ['.peers.db.svc.us.local:2380', '.peers.db.svc.eu.local'],
+  ['.peers.db.svc.cluster.local:2380', '.peers.db.svc.eu.local'],
+])('seen from POD%s, a member with the name of a local pod at POD%s is not that pod', (home, peer) =>
+  expect(withPeer(home, `${peer}:2380`)).toEqual(['etcd-0', ['etcd-0', `etcd-3${peer}`]]),
+);
+
+test.each([
+  ['.peers:2380', '.peers.db:2380'],
+  ['.peers:2380', '.peers.db.svc.corp.local.:2380'],
+  ['.peers.db.svc:2380', '.peers:2380'],
+  ['.peers.db.svc.corp.local:2380', '.peers.db.svc.cluster.local:2380'],
+  ['.peers.db.svc.corp.local:2380', '.peers.DB.svc:2380'],
+  ['.example.com:2380', '.example.com:2381'],
+  ['.zone-a.example.com:2380', '.zone-b.example.com:2380'],
+  // A virtual cluster translates the namespace.
+  ['.peers.virtual.svc:2380', '.peers.virtual.svc.cluster.local:2380'],
+])('seen from POD%s, the member at POD%s is a local pod', (home, peer) =>
+  expect(withPeer(home, peer)).toEqual(['etcd-0', ['etcd-0', 'etcd-3']]),
+);
