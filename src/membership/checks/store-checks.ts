@@ -3,7 +3,7 @@ import { refuse } from './refusal.ts';
 import type { Context } from '../state/context.ts';
 import type { StoreTraits } from '../model/observation.ts';
 import type { Refusal } from './refusal.ts';
-import { signOfLife } from '../state/sign-of-life.ts';
+import { connectionGrace, signOfLife } from '../state/sign-of-life.ts';
 import type { Target } from '../state/target.ts';
 import { speakerOf } from '../model/names.ts';
 import { labelOf } from '../../api/label.ts';
@@ -16,6 +16,13 @@ export function silent(target: Target, { facts, state, judgement, memory, traits
   if (self) return refuse('Blocked', 'StillAlive', `Pod ${self.pod} still responds as member ${label}.`);
   const { leader } = state;
   if (!leader) return undefined; // Nobody to say so; clause `leader` tells why.
+  const { recordsError } = leader.view;
+  if (recordsError !== undefined) {
+    const message =
+      `Cannot verify that ${label} has stopped, because the leader ${speakerOf(leader.view)} did not report which ` +
+      `members it hears from. ${recordsError}. Check that the operator can read this path on spec.admin.port.`;
+    return refuse('Blocked', 'AdminUnreachable', message, leader.answeredAt + connectionGrace);
+  }
   const absentSince = memory.absenceTimers.get(absenceKey)?.since ?? Infinity;
   const sign = signOfLife(id, leader, memory.heard, absentSince, traits.heartbeatInterval);
   switch (sign.kind) {

@@ -15,7 +15,7 @@ interface HeardAnswer {
 }
 
 /** A connection that is still there is looked at again after so long. Milliseconds. */
-const connectionGrace = 5000;
+export const connectionGrace = 5000;
 
 /** Nothing has come over a connection for so long: there is none, whatever the store says. Milliseconds. */
 export const longestSilence = 10_000;

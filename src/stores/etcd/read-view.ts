@@ -1,10 +1,11 @@
-import type { MemberRecord, View } from '../../membership/model/evidence.ts';
+import type { View } from '../../membership/model/evidence.ts';
 import type { AdminNode } from '../driver.ts';
 import { excerpt } from '../excerpt.ts';
 import { decodeMembers, decodeStatus, type MembersAnswer, type StatusAnswer } from './answers.ts';
 import { ask } from './ask.ts';
 import { readPeers } from './peers.ts';
 import { meaningOf } from './refusal.ts';
+import { readRecordsAt, type Records } from '../read-records.ts';
 import { Refused } from '../refused.ts';
 import { requestTo } from '../request.ts';
 import { checkSender, isOneTerm, toView } from './view.ts';
@@ -23,15 +24,15 @@ export async function readView(node: AdminNode, closely: boolean): Promise<View>
     const status = decodeStatus(await ask(node, { path: '/v3/maintenance/status', body: {} }));
     checkVersion(status);
     // It refuses to list the members.
-    if (status.isLearner) return toView({ status, members: [], isConfirmed: false, records: new Map() });
+    if (status.isLearner) return toView({ status, members: [], isConfirmed: false });
     const { answer, isLinearizable } = await listMembers(node, status);
     checkSender(status, answer);
     const isSettled = isOneTerm(status, answer);
     if (!isSettled && tries < mostTries) continue;
     // Only what the leader hears counts, and metrics are large.
     const isWorthIt = closely && status.leader === status.header.member_id;
-    const records = isWorthIt ? await readRecords(node, answer) : new Map<string, MemberRecord>();
-    return toView({ status, members: answer.members, isConfirmed: isLinearizable && isSettled, records });
+    const view = toView({ status, members: answer.members, isConfirmed: isLinearizable && isSettled });
+    return isWorthIt ? { ...view, ...(await readRecords(node, answer)) } : view;
   }
 }
 
@@ -67,17 +68,9 @@ function isWithoutQuorum(error: unknown): boolean {
   return error instanceof Refused && ['unavailable', 'timeout'].includes(meaningOf(error.answer));
 }
 
-/** A sign of life is worth having, but a view without one is a view. */
-async function readRecords(
-  node: AdminNode,
-  { header, members }: MembersAnswer,
-): Promise<ReadonlyMap<string, MemberRecord>> {
-  try {
-    const request = requestTo(node, { method: 'GET', path: '/metrics', maxBytes: largestMetrics });
-    const { status, body } = await node.http.send(request);
-    const ids = members.map(({ ID }) => ID);
-    return status === 200 ? readPeers(new TextDecoder().decode(body), header.member_id, ids) : new Map();
-  } catch {
-    return new Map();
-  }
+function readRecords(node: AdminNode, { header, members }: MembersAnswer): Promise<Records> {
+  const path = '/metrics';
+  const response = node.http.send(requestTo(node, { method: 'GET', path, maxBytes: largestMetrics }));
+  const ids = members.map(({ ID }) => ID);
+  return readRecordsAt(path, response, (body) => readPeers(new TextDecoder().decode(body), header.member_id, ids));
 }

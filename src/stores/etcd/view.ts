@@ -1,4 +1,4 @@
-import type { Member, MemberRecord, View } from '../../membership/model/evidence.ts';
+import type { Member, View } from '../../membership/model/evidence.ts';
 import { firstLabel } from '../first-label.ts';
 import { InvalidAnswer } from '../invalid-answer.ts';
 import { describeAlarms } from './alarms.ts';
@@ -10,11 +10,10 @@ export interface Answers {
   readonly members: readonly MemberAnswer[];
   /** The list came by way of a linearizable read, in the term of the status (`isOneTerm`). */
   readonly isConfirmed: boolean;
-  readonly records: ReadonlyMap<string, MemberRecord>;
 }
 
 /** What an etcd member says of itself and the cluster. Throws `InvalidAnswer` where it contradicts itself. */
-export function toView({ status, members, isConfirmed, records }: Answers): View {
+export function toView({ status, members, isConfirmed }: Answers): View {
   const { header, leader = null, raftTerm, raftIndex, version, errors } = status;
   const configuration = members.map(toMember);
   if (new Set(configuration.map(({ id }) => id)).size < configuration.length)
@@ -36,7 +35,7 @@ export function toView({ status, members, isConfirmed, records }: Answers): View
     leaderContact: isConfirmed ? 0 : null,
     confirmed: isConfirmed,
     forwarded: false,
-    records,
+    records: new Map(),
   };
 }
 

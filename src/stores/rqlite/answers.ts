@@ -39,9 +39,14 @@ export type StoreAnswer = z.output<typeof openStore>;
 /** While a node starts it says this and nothing else; of an open store `open` is an empty object. */
 const closedStore = z.strictObject({ open: z.literal(false) });
 
-const reachability = z.object({
-  nodes: z.array(z.object({ id: shownText, reachable: z.boolean() })).max(64),
-});
+const reachability = z.union([
+  z.object({ nodes: z.array(z.object({ id: shownText, reachable: z.boolean() })).max(64) }),
+  // Before 8.0.4, `ver=2` is ignored and the nodes are listed by ID.
+  z
+    .record(shownText, z.object({ reachable: z.boolean() }))
+    .transform((byId) => ({ nodes: Object.entries(byId).map(([id, { reachable }]) => ({ id, reachable })) }))
+    .refine(({ nodes }) => nodes.length > 0 && nodes.length <= 64),
+]);
 export type ReachabilityAnswer = z.output<typeof reachability>;
 
 /** `GET /status?key=store` with status 200; `undefined`: the node is starting. Throws `InvalidAnswer`. */

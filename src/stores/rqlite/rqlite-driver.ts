@@ -1,8 +1,9 @@
-import type { MemberRecord, ReadResult, View } from '../../membership/model/evidence.ts';
+import type { ReadResult, View } from '../../membership/model/evidence.ts';
 import { version } from '../answer-fields.ts';
 import { createDriver } from '../create-driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
 import { failed } from '../read-failure.ts';
+import { readRecordsAt, type Records } from '../read-records.ts';
 import { toBasicRequest } from '../request.ts';
 import { decodeReachability, decodeStore } from './answers.ts';
 import { classifyRefusedRead } from './classify-read.ts';
@@ -40,19 +41,14 @@ async function read(node: AdminNode, closely = false): Promise<ReadResult> {
   if (store === undefined) return failed('unreachable', 'rqlite is still starting');
   const view = toView(store);
   // Only whom the leader reaches counts.
-  const records = closely && view.role === 'Leader' ? await readRecords(node, view) : view.records;
+  const records = closely && view.role === 'Leader' ? await readRecords(node, view) : {};
   const reported = version.parse(answer.headers['x-rqlite-version']);
-  return { kind: 'view', view: { ...view, ...(reported !== undefined && { version: reported }), records } };
+  return { kind: 'view', view: { ...view, ...(reported !== undefined && { version: reported }), ...records } };
 }
 
-/** A sign of life is worth having, but a view without one is a view. */
-async function readRecords(node: AdminNode, { memberId }: View): Promise<ReadonlyMap<string, MemberRecord>> {
-  try {
-    const { status, body } = await node.http.send(toBasicRequest(node, 'GET', reachabilityPath));
-    return status === 200 ? toRecords(decodeReachability(body), memberId) : new Map();
-  } catch {
-    return new Map();
-  }
+function readRecords(node: AdminNode, { memberId }: View): Promise<Records> {
+  const response = node.http.send(toBasicRequest(node, 'GET', reachabilityPath));
+  return readRecordsAt('/nodes', response, (body) => toRecords(decodeReachability(body), memberId));
 }
 
 /** Whoever may remove learns that GET is the wrong method; all others are refused before that. */

@@ -33,6 +33,11 @@ export const storeRows: Cases<'silent' | 'leader' | 'agreement' | 'quorum' | 'no
     ],
     ['the store gives no sign of life, the pod is 404', removed, () => unsupported(scaledDown())],
     [
+      'the read of its signs of life failed',
+      'Blocked AdminUnreachable',
+      () => unsupported(scaledDown()).answers('arc-0', { recordsError: 'GET /metrics failed: HTTP 503' }),
+    ],
+    [
       'a node of another set calls itself so',
       'Blocked StillAlive',
       () => settled().set('reader', { replicas: 1 }).answers('reader-0', { memberId: 'arc-4' }),

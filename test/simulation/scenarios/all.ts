@@ -12,7 +12,7 @@ import { survivorDown } from './scale-downs/09-survivor-down.ts';
 import { survivorLeaves } from './scale-downs/09-survivor-leaves.ts';
 import { hibernation, oneSetAtZero } from './scale-downs/10-hibernation.ts';
 import { fallingAsleep } from './scale-downs/10-falling-asleep.ts';
-import { forcedAway, stuckTerminating } from './pods-and-sets/11-lost-node.ts';
+import { forcedAway, forcedAwayUnseen, stuckTerminating, withoutMetrics } from './pods-and-sets/11-lost-node.ts';
 import { twoSets } from './pods-and-sets/12-two-sets.ts';
 import { startRaised } from './scale-downs/13-start-raised.ts';
 import { setDeleted, setOrphaned } from './pods-and-sets/14-set-deleted.ts';
@@ -137,6 +137,8 @@ export const scenarios: readonly Scenario[] = [
   fallingAsleep,
   stuckTerminating,
   forcedAway,
+  forcedAwayUnseen,
+  withoutMetrics,
   twoSets,
   startRaised,
   setDeleted,

@@ -19,6 +19,8 @@ export interface FaultSettings {
   readonly token: 'known' | 'unknown';
   /** `stuck`: as a follower its log takes no entry any more; heartbeats go on. */
   readonly log: 'ok' | 'stuck';
+  /** etcd only: the status with which `/metrics` responds instead of 200. */
+  readonly metricsStatus?: number;
   /** Added to every wall time that it writes or shows. */
   readonly clockSkewMs: number;
 }

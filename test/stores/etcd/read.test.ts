@@ -199,11 +199,24 @@ describe('a sign of life', () => {
 
   test.each([
     ['another program’s metrics', answered(200, 'up 1\n')],
-    ['a refusal', answered(403, '')],
-    ['silence', new HttpError('timeout', 'late')],
-  ])('is unknown by %s, and the view stands', async (_, answer) => {
+    ['a 404', answered(404, '404 page not found')],
+  ])('is not offered, as shown by %s', async (_, answer) => {
     const play: Play = (path, asked, request) => (path === '/metrics' ? answer : leader(path, asked, request));
-    expect(await read(play, true)).toMatchObject({ view: { confirmed: true, records: new Map() } });
+    const result = await read(play, true);
+    expect(result).toMatchObject({ view: { confirmed: true, records: new Map() } });
+    expect(result).not.toHaveProperty('view.recordsError');
+  });
+
+  test.each([
+    ['a refusal', answered(403, ''), 'HTTP 403'],
+    ['a server error', answered(503, ''), 'HTTP 503'],
+    ['an empty response', answered(200, ''), 'the response holds no metrics'],
+    ['an error page', answered(200, '<html>Try again later</html>'), 'the response holds no metrics'],
+    ['a timeout', new HttpError('timeout', 'late'), 'late'],
+  ])('is unknown after %s, and the view stands', async (_, answer, cause) => {
+    const play: Play = (path, asked, request) => (path === '/metrics' ? answer : leader(path, asked, request));
+    const recordsError = `GET /metrics failed: ${cause}`;
+    expect(await read(play, true)).toMatchObject({ view: { confirmed: true, records: new Map(), recordsError } });
   });
 });
 

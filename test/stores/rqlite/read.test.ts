@@ -136,12 +136,22 @@ describe('a sign of life', () => {
     expect(node.http.paths).toEqual([statusPath]);
   });
 
+  test('is also read from a list by ID, as before 8.0.4', async () => {
+    const { result } = await closely(leader, recordingOf('01-nodes-and-leader, viaLeader /nodes').answer);
+    expect(result.kind === 'view' && result.view.records.get('rqlite-1')).toEqual({ isConnected: true });
+  });
+
+  test('is not offered where the path does not exist', async () =>
+    expect((await closely(leader, answered(404, ''))).result).not.toHaveProperty('view.recordsError'));
+
   test.each([
     ['a refusal', own(503, 'store nodes: store not open')],
-    ['a list by id, as before 8.0.4', recordingOf('01-nodes-and-leader, viaLeader /nodes').answer],
+    ['an unreadable response', own(200, '<html>')],
     ['silence', new HttpError('timeout', 'late')],
   ])('is unknown by %s, and the view stands', async (_, answer) =>
-    expect((await closely(leader, answer)).result).toMatchObject({ view: { role: 'Leader', records: new Map() } }),
+    expect((await closely(leader, answer)).result).toMatchObject({
+      view: { role: 'Leader', records: new Map(), recordsError: expect.stringMatching(/^GET \/nodes failed: /) },
+    }),
   );
 });
 
@@ -167,10 +177,10 @@ describe('no view', () => {
     expect(await read(answer)).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
   );
 
-  test('when the password is wrong, and the user is named', async () =>
+  test('when the password is wrong, without the username, which may come from any key of a Secret', async () =>
     expect(await read(unauthorized, { session })).toMatchObject({
       failure: 'unauthorized',
-      message: expect.stringMatching(/^HTTP 401\. Check that rqlite user operator .* the status permission$/),
+      message: expect.stringMatching(/^HTTP 401\. Check that the rqlite user has .* the status permission$/),
     }));
 
   test('and no secret that the answer repeats', async () => {

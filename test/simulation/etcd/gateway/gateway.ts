@@ -37,8 +37,9 @@ export class Gateway extends AdminServer {
 
   #handle(arrival: Arrival, removal: RemovalRequest | undefined, reply: Reply): void {
     const node = this.#node;
-    const { clustered } = node.faults.settings;
-    if (arrival.path === paths.metrics) return reply({ kind: 'page', status: 200, html: metrics(node) });
+    const { clustered, metricsStatus = 200 } = node.faults.settings;
+    if (arrival.path === paths.metrics)
+      return reply({ kind: 'page', status: metricsStatus, html: metricsStatus === 200 ? metrics(node) : '' });
     if (!clustered) return reply(page(404, '404 page not found'));
     if (arrival.headers['grpc-metadata-hasleader'] === 'true' && node.raft.leaderId === '')
       return reply(refusals.noLeader);

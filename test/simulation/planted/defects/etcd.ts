@@ -27,6 +27,18 @@ export const etcdDefects: readonly Defect[] = [
     likely: 'e9',
   },
   {
+    name: 'etcd: a failed metrics read counts as silence',
+    why: 'a member that still runs is removed while the metrics of the leader fail',
+    edits: [
+      {
+        file: 'src/membership/checks/store-checks.ts',
+        find: 'if (recordsError !== undefined) {',
+        replace: "if (recordsError === '') {",
+      },
+    ],
+    likely: '11c',
+  },
+  {
     name: 'etcd: learners vote',
     why: 'they would count in every quorum',
     edits: [

@@ -39,6 +39,42 @@ export const forcedAway = scenario(
   },
 );
 
+export const forcedAwayUnseen = scenario(
+  '11c',
+  'the same, while the metrics of the leader cannot be read',
+  { store: 'Etcd' },
+  async (stage) => {
+    const node = await loseNodeOfLast(stage);
+    stage.store.faults({ metricsStatus: 503 });
+    await stage.verdict('arc-4', 'Waiting', 'PodTerminating');
+    stage.pods.deleteByForce('arc-4', Infinity);
+    await stage.verdict('arc-4', 'Blocked', 'AdminUnreachable', /GET \/metrics failed/);
+    await stage.polls(6);
+    stage.expectDeletes([]);
+
+    stage.store.faults({ metricsStatus: 200 });
+    await stage.verdict('arc-4', 'Blocked', 'StillAlive');
+    stage.world.kubernetes.kubelets.powerOff(node);
+    stage.world.kubernetes.kubelets.nodes.recover(node);
+    await stage.settled({ voters: ids(4) });
+    stage.expectDeletes(['arc-4']);
+  },
+);
+
+export const withoutMetrics = scenario(
+  '11d',
+  'a dead voter is removed where etcd serves no metrics',
+  { store: 'Etcd' },
+  async (stage) => {
+    await stage.healthy();
+    stage.store.faults({ metricsStatus: 404 });
+    stage.store.ungraceful();
+    stage.scale(4);
+    await stage.settled({ voters: ids(4) });
+    stage.expectDeletes(['arc-4']);
+  },
+);
+
 async function loseNodeOfLast(stage: Stage): Promise<string> {
   await stage.healthy();
   stage.store.ungraceful();
