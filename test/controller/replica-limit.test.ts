@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { limits } from '../../src/api/limits.ts';
+import { projectSet } from '../../src/controller/observe/projections.ts';
 import { statefulSet } from './fakes/objects.ts';
 import { debounce, running } from './fakes/running.ts';
 import { World } from './fakes/world.ts';
@@ -57,9 +58,10 @@ test('scaling the StatefulSet back wakes the RaftCluster', async () => {
   await world.pass();
   const { controller, next, stop, ended } = running(world);
   await next();
-  const before = world.caches.set('store', 'arc')!;
+  const cached = () => projectSet(world.kube.peek('statefulsets', 'arc'));
+  const previous = cached();
   world.apply(statefulSet({ generation: 3 }));
-  controller.onSet({ type: 'updated', previous: before, object: world.caches.set('store', 'arc')! });
+  controller.onSet({ type: 'updated', previous, object: cached() });
   expect(await next(debounce)).toEqual(['store/arc']);
   stop.abort();
   await ended;
