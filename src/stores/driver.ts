@@ -57,6 +57,8 @@ export interface HandOverAnswer {
 /** One pod's admin endpoint and how to speak to it. */
 export interface AdminNode {
   readonly http: HttpClient;
+  /** An idle second connection to the pod, on which a read may send one of its requests in parallel. */
+  readonly secondHttp?: HttpClient;
   /** `http://10.0.0.7:8000` */
   readonly origin: string;
   /** The name of the pod at that address. */

@@ -137,8 +137,13 @@ class Round<Pod extends RoundPod> {
       const pod = this.#pods.get(name);
       if (pod && !this.#asking.has(name)) this.#start(pod);
     }
-    if (this.#asking.size === 0) this.#ended.resolve();
+    if (this.#asking.size === 0 || (patience !== undefined && !this.#isAwaiting(again))) this.#ended.resolve();
     else this.#endIn(patience);
+  }
+
+  /** Whether an open request can still add anything: its pod has not responded yet, or has to respond again. */
+  #isAwaiting(again: readonly string[]): boolean {
+    return this.#asking.values().some((name) => this.#times.get(name) === 1 || again.includes(name));
   }
 
   /** The earliest end counts, as long as every answer since says that there is one. */

@@ -27,6 +27,13 @@ interface Round {
   readonly claim: Weighed['claim'];
 }
 
+interface Manner {
+  /** Nothing is expected to be new. */
+  readonly isCalm: boolean;
+  /** Also read the leader's signs of life. */
+  readonly closely: boolean;
+}
+
 /** Milliseconds for one request to the leader; the fence allows 3 s for everything. */
 const leaderTimeout = 1500;
 
@@ -55,40 +62,49 @@ export class Asker {
 
   /** One round; `isCalm`: nothing is expected to be new. Whether the credentials may remove has time until the next one while many wait, or until a removal. */
   async ask(question: Question, isCalm: boolean): Promise<readonly Reading[]> {
-    const round = await this.#round(question, isCalm);
+    // Once a pod is gone, a sign of life will decide.
+    const round = await this.#round(question, { isCalm, closely: question.memory.absenceTimers.size > 0 });
     if (!this.#isBusy()) await this.#probe(question, round);
     return round.readings;
   }
 
-  /** One round, then the leader once more: it may have lost its office meanwhile, and the connection for removals is open then. */
+  /**
+   * One round, then the leader once more: it may have lost leadership meanwhile, and the connection for removals is open then.
+   * Only that read includes the signs of life, so it is repeated for any pod that turns out to lead instead.
+   */
   async askBeforeRemoval(question: Question): Promise<readonly Reading[]> {
-    const round = await this.#round(question);
+    const round = await this.#round(question, { isCalm: false, closely: false });
     await this.#probe(question, round);
-    const { cluster, access, signal } = question;
-    const leader = this.#claimedLeader(question, round);
-    if (!leader) return round.readings;
+    const readings = [...round.readings];
+    const reread = new Set<string>();
+    for (;;) {
+      const leader = this.#claimedLeader(question, this.#weigh(question, readings, false));
+      if (!leader || reread.has(leader.uid)) return readings;
+      reread.add(leader.uid);
+      readings.push(await this.#reread(question, leader, readings));
+    }
+  }
+
+  async #reread({ cluster, access, signal }: Question, leader: AddressedPod, before: readonly Reading[]): Promise<Reading> {
     const askedAt = this.#clock.now().monotonic;
     // A slow leader gets the time it needs, so that it is reported as slow and not as unreachable.
-    const usual = round.readings.findLast(({ pod }) => pod === leader.name);
+    const usual = before.findLast(({ pod }) => pod === leader.name);
     const timeout = Math.max(leaderTimeout, usual ? 1.5 * (usual.answeredAt - usual.askedAt) : 0);
-    const read = await access.driver.read({ ...access.removeNode(leader, signal), timeout }, true);
+    const secondHttp = access.readNode(leader, signal).http;
+    const read = await access.driver.read({ ...access.removeNode(leader, signal), secondHttp, timeout }, true);
     const result = matchByAddress(read, leader.name, settingsOf(cluster.namespace, cluster.spec));
-    return [
-      ...round.readings,
-      { pod: leader.name, podUid: leader.uid, askedAt, answeredAt: this.#clock.now().monotonic, result },
-    ];
+    return { pod: leader.name, podUid: leader.uid, askedAt, answeredAt: this.#clock.now().monotonic, result };
   }
 
-  #round(question: Question, isCalm = false): Promise<Round> {
+  #round(question: Question, manner: Manner): Promise<Round> {
     const { cluster, access, signal } = question;
     if ('invalid' in usableSettings(this.#caches, cluster)) return Promise.resolve({ readings: [], claim: undefined });
-    return access.withLogin(this.podsToAsk(cluster), signal, () => this.#read(question, isCalm));
+    return access.withLogin(this.podsToAsk(cluster), signal, () => this.#read(question, manner));
   }
 
-  async #read({ cluster, access, memory, signal }: Question, isCalm: boolean): Promise<Round> {
+  async #read(question: Question, { isCalm, closely }: Manner): Promise<Round> {
+    const { cluster, access, signal } = question;
     const settings = settingsOf(cluster.namespace, cluster.spec);
-    // Somebody has gone: a sign of life will decide.
-    const isWeighed = memory.absenceTimers.size > 0;
     const pods = this.podsToAsk(cluster);
     let claim: Round['claim'];
     const readings = await adminRound({
@@ -101,17 +117,21 @@ export class Asker {
       ask: (pod, late) =>
         access.missing === undefined
           ? access.driver
-              .read(access.readNode(pod, late), isWeighed)
+              .read(access.readNode(pod, late), closely)
               .then((read) => matchByAddress(read, pod.name, settings))
           : Promise.resolve({ kind: 'failed', failure: 'unauthorized', message: access.missing }),
       needs: (answers) => {
-        const facts = factsOf(this.#caches, cluster, answers, access.mayRemove, isCalm);
-        const needs = roundNeeds(facts, settings, memory, this.#clock.now().monotonic);
+        const needs = this.#weigh(question, answers, isCalm);
         claim = needs.claim;
         return needs;
       },
     });
     return { readings, claim };
+  }
+
+  #weigh({ cluster, access, memory }: Question, readings: readonly Reading[], isCalm: boolean): Weighed {
+    const facts = factsOf(this.#caches, cluster, readings, access.mayRemove, isCalm);
+    return roundNeeds(facts, settingsOf(cluster.namespace, cluster.spec), memory, this.#clock.now().monotonic);
   }
 
   /** Asks the claimed leader whether the credentials may remove, unless it has said so. */
@@ -124,7 +144,7 @@ export class Asker {
   }
 
   /** The pod that claimed to lead, if it is still the one that was asked. */
-  #claimedLeader({ cluster }: Question, { claim }: Round): AddressedPod | undefined {
+  #claimedLeader({ cluster }: Question, { claim }: Pick<Round, 'claim'>): AddressedPod | undefined {
     const pod = claim && this.#caches.pod(cluster.namespace, claim.pod);
     return pod && pod.uid === claim.podUid && isAddressed(pod) ? pod : undefined;
   }

@@ -68,7 +68,7 @@ export function clusterState(
   // 5. It leads the history that was known, or nobody is left who could hold that.
   const other = lostHistory(facts, settings, judgement, leader);
   if (other) return without(other, 'Unknown', admitting);
-  const doubt = disagreement ?? slowStore(facts.readings);
+  const doubt = disagreement ?? slowStore(facts, judgement.at);
   return { leader, problem: undefined, disagreement: doubt, committed, admitting, quorumHealthy: 'True' };
 }
 
@@ -149,7 +149,7 @@ function unusableClaim(claim: CountedView, { strangers, former }: Judgement): Pr
 
 function notFollowed(facts: Facts, settings: Settings, judgement: Judgement, leader: CountedView): Problem {
   // Slow responses are too old to show a live voter by the time the last one arrives.
-  const slow = slowStore(facts.readings);
+  const slow = slowStore(facts, judgement.at);
   if (slow) return slow;
   const { voters, liveVoters, quorum, dissents, configuration } = judgement;
   const dissenting = voters.filter((id) => dissents.get(id) !== undefined).map((id) => labelIn(configuration, id));

@@ -15,6 +15,8 @@ import { nameOf } from '../model/names.ts';
 
 /** What the answers of one admin round amount to, before anything is asked about a single member. */
 export interface Judgement extends Answers {
+  /** When the responses were judged, in monotonic milliseconds. */
+  readonly at: number;
   /** Whoever claims to lead, counted or not: a claim that does not count can still contradict one that does. */
   readonly claims: Claims;
   /** The claim of the highest term, if it counts and holds together; whether voters follow it is another matter. */
@@ -60,6 +62,7 @@ export function judge(facts: Facts, settings: Settings, now: number): Judgement 
     if (facts.pods.get(pod) === 'absent') absent.add(name);
   });
   return {
+    at: now,
     newest,
     views,
     strangers,

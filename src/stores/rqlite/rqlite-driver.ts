@@ -1,4 +1,5 @@
 import type { ReadResult, View } from '../../membership/model/evidence.ts';
+import type { HttpAnswer } from '../../ports/http.ts';
 import { version } from '../answer-fields.ts';
 import { createDriver } from '../create-driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
@@ -35,19 +36,23 @@ export function createRqliteDriver(): StoreDriver {
 }
 
 async function read(node: AdminNode, closely = false): Promise<ReadResult> {
+  const { secondHttp } = node;
+  const parallel = closely ? secondHttp?.send(toBasicRequest(node, 'GET', reachabilityPath)) : undefined;
+  // It is awaited only if this node leads.
+  parallel?.catch(() => {});
   const answer = await node.http.send(toBasicRequest(node, 'GET', statusPath));
   if (answer.status !== 200) return classifyRefusedRead(answer, node);
   const store = decodeStore(answer.body);
   if (store === undefined) return failed('unreachable', 'rqlite is still starting');
   const view = toView(store);
   // Only whom the leader reaches counts.
-  const records = closely && view.role === 'Leader' ? await readRecords(node, view) : {};
+  const records = closely && view.role === 'Leader' ? await readRecords(node, view, parallel) : {};
   const reported = version.parse(answer.headers['x-rqlite-version']);
   return { kind: 'view', view: { ...view, ...(reported !== undefined && { version: reported }), ...records } };
 }
 
-function readRecords(node: AdminNode, { memberId }: View): Promise<Records> {
-  const response = node.http.send(toBasicRequest(node, 'GET', reachabilityPath));
+function readRecords(node: AdminNode, { memberId }: View, sent: Promise<HttpAnswer> | undefined): Promise<Records> {
+  const response = sent ?? node.http.send(toBasicRequest(node, 'GET', reachabilityPath));
   return readRecordsAt('/nodes', response, (body) => toRecords(decodeReachability(body), memberId));
 }
 

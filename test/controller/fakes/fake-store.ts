@@ -66,7 +66,7 @@ export class FakeStore implements StoreDriver {
   answer: RemovalAnswer = { kind: 'removed' };
   obeys = true;
   /** Runs when a node is read: to fail it, to hang, to change things meanwhile. */
-  reading: ((id: string, node: AdminNode) => Promise<ReadResult | void> | ReadResult | void) | undefined;
+  reading: ((id: string, node: AdminNode, closely: boolean) => Promise<ReadResult | void> | ReadResult | void) | undefined;
   /** Runs after the gate has been asked and before the removal takes effect. */
   removing: ((node: AdminNode) => Promise<void> | void) | undefined;
   /** Runs before the gate is asked. */
@@ -104,7 +104,7 @@ export class FakeStore implements StoreDriver {
     this.requests.push(`read ${id}`);
     this.tokens.add(node.token);
     this.#open.add(connectionOf(node));
-    const instead = await this.reading?.(id, node);
+    const instead = await this.reading?.(id, node, closely);
     return instead ?? { kind: 'view', view: this.view(id) };
   }
 
@@ -164,6 +164,6 @@ export class FakeHttp {
   };
 }
 
-function connectionOf({ http, origin }: AdminNode): string {
+export function connectionOf({ http, origin }: AdminNode): string {
   return `${'number' in http ? String(http.number) : ''} ${origin}`;
 }

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 
+import { isReadable } from '../../../src/controller/observe/facts.ts';
 import { World } from '../fakes/world.ts';
 
 const asked = (world: World) => world.store.requests.filter((request) => request.startsWith('ask '));
@@ -59,4 +60,27 @@ test('a member in another namespace is not removed as the absent local pod of th
   await world.pass();
   expect(world.store.sent).toEqual([]);
   expect(world.verdicts()['arc-4']).toBe('Unmanaged');
+});
+
+test('a pod that turns out to lead during the confirmation is asked for its signs of life before a removal', async () => {
+  const world = await World.scaledDown();
+  const { store } = world;
+  const heard = new Map([['arc-4', { isConnected: true }]]);
+  store.leader = 'arc-1';
+  // The deposed leader claims the highest term until it is read on the connection for removals.
+  const deposed = { role: 'Leader', leaderId: 'arc-0', term: store.term + 1n } as const;
+  store.reading = (id, { secondHttp }, closely) => {
+    if (id === 'arc-0' && !secondHttp) return { kind: 'view', view: store.view(id, deposed) };
+    return { kind: 'view', view: store.view(id, closely ? { records: heard } : {}) };
+  };
+  const cluster = world.caches.cluster('store', 'arc');
+  if (!cluster || !isReadable(cluster)) throw new Error('the RaftCluster is not readable');
+  const { signal } = world.stopping;
+  const access = await world.accesses.of('store/arc', cluster, signal);
+  const memory = world.memories.of(cluster, 0);
+  const { observation } = await world.timely(world.observer.fresh(cluster, access, memory, 'arc-4', signal));
+  expect(observation.readings.slice(-2)).toMatchObject([
+    { pod: 'arc-0', result: { view: { role: 'Follower' } } },
+    { pod: 'arc-1', result: { view: { role: 'Leader', records: heard } } },
+  ]);
 });

@@ -40,10 +40,29 @@ test('responses too old to show a quorum are reported as slow, not as a disagree
 
 test('a long round of quick responses is not blamed on the store', () => {
   const world = settled();
-  expect(slowStore([world.reading('arc-0', 0, 5), world.reading('arc-1', 5000, 5005)])).toBeUndefined();
+  expect(slowStore({ readings: [world.reading('arc-0', 0, 5), world.reading('arc-1', 5000, 5005)] }, Infinity)).toBeUndefined();
 });
 
 test('a pod that does not respond is not slow', () => {
   const world = settled().hangs('arc-1');
-  expect(slowStore([world.reading('arc-1', 0, 5000)])).toBeUndefined();
+  expect(slowStore({ readings: [world.reading('arc-1', 0, 5000)] }, Infinity)).toBeUndefined();
+});
+
+test('responses that have grown too old by the time they are judged are reported as slow', () => {
+  const last = settled().reading('arc-0', 0, 1700);
+  expect(slowStore({ readings: [last] }, last.answeredAt + 290)).toBeUndefined();
+  expect(slowStore({ readings: [last] }, last.answeredAt + 400)?.message).toContain('its members took 2.1s');
+});
+
+test('the wait for a pod that hangs is not added to the time of those that respond', () => {
+  const world = settled().hangs('arc-1');
+  const hung = world.reading('arc-1', 0, 5000);
+  expect(slowStore({ readings: [world.reading('arc-0', 0, 450), hung] }, hung.answeredAt)).toBeUndefined();
+});
+
+test('a slow read of the shard placement is named', () => {
+  const world = settled();
+  const last = world.reading('arc-1', 400, 700);
+  const facts = { readings: [world.reading('arc-0', 0, 300), last], placement: { kind: 'known', shards: new Map() } } as const;
+  expect(slowStore(facts, last.answeredAt + 1400)?.message).toContain('took 2.1s, and the shard placement alone took 1.4s');
 });

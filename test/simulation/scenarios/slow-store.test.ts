@@ -22,7 +22,8 @@ async function failuresOf(store: StoreType, delay: number, then: (stage: Stage, 
 
 test.each<[StoreType, number]>([
   ['Arc', 600],
-  ['Etcd', 300],
+  ['Etcd', 360],
+  ['Vault', 100],
 ])('%s with responses after %d ms has its dead voter removed', async (store, delay) => {
   expect(await failuresOf(store, delay, async () => {})).toEqual([]);
 });
@@ -35,6 +36,7 @@ test.each<[StoreType, number, string]>([
   ['Arc', 2400, '2.4s'],
   ['Etcd', 600, '1.8s'],
   ['Etcd', 1200, '3.6s'],
+  ['Vault', 150, '0.9s'],
 ])('%s with responses after %d ms is reported as slow until it recovers', async (store, delay, measured) => {
   const failures = await failuresOf(store, delay, async (stage, heal) => {
     const message = new RegExp(`The store is too slow: reading its members took [0-9.]+s, .* took ${measured}\\.`);

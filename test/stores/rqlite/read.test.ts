@@ -127,6 +127,19 @@ describe('a sign of life', () => {
     expect(paths).toEqual([statusPath, '/nodes?nonvoters&ver=2&timeout=200ms']);
   });
 
+  test('is read on the second connection, if there is one', async () => {
+    const second = nodeOf(() => reachable.answer).http;
+    const node = nodeOf(() => own(200, leader), { secondHttp: second });
+    const result = await driver.read(node, true);
+    expect([node.http.paths, second.paths]).toEqual([[statusPath], ['/nodes?nonvoters&ver=2&timeout=200ms']]);
+    expect(result.kind === 'view' && result.view.records.size).toBe(3);
+  });
+
+  test('does not fail the read of a follower when the second connection fails', async () => {
+    const node = nodeOf(() => own(200, store), { secondHttp: nodeOf(() => new HttpError('reset', 'reset')).http });
+    expect(await driver.read(node, true)).toMatchObject({ view: { role: 'Follower' } });
+  });
+
   test('is asked of the leader alone', async () =>
     expect((await closely(store, reachable.answer)).paths).toEqual([statusPath]));
 
