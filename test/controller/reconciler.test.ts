@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
+import { StartOver } from '../../src/controller/start-over.ts';
 import type { KubeObject } from '../../src/kube/kube-object.ts';
 import { namespace } from './fakes/objects.ts';
 import { World } from './fakes/world.ts';
@@ -75,6 +76,18 @@ describe('a RaftCluster that somebody writes to while its members are asked', ()
     change(world, annotate);
     await world.pass();
     expect(world.status().leader).toBe('arc-0');
+  });
+
+  test('gets its report, and is reconciled again, when a reconcile was requested meanwhile', async () => {
+    const world = World.healthy();
+    change(world, ({ metadata }) => ({
+      metadata: { ...metadata, annotations: { 'raftcluster.dev/requestedAt': 'now' } },
+    }));
+    // The write puts the new annotation into the cache, so its watch event will be dropped as old.
+    await expect(world.pass()).rejects.toBeInstanceOf(StartOver);
+    expect(world.status().leader).toBe('arc-0');
+    await world.pass();
+    expect(world.status().lastHandledReconcileAt).toBe('now');
   });
 
   test('is given up after five tries when the annotations change all the time', async () => {

@@ -1,10 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { isSameRequest } from '../../api/request.ts';
 import type { CallOptions, KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { projectCluster } from '../observe/projections.ts';
 import { raftClusters } from '../resource.ts';
+import { StartOver } from '../start-over.ts';
 import type { ReportableCluster, StatusStore } from './status-store.ts';
 
 /** Milliseconds for the write of a status that no request waits for. */
@@ -19,7 +21,8 @@ interface Ports {
 
 /**
  * Writes what a pass found; again if nothing but labels and annotations changed since it began. Tools rewrite those every
- * few seconds, and a pass that waits for a pod that hangs would not get its report written for long.
+ * few seconds, and a pass that waits for a pod that hangs would not get its report written for long. Throws
+ * `StartOver` after the write if such an annotation asks for a reconcile.
  */
 export async function writeReport(
   { client, statuses }: Ports,
@@ -32,7 +35,7 @@ export async function writeReport(
   for (let tries = 1; ; tries++) {
     try {
       await statuses.write(onto, status, options);
-      return;
+      break;
     } catch (error) {
       if (!(error instanceof KubeError) || error.code !== 'conflict' || tries === mostTries) throw error;
       const now = projectCluster(await client.get(raftClusters, { namespace, name }, options));
@@ -40,6 +43,9 @@ export async function writeReport(
       onto = { ...now, status: cluster.status };
     }
   }
+  // The cache now has the written object, so the watch event of that change will be dropped as old.
+  if (!isSameRequest(cluster.metadata.annotations, onto.metadata.annotations))
+    throw new StartOver(`the annotations of RaftCluster ${namespace}/${name} have changed since it was read`);
 }
 
 function isSameButForLabels(before: ReportableCluster, now: ReturnType<typeof projectCluster>): boolean {
