@@ -13,6 +13,14 @@ async function outcomeOf(type: SlowStore, delay: number): Promise<string> {
   return message?.includes('The store is too slow') === true ? 'slow' : `${reason}: ${message}`;
 }
 
+test('a standby is read once per poll, although the read of the active node takes five requests', async () => {
+  const world = World.healthy();
+  respondSlowly(world, 'OpenBao', 40);
+  await world.pass();
+  const reads = world.store.requests.filter((request) => request.startsWith('read'));
+  expect(reads.toSorted()).toEqual(['read arc-0', 'read arc-1', 'read arc-2', 'read arc-3', 'read arc-4']);
+});
+
 test.each<[SlowStore, number]>([
   ['Rqlite', 560],
   ['Rqlite', 600],

@@ -23,6 +23,8 @@ export interface RoundOptions<Pod extends RoundPod> {
   readonly first?: string | undefined;
   /** Nothing is expected to be new: the answers are weighed when all are there, and a server that is busy has time. */
   readonly isCalm?: boolean;
+  /** The least time that the others wait for `first`, in milliseconds. */
+  readonly headStart?: number | undefined;
   /** Asks one pod; ends by itself within the request timeout, or early when the signal aborts. */
   readonly ask: (pod: Pod, signal: AbortSignal) => Promise<ReadResult>;
   /** The name of the pod that leads by what another one says. */
@@ -86,7 +88,9 @@ class Round<Pod extends RoundPod> {
     const pod = this.#pods.get(name);
     if (!pod || this.#times.has(name)) return false;
     this.#waiting?.cancel();
-    this.#waiting = this.#options.clock.after(this.#pace.headStart, () => this.#startOthers());
+    this.#waiting = this.#options.clock.after(Math.max(this.#pace.headStart, this.#options.headStart ?? 0), () =>
+      this.#startOthers(),
+    );
     this.#start(pod);
     return true;
   }

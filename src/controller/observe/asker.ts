@@ -85,7 +85,11 @@ export class Asker {
     }
   }
 
-  async #reread({ cluster, access, signal }: Question, leader: AddressedPod, before: readonly Reading[]): Promise<Reading> {
+  async #reread(
+    { cluster, access, signal }: Question,
+    leader: AddressedPod,
+    before: readonly Reading[],
+  ): Promise<Reading> {
     const askedAt = this.#clock.now().monotonic;
     // A slow leader gets the time it needs, so that it is reported as slow and not as unreachable.
     const usual = before.findLast(({ pod }) => pod === leader.name);
@@ -114,6 +118,7 @@ export class Asker {
       first: whomFirst(pods, cluster, settings),
       leaderIn: (result) => leaderIn(result, pods, settings),
       isCalm,
+      headStart: access.driver.traits.headStart,
       ask: (pod, late) =>
         access.missing === undefined
           ? access.driver

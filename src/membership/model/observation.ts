@@ -46,6 +46,8 @@ export interface Facts {
   readonly pvcs?: ReadonlyMap<string, PvcFacts> | undefined;
   /** Undefined until PodDisruptionBudgets have been read, which happens only once the disruption guard is used. */
   readonly budgets?: BudgetFacts | undefined;
+  /** When a static token expires that renewals no longer extend, in wall milliseconds. Only for messages. */
+  readonly tokenExpiresAt?: number | undefined;
   /** Whether the credentials may remove, as far as it was asked. */
   readonly mayRemove: 'allowed' | 'forbidden' | 'unsupported' | 'unknown';
 }
@@ -171,6 +173,8 @@ export interface StoreTraits extends Partial<StoreCapabilities> {
   readonly heartbeatInterval: number | null;
   /** The longest that a removal may still take effect after its request was given up. */
   readonly longestAct: number;
+  /** How long followers wait for a read of the leader that takes several requests. One that is read earlier is read twice. */
+  readonly headStart?: number;
   /** Whether its other records may keep a member that is gone from the configuration, and another removal cleans them. */
   readonly leavesRecords: boolean;
   readonly data: DataLocation;

@@ -15,6 +15,7 @@ export type SlowStore = keyof typeof apis;
  */
 export function respondSlowly(world: World, type: SlowStore, delay: number): void {
   const { clock, store } = world;
+  Object.assign(store.traits, { headStart: drivers[type].traits.headStart });
   const queues = new Map<string, Promise<unknown>>();
   const respond = async (id: string, { path, timeout, signal }: HttpRequest): Promise<HttpAnswer> => {
     const index = 100 + Math.floor(clock.now().monotonic);
@@ -35,7 +36,10 @@ export function respondSlowly(world: World, type: SlowStore, delay: number): voi
       },
     });
     const { http, secondHttp } = node;
-    return drivers[type].read({ ...node, http: over(http), ...(secondHttp && { secondHttp: over(secondHttp) }) }, closely);
+    return drivers[type].read(
+      { ...node, http: over(http), ...(secondHttp && { secondHttp: over(secondHttp) }) },
+      closely,
+    );
   };
 }
 
@@ -58,7 +62,12 @@ const apis = {
     return answered(200, { name: memberId, leaderId, raft: { state: role, ...log, lastContact, latestConfiguration } });
   },
   OpenBao(path: string, { memberId, leaderId, configuration }: View, index: number): HttpAnswer {
-    const servers = configuration.map(({ id, address }) => ({ node_id: id, address, leader: id === leaderId, voter: true }));
+    const servers = configuration.map(({ id, address }) => ({
+      node_id: id,
+      address,
+      leader: id === leaderId,
+      voter: true,
+    }));
     const bodies: Readonly<Record<string, object>> = {
       '/v1/sys/health': { cluster_id: 'one', version: '2.6.2' },
       '/v1/sys/storage/raft/configuration': { data: { config: { servers } } },
