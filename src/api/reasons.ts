@@ -161,6 +161,11 @@ const texts = {
       'Check the pod in the message, spec.admin.port, spec.admin.scheme, NetworkPolicies, and that the TLS ' +
       'certificates of the pods are trusted.',
   },
+  TokenExpiring: {
+    meaning:
+      'Event: the static Vault or OpenBao token has reached its maximum TTL, and expires at the time in the message.',
+    cure: 'Put a periodic token into the Secret of spec.admin.tokenSecretRef, or use spec.admin.kubernetesAuth.',
+  },
   AdminUnauthorized: {
     meaning: 'The credentials are missing or were rejected.',
     cure:

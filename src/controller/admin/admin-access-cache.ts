@@ -26,6 +26,8 @@ interface Entry {
   readonly requested: string | undefined;
   readonly access: AdminAccess;
   readonly login: Login | undefined;
+  /** Monotonic milliseconds. */
+  readonly readAt: number;
   /** Not read again before, monotonic milliseconds. */
   readonly againAt: number;
   /** Read again then in any case: a client certificate is about to end. Monotonic milliseconds. */
@@ -46,10 +48,12 @@ interface Login {
 const shortestPause = 2000;
 /** Milliseconds until the Secret of a client certificate that is about to end is read again. */
 const shortestRenewal = 60_000;
+/** Milliseconds until the Secret of a token that is about to expire is read again. */
+const expiringTokenPause = 300_000;
 
 /**
  * The admin credentials of every RaftCluster, in memory only: read again when the spec changed, when somebody asks for a
- * look, after a refusal, while they are missing, and before a client certificate ends. Secrets are never watched.
+ * look, after a refusal, while they are missing, and before a client certificate or a token ends. Secrets are never watched.
  */
 export class AdminAccessCache {
   readonly #client: Pick<KubeClient, 'get'>;
@@ -84,7 +88,7 @@ export class AdminAccessCache {
     const isSame = known?.uid === uid && known.generation === generation && known.requested === requested;
     const same = isSame ? known : undefined;
     const now = this.#clock.now().monotonic;
-    if (same && now < (same.doubtful ? same.againAt : same.renewAt)) return same.access;
+    if (same && now < (same.doubtful ? same.againAt : dueAt(same))) return same.access;
     const credentials = await readCredentials(this.#client, namespace, spec.admin, signal);
     const reads = (same?.reads ?? 0) + 1;
     const longest = longestLockout({ pollInterval: parseDuration(spec.admin.pollInterval) });
@@ -101,6 +105,7 @@ export class AdminAccessCache {
       access,
       login,
       doubtful,
+      readAt: now,
       againAt: now + pause,
       renewAt: this.#renewalOf(credentials),
       reads,
@@ -196,6 +201,11 @@ export class AdminAccessCache {
       before,
     });
   }
+}
+
+/** When Secrets that work are read again, in monotonic milliseconds. */
+function dueAt({ access, readAt, renewAt }: Entry): number {
+  return access.tokenExpiresAt === undefined ? renewAt : Math.min(renewAt, readAt + expiringTokenPause);
 }
 
 /** What other Secrets could cure: a token, a CA. */

@@ -12,6 +12,7 @@ import type { KubernetesLogin } from './kubernetes-login.ts';
 import { podClient } from './pod-client.ts';
 import { Sessions } from './sessions.ts';
 import type { AdminClients } from './tls-clients.ts';
+import { TokenExpiry } from './token-expiry.ts';
 
 /** A pod that has an address. */
 export type AddressedPod = CachedPod & { readonly ip: string };
@@ -54,6 +55,7 @@ export class AdminAccess {
   readonly #clients: AdminClients;
   readonly #sessions: Sessions | undefined;
   readonly #login: KubernetesLogin | undefined;
+  readonly #expiry: TokenExpiry | undefined;
   readonly #clock: Clock;
   #permission: { readonly podUid: string; readonly kind: Facts['mayRemove']; readonly at: number } | undefined;
 
@@ -64,7 +66,9 @@ export class AdminAccess {
     this.#clients = clients;
     this.#login = login;
     this.#clock = clock;
-    const { username: named, password } = credentials.kind === 'read' ? credentials : {};
+    const { username: named, password, token } = credentials.kind === 'read' ? credentials : {};
+    const expiry = before === undefined ? undefined : before.#expiry;
+    if (token !== undefined) this.#expiry = expiry?.token === token ? expiry : new TokenExpiry(token, clock);
     // A Secret with several passwords may name another user than the one whose password was chosen.
     const isPair = admin.passwordSecretRef?.key === 'password' || admin.passwordSecretRef?.usernameKey !== undefined;
     const username = admin.username ?? (isPair ? named : undefined) ?? store.auth.username ?? named;
@@ -77,6 +81,11 @@ export class AdminAccess {
   /** Why nobody can be asked: a Secret is missing. */
   get missing(): string | undefined {
     return this.#credentials.kind === 'missing' ? this.#credentials.message : undefined;
+  }
+
+  /** When the static token expires, in wall milliseconds, once renewals no longer extend it. */
+  get tokenExpiresAt(): number | undefined {
+    return this.#expiry?.expiresAt;
   }
 
   /** Whether the credentials may remove, as the last leader that was asked said. */
@@ -134,10 +143,9 @@ export class AdminAccess {
   }
 
   #node(pod: AddressedPod, way: Way): AdminNode {
-    const token = this.#credentials.kind === 'read' ? this.#credentials.token : undefined;
     return {
       ...this.#endpoint(pod, this.#admin.port, way),
-      ...(token !== undefined && { token }),
+      ...(this.#expiry && { token: this.#expiry.token, onRenewal: this.#expiry.renewed }),
       ...this.#login?.credentials,
       ...(this.#sessions && { session: this.#sessions.of(pod) }),
     };

@@ -107,6 +107,7 @@ export class Observer {
       ...(disks && { disks }),
       ...(placement && { placement }),
       ...(pvcs && { pvcs }),
+      tokenExpiresAt: access.tokenExpiresAt,
       freshness: 'cached',
     } as const;
     return { observation, cluster: now };
@@ -148,6 +149,7 @@ export class Observer {
       ...(disks && { disks }),
       ...(placement && { placement }),
       ...(pvcs && { pvcs }),
+      tokenExpiresAt: access.tokenExpiresAt,
       freshness: 'fresh',
       firstReadAt,
       sets: fresh,

@@ -3,6 +3,7 @@ import type { Reason } from '../../api/reasons.ts';
 import { isMeantBy } from '../../membership/model/names.ts';
 import type { Named } from '../../membership/model/names.ts';
 import { labelOf } from '../../api/label.ts';
+import { tokenExpiryNoteIn } from '../../api/token-expiry-note.ts';
 import { sizeEventsBetween } from './size-events.ts';
 import type { StatusEvent } from './status-event.ts';
 
@@ -23,16 +24,18 @@ export function statusEventsBetween(before: RaftClusterStatus, after: RaftCluste
     ...marginChanged(before, after),
     ...guardFailed(before, after),
     ...toleranceLost(before, after),
+    ...tokenExpiring(before, after),
     ...sizeEventsBetween(before, after),
   ];
   // Two conditions may turn for the same reason.
   return [...new Map(all.map((happening) => [`${happening.reason} ${happening.note}`, happening])).values()];
 }
 
-/** The removals whose ends the one status knows and the other did not yet. */
+/** The removals whose result is new in `after`, including corrected results. */
 export function endsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly Finished[] {
-  const known = new Set(before.removals?.map(({ member, startedAt }) => `${member} ${startedAt}`));
-  return (after.removals ?? []).filter(({ member, startedAt }) => !known.has(`${member} ${startedAt}`));
+  const keyOf = ({ member, startedAt, result }: Finished): string => `${member} ${startedAt} ${result}`;
+  const known = new Set(before.removals?.map(keyOf));
+  return (after.removals ?? []).filter((removal) => !known.has(keyOf(removal)));
 }
 
 function removalsEnded(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
@@ -167,6 +170,15 @@ function guardFailed(before: RaftClusterStatus, after: RaftClusterStatus): reado
   );
   if (is?.status !== 'False' || is.reason === was?.reason || is.reason === 'BudgetPending') return [];
   return [{ type: 'Warning', reason: is.reason, action: 'Observe', note: is.message }];
+}
+
+function tokenExpiring(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
+  const [was, note] = [before, after].map(({ conditions }) =>
+    tokenExpiryNoteIn(conditions?.find(({ type }) => type === 'Ready')?.message ?? ''),
+  );
+  return note === undefined || note === was
+    ? []
+    : [{ type: 'Warning', reason: 'TokenExpiring', action: 'Observe', note }];
 }
 
 /** Dead voters leave no fault tolerance. This is reported at once, without waiting for the removal delay. */

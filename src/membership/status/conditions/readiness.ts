@@ -1,4 +1,6 @@
 import { isTested } from '../../../api/stores.ts';
+import { tokenExpiryNote } from '../../../api/token-expiry-note.ts';
+import { formatTime } from '../../../ports/wall-time.ts';
 import { isToReturn, notLive } from '../../assess/not-live.ts';
 import type { Findings } from './findings.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -17,8 +19,12 @@ interface Parts {
  */
 export function readiness(findings: Findings, parts: Parts): Finding {
   const finding = summary(findings, parts);
-  const untested = untestedVersions(findings);
-  return untested === undefined ? finding : { ...finding, message: `${finding.message} ${untested}` };
+  const notes = [untestedVersions(findings), expiringToken(findings)].filter((note) => note !== undefined);
+  return notes.length === 0 ? finding : { ...finding, message: [finding.message, ...notes].join(' ') };
+}
+
+function expiringToken({ context: { facts } }: Findings): string | undefined {
+  return facts.tokenExpiresAt === undefined ? undefined : tokenExpiryNote(formatTime(facts.tokenExpiresAt));
 }
 
 function untestedVersions({ context: { judgement, settings } }: Findings): string | undefined {

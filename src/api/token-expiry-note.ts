@@ -1,0 +1,12 @@
+const start = 'The token in spec.admin.tokenSecretRef cannot be renewed beyond';
+
+/** The last sentences of the Ready message while a static token nears its maximum TTL. */
+export function tokenExpiryNote(time: string): string {
+  return `${start} ${time}. Replace it with a periodic token, or use spec.admin.kubernetesAuth.`;
+}
+
+/** That note, if the message has it. */
+export function tokenExpiryNoteIn(message: string): string | undefined {
+  const index = message.indexOf(start);
+  return index === -1 ? undefined : message.slice(index);
+}
