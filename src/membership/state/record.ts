@@ -89,10 +89,11 @@ function proofOfFailure(scene: Scene, { record, flight, until }: InFlight): Fini
   return finish(scene, record, flight, 'NotRemoved', `still in ${whereIn(committed)}`);
 }
 
-function finish(
+/** The entry of `status.removals` for a removal whose result has just been verified. */
+export function finish(
   scene: Scene,
-  { member, suffrage, planned, lostDisk, dataExpiresAt, startedAt }: RemovalRecord,
-  flight: Flight,
+  { member, suffrage, planned, lostDisk, dataExpiresAt, startedAt }: RemovalRecord | Finished,
+  flight: Pick<Flight, 'answer'>,
   result: Finished['result'],
   evidence: string,
 ): Finished {
@@ -117,11 +118,11 @@ function podLeftBehind(member: string, { facts, settings, traits }: Scene): stri
   return traits.rejoins || !place ? undefined : podName(place.set, place.ordinal);
 }
 
-function answerOf({ answer }: Flight): string {
+function answerOf({ answer }: Pick<Flight, 'answer'>): string {
   return clipped(answer ?? 'not known');
 }
 
-function whereIn({ leader, term, commitIndex }: CommitProof): string {
+export function whereIn({ leader, term, commitIndex }: CommitProof): string {
   const when = term > 0n ? ` in term ${term}` : '';
   return `the configuration committed by leader ${leader}${when} (commit index ${commitIndex})`;
 }

@@ -11,6 +11,7 @@ import type { Context } from '../state/context.ts';
 import { faultTolerance } from '../views/quorum.ts';
 import { isProven } from '../state/record-life.ts';
 import { disksAfter } from '../assess/disks.ts';
+import { withLateRemovals } from '../state/late-removals.ts';
 import { remembered } from '../state/remembered.ts';
 import { liveMembers } from '../assess/live.ts';
 import { rowOf } from './rows.ts';
@@ -92,16 +93,12 @@ function counts(context: Context): RaftClusterStatus {
 }
 
 /** The removal in flight, those that are finished, and the clean-ups: what the next pass relies on (removal rule §4). */
-export function recordsAfter({
-  facts,
-  settings,
-  judgement,
-  state,
-  life,
-  pendingRemovals,
-  now,
-}: Context): Pick<RaftClusterStatus, 'removal' | 'removals' | 'pendingRemovals' | 'leftovers'> {
-  const { removals = [], leftovers = [] } = facts.cluster.status;
+export function recordsAfter(
+  context: Context,
+): Pick<RaftClusterStatus, 'removal' | 'removals' | 'pendingRemovals' | 'leftovers'> {
+  const { facts, settings, judgement, state, life, pendingRemovals, now } = context;
+  const { leftovers = [] } = facts.cluster.status;
+  const removals = withLateRemovals(context);
   const removal = life.kind === 'inFlight' ? life.record : undefined;
   const finished = life.kind === 'removed' || life.kind === 'notRemoved' ? [life.finished] : [];
   const cleaned = life.kind === 'cleanedUp' ? [{ id: life.record.member, cleanedAt: formatMilliTime(now.wall) }] : [];
