@@ -35,7 +35,7 @@ function withLocal(view: View, own: Member, pod: string, settings: Settings): Vi
 /** Renames a member that has a local pod's name, but lives in another namespace or Kubernetes cluster, to its host. */
 function withoutForeign(view: View, { address: home }: Member, settings: Settings): View {
   const isForeign = ({ name, address }: Member): boolean =>
-    placesOf(name, settings).length > 0 && isForeignAddress(address, home, settings.namespace);
+    isForeignAddress(address, home, settings) && placesOf(name, settings).length > 0;
   if (!view.configuration.some(isForeign)) return view;
   const renamed = (member: Member): Member =>
     isForeign(member) ? { ...member, name: hostOf(member.address) } : member;

@@ -122,3 +122,19 @@ test.each([
 ])('seen from POD%s, the member at POD%s is a local pod', (home, peer) =>
   expect(withPeer(home, peer)).toEqual(['etcd-0', ['etcd-0', 'etcd-3']]),
 );
+
+test('a name of three labels that does not start with a pod is not read as a namespace', () =>
+  expect(
+    namesIn([
+      ['etcd-0', 'etcd-0.peers:2380'],
+      ['etcd-3', 'host-3.example.com:2380'],
+    ]),
+  ).toEqual(['etcd-0', ['etcd-0', 'etcd-3']]));
+
+test('a Service in another namespace is foreign under any name', () =>
+  expect(
+    namesIn([
+      ['etcd-0', 'etcd-0.peers:2380'],
+      ['etcd-3', 'gateway.other.svc:2380'],
+    ]),
+  ).toEqual(['etcd-0', ['etcd-0', 'gateway.other.svc']]));
