@@ -1,3 +1,4 @@
+import { accessReasons } from './access-reasons.ts';
 import { disruptionReasons } from './disruption-reasons.ts';
 
 /**
@@ -155,27 +156,7 @@ const texts = {
       'This usually resolves within seconds. If it persists, check the logs of the nodes in the message and that ' +
       'they can reach the leader on the Raft port.',
   },
-  AdminUnreachable: {
-    meaning: 'Too few admin endpoints respond to determine the state of the cluster.',
-    cure:
-      'Check the pod in the message, spec.admin.port, spec.admin.scheme, NetworkPolicies, and that the TLS ' +
-      'certificates of the pods are trusted.',
-  },
-  TokenExpiring: {
-    meaning:
-      'Event: the static Vault or OpenBao token has reached its maximum TTL, and expires at the time in the message.',
-    cure: 'Put a periodic token into the Secret of spec.admin.tokenSecretRef, or use spec.admin.kubernetesAuth.',
-  },
-  AdminUnauthorized: {
-    meaning: 'The credentials are missing or were rejected.',
-    cure:
-      'Check the Secrets referenced in spec.admin, or the login error in the message. The message also says when the ' +
-      'operator retries, and how to retry now.',
-  },
-  AdminForbidden: {
-    meaning: 'The credentials are valid but not allowed to remove members.',
-    cure: 'Grant the permission that the message names. docs/stores/README.md lists it for each store.',
-  },
+  ...accessReasons,
   NotClustered: {
     meaning: 'The pods respond, but report that clustering is not enabled.',
     cure: 'Check the clustering settings and licence of the store.',

@@ -28,8 +28,8 @@ async function oneFrozen(leader: string): Promise<World> {
 async function killTwo(world: World, ...pods: readonly string[]): Promise<void> {
   const frozen = world.store.reading;
   const leaderless = world.clock.now().monotonic + 1_000;
-  world.store.reading = async (id, node) =>
-    (await frozen?.(id, node)) ??
+  world.store.reading = async (id, node, closely) =>
+    (await frozen?.(id, node, closely)) ??
     (world.clock.now().monotonic < leaderless
       ? undefined
       : { kind: 'view', view: world.store.view(id, { role: 'Candidate', leaderId: null }) });

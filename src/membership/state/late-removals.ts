@@ -1,4 +1,4 @@
-import { formatTime } from '../../ports/wall-time.ts';
+import { formatTime, parseTime } from '../../ports/wall-time.ts';
 import type { Finished } from '../model/records.ts';
 import type { Context } from './context.ts';
 import { finish, whereIn } from './record.ts';
@@ -25,8 +25,8 @@ export function withLateRemovals(context: Context): readonly Finished[] {
 }
 
 /** The store no longer says whether this member was a writer, so any voter counts if the remaining ones do. */
-function dataExpiry({ suffrage, finishedAt }: Finished, { traits: { data }, state }: Context) {
+function dataExpiry({ suffrage, finishedAt }: Finished, { traits: { data }, state, now }: Context) {
   const isAtRisk =
     data.kind === 'files' && suffrage === undefined && state.leader?.view.mayHoldUnpublished !== undefined;
-  return isAtRisk && { dataExpiresAt: formatTime(Date.parse(finishedAt) + data.retention) };
+  return isAtRisk && { dataExpiresAt: formatTime((parseTime(finishedAt) ?? now.wall) + data.retention) };
 }

@@ -12,7 +12,10 @@ const slowResponse = 400;
  * Reports a store whose pods respond, but too slowly for any action to pass the fence. The time counts until `now`, as it does
  * for the fence and for the age of a live voter's response.
  */
-export function slowStore({ readings, placement }: Pick<Facts, 'readings' | 'placement'>, now: number): Problem | undefined {
+export function slowStore(
+  { readings, placement }: Pick<Facts, 'readings' | 'placement'>,
+  now: number,
+): Problem | undefined {
   const responses = readings.filter(({ result }) => result.kind === 'view');
   const [slowest] = responses.toSorted((a, b) => durationOf(b) - durationOf(a));
   if (!slowest) return undefined;

@@ -66,7 +66,9 @@ export class FakeStore implements StoreDriver {
   answer: RemovalAnswer = { kind: 'removed' };
   obeys = true;
   /** Runs when a node is read: to fail it, to hang, to change things meanwhile. */
-  reading: ((id: string, node: AdminNode, closely: boolean) => Promise<ReadResult | void> | ReadResult | void) | undefined;
+  reading:
+    | ((id: string, node: AdminNode, closely: boolean) => Promise<ReadResult | void> | ReadResult | void)
+    | undefined;
   /** Runs after the gate has been asked and before the removal takes effect. */
   removing: ((node: AdminNode) => Promise<void> | void) | undefined;
   /** Runs before the gate is asked. */

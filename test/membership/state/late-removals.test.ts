@@ -39,12 +39,16 @@ test('the correction names the pod whose data can no longer be used', () => {
   expect(notRemoved(world).notMember('arc-4').pass().status.removals).toMatchObject([{ pod: 'arc-4' }]);
 });
 
-test('the correction warns of unpublished files, counting from when the member was last listed', () => {
+test.each([
+  ['when the member was last listed', {}, '2027-02-01T12:01:20Z'],
+  ['now, if that time cannot be read', { finishedAt: '2027-13-41T00:00:00Z' }, '2027-02-01T12:11:20Z'],
+])('the correction warns of unpublished files, counting from %s', (_, change, dataExpiresAt) => {
   const world = notRemoved();
+  world.status = { ...world.status, removals: world.status.removals?.map((removal) => ({ ...removal, ...change })) };
   const data = { kind: 'files', retention: 24 * hour } as const;
   world.environment = { ...world.environment, traits: { ...world.environment.traits, data } };
   world.answers('arc-0', { mayHoldUnpublished: new Set(['arc-0']) }).notMember('arc-4');
-  expect(world.after(600_000).pass().status.removals).toMatchObject([{ dataExpiresAt: '2027-02-01T12:01:20Z' }]);
+  expect(world.after(600_000).pass().status.removals).toMatchObject([{ dataExpiresAt }]);
 });
 
 test('nothing is corrected without a verified leader', () => {

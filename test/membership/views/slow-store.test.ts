@@ -40,7 +40,9 @@ test('responses too old to show a quorum are reported as slow, not as a disagree
 
 test('a long round of quick responses is not blamed on the store', () => {
   const world = settled();
-  expect(slowStore({ readings: [world.reading('arc-0', 0, 5), world.reading('arc-1', 5000, 5005)] }, Infinity)).toBeUndefined();
+  expect(
+    slowStore({ readings: [world.reading('arc-0', 0, 5), world.reading('arc-1', 5000, 5005)] }, Infinity),
+  ).toBeUndefined();
 });
 
 test('a pod that does not respond is not slow', () => {
@@ -63,6 +65,11 @@ test('the wait for a pod that hangs is not added to the time of those that respo
 test('a slow read of the shard placement is named', () => {
   const world = settled();
   const last = world.reading('arc-1', 400, 700);
-  const facts = { readings: [world.reading('arc-0', 0, 300), last], placement: { kind: 'known', shards: new Map() } } as const;
-  expect(slowStore(facts, last.answeredAt + 1400)?.message).toContain('took 2.1s, and the shard placement alone took 1.4s');
+  const facts = {
+    readings: [world.reading('arc-0', 0, 300), last],
+    placement: { kind: 'known', shards: new Map() },
+  } as const;
+  expect(slowStore(facts, last.answeredAt + 1400)?.message).toContain(
+    'took 2.1s, and the shard placement alone took 1.4s',
+  );
 });

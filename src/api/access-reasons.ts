@@ -1,0 +1,24 @@
+/** The reasons about the operator's access to the admin API. Part of the list in `reasons.ts`. */
+export const accessReasons = {
+  AdminUnreachable: {
+    meaning: 'Too few admin endpoints respond to determine the state of the cluster.',
+    cure:
+      'Check the pod in the message, spec.admin.port, spec.admin.scheme, NetworkPolicies, and that the TLS ' +
+      'certificates of the pods are trusted.',
+  },
+  TokenExpiring: {
+    meaning:
+      'Event: the static Vault or OpenBao token has reached its maximum TTL, and expires at the time in the message.',
+    cure: 'Put a periodic token into the Secret of spec.admin.tokenSecretRef, or use spec.admin.kubernetesAuth.',
+  },
+  AdminUnauthorized: {
+    meaning: 'The credentials are missing or were rejected.',
+    cure:
+      'Check the Secrets referenced in spec.admin, or the login error in the message. The message also says when the ' +
+      'operator retries, and how to retry now.',
+  },
+  AdminForbidden: {
+    meaning: 'The credentials are valid but not allowed to remove members.',
+    cure: 'Grant the permission that the message names. docs/stores/README.md lists it for each store.',
+  },
+} as const;
