@@ -14,8 +14,8 @@ const scaleTimeout = 1000;
 /** A refusal stands for so long before the step is tried again: somebody may have given the permission. Milliseconds. */
 const refusalLasts = 10_000;
 
-/** The policy that refuses what could cost the quorum (config/guard). */
-const guard = "'raftcluster-scale-down-enforce'";
+/** A verdict of the scale-down guard (config/guard). When its policy cannot be evaluated, the denial has only the name. */
+const guardVerdict = /'raftcluster-scale-down-enforce'.* risks the quorum of /s;
 
 export interface ScalerOptions {
   readonly client: Pick<KubeClient, 'get' | 'updateScale'>;
@@ -42,7 +42,7 @@ export class Scaler {
     const refusal =
       (step.oldData && (await this.#obstacleIn(cluster.namespace, step.oldData))) ??
       (action.kind === 'Scale' ? undefined : await this.#update(look, step, true));
-    if (refusal === undefined || refusal.includes(guard)) return true;
+    if (refusal === undefined || guardVerdict.test(refusal)) return true;
     this.#refuse(cluster, step.to, refusal);
     return false;
   }

@@ -58,10 +58,26 @@ test('the guard, which counts the vote until it is gone, does not keep it', asyn
   const world = expelling();
   world.kube.before = ({ resource }) => {
     if (resource === 'statefulsets/scale')
-      throw new KubeError('forbidden', "ValidatingAdmissionPolicy 'raftcluster-scale-down-enforce' denied request: x");
+      throw new KubeError(
+        'forbidden',
+        "ValidatingAdmissionPolicy 'raftcluster-scale-down-enforce' denied request: Scaling StatefulSet arc from 5 to 4 risks the quorum of RaftCluster arc",
+      );
   };
   await world.pass();
   expect(world.store.sent).toEqual(['arc-4']);
+});
+
+test('a guard that fails to evaluate keeps it: the pod could not be deleted afterwards', async () => {
+  const world = expelling();
+  world.kube.before = ({ resource }) => {
+    if (resource === 'statefulsets/scale')
+      throw new KubeError(
+        'invalid',
+        "ValidatingAdmissionPolicy 'raftcluster-scale-down-enforce' denied request: failed to configure policy: failed to find resource referenced by paramKind",
+      );
+  };
+  await world.pass();
+  expect(world.store.sent).toEqual([]);
 });
 
 describe('a leader whose pod goes next', () => {
