@@ -1,8 +1,10 @@
 import type { View } from '../../membership/model/evidence.ts';
+import type { HttpAnswer } from '../../ports/http.ts';
 import type { AdminNode } from '../driver.ts';
 import { configuration, type HealthAnswer } from '../vault-api/answers.ts';
 import { ask } from '../vault-api/ask.ts';
 import { readRecords } from '../vault-api/autopilot.ts';
+import { isUnknownToken, ownReasonOf } from '../vault-api/refusal.ts';
 import { hasGrown, readGrown, readIndexes, write } from '../vault-api/write-probe.ts';
 import { findOwnId } from './own-id.ts';
 import { toView } from './view.ts';
@@ -19,6 +21,7 @@ export async function readView(node: AdminNode, cluster: HealthAnswer, closely: 
   const memberId = nodeId ?? (await findOwnId(node, servers));
   const leaderId = servers.find(({ leader }) => leader)?.node_id ?? null;
   const isLeader = leaderId === memberId;
+  const ids = servers.map(({ node_id }) => node_id);
   const before = await readIndexes(node);
   const hasWritten = leaderId !== null && (await write(node, !isLeader));
   const after = hasWritten ? await readGrown(node, before) : before;
@@ -30,7 +33,11 @@ export async function readView(node: AdminNode, cluster: HealthAnswer, closely: 
     leaderId,
     indexes: after,
     hasWritten: hasWritten && hasGrown(before, after),
-    // 403: the policy may leave this path out. 404: autopilot is disabled.
-    records: closely && isLeader ? await readRecords(node, memberId, [403, 404]) : new Map(),
+    records: closely && isLeader ? await readRecords(node, memberId, ids, isDeniedByPolicy) : new Map(),
   });
+}
+
+/** The policy may leave the autopilot state out. An expired token or a proxy does not show that. */
+function isDeniedByPolicy(refusal: HttpAnswer): boolean {
+  return refusal.status === 403 && ownReasonOf(refusal) !== undefined && !isUnknownToken(refusal);
 }

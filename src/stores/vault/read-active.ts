@@ -20,6 +20,7 @@ export async function readActive(node: AdminNode, closely: boolean): Promise<Nod
   const { answer } = await ask(node, { path: 'sys/storage/raft/configuration' }, configuration);
   const { members, responder } = toListing(answer.data.config.servers);
   const { id, name } = responder;
+  const ids = members.map((member) => member.id);
   const hasWritten = await write(node, false);
   const after = hasWritten ? await readLeadership(node) : before;
   const confirmed = hasGrown(before, after) && after.is_self && after.active_time === before.active_time;
@@ -34,8 +35,8 @@ export async function readActive(node: AdminNode, closely: boolean): Promise<Nod
     configuration: members,
     leaderContact: confirmed ? 0 : null,
     confirmed,
-    // 404: autopilot is disabled. A missing permission fails the read, because removing a running standby seals it for good.
-    records: closely ? await readRecords(node, id, [404]) : new Map(),
+    // A missing permission fails the read, because removing a running standby seals it for good.
+    records: closely ? await readRecords(node, id, ids) : new Map(),
   };
 }
 

@@ -166,6 +166,7 @@ describe('a sign of life', () => {
     expect(await closely({ [path]: answered(200, { data: { servers } }) })).toEqual([
       ['openbao-1', { silentFor: 4_200, isPresumed: false }],
       ['openbao-2', { silentFor: 0, isPresumed: false }],
+      ['openbao-3', { silentFor: 0, isPresumed: true }],
     ]);
   });
 
@@ -173,6 +174,21 @@ describe('a sign of life', () => {
     expect(await closely({ [path]: answerOf('30-auth, active removerAutopilot', path) })).toEqual([]);
     expect(await closely(standby)).toEqual([]);
   });
+
+  test('is presumed for a member that autopilot does not list yet', async () => {
+    const servers = { 'openbao-1': { last_contact: '1s' } };
+    expect(await closely({ [path]: answered(200, { data: { servers } }) })).toContainEqual([
+      'openbao-2',
+      { silentFor: 0, isPresumed: true },
+    ]);
+  });
+
+  test.each([
+    ['a token that has just expired', answered(403, { errors: ['permission denied'] })],
+    ['a proxy', answered(403, 'RBAC: access denied')],
+  ])('fails the read if it is refused because of %s, not because of the policy', async (_, refusal) =>
+    expect(await closely({ [path]: refusal })).toMatchObject({ kind: 'failed' }),
+  );
 
   test('is unknown if autopilot is disabled, but a transient error fails the read', async () => {
     expect(await closely({ [path]: answered(404, { errors: [] }) })).toEqual([]);

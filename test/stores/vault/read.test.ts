@@ -158,7 +158,13 @@ describe.each(versions)('Vault %s', (version, recorded) => {
     test('is only presumed under a new leader, which resets every last contact', async () => {
       const records = await recordsOf('step-down, autopilotAtOnce');
       expect(records.filter(({ silentFor }) => silentFor > 10_000)).toEqual([]);
-      expect(records).toContainEqual(expect.objectContaining({ isPresumed: true }));
+      expect(records.filter(({ silentFor, isPresumed }) => isPresumed && silentFor > 0)).not.toEqual([]);
+    });
+
+    test('is presumed for members that autopilot does not list yet', async () => {
+      const script = { ...recorded.active(), [paths.autopilot]: answered(200, { data: { servers: {} } }) };
+      const { records, configuration } = await viewOf(script, {}, true);
+      expect([...records.values()]).toEqual(configuration.slice(1).map(() => ({ silentFor: 0, isPresumed: true })));
     });
 
     test('is unknown only if autopilot is disabled: any other failure fails the read', async () => {
