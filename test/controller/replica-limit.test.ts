@@ -31,6 +31,13 @@ test('spec.replicas above the limit is refused', async () => {
   });
 });
 
+test('a missing StatefulSet does not hide another that is too large', async () => {
+  const world = World.healthy({ members: [{ statefulSet: 'missing' }, { statefulSet: 'arc' }] });
+  world.apply(statefulSet({ replicas: limits.replicas + 1, generation: 2 }));
+  await world.pass();
+  expect(readyIn(world)?.reason).toBe('InvalidSpec');
+});
+
 test('a StatefulSet at the limit is managed', async () => {
   const world = World.healthy();
   world.apply(statefulSet({ replicas: limits.replicas, generation: 2 }));

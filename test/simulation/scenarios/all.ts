@@ -12,7 +12,13 @@ import { survivorDown } from './scale-downs/09-survivor-down.ts';
 import { survivorLeaves } from './scale-downs/09-survivor-leaves.ts';
 import { hibernation, oneSetAtZero } from './scale-downs/10-hibernation.ts';
 import { fallingAsleep } from './scale-downs/10-falling-asleep.ts';
-import { forcedAway, forcedAwayUnseen, stuckTerminating, withoutMetrics } from './pods-and-sets/11-lost-node.ts';
+import {
+  forcedAway,
+  forcedAwayUnlisted,
+  forcedAwayUnseen,
+  stuckTerminating,
+  withoutMetrics,
+} from './pods-and-sets/11-lost-node.ts';
 import { twoSets } from './pods-and-sets/12-two-sets.ts';
 import { startRaised } from './scale-downs/13-start-raised.ts';
 import { setDeleted, setOrphaned } from './pods-and-sets/14-set-deleted.ts';
@@ -41,7 +47,7 @@ import { followsAnother } from './views/22-one-follows-another.ts';
 import { readBitByBit } from './views/22-read-bit-by-bit.ts';
 import { foundedAnew, laterTerm, newHistory, onlySecondCluster, secondCluster } from './views/23-second-cluster.ts';
 import { notClusteredPod } from './views/24-not-clustered.ts';
-import { foreignVoter } from './views/25-foreign-voter.ts';
+import { foreignNamesake, foreignVoter } from './views/25-foreign-voter.ts';
 import { decommission } from './pods-and-sets/26-decommission.ts';
 import { podOfTheLeader } from './pods-and-sets/26-pod-of-the-leader.ts';
 import { observeAndSuspend } from './operator-and-api-server/27-observe-and-suspend.ts';
@@ -139,6 +145,7 @@ export const scenarios: readonly Scenario[] = [
   forcedAway,
   forcedAwayUnseen,
   withoutMetrics,
+  forcedAwayUnlisted,
   twoSets,
   startRaised,
   setDeleted,
@@ -178,6 +185,7 @@ export const scenarios: readonly Scenario[] = [
   laterTerm,
   notClusteredPod,
   foreignVoter,
+  foreignNamesake,
   decommission,
   podOfTheLeader,
   observeAndSuspend,

@@ -21,6 +21,8 @@ export interface FaultSettings {
   readonly log: 'ok' | 'stuck';
   /** etcd only: the status with which `/metrics` responds instead of 200. */
   readonly metricsStatus?: number;
+  /** Vault only: a member that the autopilot state leaves out. */
+  readonly autopilotOmits?: string;
   /** Added to every wall time that it writes or shows. */
   readonly clockSkewMs: number;
 }

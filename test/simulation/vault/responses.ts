@@ -59,8 +59,9 @@ export function configuration({ raft, cluster, id: self }: VaultNode): Answer {
 }
 
 /** A new active node starts every member's `last_contact` at zero. */
-export function autopilot({ raft, cluster, echoes, activeSince, now }: VaultNode): Answer {
-  const servers = raft.configurations.latest.map(({ id }) => {
+export function autopilot({ raft, cluster, echoes, activeSince, now, faults }: VaultNode): Answer {
+  const listed = raft.configurations.latest.filter(({ id }) => id !== faults.settings.autopilotOmits);
+  const servers = listed.map(({ id }) => {
     const silence = now - (echoes.get(id)?.at ?? activeSince);
     return [
       cluster.shownId(id),

@@ -94,4 +94,16 @@ export const vaultDefects: readonly Defect[] = [
     ],
     likely: 'v8',
   },
+  {
+    name: 'Vault: a member that autopilot does not list counts as silent',
+    why: 'a standby that still runs is removed, which seals it for good',
+    edits: [
+      {
+        file: 'src/stores/vault-api/autopilot.ts',
+        find: 'members.map((id) =>',
+        replace: 'members.slice(0, 0).map((id) =>',
+      },
+    ],
+    likely: '11e',
+  },
 ];

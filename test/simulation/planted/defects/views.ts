@@ -195,4 +195,16 @@ export const viewDefects: readonly Defect[] = [
     ],
     likely: '11b',
   },
+  {
+    name: 'an address in another namespace counts as local',
+    why: 'a member that runs elsewhere is removed as the absent local pod of the same name',
+    edits: [
+      {
+        file: 'src/membership/model/peer-address.ts',
+        find: 'if (!view.configuration.some(isForeign)) return view;',
+        replace: 'if (view.configuration.length > 0) return view;',
+      },
+    ],
+    likely: '25b',
+  },
 ];

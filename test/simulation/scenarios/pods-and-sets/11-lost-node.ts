@@ -75,6 +75,21 @@ export const withoutMetrics = scenario(
   },
 );
 
+export const forcedAwayUnlisted = scenario(
+  '11e',
+  'a pod is force-deleted, its process runs on, and autopilot does not list it',
+  { store: 'Vault' },
+  async (stage) => {
+    await loseNodeOfLast(stage);
+    stage.store.faults({ autopilotOmits: 'arc-4' });
+    await stage.verdict('arc-4', 'Waiting', 'PodTerminating');
+    stage.pods.deleteByForce('arc-4', Infinity);
+    await stage.verdict('arc-4', 'Waiting', 'Settling', /still receives heartbeats/);
+    await stage.polls(6);
+    stage.expectDeletes([]);
+  },
+);
+
 async function loseNodeOfLast(stage: Stage): Promise<string> {
   await stage.healthy();
   stage.store.ungraceful();

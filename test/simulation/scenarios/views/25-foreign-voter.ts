@@ -1,3 +1,4 @@
+import { hostOf, identityOf } from '../../arc/identity.ts';
 import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';
 
@@ -32,5 +33,28 @@ export const foreignVoter = scenario(
     await stage.verdict('other-0', 'Unmanaged', 'Unmanaged', unmanaged);
     stage.expectDeletes(['arc-3']);
     stage.expectRemovals('arc-3 Removed');
+  },
+);
+
+const elsewhere: typeof identityOf = (pod) => ({
+  ...identityOf(pod),
+  ...(pod.name === 'arc-4' && { host: hostOf(pod.name, 'other') }),
+});
+
+export const foreignNamesake = scenario(
+  '25b',
+  'a voter has the name of a local pod, and an address in another namespace',
+  { store: 'Arc', arc: { identityOf: elsewhere } },
+  async (stage) => {
+    await stage.world.formed();
+    await stage.store.leadBy('arc-0');
+    stage.world.apply();
+    stage.startOperator();
+    await stage.shows('the leader', ({ leader }) => leader === 'arc-0');
+    stage.store.ungraceful();
+    stage.scale(4);
+    await stage.polls(6);
+    stage.expectDeletes([]);
+    await stage.verdict('arc-4', 'Unmanaged', 'Unmanaged');
   },
 );
