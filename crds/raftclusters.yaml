@@ -708,6 +708,20 @@ spec:
                       x-kubernetes-validations:
                         - rule: type(self) in [int]
                           message: must be a whole number, without quotes
+                    pollInterval:
+                      description:
+                        'How often the operator polls every member while the guard is enabled, unless spec.admin.pollInterval is
+                        shorter. A voter that hangs but stays Ready counts as live until the next poll. Default: 10s.
+                        Range: 10s to 1h.'
+                      type: string
+                      x-kubernetes-int-or-string: true
+                      maxLength: 18
+                      pattern: ^([0-9]{1,5}[hms]){1,3}$
+                      x-kubernetes-validations:
+                        - rule:
+                            type(self) == string && self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self) >= duration('10s') &&
+                            duration(self) <= duration('1h')
+                          message: must be a duration from 10s to 1h in whole hours, minutes and seconds, such as 10s
                 suspend:
                   description:
                     'If true, the operator makes no changes to the store, and stops polling it once no removal is in flight.
@@ -1076,7 +1090,7 @@ spec:
                           type: string
                           format: date-time
                 disruptionGuard:
-                  description: State of spec.disruptionGuard. Only present while the operator maintains a budget.
+                  description: State of spec.disruptionGuard. Only present while the guard protects pods.
                   type: object
                   required:
                     - podDisruptionBudget
@@ -1089,13 +1103,13 @@ spec:
                       minLength: 1
                       maxLength: 300
                     minAvailable:
-                      description: Number of live voters that must remain after a disruption.
+                      description: The minAvailable of the stored PodDisruptionBudget, or 0 if there is none.
                       type: integer
                       minimum: 0
                       maximum: 2147483647
                       format: int32
                     evictionsAllowed:
-                      description: Number of live voters that can be evicted now.
+                      description: Number of evictions that the stored budget allows.
                       type: integer
                       minimum: 0
                       maximum: 2147483647

@@ -40,7 +40,7 @@ spec:
       message: The disruption guard of a RaftCluster holds this pod until the quorum can spare it.
       messageExpression: |-
         'This is expected: the disruption guard of RaftCluster ' + params.metadata.name + ' holds pod ' +
-        oldObject.metadata.name + ', a live voter. The operator replaces it when the quorum can spare it. ' +
+        oldObject.metadata.name + ', a voter. The operator replaces it when the quorum can spare it. ' +
         'If it waits too long, see the DisruptionGuarded condition in `kubectl describe raft ' +
         params.metadata.name + ' -n ' + request.namespace + '`.'
       reason: Forbidden

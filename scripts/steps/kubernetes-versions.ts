@@ -12,14 +12,19 @@ interface Selection {
 }
 
 const core: Selection = {
-  title: 'manifests, scale-down guard, scenarios 1 to 7',
+  title: 'manifests, scale-down guard, scenarios 1 to 7, a guarded rollout',
   files: '(manifests|guard|e2e)',
-  names: '^(the API server |the scale-down guard |[1-7]: )',
-  tests: 108,
+  names: '^(the API server |the scale-down guard |[1-7]: |disruption guard: a fix )',
+  tests: 109,
 };
 
-/** Shows that the default role is enough for an API server that cannot stream the initial state of a watch. */
-export const firstScenario: Selection = { title: 'scenario 1', files: 'e2e', names: '^1: ', tests: 1 };
+/** What differs on an old version: its API server cannot stream the initial state of a watch, and its rollouts keep a strict order. */
+export const firstScenario: Selection = {
+  title: 'scenario 1, a guarded rollout',
+  files: 'e2e',
+  names: '^(1: |disruption guard: a fix )',
+  tests: 2,
+};
 
 /** Runs the selected tests on a version of Kubernetes, as `selectControlPlane` takes it. */
 export function onKubernetes(version: string, resultsFolder: string, selection = core): Step {

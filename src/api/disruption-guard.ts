@@ -13,6 +13,12 @@ export function budgetNameOf(raftCluster: string): string {
   return `raftcluster-${raftCluster}`;
 }
 
+/** Evicts one pod. kubectl has no command for that, and `kubectl delete` ignores budgets. */
+export function evictCommand(pod: string, namespace: string): string {
+  const eviction = JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: pod } });
+  return `echo '${eviction}' | kubectl create --raw /api/v1/namespaces/${namespace}/pods/${pod}/eviction -f -`;
+}
+
 /** Lifts both guards of one RaftCluster. Works whether or not the operator is running. */
 export function liftCommand(raftCluster: string, namespace: string): string {
   return (

@@ -3,29 +3,33 @@ export const disruptionReasons = {
   EvictionsAllowed: { meaning: 'The disruption guard is active, and the cluster can spare a voter.', cure: '' },
   EvictionsBlocked: {
     meaning: 'The disruption guard refuses to evict any live voter. Node drains wait.',
-    cure: 'Fix the cause in the message, or lift the guard with its command (docs/guides/disruption-guard.md).',
+    cure: 'Follow the first remedy in the message. Lifting the guard risks quorum (docs/guides/disruption-guard.md).',
   },
   RolloutWaiting: {
-    meaning: 'The disruption guard is active, and a rolling update is waiting to replace its next voter.',
-    cure: 'If this lasts, fix the cause in the message, or lift the guard with its command.',
+    meaning: 'The disruption guard is active, and a rolling update is waiting to replace its next pod.',
+    cure: 'If this lasts, follow the first remedy in the message. Lifting the guard risks quorum.',
   },
   RolloutsUnprotected: {
-    meaning: 'Evictions are guarded, but rollouts are not, although spec.disruptionGuard.rollouts is true.',
-    cure: 'Use the RollingUpdate strategy, and install the admission policy from config/rbac-disruption.',
+    meaning: 'Evictions are guarded, but the admission policy for rollouts is missing or cannot be verified.',
+    cure: 'Install the admission policy from config/rbac-disruption.',
   },
   BudgetPending: {
-    meaning: 'The operator has not created its PodDisruptionBudget yet, because that needs a verified leader.',
-    cure: 'If this lasts, see the QuorumHealthy condition.',
+    meaning:
+      'The PodDisruptionBudget is missing or out of date. The operator is writing it, or needs a verified leader to ' +
+      'create the first one.',
+    cure: 'If this lasts, see the QuorumHealthy condition. Keep any other budget until then.',
   },
   BudgetConflict: {
     meaning:
-      'Another PodDisruptionBudget selects the voters. Kubernetes refuses to evict a pod that has two, so the ' +
-      'operator maintains none, and guards neither evictions nor rollouts.',
+      'Another PodDisruptionBudget selects the voters, and Kubernetes refuses to evict a pod that has two. A guard ' +
+      'that is not active yet stays off. An active one keeps its budget, so drains wait.',
     cure: 'Follow the message. It says whether the other budget can be disabled, and how.',
   },
   BudgetUnavailable: {
-    meaning: 'The operator cannot read or write PodDisruptionBudgets. An existing budget is not updated.',
-    cure: 'Apply config/rbac-disruption, or enable the disruption guard in the chart.',
+    meaning:
+      'The operator cannot read or write its PodDisruptionBudget, or a policy weakens it. An existing budget and held ' +
+      'pods stay as they are.',
+    cure: 'Fix the error in the message. For a missing permission, apply config/rbac-disruption or enable the guard in the chart.',
   },
   GuardLifted: {
     meaning: 'The annotation raftcluster.dev/disruption-guard=disabled overrides spec.disruptionGuard.',

@@ -36,7 +36,7 @@ export function createReconciler(parts: Parts): Reconciler {
     learners: new LearnerManager(memories, clock),
     leadership: new LeadershipTransferrer(memories, clock),
     scaler: new Scaler(parts),
-    evictor: new Evictor(client, memories, clock),
+    evictor: new Evictor(parts),
   });
   return new Reconciler({ ...parts, remover, executor, budgetWriter });
 }

@@ -84,7 +84,7 @@ export class Memories {
   }
 
   /** How the API server responded to a request of the disruption guard. */
-  note(cluster: CachedCluster, refusals: Pick<Memory, 'refusedBudget' | 'refusedEviction'>): void {
+  note(cluster: CachedCluster, refusals: Pick<Memory, 'isWritingBudget' | 'refusedBudget' | 'refusedEviction'>): void {
     const memory = this.#find(cluster);
     if (memory) this.put(cluster, { ...memory, ...refusals });
   }

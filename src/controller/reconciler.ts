@@ -34,7 +34,8 @@ import type { Intent } from '../membership/model/action.ts';
 import type { Executor } from './execute/executor.ts';
 import type { BudgetWriter } from './execute/budget-writer.ts';
 import { usesBudgets } from './budgets/budget-facts.ts';
-import { closingOnChange } from '../membership/plan/disruption/tighten.ts';
+import type { BudgetChange } from '../membership/model/budget.ts';
+import { closing, closingOnChange } from '../membership/plan/disruption/tighten.ts';
 
 /** When a key wants to be looked at again, monotonic milliseconds; Infinity: when something happens. */
 export interface Next {
@@ -144,10 +145,9 @@ export class Reconciler {
   }
 
   async #pass(key: string, before: ReadableCluster, signal: AbortSignal): Promise<Next> {
-    const { accesses, observer, budgetWriter } = this.#options;
-    const closing = usesBudgets(before) && closingOnChange(observer.unasked(before));
-    if (closing) await budgetWriter.tighten(before, closing);
-    const access = await accesses.of(key, before, signal);
+    const { accesses, observer } = this.#options;
+    await this.#close(before, closingOnChange);
+    const access = await this.#orClose(before, accesses.of(key, before, signal));
     const [memory, { monotonic: now }] = this.#knowledge(before);
     const { upcoming } = memory;
     if (upcoming && isDue(upcoming, before, memory, now)) {
@@ -155,7 +155,7 @@ export class Reconciler {
       this.#remember(before, { memory: { ...memory, upcoming: undefined } });
       return this.#confirmations.run(async () => this.#confirm(key, before, access, upcoming.intent, signal));
     }
-    const look = await observer.cached(before, access, memory, signal);
+    const look = await this.#orClose(before, observer.cached(before, access, memory, signal));
     if (this.#isOver(signal)) return whenSomethingHappens;
     const { observation, cluster } = look;
     this.#learn(key, observation);
@@ -163,7 +163,7 @@ export class Reconciler {
     const decision = this.#remember(cluster, decide(observation, ...knowledge));
     const { action, budgetChange } = decision;
     if (!action) return this.#report(cluster, decision, signal);
-    if (budgetChange) await budgetWriter.tighten(cluster, budgetChange);
+    if (budgetChange) await this.#tighten(cluster, budgetChange);
     return this.#confirmations.run(async () => this.#confirm(key, cluster, access, intentOf(action), signal));
   }
 
@@ -197,6 +197,26 @@ export class Reconciler {
     return { wakeAt: clock.now().monotonic + firstLook };
   }
 
+  /** While the store cannot be observed, no voter is known to be live. */
+  async #orClose<T>(cluster: CachedCluster, step: Promise<T>): Promise<T> {
+    return step.catch(async (error: unknown) => {
+      if (this.#options.isLeading()) await this.#close(cluster, closing);
+      throw error;
+    });
+  }
+
+  async #close(cluster: CachedCluster, rule: typeof closingOnChange): Promise<void> {
+    const change = usesBudgets(cluster) && rule(this.#options.observer.unasked(cluster));
+    if (change) await this.#tighten(cluster, change);
+  }
+
+  /** Returns whether the change is stored. */
+  async #tighten(cluster: CachedCluster, change: BudgetChange): Promise<boolean> {
+    const [{ refusedBudget }, now] = this.#knowledge(cluster);
+    const isPaused = refusedBudget !== undefined && now.monotonic < refusedBudget.until;
+    return !isPaused && this.#options.budgetWriter.tighten(cluster, change);
+  }
+
   #learn(key: string, { readings, mayRemove, placement }: Observation): void {
     const { accesses } = this.#options;
     accesses.learn(key, readings);
@@ -205,10 +225,13 @@ export class Reconciler {
   }
 
   async #report(cluster: ReportableCluster, decision: Decision, signal: AbortSignal): Promise<Next> {
-    const { budgetWriter, clock } = this.#options;
-    const { status, budgetChange, wakeAt } = decision;
-    const isBehind = budgetChange && !(await budgetWriter.tighten(cluster, budgetChange));
-    await writeReport(this.#options, cluster, status, { timeout: reportTimeout, signal });
+    const { clock } = this.#options;
+    const { status, statusOnceWritten = status, budgetChange, wakeAt } = decision;
+    const isBehind = budgetChange !== undefined && !(await this.#tighten(cluster, budgetChange));
+    await writeReport(this.#options, cluster, isBehind ? status : statusOnceWritten, {
+      timeout: reportTimeout,
+      signal,
+    });
     return this.#wake(cluster, isBehind ? Math.min(wakeAt, clock.now().monotonic + tightenRetry) : wakeAt);
   }
 

@@ -18,6 +18,7 @@ import { suspendedStatus } from './status/suspended.ts';
 import { wakeAt } from './wake.ts';
 import type { BudgetChange } from './model/budget.ts';
 import { knownMembers } from './model/names.ts';
+import { closing } from './plan/disruption/tighten.ts';
 import { suspendedGuard } from './plan/disruption/guard-state.ts';
 
 /** The result of one reconcile: the whole new status, at most one action, and when to reconcile again. */
@@ -26,6 +27,8 @@ export interface Decision<A extends Action = Action> {
   readonly action: A | undefined;
   /** Tightens or withdraws the PodDisruptionBudget, before the status is written or the action is executed. */
   readonly budgetChange?: BudgetChange | undefined;
+  /** `status` describes the stored budget. This one takes its place if `budgetChange` has been stored. */
+  readonly statusOnceWritten?: RaftClusterStatus | undefined;
   readonly memory: Memory;
   /** When something may change without an event, in monotonic milliseconds. Infinity means never. */
   readonly wakeAt: number;
@@ -45,7 +48,7 @@ export function decide(observation: CachedObservation, memory: Memory, now: Mome
 export function decide(observation: Observation, known: Memory, now: Moment, environment: Environment): Decision {
   const { uid, settings, status: published } = observation.cluster;
   const before = known.uid === uid ? known : newMemory(uid, now.monotonic, fenceWindow + environment.traits.longestAct);
-  if ('invalid' in settings) return idle(blindStatus(settings.invalid, { facts: observation, now }), before);
+  if ('invalid' in settings) return invalidSpec(settings.invalid, { facts: observation, now, memory: before });
   if (settings.suspend && !published.removal) return suspended({ facts: observation, settings, now, memory: before });
   const context = contextOf(observation, settings, before, now, environment);
   if (settings.suspend) return verifyWhileSuspended(context);
@@ -59,13 +62,15 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
     ...context.memory,
     unsettled,
     scalingWait: scaling?.scalingWait,
-    rolloutOutage: guard.rolloutOutage,
+    releaseTimer: guard.releaseTimer,
+    refusedBudget: guard.refusedBudget,
     upcoming: upcomingAfter(next, context),
   };
   return {
     status,
     action: action && observation.freshness === 'fresh' ? confirm(action, observation) : action,
     budgetChange: guard.change,
+    statusOnceWritten: guard.onceWritten && renderStatus(context, cluster, scaling, guard.onceWritten),
     memory,
     wakeAt: wakeAt({ ...context, memory }, assessments, [scaling?.until, guard.until]),
   };
@@ -74,6 +79,12 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
 /** Nothing changes before the next event. */
 function idle(status: RaftClusterStatus, memory: Memory): Decision<never> {
   return { status, action: undefined, memory: { ...memory, upcoming: undefined }, wakeAt: Infinity };
+}
+
+/** The store cannot be queried, so a budget that exists is closed, and held pods stay held. */
+function invalidSpec(cause: string, scene: Pick<Context, 'facts' | 'now' | 'memory'>): Decision<never> {
+  const { facts, memory } = scene;
+  return { ...idle(blindStatus(cause, scene), memory), budgetChange: closing(facts) };
 }
 
 function suspended(scene: Pick<Context, 'facts' | 'settings' | 'now' | 'memory'>): Decision<never> {

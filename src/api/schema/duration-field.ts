@@ -9,19 +9,32 @@ interface Range {
 }
 
 /** A duration within a range, both ends included, with its default. */
-export function durationField(description: string, byDefault: string, { from, to }: Range) {
+export function durationField(description: string, byDefault: string, range: Range) {
+  return duration(byDefault, range).default(byDefault).meta(described(description, range));
+}
+
+/** The same, but the API server stores no default, so an object that omits it stays as an earlier version wrote it. */
+export function optionalDurationField(description: string, byDefault: string, range: Range) {
+  return duration(byDefault, range)
+    .optional()
+    .meta(described(`${description} Default: ${byDefault}.`, range));
+}
+
+function described(description: string, { from, to }: Range) {
+  return { 'x-kubernetes-int-or-string': true, description: `${description} Range: ${from} to ${to}.` };
+}
+
+function duration(example: string, { from, to }: Range) {
   return withRules(z.string().max(18).regex(durationPattern), {
     // Its type first, since a number of seconds comes here too, then its pattern: of anything else duration() makes an error
     // that tells a person nothing.
     cel:
       `type(self) == string && self.matches('${durationPattern.source}') && ` +
       `duration(self) >= duration('${from}') && duration(self) <= duration('${to}')`,
-    message: `must be a duration from ${from} to ${to} in whole hours, minutes and seconds, such as ${byDefault}`,
+    message: `must be a duration from ${from} to ${to} in whole hours, minutes and seconds, such as ${example}`,
     holds: (text) =>
       durationPattern.test(text) &&
       parseDuration(text) >= parseDuration(from) &&
       parseDuration(text) <= parseDuration(to),
-  })
-    .default(byDefault)
-    .meta({ 'x-kubernetes-int-or-string': true, description: `${description} Range: ${from} to ${to}.` });
+  });
 }

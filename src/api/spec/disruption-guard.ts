@@ -1,6 +1,9 @@
 import { z } from 'zod';
 
+import { optionalDurationField } from '../schema/duration-field.ts';
 import { withRules } from '../schema/rule.ts';
+
+export const guardPollInterval = '10s';
 
 export const disruptionGuard = withRules(
   z.object({
@@ -27,6 +30,12 @@ export const disruptionGuard = withRules(
       .max(31)
       .default(0)
       .meta({ description: 'Number of live voters above quorum that must remain after a disruption.' }),
+    pollInterval: optionalDurationField(
+      'How often the operator polls every member while the guard is enabled, unless spec.admin.pollInterval is ' +
+        'shorter. A voter that hangs but stays Ready counts as live until the next poll.',
+      guardPollInterval,
+      { from: '10s', to: '1h' },
+    ),
   }),
   {
     cel: '!self.rollouts || self.evictions',

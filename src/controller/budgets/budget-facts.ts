@@ -35,5 +35,15 @@ export function knownBudgets(
     })
     .filter((other) => other.name === ownName || other.pods.length > 0)
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  return { kind: 'known', own: own?.budget, others };
+  const podLabels = labelled.map(({ labels }) => [...labels].map((label) => label.join('=')));
+  const problem = own?.evictsUnready === true ? evictsUnready(ownName) : undefined;
+  return { kind: 'known', own: own?.budget, others, podLabels, problem };
+}
+
+/** The operator does not write the field back, because a cluster-wide policy may set it on every write. */
+function evictsUnready(name: string): string {
+  return (
+    `PodDisruptionBudget ${name} has unhealthyPodEvictionPolicy AlwaysAllow, so a voter that is not Ready can be ` +
+    'evicted even if quorum needs it. Set IfHealthyBudget, and exempt the budget from any policy that changes it.'
+  );
 }

@@ -15,6 +15,8 @@ export interface CachedBudget extends Identified {
   readonly selector: unknown;
   readonly expectedPods: number;
   readonly desiredHealthy: number;
+  /** Its `unhealthyPodEvictionPolicy` is AlwaysAllow. */
+  readonly evictsUnready: boolean;
   /** Selects no pod unless the spec has the form that the operator writes, so an edited budget is replaced. */
   readonly budget: OwnBudget;
 }
@@ -37,6 +39,7 @@ export function projectBudget(object: KubeObject): CachedBudget {
     selector: field(field(object, 'spec'), 'selector'),
     expectedPods: count('expectedPods'),
     desiredHealthy: count('desiredHealthy'),
+    evictsUnready: field(field(object, 'spec'), 'unhealthyPodEvictionPolicy') === 'AlwaysAllow',
     budget: { ...budgetIn(object), healthy: count('observedGeneration') === generation ? healthy : undefined },
   };
 }
@@ -60,10 +63,14 @@ export function budgetObject(owner: Identified, budget: Budget, existing?: Objec
   };
 }
 
-function specOf({ pods, minAvailable }: Budget) {
+function specOf({ pods, minAvailable, labels = '' }: Budget) {
+  const pairs = labels.split(',').map((label) => label.split('='));
   return {
     minAvailable,
-    selector: { matchExpressions: [{ key: podNameLabel, operator: 'In', values: [...pods.keys()].toSorted() }] },
+    selector: {
+      ...(labels !== '' && { matchLabels: Object.fromEntries(pairs.map(([key = '', value]) => [key, value])) }),
+      matchExpressions: [{ key: podNameLabel, operator: 'In', values: [...pods.keys()].toSorted() }],
+    },
     // A pod that is not Ready may still be a voter that quorum needs.
     unhealthyPodEvictionPolicy: 'IfHealthyBudget',
   };
@@ -73,7 +80,8 @@ function budgetIn(object: KubeObject): Budget {
   const entries = object.metadata.annotations?.[podUidsAnnotation]?.split(',') ?? [];
   const pods = new Map(entries.map((entry) => entry.split('=')).map(([name = '', uid = '']) => [name, uid]));
   const spec = field(object, 'spec');
-  const budget = { pods, minAvailable: Number(field(spec, 'minAvailable')) };
+  const labels = Object.entries(field(field(spec, 'selector'), 'matchLabels') ?? {}).map((label) => label.join('='));
+  const budget = { pods, minAvailable: Number(field(spec, 'minAvailable')), labels: labels.toSorted().join(',') };
   // Other fields may be defaulted by a later Kubernetes version, or set by a cluster-wide policy.
   const isOwnForm =
     field(spec, 'minAvailable') === budget.minAvailable &&

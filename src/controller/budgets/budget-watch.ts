@@ -65,13 +65,13 @@ export class BudgetWatch implements BudgetSource {
     const { spec, namespace } = cluster;
     const { synced, trouble } = this.#reflector.state;
     // A cache that was complete once outlasts an outage of the API server, like the other caches.
-    if (trouble && (!synced || trouble.code === 'forbidden'))
-      return { kind: 'unavailable', message: describeRefusal('watch PodDisruptionBudgets', 'evictions', trouble) };
+    const message = trouble && describeRefusal('watch PodDisruptionBudgets', 'evictions', trouble);
+    if (message !== undefined && (!synced || trouble?.code === 'forbidden')) return { kind: 'unavailable', message };
     const guardsRollouts = !('invalid' in spec) && spec.disruptionGuard?.rollouts === true;
     const policy = guardsRollouts ? this.#policy.result() : { problem: undefined };
     if (!synced || !policy) return undefined;
     const budgets = knownBudgets(cluster, pods, [...this.#reflector.store.list(namespace)]);
-    return { ...budgets, policyProblem: policy.problem };
+    return { ...budgets, problem: message ?? budgets.problem, policyProblem: policy.problem };
   }
 
   put(budget: CachedBudget): void {
@@ -93,6 +93,7 @@ export class BudgetWatch implements BudgetSource {
 }
 
 /** The health of somebody else's budget changes with every pod, and decides nothing. */
-function relevantIn({ ownerUid, budget, selector, expectedPods, desiredHealthy }: CachedBudget): unknown {
-  return ownerUid === undefined ? [selector, expectedPods, desiredHealthy] : budget;
+function relevantIn(cached: CachedBudget): unknown {
+  const { ownerUid, budget, selector, expectedPods, desiredHealthy, evictsUnready } = cached;
+  return ownerUid === undefined ? [selector, expectedPods, desiredHealthy] : [budget, evictsUnready];
 }

@@ -1,13 +1,19 @@
 import { rolloutPolicyName } from '../../api/disruption-guard.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
+import { field } from '../../kube/kube-object.ts';
 import { admissionPolicies, admissionPolicyBindings } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { describeRefusal } from './permission.ts';
 
 /** How long a result is used, in milliseconds. A problem is rechecked sooner, because somebody may be fixing it. */
 const maxAge = { installed: 60_000, problem: 5000 };
+/** How long a result outlasts failed reads, in milliseconds. */
+const longestOutage = 180_000;
 
+const notEnforced =
+  `Rollouts are not protected, because the binding ${rolloutPolicyName} does not have the validation action Deny: ` +
+  'apply config/rbac-disruption again.';
 const missing =
   `Rollouts are not protected, because the admission policy ${rolloutPolicyName} is not installed: apply ` +
   'config/rbac-disruption, or set disruptionGuard.rollouts to true in the chart.';
@@ -19,6 +25,7 @@ export class PolicyProbe {
   readonly #onChange: () => void;
   #result: { readonly problem: string | undefined } | undefined;
   #expiresAt = -Infinity;
+  #readAt = -Infinity;
 
   constructor(client: Pick<KubeClient, 'get'>, clock: Pick<Clock, 'now'>, onChange: () => void) {
     this.#client = client;
@@ -43,13 +50,16 @@ export class PolicyProbe {
 
   async #read(): Promise<string | undefined> {
     try {
-      for (const resource of [admissionPolicies, admissionPolicyBindings])
-        await this.#client.get(resource, { name: rolloutPolicyName });
-      return undefined;
+      await this.#client.get(admissionPolicies, { name: rolloutPolicyName });
+      const binding = await this.#client.get(admissionPolicyBindings, { name: rolloutPolicyName });
+      this.#readAt = this.#clock.now().monotonic;
+      const actions = field(field(binding, 'spec'), 'validationActions');
+      return Array.isArray(actions) && actions.includes('Deny') ? undefined : notEnforced;
     } catch (thrown) {
       const error = KubeError.from(thrown, `GET ${rolloutPolicyName}`);
       if (error.code === 'notFound') return missing;
-      if (error.code !== 'forbidden' && this.#result) return this.#result.problem;
+      const isRecent = this.#clock.now().monotonic - this.#readAt < longestOutage;
+      if (error.code !== 'forbidden' && isRecent) return this.#result?.problem;
       return `Rollouts may not be protected. ${describeRefusal('read their admission policy', 'rollouts', error)}`;
     }
   }

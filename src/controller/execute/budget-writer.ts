@@ -12,13 +12,14 @@ import { describeRefusal } from '../budgets/permission.ts';
 import type { Memories } from '../memories.ts';
 import type { CachedCluster } from '../observe/projections.ts';
 import type { PassLogs } from '../pass-logs.ts';
-import { keyOf } from '../resource.ts';
+import { keyOf, raftClusters } from '../resource.ts';
 import { StartOver } from '../start-over.ts';
+import { admissionTimeout, finishesSoon } from './background.ts';
 
-/** Short, because a removal or the fence may be waiting. */
-const options = { timeout: 1000 };
-/** Milliseconds until a refused write is tried again. */
-const refusalLasts = 10_000;
+/** Reads pass no admission. Milliseconds. */
+const readTimeout = 5000;
+/** Milliseconds until a failed write is tried again: after a refusal, and after an error that may pass. */
+const retryAfter = { refusal: 10_000, error: 1000 };
 /** The disruption controller writes the status of the same object, often just when pods change. */
 const tightenAttempts = 3;
 
@@ -28,9 +29,15 @@ export interface BudgetWriterOptions {
   readonly memories: Memories;
   readonly clock: Clock;
   readonly logs: PassLogs;
+  readonly stopping: AbortSignal;
+  /** Queues another reconcile of a key. */
+  readonly again: (key: string) => void;
 }
 
-/** Writes the PodDisruptionBudget that a RaftCluster owns, always on the condition that it is the version just read. */
+/**
+ * Writes the PodDisruptionBudget that a RaftCluster owns, always on the condition that it is the version just read. A slow write
+ * continues in the background, and the memory shows it until it ends.
+ */
 export class BudgetWriter {
   readonly #options: BudgetWriterOptions;
 
@@ -38,44 +45,67 @@ export class BudgetWriter {
     this.#options = writerOptions;
   }
 
-  /** Returns whether the change was written. A failure must not hold up the status or the removal of a dead voter. */
-  async tighten(cluster: CachedCluster, change: BudgetChange, attempts = tightenAttempts): Promise<boolean> {
-    try {
-      await this.#write(cluster, change, await this.#read(cluster, change));
-      return true;
-    } catch (error) {
-      if (error instanceof StartOver) return false;
-      const { code, message } = KubeError.from(error, 'PodDisruptionBudget');
-      if (code === 'conflict' && attempts > 1) return this.tighten(cluster, change, attempts - 1);
-      this.#options.logs.of(keyOf(cluster)).warn({ code }, `Tightening the budget failed, will retry: ${message}`);
-      return false;
-    }
+  /** Returns whether the change is stored. A failure must not hold up the status or the removal of a dead voter. */
+  async tighten(cluster: CachedCluster, change: BudgetChange): Promise<boolean> {
+    return this.#alone(cluster, async () => this.#tighten(cluster, change, tightenAttempts)).catch(() => false);
   }
 
-  /** Throws `StartOver` or `KubeError` if the budget was not written. */
+  /** Throws `StartOver` or `KubeError` if the write has failed by the time that it returns. */
   async update(cluster: CachedCluster, change: BudgetChange, isFenceOpen: () => boolean): Promise<void> {
-    const existing = await this.#read(cluster, change);
-    if (!isFenceOpen()) throw startOver(cluster, 'was not updated because the confirming reads expired');
-    await this.#write(cluster, change, existing);
+    await this.#alone(cluster, async () => {
+      const existing = await this.#read(cluster, change);
+      if (!isFenceOpen()) throw startOver(cluster, 'was not updated because the confirming reads expired');
+      await this.#write(cluster, change, existing);
+    });
   }
 
   /**
    * An eviction writes the status of the same object. It is therefore either in the version that is read here, or makes this
-   * write fail, or is judged by the raised budget. Throws `StartOver` or `KubeError` if the step may not be taken.
+   * write fail, or is judged by the raised budget. Throws `StartOver` or `KubeError` if the step may not be taken. After a slow
+   * write, a later reconcile finds the reservation in place.
    */
   async reserve(cluster: CachedCluster, reservation: Reservation): Promise<void> {
-    const existing = await this.#read(cluster, reservation);
-    const healthy = (existing && projectBudget(existing).budget.healthy) ?? 0;
-    if (healthy < reservation.healthy) throw startOver(cluster, 'cannot afford the step any more');
-    if (!isSameBudget(reservation.from, reservation.to)) await this.#write(cluster, reservation, existing);
+    const isReserved = await this.#alone(cluster, async () => {
+      const existing = await this.#read(cluster, reservation);
+      const healthy = (existing && projectBudget(existing).budget.healthy) ?? 0;
+      if (healthy < reservation.healthy) throw startOver(cluster, 'cannot afford the step any more');
+      if (!isSameBudget(reservation.from, reservation.to)) await this.#write(cluster, reservation, existing);
+    });
+    if (!isReserved) throw startOver(cluster, 'is still being written');
+  }
+
+  /** Starts `write` unless another is in flight, and returns whether it has ended. */
+  async #alone(cluster: CachedCluster, write: () => Promise<void>): Promise<boolean> {
+    const { memories, clock, again } = this.#options;
+    if (memories.known(cluster)?.isWritingBudget === true) return false;
+    memories.note(cluster, { isWritingBudget: true });
+    const request = write().finally(() => memories.note(cluster, { isWritingBudget: false }));
+    return finishesSoon(request, clock, () => again(keyOf(cluster)));
+  }
+
+  async #tighten(cluster: CachedCluster, change: BudgetChange, attempts: number): Promise<void> {
+    try {
+      if (!change.from) await this.#expectUnchanged(cluster);
+      await this.#write(cluster, change, await this.#read(cluster, change));
+    } catch (error) {
+      if (!hasCode(error, 'conflict') || attempts === 1) throw error;
+      await this.#tighten(cluster, change, attempts - 1);
+    }
+  }
+
+  /** The lift command annotates the RaftCluster and then deletes the budget, which must not be restored from an older cache. */
+  async #expectUnchanged(cluster: CachedCluster): Promise<void> {
+    const { client, stopping: signal } = this.#options;
+    const { metadata } = await client.get(raftClusters, cluster, { timeout: readTimeout, signal });
+    if (metadata.resourceVersion !== cluster.resourceVersion) throw startOver(cluster, 'may no longer be desired');
   }
 
   /** Throws `StartOver` unless the budget is the RaftCluster's own, and says what the decision assumed. */
   async #read(cluster: CachedCluster, { from }: BudgetChange): Promise<KubeObject | undefined> {
-    const { client, budgets } = this.#options;
+    const { client, budgets, stopping: signal } = this.#options;
     const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name) };
     const object = await client
-      .get(podDisruptionBudgets, key, options)
+      .get(podDisruptionBudgets, key, { timeout: readTimeout, signal })
       .catch((error: unknown) => (hasCode(error, 'notFound') ? undefined : this.#fail(cluster, error)));
     const found = object && projectBudget(object);
     if (found) budgets.put(found);
@@ -102,7 +132,8 @@ export class BudgetWriter {
   }
 
   async #send(cluster: CachedCluster, { to }: BudgetChange, existing?: KubeObject): Promise<KubeObject | void> {
-    const { client } = this.#options;
+    const { client, stopping: signal } = this.#options;
+    const options = { timeout: admissionTimeout, signal };
     const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name), uid: String(existing?.metadata.uid) };
     if (!to) return client.delete(podDisruptionBudgets, key, options);
     const object = budgetObject(cluster, to, existing?.metadata);
@@ -111,13 +142,16 @@ export class BudgetWriter {
       : client.create(podDisruptionBudgets, object, options);
   }
 
-  /** Remembers a refusal for the next status. */
-  #fail(cluster: CachedCluster, error: unknown): never {
-    const { memories, clock } = this.#options;
-    if (hasCode(error, 'forbidden') || hasCode(error, 'invalid')) {
-      const message = describeRefusal('write its PodDisruptionBudget', 'evictions', error);
-      memories.note(cluster, { refusedBudget: { message, until: clock.now().monotonic + refusalLasts } });
-    }
+  /** Remembers a failure for the next status. A conflict is none: the next attempt reads the new version. */
+  #fail(cluster: CachedCluster, thrown: unknown): never {
+    const { memories, clock, logs } = this.#options;
+    const error = KubeError.from(thrown, 'PodDisruptionBudget');
+    const { code } = error;
+    if (code === 'conflict') throw error;
+    const message = describeRefusal('write its PodDisruptionBudget', 'evictions', error);
+    const pause = code === 'forbidden' || code === 'invalid' ? retryAfter.refusal : retryAfter.error;
+    memories.note(cluster, { refusedBudget: { message, until: clock.now().monotonic + pause } });
+    logs.of(keyOf(cluster)).warn({ code }, `Writing the budget failed, will retry: ${error.message}`);
     throw error;
   }
 }

@@ -6,7 +6,7 @@ import { field } from '../../kube/kube-object.ts';
 import type { PodFacts, SetFacts } from '../../membership/model/observation.ts';
 import { startupIn } from './pod-template.ts';
 import { releaseIn } from './releases.ts';
-import { endsSoon } from './runs.ts';
+import { endsSoon, hasEnded, stoppedContainers } from './runs.ts';
 import { selectorText } from './selector-text.ts';
 import { packLabels } from './pod-labels.ts';
 
@@ -56,6 +56,8 @@ export function projectSet(object: KubeObject): CachedSet {
     statusReplicas: numberOr(field(status, 'replicas'), 0),
     rolling: downAtOnce(strategy, replicas),
     ...((strategyType === 'OnDelete' || strategyType === 'Recreate') && { strategy: strategyType }),
+    ...(strategyType === 'RollingUpdate' &&
+      field(strategy, 'rollingUpdate') === undefined && { isUnpartitioned: true }),
     ...(field(spec, 'podManagementPolicy') === 'Parallel' && { isParallel: true }),
     ...(numberOr(field(spec, 'minReadySeconds'), 0) > 0 && {
       available: numberOr(field(status, 'availableReplicas'), 0),
@@ -83,7 +85,9 @@ export function projectPod(object: KubeObject): CachedPod {
     ownerReferences = [],
   } = object.metadata;
   const owner = ownerReferences.find(({ controller, kind }) => controller === true && kind === 'StatefulSet');
-  const ip = field(field(object, 'status'), 'podIP');
+  // A pod that has ended keeps its IP in the status, while the address may already belong to another pod.
+  const ip = hasEnded(field(object, 'status')) ? null : field(field(object, 'status'), 'podIP');
+  const stopped = stoppedContainers(object);
   const subdomain = field(field(object, 'spec'), 'subdomain');
   return {
     name,
@@ -99,6 +103,7 @@ export function projectPod(object: KubeObject): CachedPod {
     labels: packLabels(labels),
     ready: isReady(field(field(object, 'status'), 'conditions')),
     ...(endsSoon(field(object, 'status')) && { endsSoon: true }),
+    ...(stopped && { stopped }),
   };
 }
 

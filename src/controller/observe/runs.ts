@@ -1,4 +1,5 @@
 import { field } from '../../kube/kube-object.ts';
+import type { PodFacts } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 
 /**
@@ -11,10 +12,33 @@ const fewestRestarts = 2;
 
 /** Whether a container of the pod has been started again and again, and its last run was over soon. */
 export function endsSoon(podStatus: unknown): boolean {
-  return ['containerStatuses', 'initContainerStatuses'].some((name) => {
-    const containers = field(podStatus, name);
-    return Array.isArray(containers) && containers.some(endedSoon);
-  });
+  return ['containerStatuses', 'initContainerStatuses'].some((name) => listIn(podStatus, name).some(endedSoon));
+}
+
+/** Whether the pod is Failed or Succeeded, and so will not run again. */
+export function hasEnded(podStatus: unknown): boolean {
+  const phase = field(podStatus, 'phase');
+  return phase === 'Failed' || phase === 'Succeeded';
+}
+
+/** See `PodFacts.stopped`. A container without a reported state may be running. */
+export function stoppedContainers(pod: unknown): PodFacts['stopped'] {
+  const status = field(pod, 'status');
+  const statuses = listIn(status, 'containerStatuses');
+  if (statuses.length === 0) return field(status, 'phase') === 'Pending' || hasEnded(status) ? 'all' : undefined;
+  const stopped = statuses
+    .filter((container) => ['waiting', 'terminated'].some((state) => field(field(container, 'state'), state)))
+    .map((container) => field(container, 'name'));
+  if (stopped.length === 0) return undefined;
+  if (stopped.length === statuses.length) return 'all';
+  return listIn(field(pod, 'spec'), 'containers')
+    .filter((container) => stopped.includes(field(container, 'name')))
+    .flatMap((container) => listIn(container, 'ports').map((port) => Number(field(port, 'containerPort'))));
+}
+
+function listIn(value: unknown, name: string): readonly unknown[] {
+  const list = field(value, name);
+  return Array.isArray(list) ? list : [];
 }
 
 function endedSoon(container: unknown): boolean {

@@ -1,4 +1,4 @@
-import { parseDuration } from '../../api/duration.ts';
+import { pollIntervalOf } from '../../membership/model/settings.ts';
 import type { Memory, Upcoming } from '../../membership/state/memory.ts';
 import type { Random } from '../../ports/random.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
@@ -44,7 +44,7 @@ export class PollSchedule {
    */
   next({ spec }: CachedCluster, { now, wakeAt, random, clusters }: Timing): number {
     if ('invalid' in spec || wakeAt === Infinity) return wakeAt;
-    const pollInterval = parseDuration(spec.admin.pollInterval);
+    const pollInterval = pollIntervalOf(spec);
     const tenth = pollInterval / 10;
     if (wakeAt - now <= 9 * tenth) return wakeAt;
     const batchInterval = Math.min(Math.ceil((batchSize * pollInterval) / clusters), maxBatchInterval);

@@ -49,7 +49,11 @@ export interface EvictPod {
   readonly kind: 'EvictPod';
   readonly pod: string;
   readonly podUid: string;
+  /** The check that released the pod from the budget. Absent for a live voter. */
+  readonly release?: Release;
 }
+
+export type Release = 'stopped' | 'notLive' | 'outsideQuorum' | 'noQuorum';
 
 /** Changes the replicas of one StatefulSet by one. */
 export interface Scale extends Replicas {
@@ -96,7 +100,11 @@ export type Confirmed<A extends Action = Action> = A & {
 };
 
 export function confirm(action: Action, { firstReadAt, readings }: FreshObservation): Confirmed {
-  const oldest = Math.min(firstReadAt, ...readings.map(({ askedAt }) => askedAt));
+  // That a pod is stopped is read from Kubernetes after the store's round, which other pods can drag out by hanging.
+  const oldest =
+    action.kind === 'EvictPod' && action.release === 'stopped'
+      ? Math.max(firstReadAt, ...readings.map(({ answeredAt }) => answeredAt))
+      : Math.min(firstReadAt, ...readings.map(({ askedAt }) => askedAt));
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the brand exists for the compiler only
   return { ...action, firstReadAt: oldest } as Confirmed;
 }

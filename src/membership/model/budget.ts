@@ -1,8 +1,21 @@
 /** What the operator's PodDisruptionBudget says. */
 export interface Budget {
-  /** The pods that it selects, each with the UID that was verified as a live voter. */
+  /** The pods that it selects, each with the UID that was verified as a live voter, or else with one of `unverified`. */
   readonly pods: ReadonlyMap<string, string>;
   readonly minAvailable: number;
+  /**
+   * Its `matchLabels`, sorted, such as `app=etcd,release=db`. They select no other pods than the names do, but admission policies
+   * that read only `matchLabels` would take a budget without them to cover the whole namespace.
+   */
+  readonly labels?: string | undefined;
+}
+
+/** A closed budget also selects pods that were not verified: those of voters, and those that may have become voters. */
+export const unverified = { voter: 'voter', joining: 'joining' } as const;
+
+/** The selected pods that are known to belong to voters. */
+export function votersIn(budget: Budget | undefined): readonly string[] {
+  return [...(budget?.pods ?? [])].filter(([, uid]) => uid !== unverified.joining).map(([name]) => name);
 }
 
 /** The budget as it exists. */
@@ -31,6 +44,10 @@ export interface KnownBudgets {
   readonly own: OwnBudget | undefined;
   /** Those that select a pod of the RaftCluster, or have the name of its budget. */
   readonly others: readonly OtherBudget[];
+  /** The labels of each pod of the RaftCluster, as `key=value`. */
+  readonly podLabels?: readonly (readonly string[])[];
+  /** Why `own` cannot be relied on whatever it says, as a sentence. */
+  readonly problem?: string | undefined;
   /** Why the admission policy for rollouts cannot be relied on, as a sentence. */
   readonly policyProblem?: string | undefined;
 }
@@ -51,5 +68,7 @@ export interface Reservation extends BudgetChange {
 export function isSameBudget(a: Budget | undefined, b: Budget | undefined): boolean {
   if (!a || !b) return a === b;
   const isSameSize = a.minAvailable === b.minAvailable && a.pods.size === b.pods.size;
-  return isSameSize && [...a.pods].every(([name, uid]) => b.pods.get(name) === uid);
+  return (
+    isSameSize && (a.labels ?? '') === (b.labels ?? '') && [...a.pods].every(([name, uid]) => b.pods.get(name) === uid)
+  );
 }

@@ -122,6 +122,8 @@ export interface SetFacts {
   readonly rolling: number;
   /** Absent: RollingUpdate. */
   readonly strategy?: 'OnDelete' | 'Recreate';
+  /** It has the RollingUpdate strategy without a `rollingUpdate` block. */
+  readonly isUnpartitioned?: boolean;
   /** Its `podManagementPolicy` is Parallel. */
   readonly isParallel?: boolean;
   /** Pods that have been Ready for `minReadySeconds`. Absent if that is 0. */
@@ -164,6 +166,8 @@ export interface PodFacts {
   readonly ready?: boolean;
   /** A container of it has been started again and again, and ended soon each time. Never a fact for a removal. */
   readonly endsSoon?: boolean;
+  /** By the kubelet's report, no container is running, or not those that declare these ports. Never a fact for a removal. */
+  readonly stopped?: 'all' | readonly number[];
 }
 
 /** What the rule must know about a store, apart from its answers. Times in milliseconds. */

@@ -2,6 +2,7 @@ import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { Recent } from '../../api/recent.ts';
 import { protectedOrdinals } from '../../api/spec.ts';
+import { guardPollInterval } from '../../api/spec/disruption-guard.ts';
 import { stores, type Store } from '../../api/stores.ts';
 
 /** The spec as the rule uses it: durations in milliseconds, defaults resolved. */
@@ -28,6 +29,7 @@ export interface Settings {
   readonly maxPerHour: number;
   readonly removeTimeout: number;
   readonly pollInterval: number;
+  readonly adminPort: number;
   /** Whether the store's token comes from a Kubernetes login, not from a Secret. */
   readonly logsIn: boolean;
 }
@@ -84,9 +86,16 @@ function readSpec(namespace: string, spec: RaftClusterSpec): Settings {
     disruptionGuard: spec.disruptionGuard?.evictions === true ? spec.disruptionGuard : undefined,
     maxPerHour: spec.removal.maxPerHour,
     removeTimeout: parseDuration(spec.admin.removeTimeout),
-    pollInterval: parseDuration(spec.admin.pollInterval),
+    pollInterval: pollIntervalOf(spec),
+    adminPort: spec.admin.port ?? stores[spec.store.type].port,
     logsIn: spec.admin.kubernetesAuth !== undefined,
   };
+}
+
+/** The disruption guard counts a hung voter until the next poll, so it shortens the interval. Milliseconds. */
+export function pollIntervalOf({ admin, disruptionGuard: guard }: RaftClusterSpec): number {
+  const guarded = guard?.evictions === true ? parseDuration(guard.pollInterval ?? guardPollInterval) : Infinity;
+  return Math.min(parseDuration(admin.pollInterval), guarded);
 }
 
 function sizeIn({ replicas, scaling, members: [only] }: RaftClusterSpec): Size | undefined {

@@ -25,6 +25,5 @@ export function plan(cluster: ClusterAssessment, holder: string): Plan {
   const guard = planGuard(cluster, scaling?.action);
   const { action, stepWaits } = guard;
   if (!scaling?.action || stepWaits === undefined) return { action, scaling, guard };
-  const finding = { status: 'False', reason: 'ScalingWaits', message: stepWaits } as const;
-  return { action, scaling: { ...scaling, action: undefined, finding }, guard };
+  return { action, scaling: planScaling(cluster, holder, stepWaits), guard };
 }

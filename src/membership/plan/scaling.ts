@@ -29,8 +29,8 @@ export interface ScalingPlan extends Progress {
   readonly contested?: Finding | undefined;
 }
 
-/** Undefined unless `spec.replicas` is set. */
-export function planScaling(cluster: ClusterAssessment, holder: string): ScalingPlan | undefined {
+/** Undefined unless `spec.replicas` is set. With `stepWaits`, the next step is reported as waiting for that reason. */
+export function planScaling(cluster: ClusterAssessment, holder: string, stepWaits?: string): ScalingPlan | undefined {
   const { context } = cluster;
   const { facts, settings } = context;
   const { size } = settings;
@@ -46,15 +46,20 @@ export function planScaling(cluster: ClusterAssessment, holder: string): Scaling
   const observed = { ...cluster, set, target, desired: size.replicas, record, holder };
   if (set.replicas === 0 && isHibernating(facts, settings)) return { record: stored, finding: hibernating(observed) };
   if (isForeign) return { record, finding: overruled(observed) };
-  return planStep({ ...observed, record: withReaddedMember(observed) });
+  return planStep({ ...observed, record: withReaddedMember(observed) }, stepWaits);
 }
 
-function planStep(observed: ScalingContext): ScalingPlan {
+function planStep(observed: ScalingContext, stepWaits: string | undefined): ScalingPlan {
   const { set, context } = observed;
   const limit = limitOf(observed);
   const record = { ...observed.record, ...(limit && { stopsAt: limit.replicas }) };
   const scaling = { ...observed, record };
-  const progress = withDeadline(progressOf(scaling, limit), scaling);
+  const progress = withDeadline(
+    stepWaits === undefined
+      ? progressOf(scaling, limit)
+      : { finding: { status: 'False', reason: 'ScalingWaits', message: stepWaits } },
+    scaling,
+  );
   return { ...progress, record, contested: contestOf(set, record, context) };
 }
 

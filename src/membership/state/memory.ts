@@ -32,11 +32,13 @@ export interface Memory {
   readonly scalingWait?: { readonly desired: number; readonly since: number } | undefined;
   /** The last leader that was asked to hand over, and when. */
   readonly handOver?: { readonly from: string; readonly at: number } | undefined;
-  /** The API server refused the last write of the PodDisruptionBudget. */
+  /** A write of the PodDisruptionBudget has not ended yet. */
+  readonly isWritingBudget?: boolean | undefined;
+  /** The last write of the PodDisruptionBudget failed. */
   readonly refusedBudget?: RefusedRequest | undefined;
   readonly refusedEviction?: RefusedRequest | undefined;
-  /** Since when a rollout has been waiting for this pod in a cluster without a leader. */
-  readonly rolloutOutage?: { readonly podUid: string; readonly since: number } | undefined;
+  /** Since when one release check has applied to one outdated pod. */
+  readonly releaseTimer?: { readonly key: string; readonly since: number } | undefined;
   /** Since when something has been looking wrong, which is looked at more often than the poll. */
   readonly unsettled: Trouble | undefined;
   /** Who is next, as far as the last decision could tell. Never a fact for a removal. */

@@ -1,4 +1,5 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { Budget } from '../model/budget.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import { withCondition } from './conditions/conditions.ts';
 import { handled } from './status.ts';
@@ -12,6 +13,7 @@ export function blindStatus(invalid: string, scene: Pick<Context, 'facts' | 'now
   const { facts, now } = scene;
   const { status, generation } = facts.cluster;
   const { leader: _leader, liveVoters: _live, faultTolerance: _tolerance, ...known } = status;
+  const own = facts.budgets?.kind === 'known' ? facts.budgets.own : undefined;
   const finding = { reason: 'InvalidSpec', message: `Invalid spec: ${invalid}` } as const;
   const unknown = { status: 'Unknown', ...finding } as const;
   const members = status.members?.map((row) => ({
@@ -38,8 +40,14 @@ export function blindStatus(invalid: string, scene: Pick<Context, 'facts' | 'now
     ...known,
     observedGeneration: generation,
     ...handled(facts.cluster),
+    ...(status.disruptionGuard && own && { disruptionGuard: { ...status.disruptionGuard, ...enforcedBy(own) } }),
     ...(members && { members }),
     ...(statefulSets && { statefulSets }),
     conditions: found.reduce((all, [type, what]) => withCondition(all, type, what, scene), status.conditions ?? []),
   };
+}
+
+/** The pods are not known either, so this is the most that the budget can allow. */
+function enforcedBy({ pods, minAvailable }: Budget) {
+  return { minAvailable, evictionsAllowed: Math.max(pods.size - minAvailable, 0) };
 }

@@ -4,7 +4,11 @@ import { budgetObject, projectBudget } from '../../../src/controller/budgets/bud
 import type { KubeObject } from '../../../src/kube/kube-object.ts';
 
 const owner = { namespace: 'db', name: 'etcd', uid: 'cluster', resourceVersion: '1' };
-const budget = { pods: new Map(Object.entries({ 'etcd-1': 'b', 'etcd-0': 'a' })), minAvailable: 2 };
+const budget = {
+  pods: new Map(Object.entries({ 'etcd-1': 'b', 'etcd-0': 'a' })),
+  minAvailable: 2,
+  labels: 'a=b,app=etcd',
+};
 
 function stored(changes: { readonly spec?: object; readonly status?: object } = {}): KubeObject {
   const { metadata, spec } = budgetObject(owner, budget);
@@ -36,7 +40,18 @@ test.each([{ minAvailable: '51%' }, { selector: {} }, { minAvailable: undefined,
 
 test('a field that a policy or a later version sets is tolerated', () => {
   const spec = { unhealthyPodEvictionPolicy: 'AlwaysAllow', later: true };
-  expect(projectBudget(stored({ spec })).budget).toMatchObject(budget);
+  expect(projectBudget(stored({ spec }))).toMatchObject({ budget, evictsUnready: true });
+});
+
+test('the selector has matchLabels, and one that an earlier version wrote is still read', () => {
+  expect(stored()['spec']).toMatchObject({ selector: { matchLabels: { a: 'b', app: 'etcd' } } });
+  const matchExpressions = [
+    { key: 'statefulset.kubernetes.io/pod-name', operator: 'In', values: ['etcd-0', 'etcd-1'] },
+  ];
+  expect(projectBudget(stored({ spec: { selector: { matchExpressions } } })).budget).toMatchObject({
+    ...budget,
+    labels: '',
+  });
 });
 
 test('an update is conditional on the version, and keeps the labels of others', () => {

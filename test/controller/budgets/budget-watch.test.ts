@@ -70,6 +70,17 @@ test('budgets are watched from the first request, and only changes that decide s
   });
 });
 
+test('a budget that lets unready pods be evicted is a problem, and so is a broken watch', async () => {
+  watch.factsOf(cluster, pods);
+  const stream = await server.next();
+  stream.event('ADDED', { ...own('1', 0), spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } }).bookmark('2', true);
+  await eventually('the sync', () => changes.length > 0);
+  expect(watch.factsOf(cluster, pods)).toMatchObject({ problem: expect.stringContaining('AlwaysAllow') });
+  stream.error(500, 'InternalError');
+  await eventually('the error', () => changes.length > 1);
+  expect(watch.factsOf(cluster, pods)).toMatchObject({ problem: expect.stringContaining('cannot watch') });
+});
+
 test('a missing permission is named with its fix', async () => {
   watch.factsOf(cluster, pods);
   const refusal = { ...status(403, 'Forbidden'), message: 'User "x" cannot watch resource "poddisruptionbudgets"' };

@@ -7,12 +7,15 @@ import { ManualClock } from '../../kube/manual-clock.ts';
 
 function probing() {
   const clock = new ManualClock();
-  const state = { failures: new Map<string, KubeError>(), requests: 0, changes: 0 };
+  const state = { failures: new Map<string, KubeError>(), requests: 0, changes: 0, validationActions: ['Deny'] };
   const get = async ({ plural }: Resource) => {
     state.requests++;
     const failure = state.failures.get(plural);
     if (failure) throw failure;
-    return { metadata: { name: 'policy', uid: 'uid', resourceVersion: '1' } };
+    return {
+      metadata: { name: 'policy', uid: 'uid', resourceVersion: '1' },
+      spec: { validationActions: state.validationActions },
+    };
   };
   const probe = new PolicyProbe({ get }, clock, () => state.changes++);
   const after = async (milliseconds: number) => {
@@ -37,7 +40,20 @@ test('an installed policy is read once a minute, and a missing binding is notice
   expect(state.changes).toBe(3);
 });
 
-test('an outage keeps the last result, and a missing permission does not', async () => {
+test('a binding that does not deny protects nothing', async () => {
+  const { state, after } = probing();
+  state.validationActions = ['Warn'];
+  expect((await after(0))?.problem).toContain('does not have the validation action Deny');
+});
+
+test('an outage of three minutes ends the last result', async () => {
+  const { state, after } = probing();
+  await after(0);
+  state.failures.set('validatingadmissionpolicies', new KubeError('timeout', 'timed out'));
+  expect((await after(180_000))?.problem).toMatch(/^Rollouts may not be protected/);
+});
+
+test('a short outage keeps the last result, and a missing permission does not', async () => {
   const { state, after } = probing();
   await after(0);
   state.failures.set('validatingadmissionpolicies', new KubeError('timeout', 'timed out'));

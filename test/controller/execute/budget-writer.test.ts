@@ -1,47 +1,20 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { KubeError } from '../../../src/kube/kube-error.ts';
-import type { KubeErrorCode } from '../../../src/kube/kube-error.ts';
-import { field } from '../../../src/kube/kube-object.ts';
-import type { Change } from '../../e2e/manifests/manifest.ts';
-import type { Call } from '../fakes/fake-kube.ts';
-import { pod, raftCluster, statefulSet } from '../fakes/objects.ts';
+import { podDisruptionBudgets } from '../../../src/kube/resource.ts';
+import { pod } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
-
-const budgets = 'poddisruptionbudgets';
-const guard = { disruptionGuard: { evictions: true, rollouts: true } };
-
-/** Five voters with their budget in place. */
-async function guarded(): Promise<World> {
-  const world = World.healthy(guard);
-  await world.pass();
-  world.budgets.process();
-  await world.pass();
-  return world;
-}
-
-function edit(world: World, spec: Change, metadata: object = {}): void {
-  world.apply(raftCluster({ spec, status: world.status(), metadata: { generation: 2, ...metadata } }));
-}
-
-const budgetOf = (world: World) =>
-  world.budgets.all().map(({ budget }) => `${budget.minAvailable} of ${budget.pods.size}`);
-const replicasOf = (world: World) => field(world.kube.peek('statefulsets', 'arc')['spec'], 'replicas');
-const conditionOf = (world: World) => world.status().conditions?.find(({ type }) => type === 'DisruptionGuarded');
-
-/** Runs `effect` before the next `times` calls of this kind. */
-function before(world: World, verb: Call['verb'], resource: string, effect: () => unknown, times = 1): void {
-  let left = times;
-  world.kube.before = async (call) => {
-    if (call.verb === verb && call.resource === resource && left-- > 0) await effect();
-  };
-}
-
-const failing =
-  (code: KubeErrorCode, message = 'failed') =>
-  () => {
-    throw new KubeError(code, message);
-  };
+import {
+  before,
+  budgetOf,
+  budgets,
+  conditionOf,
+  edit,
+  failing,
+  guard,
+  guarded,
+  lifted,
+  replicasOf,
+} from './guarded-world.ts';
 
 test('the pods are held in the status before the budget is created, and it belongs to the RaftCluster', async () => {
   const world = World.healthy(guard);
@@ -79,10 +52,29 @@ test('a replaced pod closes the budget before the store is queried, and it reope
 
 test('the annotation deletes the budget, with a warning', async () => {
   const world = await guarded();
-  edit(world, guard, { annotations: { 'raftcluster.dev/disruption-guard': 'disabled' } });
+  edit(world, guard, lifted);
   await world.pass();
   expect(budgetOf(world)).toEqual([]);
   expect(world.events.at(-1)).toMatchObject({ type: 'Warning', reason: 'GuardLifted' });
+});
+
+test('a deleted budget is restored, unless the RaftCluster has changed since it was read', async () => {
+  const world = await guarded();
+  await world.kube.delete(podDisruptionBudgets, { namespace: 'store', name: 'raftcluster-arc' });
+  before(world, 'get', 'raftclusters', () => edit(world, guard, lifted));
+  await world.pass().catch(() => {});
+  expect(budgetOf(world)).toEqual([]);
+  edit(world, guard);
+  await world.pass();
+  expect(budgetOf(world)).toEqual(['5 of 5']);
+});
+
+test('the budget closes if the credentials cannot be read', async () => {
+  const world = await guarded();
+  edit(world, { ...guard, admin: { tokenSecretRef: { name: 'token' } } });
+  before(world, 'get', 'secrets', failing('timeout'));
+  await expect(world.pass()).rejects.toThrow('failed');
+  expect(budgetOf(world)).toEqual(['5 of 5']);
 });
 
 test('a budget that somebody else has taken over is not changed', async () => {
@@ -104,6 +96,7 @@ test('a budget is not created once the confirming reads have expired', async () 
 
 test.each([
   ['forbidden', 'User "x" cannot create resource "poddisruptionbudgets"', 'apply config/rbac-disruption'],
+  ['timeout', 'timed out', 'cannot write its PodDisruptionBudget: timed out.'],
   ['invalid', 'denied by a webhook.', 'cannot write its PodDisruptionBudget: denied by a webhook.'],
 ] as const)('a write that is %s is reported, and retried later', async (code, message, reported) => {
   const world = World.healthy(guard);
@@ -112,8 +105,7 @@ test.each([
   await world.pass();
   expect(conditionOf(world)).toMatchObject({ reason: 'BudgetUnavailable', message: expect.stringContaining(reported) });
   await world.clock.advance(10_000);
-  await world.pass();
-  await world.pass();
+  for (let passes = 0; passes < 3; passes++) await world.pass();
   expect(conditionOf(world)?.reason).toBe('EvictionsAllowed');
 });
 
@@ -137,6 +129,28 @@ describe('tightening', () => {
     before(world, 'update', budgets, () => world.budgets.process(), 2);
     await world.pass();
     expect(budgetOf(world)).toEqual(['4 of 5']);
+  });
+
+  test('outlasts a slow webhook, and until then the status shows the stored budget', async () => {
+    const world = await guarded();
+    edit(world, spare);
+    before(world, 'update', budgets, async () => world.clock.sleep(20_000));
+    await world.pass();
+    await world.pass();
+    expect(world.status().disruptionGuard).toMatchObject({ minAvailable: 3 });
+    expect(conditionOf(world)).toMatchObject({ status: 'False', reason: 'BudgetPending' });
+    await world.clock.advance(20_000);
+    await world.pass();
+    expect([budgetOf(world), world.kube.count('update', budgets)]).toEqual([['4 of 5'], 1]);
+    expect(conditionOf(world)?.status).toBe('True');
+  });
+
+  test('gives up after three conflicts, and the condition is False', async () => {
+    const world = await guarded();
+    edit(world, spare);
+    before(world, 'update', budgets, () => world.budgets.process(), Infinity);
+    expect(await world.pass()).toBe(1000);
+    expect(conditionOf(world)).toMatchObject({ status: 'False', reason: 'BudgetPending' });
   });
 
   test('that fails holds up neither the status nor the removal of dead voters', async () => {
@@ -199,38 +213,21 @@ describe('an eviction and a scaling step', () => {
     expect([replicasOf(world), world.kube.count('update', budgets)]).toEqual([4, 1]);
   });
 
+  test('a step is not taken before a slow reservation is stored', async () => {
+    const world = await stepDue();
+    before(world, 'update', budgets, async () => world.clock.sleep(3000));
+    await expect(world.pass()).rejects.toThrow('is still being written');
+    expect(replicasOf(world)).toBe(5);
+    await world.clock.advance(3000);
+    world.budgets.process();
+    world.budgets.freeze();
+    await world.pass();
+    expect([budgetOf(world), replicasOf(world)]).toEqual([['4 of 5'], 4]);
+  });
+
   test('an outdated status affords no step', async () => {
     const world = await stepDue();
     world.kube.put({ ...world.kube.peek(budgets, 'raftcluster-arc'), status: { currentHealthy: 5 } });
     await expect(world.pass()).rejects.toThrow('cannot afford the step');
-  });
-});
-
-describe('a rollout', () => {
-  async function rolling(): Promise<World> {
-    const world = await guarded();
-    world.apply({ ...statefulSet(), status: { observedGeneration: 1, replicas: 5, updateRevision: 'b' } });
-    return world;
-  }
-
-  test('evicts the last pod', async () => {
-    const world = await rolling();
-    await world.pass();
-    expect(world.kube.calls.at(-1)).toEqual({ verb: 'create', resource: 'pods/eviction', name: 'arc-4' });
-  });
-
-  test.each([
-    ['throttled', 'budget', 1000, 'The budget refused the last attempt.'],
-    ['forbidden', 'cannot create resource "pods/eviction"', 10_000, 'set disruptionGuard.rollouts to true'],
-  ] as const)('whose eviction is %s says so and pauses', async (code, message, pause, reported) => {
-    const world = await rolling();
-    before(world, 'create', 'pods/eviction', failing(code, message));
-    await world.pass();
-    expect(await world.pass()).toBeLessThanOrEqual(pause);
-    expect(conditionOf(world)?.message).toContain(reported);
-    expect(world.kube.count('create', 'pods/eviction')).toBe(1);
-    await world.clock.advance(pause);
-    await world.pass();
-    expect(world.kube.count('create', 'pods/eviction')).toBe(2);
   });
 });

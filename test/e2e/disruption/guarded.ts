@@ -19,7 +19,10 @@ export const bothGuards = { disruptionGuard: { evictions: true, rollouts: true }
 interface Budget extends KubeObject {
   readonly spec: {
     readonly minAvailable?: number;
-    readonly selector: { readonly matchExpressions?: readonly { readonly values: readonly string[] }[] };
+    readonly selector: {
+      readonly matchLabels?: object;
+      readonly matchExpressions?: readonly { readonly values: readonly string[] }[];
+    };
   };
   readonly status: { readonly observedGeneration?: number; readonly disruptionsAllowed: number };
 }
@@ -75,6 +78,10 @@ export class Guard {
     });
   }
 
+  async patchSet(spec: object): Promise<void> {
+    await this.kubectl('patch', 'statefulset/arc', '-p', JSON.stringify({ spec }));
+  }
+
   async evict(pod: string): Promise<void> {
     await this.#scene.suite.bed.kube.evict(this.#scene.namespace, pod);
   }
@@ -104,12 +111,37 @@ export class Guard {
     );
   }
 
-  /** Runs the command that the condition offers for lifting the guard, as printed. */
+  async rolledOut(): Promise<void> {
+    await waitUntil('the rollout to finish', { ...patience, timeout: 240_000 }, async () => {
+      const path =
+        '{.metadata.generation} {.status.observedGeneration} {.spec.replicas} {.status.updatedReplicas} {.status.readyReplicas}';
+      const [generation, observed, ...pods] = (await this.kubectl('get', 'sts/arc', `-o=jsonpath=${path}`)).split(' ');
+      return generation === observed && new Set(pods).size === 1;
+    });
+  }
+
+  /** Waits for the condition to offer a command, which is the first group of `pattern`. */
+  advised(raft: Pick<RaftCluster, 'status'>, pattern: RegExp): Promise<string> {
+    return waitUntil(`the condition to match ${pattern}`, patience, () => {
+      const { message = '' } = raft.status.conditions?.find(({ type }) => type === 'DisruptionGuarded') ?? {};
+      return pattern.exec(message)?.[1];
+    });
+  }
+
+  /** Runs such a command as printed. */
+  async follow(raft: Pick<RaftCluster, 'status'>, pattern: RegExp): Promise<void> {
+    await runScript(this.#scene.suite.bed, await this.advised(raft, pattern));
+  }
+
   async liftAsAdvised(raft: Pick<RaftCluster, 'status'>): Promise<void> {
-    const { message = '' } = raft.status.conditions?.find(({ type }) => type === 'DisruptionGuarded') ?? {};
-    const [, command] = /To lift the guard: (.*)$/.exec(message) ?? [];
-    if (command === undefined) throw new Error(`no command lifts the guard: ${message}`);
-    await runScript(this.#scene.suite.bed, command);
+    await this.follow(raft, /To lift the guard and risk quorum: (.*)$/);
+  }
+
+  /** The pods that the operator has evicted, in order. */
+  get evicted(): readonly (string | undefined)[] {
+    return this.writes
+      .filter(({ subresource, status }) => subresource === 'eviction' && status === 201)
+      .map(({ name }) => name);
   }
 
   /** The operator's writes in this namespace so far. */

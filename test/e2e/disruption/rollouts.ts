@@ -1,6 +1,8 @@
 import { expect } from '@jest/globals';
 
+import { waitUntil } from '../../testbed/wait-until.ts';
 import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import { followPage } from '../harness/follow-page.ts';
 import { ids } from '../harness/scene.ts';
 import { bothGuards, guarded } from './guarded.ts';
 
@@ -38,17 +40,56 @@ export const guardedRollout = guarded(
   },
 );
 
-export const onDelete = guarded('with OnDelete, only evictions are protected', async (scene, guard) => {
-  const { store, raft } = await scene.healthy(3, bothGuards, { leave: 'none' });
-  await guard.needs(2, ids(3));
-  const updateStrategy = { type: 'OnDelete', rollingUpdate: null };
-  await guard.kubectl('patch', 'statefulset/arc', '-p', JSON.stringify({ spec: { updateStrategy } }));
-  await store.restartAll();
-  await raft.conditionIs('DisruptionGuarded', { status: 'False', reason: 'RolloutsUnprotected', message: /OnDelete/ });
-  await scene.pollsLater(1);
-  expect(guard.writes.filter(({ subresource }) => subresource === 'eviction')).toEqual([]);
+export const onDelete = guarded(
+  'with OnDelete, the guide works, and pods are updated with the command in the condition',
+  async (scene, guard) => {
+    const { store, raft } = await scene.healthy(3, {}, { leave: 'none' });
+    raft.changedByOthers();
+    await guard.patchSet({ updateStrategy: { type: 'OnDelete', rollingUpdate: null } });
+    await followPage(scene.suite.bed, 'docs/guides/disruption-guard.md', 'Enable the guard', (script) =>
+      script.replaceAll(/^kubectl (?!apply)/gm, `kubectl -n ${scene.namespace} `),
+    );
+    await store.leadBy('arc-2');
+    await raft.shows('the new leader', ({ leader }) => leader === 'arc-2');
+    await store.restartAll();
+    for (const pod of ['arc-1', 'arc-0', 'arc-2']) {
+      await guard.needs(2, ids(3));
+      await guard.follow(raft, new RegExp(String.raw`evict it \((.*/${pod}/eviction -f -)\)`));
+      await raft.becomes(`${pod} to stop`, ({ liveVoters }) => liveVoters !== 3);
+    }
+    await guard.rolledOut();
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    expect(guard.evicted).toEqual([]);
+  },
+);
 
-  scene.suite.bed.agent.hold(store.pod('arc-2'));
-  await guard.evict('arc-2');
-  await guard.expectRefused('arc-1');
+export const leaderLast = guarded('a leader that cannot transfer leadership is evicted last', async (scene, guard) => {
+  const { store, raft } = await scene.healthy(3, bothGuards, { leave: 'none' });
+  await store.leadBy('arc-2');
+  await guard.holds('arc-2');
+  await store.restartAll();
+  await guard.rolledOut();
+  await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+  expect(guard.evicted).toEqual(['arc-1', 'arc-0', 'arc-2']);
 });
+
+export const fixReachesLowestPod = guarded(
+  'a fix reaches the lowest pod, once the strategy has a partition',
+  async (scene, guard) => {
+    const { store, raft } = await scene.healthy(3, bothGuards, { leave: 'none' });
+    const { agent } = scene.suite.bed;
+    await guard.holds('arc-2');
+    await guard.patchSet({ updateStrategy: { type: 'RollingUpdate', rollingUpdate: null } });
+    await store.leadBy('arc-1');
+    await agent.killAndStayDown(store.pod('arc-0'));
+    await guard.needs(2, ['arc-1', 'arc-2']);
+    await store.restartAll();
+
+    await guard.follow(raft, /set a partition \((.*?)\)\./);
+    await waitUntil('an eviction', { timeout: 90_000 }, () => guard.evicted.length > 0);
+    agent.release(store.pod('arc-0'));
+    await guard.rolledOut();
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    expect(guard.evicted).toEqual(['arc-0', 'arc-2', 'arc-1']);
+  },
+);

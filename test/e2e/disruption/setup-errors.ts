@@ -1,5 +1,6 @@
 import { expect } from '@jest/globals';
 
+import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';
 import { ids } from '../harness/scene.ts';
 import { evictions, guarded } from './guarded.ts';
 
@@ -19,7 +20,10 @@ export const foreignBudget = guarded(
     } as const;
     await addForeign();
     await scene.operator();
-    const raft = await scene.raftCluster(evictions);
+    // No member can be read on the peer port.
+    const raft = await scene.raftCluster({ ...evictions, admin: { port: ETCD_PORTS.peer } });
+    await raft.conditionIs('DisruptionGuarded', { ...conflict, message: /Keep it: the operator cannot take over/ });
+    await raft.apply(evictions);
     await raft.settledAs({ voters: ids(3) }, store);
     await raft.conditionIs('DisruptionGuarded', conflict);
     await guard.budgetsAre('chart');
@@ -29,9 +33,10 @@ export const foreignBudget = guarded(
     await raft.conditionIs('DisruptionGuarded', { status: 'True', reason: 'EvictionsAllowed' });
 
     await addForeign();
-    await raft.conditionIs('DisruptionGuarded', conflict);
-    await guard.budgetsAre('chart');
-    // With two budgets the API server would respond with 500.
+    await raft.conditionIs('DisruptionGuarded', { ...conflict, message: /chart also selects.*pdb\.create/ });
+    await guard.budgetsAre('chart', 'raftcluster-arc');
+    await expect(guard.evict('arc-2')).rejects.toMatchObject({ status: 500 });
+    await guard.kubectl('delete', 'pdb/chart');
     await guard.evict('arc-2');
     expect(guard.writes.filter(({ name }) => name === 'chart')).toEqual([]);
   },

@@ -167,7 +167,7 @@ export const accepted: readonly Accepted[] = [
     what: 'both disruption guards with spare voters',
     change: {
       members: [{ statefulSet: 'arc', memberId: '{pod}' }],
-      disruptionGuard: { evictions: true, rollouts: true, spareVoters: 31 },
+      disruptionGuard: { evictions: true, rollouts: true, spareVoters: 31, pollInterval: '1h' },
     },
   },
   {

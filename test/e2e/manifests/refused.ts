@@ -1,6 +1,7 @@
 import type { Change } from './manifest.ts';
 import { sets } from './manifest.ts';
 import { credentials } from './refused-credentials.ts';
+import { disruptionGuards } from './refused-guards.ts';
 import { sizes } from './refused-sizes.ts';
 
 /** A spec that nobody may store: the field that the answer names, and a part of what it says about it. */
@@ -282,17 +283,6 @@ export const refused: readonly Refused[] = [
   ...sizes,
   ...credentials,
   { what: 'a guard of another kind', change: { scaleDownGuard: 'On' }, field: 'spec.scaleDownGuard', says: 'Enforce' },
-  {
-    what: 'a rollout guard without an eviction guard',
-    change: { disruptionGuard: { rollouts: true } },
-    field: 'spec.disruptionGuard.rollouts',
-    says: 'requires evictions: true',
-  },
-  {
-    what: 'a negative number of spare voters',
-    change: { disruptionGuard: { evictions: true, spareVoters: -1 } },
-    field: 'spec.disruptionGuard.spareVoters',
-    says: 'greater than or equal to 0',
-  },
+  ...disruptionGuards,
   { what: 'a text for suspend', change: { suspend: 'yes' }, field: 'spec.suspend', says: 'must be of type boolean' },
 ];

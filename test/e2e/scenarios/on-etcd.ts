@@ -44,6 +44,7 @@ import { otherKeys } from './etcd-other-keys.ts';
 import { peerTls } from './etcd-peer-tls.ts';
 import { secured } from './etcd-secured.ts';
 import { listFromReplicas, preStopHook, preUpgradeJob, readdingScript } from './etcd-charts.ts';
+import { fixByHand } from './etcd-fix-by-hand.ts';
 import { leftOverMember, lostDisk, lostDiskBySample, lostDiskByStatus, lostDiskFixedPeers } from './etcd-lost-disk.ts';
 import { downAndUp, fixedPeerList, newerPvc, plannedDownAndUp, quickstart } from './etcd-old-data.ts';
 
@@ -58,6 +59,7 @@ const ofDisks = [lostDisksReplaced, lostThreeTimes, plannedDownAndUp];
 
 /** These take a few minutes: `make e2e-etcd`. */
 const more = [
+  fixByHand,
   listFromReplicas,
   readdingScript,
   preStopHook,

@@ -1,4 +1,5 @@
 import { refusedThenAllowed } from '../disruption/evictions.ts';
+import { leaderLast, onDelete } from '../disruption/rollouts.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { vaultVersion } from '../harness/vault-version.ts';
 import { ungracefulScaleDown } from './01-ungraceful-scale-down.ts';
@@ -41,6 +42,8 @@ const scenarios = [
   pollCost,
   guardedWhileSealed,
   refusedThenAllowed,
+  onDelete,
+  leaderLast,
   loginGuide,
   loginLifetime,
   loginWithoutQuorum,

@@ -46,8 +46,12 @@ export class Pods {
     this.stayDown(name);
     this.#world.kubernetes.objects.change('pods', { namespace, name }, 'kubelet', (pod) => {
       const { creationTimestamp: at } = pod.metadata;
+      const state = { waiting: { reason: 'CrashLoopBackOff' } };
       const lastState = { terminated: { startedAt: at, finishedAt: at } };
-      return { ...pod, status: { ...pod.status, containerStatuses: [{ restartCount: 3, ready: false, lastState }] } };
+      return {
+        ...pod,
+        status: { ...pod.status, containerStatuses: [{ restartCount: 3, ready: false, state, lastState }] },
+      };
     });
   }
 

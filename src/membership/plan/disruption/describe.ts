@@ -1,79 +1,135 @@
 import { counted } from '../../../api/counted.ts';
 import { budgetNameOf } from '../../../api/disruption-guard.ts';
 import { labelOf } from '../../../api/label.ts';
+import { limits } from '../../../api/limits.ts';
 import type { Assessment } from '../../assess/assessment.ts';
-import type { Budget, KnownBudgets } from '../../model/budget.ts';
+import { isSameBudget } from '../../model/budget.ts';
+import type { Budget } from '../../model/budget.ts';
 import type { Finding } from '../../model/finding.ts';
 import { isWanted } from '../../model/observation.ts';
-import { futureQuorum, joiningPods } from './desired-budget.ts';
-import { evictionsAllowed, isVoter, runningPod, votingSets } from './guard-context.ts';
+import { describeOnDelete, describeRollout } from './describe-rollout.ts';
+import { futureQuorum, joiningPods, strayedPods } from './desired-budget.ts';
+import { desiredPodsOf, evictionsAllowed, isVoter, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { liftAdvice } from './guard-state.ts';
+import type { Enabled } from './guard-state.ts';
 import type { RolloutPlan } from './rollout.ts';
 
-/** The `DisruptionGuarded` condition of a cluster whose guard is enabled. */
-export function describeGuard(guarded: GuardContext, budgets: KnownBudgets, rollout: RolloutPlan | undefined): Finding {
-  const { current, desired, context } = guarded;
-  const { facts, settings } = context;
+interface Situation {
+  /** The budget that Kubernetes enforces. */
+  readonly stored: Budget | undefined;
+  /** The budget that it has to enforce for quorum to be safe. */
+  readonly safe: Budget | undefined;
+  /** Why the last write failed. */
+  readonly failure: string | undefined;
+  readonly rollout: RolloutPlan | undefined;
+}
+
+type Sentence = string | false | undefined;
+
+/** The `DisruptionGuarded` condition of a cluster whose guard is enabled. It is True only if the stored budget is the safe one. */
+export function describeGuard(situation: Situation, guarded: GuardContext, { budgets, conflict }: Enabled): Finding {
+  const { stored, safe, failure, rollout } = situation;
+  const { facts, settings } = guarded.context;
   const name = `PodDisruptionBudget ${budgetNameOf(facts.cluster.name)}`;
-  if (!current) {
-    const message = desired
-      ? `Creating ${name}.`
-      : `${name} is created once a leader and its live voters are verified.`;
-    return { status: 'False', reason: 'BudgetPending', message };
+  const lift = guarded.isActive && liftAdvice(facts, settings);
+  const isStale = !isSameBudget(stored, safe);
+  const stale = isStale && `${name} is ${stored ? 'out of date' : 'missing'}, so an eviction can break quorum.`;
+  if (failure !== undefined) return inactive('BudgetUnavailable', failure, stale, lift);
+  if (conflict !== undefined) return inactive('BudgetConflict', conflict, lift);
+  if (isStale) return inactive('BudgetPending', stale, 'The operator is writing it.');
+  if (!stored) {
+    const pending = `${name} is created once a leader and its live voters are verified. Keep any other budget until then.`;
+    return inactive('BudgetPending', guarded.desired ? `Creating ${name}.` : pending);
   }
-  const allowed = evictionsAllowed(current, facts);
-  const unprotected = guarded.guard.rollouts ? whyRolloutsUnprotected(guarded, budgets) : undefined;
-  const message = [
-    unprotected,
-    rollout?.message,
-    allowed > 0
-      ? `${name} allows ${counted(allowed, 'eviction')}: ${counts(current, guarded)}`
-      : `${name} refuses to evict a live voter: ${whyBlocked(current, guarded)}`,
-    (allowed === 0 || rollout) && liftAdvice(facts, settings),
-  ]
-    .filter((part) => typeof part === 'string')
-    .join(' ');
-  if (unprotected !== undefined) return { status: 'False', reason: 'RolloutsUnprotected', message };
+  if (budgets.problem !== undefined) return inactive('BudgetUnavailable', budgets.problem);
+  const allowed = evictionsAllowed(stored, facts);
+  const details = [
+    ...(rollout ? describeRollout(rollout, guarded) : []),
+    `${name} ${allowed > 0 ? `allows ${counted(allowed, 'eviction')}` : 'refuses to evict a live voter'}: ${counts(stored, guarded)}`,
+    ...(allowed > 0 ? [] : whyBlocked(rollout, guarded)),
+    guarded.guard.rollouts && describeOnDelete(guarded, allowed > 0),
+    (allowed === 0 || rollout !== undefined) && liftAdvice(facts, settings),
+  ];
+  if (budgets.policyProblem !== undefined) return inactive('RolloutsUnprotected', budgets.policyProblem, ...details);
   const reason = allowed > 0 ? 'EvictionsAllowed' : 'EvictionsBlocked';
-  return { status: 'True', reason: rollout ? 'RolloutWaiting' : reason, message };
+  return { status: 'True', reason: rollout ? 'RolloutWaiting' : reason, message: joined(details) };
 }
 
-function whyRolloutsUnprotected(guarded: GuardContext, { policyProblem }: KnownBudgets): string | undefined {
-  const set = votingSets(guarded).find(({ strategy }) => strategy !== undefined);
-  if (!set) return policyProblem;
-  const advice = set.strategy === 'OnDelete' ? 'Replace its pods by evicting them, or use' : 'Use';
-  return `Rollouts of StatefulSet ${set.name} are not protected, because its update strategy is ${set.strategy}. ${advice} RollingUpdate.`;
+function inactive(reason: Finding['reason'], ...sentences: readonly Sentence[]): Finding {
+  return { status: 'False', reason, message: joined(sentences) };
 }
 
-function counts({ pods, minAvailable }: Budget, { context: { judgement } }: GuardContext): string {
-  return `it counts ${pods.size} of ${counted(judgement.voters.length, 'voter')}, and ${minAvailable} must stay available.`;
+/** Leaves out what does not fit, because half a command is worse than none. */
+function joined(sentences: readonly Sentence[]): string {
+  return sentences
+    .filter((sentence) => typeof sentence === 'string')
+    .reduce((text, sentence) => (text.length + sentence.length < limits.text ? `${text} ${sentence}` : text));
 }
 
-function whyBlocked(budget: Budget, guarded: GuardContext): string {
+function counts({ pods, minAvailable }: Budget, { desired, context: { judgement } }: GuardContext): string {
+  const counting = desired ? `${pods.size} of ${counted(judgement.voters.length, 'voter')}` : counted(pods.size, 'pod');
+  return `it counts ${counting}, and ${minAvailable} must stay available.`;
+}
+
+/** Each cause with a remedy that keeps quorum. */
+function whyBlocked(rollout: RolloutPlan | undefined, guarded: GuardContext): readonly Sentence[] {
   const { desired, guard, assessments, context } = guarded;
   const { facts, settings, judgement } = context;
-  if (!desired) return 'no quorum of live voters is verified to stay. See the QuorumHealthy condition.';
+  if (!desired) return whyClosed(rollout, guarded);
   const isAvailable = ({ target: { pod } }: Assessment) =>
     desired.pods.has(String(pod)) && runningPod(String(pod), facts)?.ready === true;
   const missing = assessments.filter((member) => isVoter(member) && !isAvailable(member));
   const missingWhere = (isDesired: boolean) =>
     missing.filter(({ target }) => isWanted(target.place, facts) === isDesired).map(({ target }) => labelOf(target));
   const remedy = settings.automatic ? '' : ' (set spec.removal.mode to Automatic)';
-  const isRaised = futureQuorum(guarded) > judgement.quorum;
   return [
-    counts(budget, guarded),
-    listed('Not live or not Ready', missingWhere(true)),
+    listed('Not live or not Ready, and to be restored first', missingWhere(true)),
     listed(`Scaled away, but counted toward quorum until removed${remedy}`, missingWhere(false)),
-    isRaised && listed('Counted as future voters', joiningPods(guarded)),
-    guard.spareVoters > 0 && `spec.disruptionGuard.spareVoters is ${guard.spareVoters}.`,
-    judgement.voters.length < 3 && 'A cluster needs three voters to spare one.',
-  ]
-    .filter((part) => typeof part === 'string')
-    .join(' ');
+    ...(futureQuorum(guarded) > judgement.quorum ? describeJoining(guarded) : []),
+    guard.spareVoters > 0 && `spec.disruptionGuard.spareVoters is ${guard.spareVoters}: lower it, or add voters.`,
+    judgement.voters.length < 3 && 'A cluster needs three voters to spare one: scale it up.',
+  ];
 }
 
-/** Short enough to leave room in the message for the command that lifts the guard. */
+function whyClosed(rollout: RolloutPlan | undefined, guarded: GuardContext): readonly Sentence[] {
+  const { state, settings, judgement } = guarded.context;
+  const strayed = state.committed ? strayedPods(guarded) : [];
+  // The operator has no evidence either way, and only the user can get it.
+  const isHeld = rollout !== undefined && !rollout.releaseTimer && judgement.claims.claimants.length === 0;
+  const pod = (rollout?.stranded ?? rollout?.step)?.pod.name;
+  return [
+    strayed.length > 0
+      ? listed('The leader may belong to a stray cluster. Check these protected pods, which it does not list', strayed)
+      : 'No quorum of live voters is verified to stay. Fix the cause in the QuorumHealthy condition.',
+    isHeld &&
+      'If you have checked that the store has no quorum and that the pod can be restarted, apply the template by ' +
+        `hand: kubectl -n ${settings.namespace} delete pod ${pod}`,
+  ];
+}
+
+/** Pods that are not members can be scaled away without changing the quorum, if they have the highest ordinals. */
+function describeJoining(guarded: GuardContext): readonly Sentence[] {
+  const { facts, settings } = guarded.context;
+  const members = new Set(guarded.assessments.map(({ target }) => target.pod));
+  const joining = joiningPods(guarded);
+  const isStuck = (pod: string) => joining.includes(pod) && !members.has(pod) && runningPod(pod, facts)?.ready !== true;
+  const commands = votingSets(guarded).flatMap((set) => {
+    const replicas = desiredPodsOf(set).findLastIndex((pod) => !isStuck(pod)) + 1;
+    const object = settings.size?.set === set.name ? `raft/${facts.cluster.name}` : `statefulset/${set.name}`;
+    return replicas < set.replicas ? `kubectl -n ${settings.namespace} scale ${object} --replicas=${replicas}` : [];
+  });
+  return [
+    listed('Not voters yet, but counted toward the future quorum', joining),
+    listed(
+      'Crash-looping',
+      joining.filter((pod) => runningPod(pod, facts)?.endsSoon === true),
+    ),
+    commands.length > 0 && `If they cannot join, scale back (${commands.join(' && ')}).`,
+  ];
+}
+
+/** Short enough to leave room in the message for the commands. */
 function listed(what: string, names: readonly string[]): string | undefined {
   const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
   return names.length > 0 ? `${what}: ${names.slice(0, 3).join(', ')}${more}.` : undefined;

@@ -1,20 +1,24 @@
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { knownSet } from '../../assess/min-safe-replicas/margin.ts';
-import type { Budget } from '../../model/budget.ts';
+import type { Budget, OwnBudget } from '../../model/budget.ts';
 import { podName } from '../../model/observation.ts';
 import type { Facts, PodFacts, SetFacts } from '../../model/observation.ts';
 import type { GuardSettings } from '../../model/settings.ts';
 
-/** A cluster whose disruption guard is active. */
+/** A cluster whose disruption guard is enabled. */
 export interface GuardContext extends ClusterAssessment {
   readonly guard: GuardSettings;
-  /** The budget once it has been tightened. Undefined if there is none. */
-  readonly current: Budget | undefined;
-  /** The budget that the live voters call for. Undefined unless they are verified. */
+  /** The guard has begun to protect pods. */
+  readonly isActive: boolean;
+  /** The budget as it is stored. */
+  readonly own: OwnBudget | undefined;
+  /** The budget that the live voters call for. Undefined while the budget has to be closed. */
   readonly desired: Budget | undefined;
-  /** See `OwnBudget`. Also undefined if the budget is being tightened. */
-  readonly healthy: number | undefined;
+  /** See `Budget`. */
+  readonly labels: string;
+  /** The protected pods. With `rollouts`, the StatefulSet controller may not delete them. */
+  readonly held: readonly string[];
 }
 
 /** The StatefulSets that have a voter, or no member yet. The others hold only non-voters, such as read replicas. */

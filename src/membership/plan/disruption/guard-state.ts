@@ -1,14 +1,16 @@
+import { budgetNameOf, disruptionGuardKey, liftCommand } from '../../../api/disruption-guard.ts';
 import type { RaftClusterStatus } from '../../../api/raftcluster.ts';
-import { disruptionGuardKey, liftCommand } from '../../../api/disruption-guard.ts';
-import type { BudgetChange, KnownBudgets } from '../../model/budget.ts';
+import type { Budget, BudgetChange, KnownBudgets } from '../../model/budget.ts';
 import type { Member } from '../../model/evidence.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { Facts } from '../../model/observation.ts';
 import type { GuardSettings, Settings } from '../../model/settings.ts';
-import { budgetConflict } from './conflict.ts';
+import { budgetConflict, nameConflict } from './conflict.ts';
+import { evictionsAllowed } from './guard-context.ts';
+import { protectedPods } from './protected-pods.ts';
 import { changeOf } from './tighten.ts';
 
-/** What the disruption guard contributes to a decision, besides an action. */
+/** What the disruption guard contributes to a decision, besides an action. It describes the budget as it is stored. */
 export interface GuardReport {
   /** The `DisruptionGuarded` condition. */
   readonly finding: Finding | undefined;
@@ -17,64 +19,116 @@ export interface GuardReport {
   readonly change?: BudgetChange | undefined;
 }
 
-export type GuardState =
-  | { readonly kind: 'enabled'; readonly guard: GuardSettings; readonly budgets: KnownBudgets }
-  /** `syncing`: the guard is enabled, and the budgets have not been read yet. */
-  | { readonly kind: 'inactive' | 'syncing'; readonly report: GuardReport };
+export interface Enabled {
+  readonly kind: 'enabled';
+  readonly guard: GuardSettings;
+  readonly budgets: KnownBudgets;
+  /** The guard has begun to protect pods. From then on only the user ends that. */
+  readonly isActive: boolean;
+  /** Another budget or RaftCluster has appeared since. */
+  readonly conflict?: string | undefined;
+}
 
-/** Whether the operator may maintain a budget at all. This does not depend on the store's responses. */
-export function guardState(members: readonly Member[], facts: Facts, settings: Settings): GuardState {
+/** `inactive`: nothing is protected. `frozen`: pods may be protected, but the budget cannot be maintained. */
+type GuardState = Enabled | { readonly kind: 'inactive' | 'frozen'; readonly report: GuardReport };
+
+/** Whether the operator may maintain a budget at all. `canTakeOver` says whether it could create one now. */
+export function guardState(
+  members: readonly Member[],
+  facts: Facts,
+  settings: Settings,
+  canTakeOver: (state: Enabled) => boolean,
+): GuardState {
   const { budgets, cluster } = facts;
   const { disruptionGuard: guard, namespace } = settings;
-  const inactive = (finding?: Finding): GuardState => ({ kind: 'inactive', report: withdrawal(finding, facts) });
-  if (!guard) return inactive();
+  if (!guard) return withdrawn(undefined, facts);
   if (cluster.isGuardLifted === true) {
     const restore = `kubectl -n ${namespace} annotate raft ${cluster.name} ${disruptionGuardKey}-`;
     const message = `The guard was lifted by an annotation. To enable it again: ${restore}`;
-    return inactive({ status: 'False', reason: 'GuardLifted', message });
+    return withdrawn({ status: 'False', reason: 'GuardLifted', message }, facts);
   }
+  const status = keptStatus(members, facts, settings);
+  const failed = (reason: 'BudgetUnavailable' | 'BudgetConflict', cause: string): GuardState => {
+    const message = status ? `${cause} ${stillHeld(guard)} ${liftAdvice(facts, settings)}` : cause;
+    return { kind: status ? 'frozen' : 'inactive', report: { finding: { status: 'False', reason, message }, status } };
+  };
   if (!budgets) {
-    const { conditions, disruptionGuard: status } = cluster.status;
-    return {
-      kind: 'syncing',
-      report: { finding: conditions?.find(({ type }) => type === 'DisruptionGuarded'), status },
-    };
+    const finding = cluster.status.conditions?.find(({ type }) => type === 'DisruptionGuarded');
+    return { kind: 'frozen', report: { finding, status } };
   }
-  if (budgets.kind === 'unavailable') return inactive(unavailable(budgets.message, facts, settings));
-  const conflict = budgetConflict(budgets, members, facts, settings);
-  if (conflict !== undefined) return inactive({ status: 'False', reason: 'BudgetConflict', message: conflict });
-  return { kind: 'enabled', guard, budgets };
+  if (budgets.kind === 'unavailable') return failed('BudgetUnavailable', budgets.message);
+  const taken = nameConflict(budgets, facts, settings);
+  if (taken !== undefined) return failed('BudgetConflict', taken);
+  const state = { kind: 'enabled', guard, budgets, isActive: status !== undefined } as const;
+  const conflict = budgetConflict(budgets, members, facts, settings, {
+    isActive: state.isActive,
+    canTakeOver: () => canTakeOver(state),
+  });
+  return conflict === undefined || state.isActive ? { ...state, conflict } : failed('BudgetConflict', conflict);
 }
 
-/** A suspended RaftCluster keeps its budget as it is, unless the guard is turned off. */
+/**
+ * A suspended RaftCluster keeps its budget as it is, unless the guard is turned off. The admission policy ignores its held pods,
+ * and holds them again from the moment it is resumed.
+ */
 export function suspendedGuard(members: readonly Member[], facts: Facts, settings: Settings): GuardReport {
-  const state = guardState(members, facts, settings);
+  const state = guardState(members, facts, settings, () => false);
   if (state.kind !== 'enabled') return state.report;
   const frozen = state.budgets.own ? ` The PodDisruptionBudget stays as it is. ${liftAdvice(facts, settings)}` : '';
   const message = `Rollouts are not guarded, and live voters are not tracked, while spec.suspend is true.${frozen}`;
-  return { finding: { status: 'Unknown', reason: 'Suspended', message }, status: unheld(facts) };
+  return { finding: { status: 'Unknown', reason: 'Suspended', message }, status: keptStatus(members, facts, settings) };
 }
 
-export function unavailable(cause: string, facts: Facts, settings: Settings): Finding {
-  const stale =
-    facts.cluster.status.disruptionGuard && ` An existing budget is not updated. ${liftAdvice(facts, settings)}`;
-  return { status: 'False', reason: 'BudgetUnavailable', message: `${cause}${stale ?? ''}` };
+/** The pods that the StatefulSet controller may not delete: every pod that the status or the budget has protected, and the voters. */
+export function heldPods(members: readonly Member[], facts: Facts, settings: Settings): readonly string[] {
+  const before = facts.cluster.status.disruptionGuard?.heldPods ?? [];
+  return protectedPods([...before, ...(ownBudget(facts)?.pods.keys() ?? [])], members, facts, settings);
+}
+
+/** What `stored` enforces. Without it, every held pod can be evicted. */
+export function statusOf(
+  stored: Budget | undefined,
+  held: readonly string[],
+  facts: Facts,
+  { disruptionGuard }: Settings,
+): GuardReport['status'] {
+  const budget = stored ?? { pods: new Map(held.map((pod) => [pod, ''])), minAvailable: 0 };
+  return {
+    podDisruptionBudget: budgetNameOf(facts.cluster.name),
+    minAvailable: budget.minAvailable,
+    evictionsAllowed: evictionsAllowed(budget, facts),
+    ...(disruptionGuard?.rollouts === true && { heldPods: [...held] }),
+  };
 }
 
 export function liftAdvice({ cluster }: Pick<Facts, 'cluster'>, { namespace }: Settings): string {
-  return `To lift the guard: ${liftCommand(cluster.name, namespace)}`;
+  return `To lift the guard and risk quorum: ${liftCommand(cluster.name, namespace)}`;
 }
 
-function withdrawal(finding: Finding | undefined, facts: Facts): GuardReport {
-  const { budgets } = facts;
-  const change = budgets?.kind === 'known' ? changeOf(budgets.own, undefined) : undefined;
-  return { finding, status: unheld(facts), change };
+/** The status of a guard that has been active. While budgets cannot be read, its numbers are the last known ones. */
+function keptStatus(members: readonly Member[], facts: Facts, settings: Settings): GuardReport['status'] {
+  const [own, before] = [ownBudget(facts), facts.cluster.status.disruptionGuard];
+  if (!own && !before) return undefined;
+  const status = statusOf(own, heldPods(members, facts, settings), facts, settings);
+  if (!before || facts.budgets?.kind === 'known') return status;
+  return status && { ...status, minAvailable: before.minAvailable, evictionsAllowed: before.evictionsAllowed };
+}
+
+function stillHeld({ rollouts }: GuardSettings): string {
+  return `Until then, an existing budget is not updated${rollouts ? ', and rollouts wait' : ''}.`;
 }
 
 /** The status names the budget until that is known to be gone, so that a restarted operator still deletes it. */
-export function unheld({ cluster, budgets }: Facts): GuardReport['status'] {
-  const { disruptionGuard } = cluster.status;
-  if (!disruptionGuard || (budgets?.kind === 'known' && !budgets.own)) return undefined;
-  const { heldPods: _, ...status } = disruptionGuard;
-  return status;
+function withdrawn(finding: Finding | undefined, facts: Facts): GuardState {
+  const own = ownBudget(facts);
+  const before = facts.cluster.status.disruptionGuard;
+  const change = changeOf(own, undefined);
+  if (!before || (facts.budgets?.kind === 'known' && !own))
+    return { kind: 'inactive', report: { finding, status: undefined, change } };
+  const { heldPods: _, ...status } = before;
+  return { kind: 'inactive', report: { finding, status, change } };
+}
+
+function ownBudget({ budgets }: Facts): Budget | undefined {
+  return budgets?.kind === 'known' ? budgets.own : undefined;
 }

@@ -1,92 +1,98 @@
-import { budgetNameOf } from '../../../api/disruption-guard.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Action, UpdateBudget } from '../../model/action.ts';
+import type { Budget } from '../../model/budget.ts';
 import { knownMembers } from '../../model/names.ts';
 import type { Memory } from '../../state/memory.ts';
 import { describeGuard } from './describe.ts';
-import { desiredBudget } from './desired-budget.ts';
-import { desiredPodsOf, evictionsAllowed, votingSets } from './guard-context.ts';
+import { desiredBudget, sharedLabels } from './desired-budget.ts';
 import type { GuardContext } from './guard-context.ts';
-import { guardState, unavailable, unheld } from './guard-state.ts';
-import type { GuardReport } from './guard-state.ts';
+import { guardState, heldPods, statusOf } from './guard-state.ts';
+import type { Enabled, GuardReport } from './guard-state.ts';
 import { reservationFor } from './reservation.ts';
 import { planRollout } from './rollout.ts';
-import { changeOf, nextBudgets } from './tighten.ts';
+import { changeOf, closed, tightened } from './tighten.ts';
 
 export interface GuardPlan extends GuardReport {
+  /** What to report instead once `change` is stored. */
+  readonly onceWritten?: GuardReport | undefined;
   /** The scaling step with its reservation, or else an action of the guard. */
   readonly action: Action | undefined;
   /** Why the scaling step has to wait for the budget. */
   readonly stepWaits?: string | undefined;
   /** When time alone may change the outcome, in monotonic milliseconds. */
   readonly until?: number | undefined;
-  readonly rolloutOutage?: Memory['rolloutOutage'];
+  readonly releaseTimer?: Memory['releaseTimer'];
+  /** The last failed write, while it matters. */
+  readonly refusedBudget?: Memory['refusedBudget'];
 }
+
+const waitsForBudget = 'The step has to wait for the disruption budget (condition DisruptionGuarded).';
 
 /** Maintains the budget, and charges `step` and rollouts to it. While the guard is inactive, `step` passes as it is. */
 export function planGuard(cluster: ClusterAssessment, step: Action | undefined): GuardPlan {
-  const { facts, settings, judgement, memory, now } = cluster.context;
-  const state = guardState(knownMembers(facts, judgement.configuration), facts, settings);
-  if (state.kind !== 'enabled') {
-    if (state.kind === 'inactive') return { ...state.report, action: step };
-    return { ...state.report, action: undefined, stepWaits: 'PodDisruptionBudgets have not been read yet.' };
-  }
-  const { guard, budgets } = state;
+  const { facts, settings, judgement } = cluster.context;
+  const canTakeOver = (state: Enabled) => contextOf(cluster, state).desired !== undefined;
+  const state = guardState(knownMembers(facts, judgement.configuration), facts, settings, canTakeOver);
+  if (state.kind === 'enabled') return maintain(contextOf(cluster, state), state, step);
+  if (state.kind === 'inactive') return { ...state.report, action: step };
+  return { ...state.report, action: undefined, stepWaits: facts.budgets ? waitsForBudget : notRead };
+}
+
+const notRead = 'PodDisruptionBudgets have not been read yet.';
+
+function contextOf(cluster: ClusterAssessment, { guard, budgets, isActive }: Enabled): GuardContext {
+  const { facts, settings, judgement } = cluster.context;
   const { own } = budgets;
-  const { current, desired } = nextBudgets(own, desiredBudget(cluster, guard), cluster.context);
-  const change = changeOf(own, current);
-  const guarded = { ...cluster, guard, current, desired, healthy: change ? undefined : own?.healthy };
-  const update = planUpdate(guarded);
-  const { refusedBudget: refused } = memory;
-  if (refused && (change ?? update ?? now.monotonic < refused.until)) {
-    const report = { finding: unavailable(refused.message, facts, settings), status: unheld(facts) };
-    if (now.monotonic < refused.until) return { ...report, action: step, until: refused.until };
-    return { ...report, change, action: step ?? update };
-  }
+  const labels = sharedLabels(budgets, facts, settings);
+  const base = { ...cluster, guard, own, labels, isActive };
+  const desired = desiredBudget(base);
+  const held = isActive || desired ? heldPods(knownMembers(facts, judgement.configuration), facts, settings) : [];
+  return { ...base, desired, held };
+}
+
+function maintain(guarded: GuardContext, state: Enabled, step: Action | undefined): GuardPlan {
+  const { guard, own, desired, held, isActive, context } = guarded;
+  const { facts, settings, memory, now } = context;
   const rollout = guard.rollouts ? planRollout(guarded) : undefined;
-  const charged = step && charge(step, guarded);
+  const released = rollout?.isReleased === true ? rollout.step.pod.name : undefined;
+  const safe = desired ? own && tightened(own, desired) : isActive ? closed(guarded, released) : undefined;
+  const change = changeOf(own, safe);
+  const update = planUpdate(safe, guarded);
+  const isPaused = memory.refusedBudget !== undefined && now.monotonic < memory.refusedBudget.until;
+  const refusedBudget = isPaused || change || update ? memory.refusedBudget : undefined;
+  const report = (stored: Budget | undefined, failure?: string): GuardReport => ({
+    finding: describeGuard({ stored, safe, failure, rollout }, guarded, state),
+    status: stored || held.length > 0 ? statusOf(stored, held, facts, settings) : undefined,
+  });
+  const observed = { ...report(own, refusedBudget?.message), refusedBudget, releaseTimer: rollout?.releaseTimer };
+  if (isPaused || memory.isWritingBudget === true)
+    return { ...observed, action: undefined, stepWaits: waitsForBudget, until: refusedBudget?.until };
+  const charged = step && !change ? charge(step, guarded) : undefined;
+  // Loosening would take back the reservation of a step that only waits for the budget's status.
+  const awaitsStatus = step !== undefined && own !== undefined && own.healthy === undefined;
   return {
-    finding: describeGuard(guarded, budgets, rollout),
-    status: statusOf(guarded, rollout?.released),
+    ...observed,
     change,
-    action: charged ?? update ?? rollout?.action,
-    stepWaits:
-      step && !charged ? 'The step has to wait for the disruption budget (condition DisruptionGuarded).' : undefined,
+    onceWritten: change && report(safe),
+    action: charged ?? (awaitsStatus ? undefined : update) ?? (change ? undefined : rollout?.action),
+    stepWaits: charged ? undefined : waitsForBudget,
     until: rollout?.until,
-    rolloutOutage: rollout?.outage,
   };
 }
 
 /** Not during a removal: what was reserved for it must stay reserved. */
-function planUpdate({ current, desired, context }: GuardContext): UpdateBudget | undefined {
-  const change = desired && !context.inFlight ? changeOf(current, desired) : undefined;
-  return change && { kind: 'UpdateBudget', ...change };
+function planUpdate(safe: Budget | undefined, { own, desired, context }: GuardContext): UpdateBudget | undefined {
+  const isDue = desired && !context.inFlight && changeOf(safe, desired);
+  return isDue ? { kind: 'UpdateBudget', from: own, to: desired } : undefined;
 }
 
 /** The step with what it takes from the budget. Undefined if the budget cannot afford it now. */
 function charge(step: Action, guarded: GuardContext): Action | undefined {
-  const { current, desired, healthy = 0 } = guarded;
+  const { own, desired } = guarded;
   // Without verified voters the budget allows no eviction, so none can compete with the step.
   if (!desired) return step;
-  if (current?.pods.size !== desired.pods.size) return undefined;
-  const reservation = reservationFor(step, current, guarded);
+  if (own?.pods.size !== desired.pods.size) return undefined;
+  const reservation = reservationFor(step, own, guarded);
   if (!reservation) return step;
-  return healthy >= reservation.healthy ? { ...step, reservation } : undefined;
-}
-
-/** A pod is held from before the budget counts it, so that no eviction is granted on the strength of an unheld pod. */
-function statusOf(guarded: GuardContext, released: string | undefined): GuardReport['status'] {
-  const { current, desired, guard, context } = guarded;
-  const budget = current ?? desired;
-  if (!budget) return unheld(context.facts);
-  const heldPods = votingSets(guarded)
-    .filter(({ strategy }) => strategy === undefined)
-    .flatMap(desiredPodsOf)
-    .filter((pod) => pod !== released && (desired ?? budget).pods.has(pod));
-  return {
-    podDisruptionBudget: budgetNameOf(context.facts.cluster.name),
-    minAvailable: budget.minAvailable,
-    evictionsAllowed: current ? evictionsAllowed(current, context.facts) : 0,
-    ...(guard.rollouts && { heldPods }),
-  };
+  return (own.healthy ?? 0) >= reservation.healthy ? { ...step, reservation } : undefined;
 }

@@ -19,7 +19,7 @@ export function reservationFor(action: Action, budget: Budget, guarded: GuardCon
   const minAvailable = needed.voters + guarded.guard.spareVoters;
   return {
     from: budget,
-    to: { pods: budget.pods, minAvailable: Math.max(budget.minAvailable, minAvailable) },
+    to: { ...budget, minAvailable: Math.max(budget.minAvailable, minAvailable) },
     healthy: Math.min(minAvailable, needed.orAll),
   };
 }
@@ -34,7 +34,7 @@ interface Needed {
 function neededFor(action: Action, { pods }: Budget, guarded: GuardContext): Needed | undefined {
   const { facts, judgement } = guarded.context;
   const voters = judgement.voters.length;
-  if (action.kind === 'PromoteLearner') return { voters: futureQuorum(guarded), orAll: pods.size };
+  if (action.kind === 'PromoteLearner') return { voters: futureQuorum(guarded), orAll: voters };
   if (action.kind === 'RemoveMember' && pods.has(String(action.pod))) {
     const afterwards = quorum(voters + joiningPods(guarded).length - 1);
     return { voters: afterwards + 1, orAll: voters };
@@ -42,7 +42,7 @@ function neededFor(action: Action, { pods }: Budget, guarded: GuardContext): Nee
   const set = action.kind === 'Scale' && knownSet(action, facts);
   if (!set) return undefined;
   if (action.to > action.from)
-    return votingSets(guarded).includes(set) ? { voters: futureQuorum(guarded, 1), orAll: pods.size } : undefined;
+    return votingSets(guarded).includes(set) ? { voters: futureQuorum(guarded, 1), orAll: voters } : undefined;
   const isSelected = pods.has(podName(set.name, set.start + action.to));
   return isSelected ? { voters: futureQuorum(guarded) + 1, orAll: voters } : undefined;
 }

@@ -1,61 +1,128 @@
 import { isShrinking } from '../../assess/min-safe-replicas/scale-down.ts';
+import type { Release } from '../../model/action.ts';
 import { isSameBudget } from '../../model/budget.ts';
 import type { PodFacts, SetFacts } from '../../model/observation.ts';
-import { desiredPodsOf, evictionsAllowed, runningPod, votingSets } from './guard-context.ts';
+import { desiredPodsOf, evictionsAllowed, isDown, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 
 /** The replacement of one outdated pod. */
 export interface RolloutStep {
   readonly set: SetFacts;
   readonly pod: PodFacts;
+  /** The release check that applies to the pod. */
+  readonly release?: Release;
 }
 
-interface Wait {
-  /** Empty if the state of the budget, which the condition also reports, explains the wait. */
-  readonly message: string;
+export interface Wait {
+  /** Absent if the state of the budget, which the condition also reports, explains the wait. */
+  readonly message?: string;
   readonly until?: number;
 }
 
-type RolloutCheck = (step: RolloutStep, guarded: GuardContext) => Wait | undefined;
+type Checks = readonly (readonly [
+  name: string,
+  check: (step: RolloutStep, guarded: GuardContext) => Wait | undefined,
+])[];
 
-/** When the operator may evict the pod, in order. The API server then checks the budget again, atomically. */
-export const rolloutChecks = [
+/** When the operator may evict a live voter, in order. The API server then checks the budget again, atomically. */
+export const rolloutChecks: Checks = [
+  ['rollsOnePod', rollsOnePod],
   ['setSettled', setSettled],
   ['updatedPodsReady', updatedPodsReady],
+  ['votersVerified', votersVerified],
+  ['noRemoval', noRemoval],
   ['budgetCurrent', budgetCurrent],
   ['updatedPodsLive', updatedPodsLive],
   ['orderKept', orderKept],
   ['minReadyElapsed', minReadyElapsed],
   ['budgetAllows', budgetAllows],
   ['notRefused', notRefused],
-] as const satisfies readonly (readonly [name: string, check: RolloutCheck])[];
+];
 
-/** The revision is known only once the controller has observed the spec, and the controller scales down before it updates. */
-function setSettled({ set }: RolloutStep, { context: { facts } }: GuardContext): Wait | undefined {
-  const isSettled = set.observedGeneration >= set.generation && !isShrinking(set, facts.pods);
-  return isSettled ? undefined : { message: 'The StatefulSet is still being scaled or updated.' };
+/** What a pod waits for although a release check applies to it. A pending scale-down is not among them: it may need the fix. */
+export const releaseWaits: Checks = [
+  ['rollsOnePod', rollsOnePod],
+  ['specObserved', specObserved],
+  ['dataSurvives', dataSurvives],
+  ['noRemoval', noRemoval],
+  ['lowerPodsReady', lowerPodsReady],
+  ['updateWorks', updateWorks],
+];
+
+/** When the operator may evict a pod that is released. */
+export const evictionChecks: Checks = [
+  ['notSelected', notSelected],
+  ['notRefused', notRefused],
+];
+
+export function firstWait(checks: Checks, step: RolloutStep, guarded: GuardContext): Wait | undefined {
+  for (const [, check] of checks) {
+    const wait = check(step, guarded);
+    if (wait) return wait;
+  }
+  return undefined;
 }
 
-export function updatedPodsReady(_: RolloutStep, guarded: GuardContext): Wait | undefined {
-  const pod = updatedPods(guarded).find((name) => runningPod(name, guarded.context.facts)?.ready !== true);
-  return pod === undefined ? undefined : { message: `Pod ${pod} is not Ready yet.` };
+function rollsOnePod({ set }: RolloutStep): Wait | undefined {
+  const message = 'The Recreate strategy would stop every voter at once. Use RollingUpdate.';
+  return set.strategy === 'Recreate' ? { message } : undefined;
 }
 
-/** The budget selects the verified live voters, and no change to them is in flight. */
-function budgetCurrent(_: RolloutStep, { current, desired, context }: GuardContext): Wait | undefined {
-  if (context.inFlight) return { message: 'A member is being removed.' };
-  return isSameBudget(current, desired) ? undefined : { message: '' };
+/** The controller scales down before it updates. */
+function setSettled(step: RolloutStep, { context: { facts } }: GuardContext): Wait | undefined {
+  return isShrinking(step.set, facts.pods) ? unsettled : specObserved(step);
+}
+
+/** The revision is known only once the controller has observed the spec. */
+function specObserved({ set }: RolloutStep): Wait | undefined {
+  return set.observedGeneration >= set.generation ? undefined : unsettled;
+}
+
+const unsettled = { message: 'The StatefulSet is still being scaled or updated.' };
+
+function updatedPodsReady(_: RolloutStep, guarded: GuardContext): Wait | undefined {
+  const { facts, judgement } = guarded.context;
+  const pod = updatedPods(guarded).find((name) => runningPod(name, facts)?.ready !== true);
+  if (pod === undefined) return undefined;
+  const result = judgement.newest.get(pod)?.result;
+  const isSealed = result?.kind === 'failed' && result.failure === 'sealed';
+  return { message: isSealed ? `Pod ${pod} is sealed. Unseal it.` : `Pod ${pod} is not Ready yet. ${fixOrRevert}` };
+}
+
+const fixOrRevert = 'If this lasts, fix that pod or revert the template.';
+
+function votersVerified({ pod }: RolloutStep, { desired }: GuardContext): Wait | undefined {
+  const message = `Pod ${pod.name} may be part of a working quorum. If the update caused this, revert the template.`;
+  return desired ? undefined : { message };
+}
+
+function noRemoval(_: RolloutStep, { context }: GuardContext): Wait | undefined {
+  return context.inFlight ? { message: 'A member is being removed.' } : undefined;
+}
+
+/** The stored budget selects the verified live voters. */
+function budgetCurrent(_: RolloutStep, { own, desired }: GuardContext): Wait | undefined {
+  return isSameBudget(own, desired) ? undefined : {};
 }
 
 function updatedPodsLive(_: RolloutStep, guarded: GuardContext): Wait | undefined {
   const live = new Set(guarded.assessments.filter((member) => member.live).map(({ target }) => target.pod));
   const pod = updatedPods(guarded).find((name) => !live.has(name));
-  return pod === undefined ? undefined : { message: `Pod ${pod} is not a live member yet.` };
+  return pod === undefined ? undefined : { message: `Pod ${pod} is not a live member yet. ${fixOrRevert}` };
+}
+
+function orderKept({ set }: RolloutStep, guarded: GuardContext): Wait | undefined {
+  return firstUnready(set, desiredPodsOf(set), guarded);
+}
+
+function lowerPodsReady({ set, pod }: RolloutStep, guarded: GuardContext): Wait | undefined {
+  const pods = desiredPodsOf(set);
+  return firstUnready(set, pods.slice(0, pods.indexOf(pod.name)), guarded);
 }
 
 /** With OrderedReady, the controller does not recreate a pod while an earlier one is not Ready. */
-function orderKept({ set }: RolloutStep, { context: { facts } }: GuardContext): Wait | undefined {
-  const pod = desiredPodsOf(set).find((name) => runningPod(name, facts)?.ready !== true);
+function firstUnready(set: SetFacts, pods: readonly string[], { context: { facts } }: GuardContext): Wait | undefined {
+  const pod = pods.find((name) => runningPod(name, facts)?.ready !== true);
   return set.isParallel === true || pod === undefined ? undefined : { message: `Pod ${pod} is not Ready.` };
 }
 
@@ -65,14 +132,41 @@ function minReadyElapsed({ set }: RolloutStep, { context: { facts } }: GuardCont
   return isElapsed ? undefined : { message: 'A pod has not been Ready for minReadySeconds yet.' };
 }
 
-function budgetAllows(_: RolloutStep, { current, healthy = 0, context }: GuardContext): Wait | undefined {
-  const isAllowed = current && evictionsAllowed(current, context.facts) > 0 && healthy > current.minAvailable;
-  return isAllowed ? undefined : { message: '' };
+function budgetAllows(_: RolloutStep, { own, context }: GuardContext): Wait | undefined {
+  const isAllowed = own && evictionsAllowed(own, context.facts) > 0 && (own.healthy ?? 0) > own.minAvailable;
+  return isAllowed ? undefined : {};
 }
 
 function notRefused(_: RolloutStep, { context: { memory, now } }: GuardContext): Wait | undefined {
   const { refusedEviction } = memory;
   return refusedEviction && now.monotonic < refusedEviction.until ? refusedEviction : undefined;
+}
+
+/**
+ * Unless a quorum is verified to hold the data, a pod without a PVC may hold the last copy. So may the very pod that was verified
+ * as a voter, if the quorum beside it is a new cluster.
+ */
+function dataSurvives({ set, pod, release }: RolloutStep, { own, desired }: GuardContext): Wait | undefined {
+  if (release === 'outsideQuorum' && own?.pods.get(pod.name) !== pod.uid) return undefined;
+  const message = `Pod ${pod.name} has no PVC, and may hold the last copy of the data.`;
+  return desired || set.claims.length > 0 ? undefined : { message };
+}
+
+/**
+ * A pod that still works in part may recover, so it is not given a template that has failed on another pod. One that is stopped,
+ * stray, or down beside a verified quorum does not wait: the other pod may be waiting for it.
+ */
+function updateWorks(step: RolloutStep, guarded: GuardContext): Wait | undefined {
+  const { desired, context } = guarded;
+  const { pod, release } = step;
+  const isStray =
+    release === 'outsideQuorum' && context.judgement.claims.claimants.some((claim) => claim.pod === pod.name);
+  if (release === 'stopped' || isStray || (desired && isDown(pod, context.facts))) return undefined;
+  return updatedPodsReady(step, guarded) ?? (desired && updatedPodsLive(step, guarded));
+}
+
+function notSelected({ pod }: RolloutStep, { own }: GuardContext): Wait | undefined {
+  return own?.pods.has(pod.name) === true ? {} : undefined;
 }
 
 /** The desired pods that were replaced or are being replaced, in any StatefulSet. An outdated pod may be what gets fixed. */

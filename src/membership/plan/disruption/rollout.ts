@@ -1,76 +1,131 @@
 import type { EvictPod, TransferLeadership } from '../../model/action.ts';
 import { podName } from '../../model/observation.ts';
-import type { PodFacts, SetFacts } from '../../model/observation.ts';
+import type { SetFacts } from '../../model/observation.ts';
 import type { Memory } from '../../state/memory.ts';
 import { recipient } from '../../views/leadership.ts';
 import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } from '../successors.ts';
-import { desiredPodsOf, isDown, runningPod, votingSets } from './guard-context.ts';
+import { desiredPodsOf, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
-import { rolloutChecks, updatedPodsReady } from './rollout-checks.ts';
-import type { RolloutStep } from './rollout-checks.ts';
+import { releaseChecks } from './release-checks.ts';
+import type { ReleaseCheck } from './release-checks.ts';
+import { evictionChecks, firstWait, releaseWaits, rolloutChecks } from './rollout-checks.ts';
+import type { RolloutStep, Wait } from './rollout-checks.ts';
 
-/** How a rolling update gets past the next pod that the admission policy holds. */
+/** How a rolling update gets past the pods that the admission policy holds. */
 export interface RolloutPlan {
+  readonly step: RolloutStep;
   readonly action?: EvictPod | TransferLeadership;
-  /** For the `DisruptionGuarded` condition. */
-  readonly message: string;
+  /** What it waits for, and what to do if that lasts. */
+  readonly message?: string;
   /** When time alone may change the outcome, in monotonic milliseconds. */
   readonly until?: number | undefined;
-  /** A selected pod that the StatefulSet controller may delete, because there is no quorum to protect. */
-  readonly released?: string;
-  readonly outage?: Memory['rolloutOutage'];
+  /** The pod of `step` passed a release check, so the budget must not select it. */
+  readonly isReleased?: boolean;
+  readonly releaseTimer?: Memory['releaseTimer'];
+  /** A broken pod that would be recreated from the old template. */
+  readonly stranded?: RolloutStep | undefined;
 }
 
-/** Undefined if no rolling update is waiting for a selected pod. Other pods are left to the StatefulSet controller. */
+/** Replaces pods that are not live voters first, then followers, then the leader. Undefined if no pod is outdated. */
 export function planRollout(guarded: GuardContext): RolloutPlan | undefined {
-  const step = votingSets(guarded)
-    .flatMap((set) => nextStepOf(set, guarded) ?? [])
-    .find(({ pod }) => guarded.current?.pods.has(pod.name));
-  if (!step) return undefined;
-  const waiting = `The rollout of StatefulSet ${step.set.name} is waiting to replace pod ${step.pod.name}.`;
-  const duringOutage = planOutage(step, waiting, guarded);
-  if (duringOutage) return duringOutage;
-  for (const [, check] of rolloutChecks) {
-    const wait = check(step, guarded);
-    if (wait) return { ...wait, message: `${waiting} ${wait.message}`.trim() };
-  }
-  const { name: pod, uid: podUid } = step.pod;
-  return { message: waiting, ...(planTransfer(step, guarded) ?? { action: { kind: 'EvictPod', pod, podUid } }) };
+  const outdated = heldSets(guarded)
+    .filter(({ strategy }) => strategy !== 'OnDelete')
+    .flatMap((set) => outdatedPods(set, guarded));
+  const replaceable = outdated.filter((step) => returnsUpdated(step, outdated));
+  const next = nextVoter(replaceable, guarded);
+  if (!next) return undefined;
+  const stranded = releasesAmong(outdated, guarded).find(({ step }) => !replaceable.includes(step))?.step;
+  return { ...(planRelease(replaceable, guarded) ?? planEviction(next, guarded)), stranded };
 }
 
-/** The pod that the StatefulSet controller replaces next: the highest outdated one at or above the partition. */
-function nextStepOf(set: SetFacts, { context: { facts } }: GuardContext): RolloutStep | undefined {
-  if (set.strategy !== undefined || set.revision === undefined || set.deleting) return undefined;
-  const pod = desiredPodsOf(set)
+/** The pod that a user should evict next in a StatefulSet with the OnDelete strategy. */
+export function nextByHand(set: SetFacts, guarded: GuardContext): RolloutStep | undefined {
+  const outdated = outdatedPods(set, guarded);
+  return releasesAmong(outdated, guarded)[0]?.step ?? leaderLast(outdated, guarded);
+}
+
+/** The StatefulSets whose rollouts are the guard's concern. */
+export function heldSets(guarded: GuardContext): readonly SetFacts[] {
+  return votingSets(guarded).filter(
+    (set) => !set.deleting && desiredPodsOf(set).some((pod) => guarded.held.includes(pod)),
+  );
+}
+
+/** Highest ordinal first, down to the partition. */
+function outdatedPods(set: SetFacts, { context: { facts } }: GuardContext): readonly RolloutStep[] {
+  return desiredPodsOf(set)
     .slice(set.partition)
-    .map((name) => facts.pods.get(name))
-    .findLast((each): each is PodFacts => typeof each === 'object' && each.revision !== set.revision);
-  return pod && { set, pod };
+    .flatMap((name) => runningPod(name, facts) ?? [])
+    .filter(({ revision }) => set.revision !== undefined && revision !== set.revision)
+    .map((pod) => ({ set, pod }))
+    .toReversed();
 }
 
-/** Longer than an election, and than a restarted pod takes to restore quorum. Milliseconds. */
-const outagePatience = 30_000;
+/** Without a `rollingUpdate` block, the controller recreates any pod but the highest outdated one from the old template. */
+function returnsUpdated(step: RolloutStep, outdated: readonly RolloutStep[]): boolean {
+  return step.set.isUnpartitioned !== true || outdated.find(({ set }) => set === step.set) === step;
+}
 
-/**
- * A new template may be what restores quorum, so it rolls out one pod at a time while there is none. Without a PVC, the pod
- * may hold the last copy of the data.
- */
-function planOutage(step: RolloutStep, waiting: string, guarded: GuardContext): RolloutPlan | undefined {
-  const { set, pod } = step;
-  const { facts, state, memory, now } = guarded.context;
-  const isOutage = state.quorumHealthy === 'False' || (!state.leader && isDown(pod, facts));
-  if (!isOutage || set.claims.length === 0 || updatedPodsReady(step, guarded)) return undefined;
-  const { rolloutOutage: before } = memory;
-  const outage = before?.podUid === pod.uid ? before : { podUid: pod.uid, since: now.monotonic };
-  const until = outage.since + outagePatience;
+/** A leader that can transfer its leadership needs no special turn. Any other would cost a second election. */
+function nextVoter(steps: readonly RolloutStep[], guarded: GuardContext): RolloutStep | undefined {
+  return guarded.context.traits.transfersLeadership === true ? steps[0] : leaderLast(steps, guarded);
+}
+
+function leaderLast(steps: readonly RolloutStep[], { context: { state } }: GuardContext): RolloutStep | undefined {
+  return steps.find(({ pod }) => pod.name !== state.leader?.pod) ?? steps[0];
+}
+
+interface Candidate {
+  readonly step: RolloutStep;
+  readonly check: ReleaseCheck;
+}
+
+/** Lowest ordinal first, because with OrderedReady a broken pod keeps the higher ones from being recreated. */
+function releasesAmong(steps: readonly RolloutStep[], guarded: GuardContext): readonly Candidate[] {
+  return releaseChecks.flatMap((check) =>
+    steps
+      .toReversed()
+      .filter(({ pod }) => check.applies(pod, guarded))
+      .map((step) => ({ step, check })),
+  );
+}
+
+/** One pod at a time. Undefined if no release check applies to any. */
+function planRelease(steps: readonly RolloutStep[], guarded: GuardContext): RolloutPlan | undefined {
+  const { memory, now } = guarded.context;
+  const candidates = releasesAmong(steps, guarded).map(({ step, check }) => {
+    return { step, check, wait: firstWait(releaseWaits, { ...step, release: check.name }, guarded) };
+  });
+  const candidate = candidates.find(({ wait }) => !wait) ?? candidates[0];
+  if (!candidate) return undefined;
+  const { step, check, wait } = candidate;
+  if (wait) return { step, ...wait };
+  const key = `${step.pod.uid} ${check.name}`;
+  const releaseTimer = memory.releaseTimer?.key === key ? memory.releaseTimer : { key, since: now.monotonic };
+  const until = releaseTimer.since + check.patience;
+  const evidence = `Pod ${step.pod.name} ${check.evidence}.`;
   if (now.monotonic < until)
-    return { message: `${waiting} It continues after ${outagePatience / 1000}s without a leader.`, until, outage };
-  const message = `The cluster has no leader, so the rollout of StatefulSet ${set.name} may replace pod ${pod.name}.`;
-  return { message, released: pod.name, outage };
+    return {
+      step,
+      message: `${evidence} It is replaced if that lasts ${check.patience / 1000}s.`,
+      until,
+      releaseTimer,
+    };
+  const outcome = firstWait(evictionChecks, step, guarded) ?? { action: { ...evictionOf(step), release: check.name } };
+  return { step, message: evidence, ...outcome, isReleased: true, releaseTimer };
+}
+
+function planEviction(step: RolloutStep, guarded: GuardContext): RolloutPlan {
+  const outcome = firstWait(rolloutChecks, step, guarded) ?? planTransfer(step, guarded);
+  return { step, ...(outcome ?? { action: evictionOf(step) }) };
+}
+
+function evictionOf({ pod }: RolloutStep): EvictPod {
+  return { kind: 'EvictPod', pod: pod.name, podUid: pod.uid };
 }
 
 /** A leader whose transfer failed is evicted anyway: that costs one election. */
-function planTransfer(step: RolloutStep, guarded: GuardContext): Omit<RolloutPlan, 'message'> | undefined {
+function planTransfer(step: RolloutStep, guarded: GuardContext): Wait | { action: TransferLeadership } | undefined {
   const { facts, state, traits, memory, now } = guarded.context;
   const { leader } = state;
   if (leader?.pod !== step.pod.name || traits.transfersLeadership !== true) return undefined;

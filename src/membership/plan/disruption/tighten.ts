@@ -1,57 +1,47 @@
 import { knownSet } from '../../assess/min-safe-replicas/margin.ts';
-import { isSameBudget } from '../../model/budget.ts';
+import { isSameBudget, unverified, votersIn } from '../../model/budget.ts';
 import type { Budget, BudgetChange } from '../../model/budget.ts';
-import { inRange } from '../../model/observation.ts';
-import type { Facts, PodFacts } from '../../model/observation.ts';
-import type { Settings } from '../../model/settings.ts';
-import type { Context } from '../../state/context.ts';
-import { ordinalIn } from '../../views/answers.ts';
-import { isDown, runningPod } from './guard-context.ts';
-
-interface NextBudgets {
-  readonly current: Budget | undefined;
-  readonly desired: Budget | undefined;
-}
-
-/**
- * `own` once it is tightened, and the budget to write after that. A pod that leaves the selector can be evicted at once, and may
- * be a live voter that missed one read. So it leaves only when the live voters that are already selected are a quorum. Until
- * then the budget is closed, and the other live voters are added first.
- */
-export function nextBudgets(
-  own: Budget | undefined,
-  verified: Budget | undefined,
-  { facts, settings, judgement }: Pick<Context, 'facts' | 'settings' | 'judgement'>,
-): NextBudgets {
-  if (!own) return { current: undefined, desired: verified };
-  const narrowed = verified && tightened(own, verified);
-  if (narrowed && narrowed.pods.size >= judgement.quorum) return { current: narrowed, desired: verified };
-  const current = closed(own, facts, settings);
-  return { current, desired: current && verified ? widened(current, verified) : verified };
-}
-
-/** Selects the pods of both, and allows no eviction. */
-function widened(budget: Budget, verified: Budget): Budget {
-  const pods = new Map([...budget.pods, ...verified.pods]);
-  return { pods, minAvailable: Math.max(budget.minAvailable, verified.minAvailable, pods.size) };
-}
+import { knownMembers } from '../../model/names.ts';
+import type { Facts } from '../../model/observation.ts';
+import { isVoter, runningPod } from './guard-context.ts';
+import type { GuardContext } from './guard-context.ts';
+import { isScaledAway, podsOfMembers, protectedPods } from './protected-pods.ts';
+import { isStopped } from './release-checks.ts';
 
 /** `budget` moved towards `desired` as far as that allows no new eviction of a live voter. */
-function tightened(budget: Budget, desired: Budget): Budget {
+export function tightened(budget: Budget, desired: Budget): Budget {
   const pods = new Map([...desired.pods].filter(([name]) => budget.pods.has(name)));
-  return { pods, minAvailable: Math.max(budget.minAvailable, desired.minAvailable) };
+  return { ...desired, pods, minAvailable: Math.max(budget.minAvailable, desired.minAvailable) };
 }
 
 /**
- * Without verified live voters, any selected pod may be needed, even one that is being recreated: all stay selected, and none
- * may be evicted. Only a pod that is scaled away or crash-looping is let go.
+ * Without verified live voters, any voter may be needed, even one that is being recreated: all are selected, and none may be
+ * evicted. The exceptions are pods that crash-loop, and the one that a rollout has `released`. Undefined if no pod is left.
  */
-function closed({ pods: selected, minAvailable }: Budget, facts: Facts, settings: Settings): Budget | undefined {
-  const isBroken = (pod: PodFacts | undefined) => pod?.endsSoon === true && isDown(pod, facts);
+export function closed(guarded: GuardContext, released: string | undefined): Budget | undefined {
+  const { own, labels, context } = guarded;
+  const { facts, settings, judgement } = context;
+  const members = knownMembers(facts, judgement.configuration);
+  const before =
+    own && own.pods.size > 0 ? [...own.pods.keys()] : (facts.cluster.status.disruptionGuard?.heldPods ?? []);
+  const voters = podsOfMembers(members.filter(isVoter), settings);
+  const uidOf = (name: string): string => {
+    const stored = votersIn(own).includes(name) ? own?.pods.get(name) : undefined;
+    return stored ?? (voters.includes(name) ? unverified.voter : unverified.joining);
+  };
   const pods = new Map(
-    [...selected].filter(([name]) => !isScaledAway(name, facts, settings) && !isBroken(runningPod(name, facts))),
+    protectedPods(before, members, facts, settings)
+      .filter((name) => name !== released && !isReplaceable(name, guarded))
+      .map((name) => [name, uidOf(name)]),
   );
-  return orNone({ pods, minAvailable: Math.max(minAvailable, pods.size) });
+  return pods.size > 0 ? shut({ pods, minAvailable: own?.minAvailable ?? 0, labels }) : undefined;
+}
+
+/** It crash-loops, is stopped right now, and keeps its data if a drain evicts it. */
+function isReplaceable(name: string, { context }: GuardContext): boolean {
+  const pod = runningPod(name, context.facts);
+  const set = knownSet({ set: name.slice(0, name.lastIndexOf('-')) }, context.facts);
+  return pod?.endsSoon === true && isStopped(pod, context) && set !== undefined && set.claims.length > 0;
 }
 
 /**
@@ -59,31 +49,26 @@ function closed({ pods: selected, minAvailable }: Budget, facts: Facts, settings
  * store, because a new pod of the same name counts from the moment it is Ready, caught up or not.
  */
 export function closingOnChange(facts: Facts): BudgetChange | undefined {
-  const { budgets, cluster } = facts;
-  const { settings } = cluster;
-  const own = budgets?.kind === 'known' && budgets.own;
-  if (!own || 'invalid' in settings || settings.suspend) return undefined;
-  const hasChanged = [...own.pods].some(
+  const { settings } = facts.cluster;
+  const change = closing(facts);
+  if (!change || 'invalid' in settings) return change;
+  const hasChanged = [...change.from.pods].some(
     ([name, uid]) => runningPod(name, facts)?.uid !== uid || isScaledAway(name, facts, settings),
   );
-  if (!hasChanged) return undefined;
-  return changeOf(own, { ...own, minAvailable: Math.max(own.minAvailable, own.pods.size) });
+  return hasChanged ? change : undefined;
+}
+
+/** Closes the stored budget on the pods that it selects, for when the store cannot be queried at all. */
+export function closing({ budgets, cluster: { settings } }: Facts): (BudgetChange & { from: Budget }) | undefined {
+  const own = budgets?.kind === 'known' && budgets.own;
+  if (!own || own.minAvailable >= own.pods.size || ('suspend' in settings && settings.suspend)) return undefined;
+  return { from: own, to: shut(own) };
 }
 
 export function changeOf(from: Budget | undefined, to: Budget | undefined): BudgetChange | undefined {
   return isSameBudget(from, to) ? undefined : { from, to };
 }
 
-/** The pods of a StatefulSet that was deleted with `--cascade=orphan` keep running, and stay protected. */
-function isScaledAway(pod: string, facts: Facts, { targets }: Settings): boolean {
-  return targets.some((target) => {
-    const set = knownSet(target, facts);
-    const ordinal = ordinalIn(target.set, pod);
-    return set !== undefined && ordinal !== undefined && !inRange(set, ordinal);
-  });
-}
-
-/** A selector needs at least one pod. */
-function orNone(budget: Budget): Budget | undefined {
-  return budget.pods.size > 0 ? budget : undefined;
+function shut(budget: Budget): Budget {
+  return { ...budget, minAvailable: Math.max(budget.minAvailable, budget.pods.size) };
 }

@@ -1,6 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { closingOnChange } from '../../../../src/membership/plan/disruption/tighten.ts';
 import { cluster, scaledDown } from '../../cluster.ts';
 import type { Cluster } from '../../cluster.ts';
 import { Guarded, guarded, lift, summary } from './guarded.ts';
@@ -33,12 +32,12 @@ describe('with verified live voters', () => {
   });
 
   test('two voters are told why nothing can be evicted, and how to lift the guard', () => {
-    expect(guarded(2).condition).toContain(`A cluster needs three voters to spare one. ${lift}`);
+    expect(guarded(2).condition).toContain(`A cluster needs three voters to spare one: scale it up. ${lift}`);
   });
 
   test('spare voters raise minAvailable', () => {
     expect(guarded(5, { spareVoters: 1 }).budget).toMatch(/^4 of/);
-    expect(guarded(3, { spareVoters: 1 }).condition).toMatch(/^True EvictionsBlocked.*spareVoters is 1\./);
+    expect(guarded(3, { spareVoters: 1 }).condition).toMatch(/^True EvictionsBlocked.*spareVoters is 1: lower it/);
   });
 
   test('dead voters count toward quorum until they are removed', () => {
@@ -74,7 +73,7 @@ describe('with verified live voters', () => {
     guard.world.pod('arc-1', { ready: false });
     guard.settle();
     expect(guard.budget).toBe('2 of arc-0 arc-1 arc-2');
-    expect(guard.condition).toContain('Not live or not Ready: arc-1.');
+    expect(guard.condition).toContain('Not live or not Ready, and to be restored first: arc-1.');
   });
 
   test('a returning voter is counted only by a confirmed action', () => {
@@ -91,9 +90,8 @@ describe('with verified live voters', () => {
     guard.world.hangs('arc-2');
     guard.settle();
     guard.world.answers('arc-2', {}).hangs('arc-1');
-    const { action } = guard.pass();
-    expect(guard.budget).toBe('2 of arc-0 arc-1');
-    expect(action?.kind === 'UpdateBudget' && summary(action.to)).toBe('3 of arc-0 arc-1 arc-2');
+    expect(guard.pass().action).toBeUndefined();
+    expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
     guard.settle();
     expect(guard.budget).toBe('2 of arc-0 arc-2');
   });
@@ -109,7 +107,46 @@ describe('with verified live voters', () => {
     const guard = guarded();
     guard.world.scale('arc', 5);
     expect(summary(guard.pass().budgetChange?.to)).toBe('3 of arc-0 arc-1 arc-2');
-    expect(guard.condition).toContain('Counted as future voters: arc-3, arc-4.');
+    expect(guard.condition).toContain('Not voters yet, but counted toward the future quorum: arc-3, arc-4.');
+  });
+
+  test.each([
+    [{}, 'statefulset/arc'],
+    [{ replicas: 5 }, 'raft/arc'],
+  ])('pods that cannot join are named, and with %j scaling %s back is offered before the lift', (spec, object) => {
+    const guard = guarded();
+    const crashLooping = { ready: false, endsSoon: true };
+    guard.world.spec(spec).scale('arc', 5).pod('arc-3', crashLooping).pod('arc-4', crashLooping);
+    guard.settle();
+    expect(guard.condition).toContain(
+      `Crash-looping: arc-3, arc-4. If they cannot join, scale back (kubectl -n db scale ${object} --replicas=3). ${lift}`,
+    );
+  });
+
+  test('scaling back is not offered if it would stop a voter', () => {
+    const guard = guarded();
+    guard.world.scale('arc', 5).member('arc-4').pod('arc-3', { ready: false }).member('arc-5').scale('arc', 6);
+    guard.world.notMember('arc-1').hangs('arc-2');
+    guard.settle();
+    expect(guard.condition).toContain('future quorum: arc-1, arc-3.');
+    expect(guard.condition).not.toContain('scale back');
+  });
+
+  test('a message with long names leaves out a command that it has no room for', () => {
+    const guard = guarded();
+    guard.budgets = { policyProblem: 'x'.repeat(800) };
+    guard.world.hangs('arc-2');
+    guard.settle();
+    expect(guard.condition).toMatch(/restored first: arc-2\.$/);
+  });
+
+  test.each([
+    [undefined, '60s', 10_000],
+    ['5m', '60s', 60_000],
+    ['30s', '1h', 30_000],
+  ])('with pollInterval %s in the guard and %s in admin, the next poll is in %i ms', (pollInterval, admin, next) => {
+    const guard = guarded(3, { pollInterval }, cluster().spec({ admin: { pollInterval: admin } }));
+    expect(guard.pass().wakeAt - guard.world.now().monotonic).toBe(next);
   });
 
   test.each([
@@ -133,64 +170,52 @@ describe('with verified live voters', () => {
   });
 });
 
-describe('without verified live voters', () => {
-  test('no budget is created', () => {
-    const guard = new Guarded(cluster().set('arc').voters(3).leader(undefined));
-    expect(guard.settle()).toBeUndefined();
-    expect(guard.world.status.disruptionGuard).toBeUndefined();
-    expect(guard.condition).toMatch(/^False BudgetPending: .* once a leader and its live voters are verified/);
-  });
-
-  test.each<[string, (world: Cluster) => unknown]>([
-    ['no pod responds', (world) => world.hangs('arc-0', 'arc-1', 'arc-2')],
-    ['there is no leader', (world) => world.leader(undefined)],
-    ['the configuration is not committed', (world) => world.commitsNothing()],
-    ['quorum rests on a terminating pod', (world) => world.terminating('arc-1').hangs('arc-2')],
-    ['pods were replaced', (world) => world.leader(undefined).pod('arc-1', { uid: 'new' }).pod('arc-2', 'absent')],
-    ['the StatefulSet was orphaned', (world) => world.missing('arc').pod('arc-0').pod('arc-1').leader(undefined)],
-    ['a pod is not Ready', (world) => world.hangs('arc-0', 'arc-1', 'arc-2').pod('arc-2', { ready: false })],
-    ['a restarted pod responds', (world) => world.leader(undefined).pod('arc-2', { ready: false, endsSoon: true })],
-  ])('the budget closes and keeps every pod if %s', (_, change) => {
-    const guard = guarded();
-    change(guard.world);
+describe('matchLabels', () => {
+  function labelled(change: (guard: Guarded) => unknown = () => {}): string | undefined {
+    const guard = guarded(3, {}, cluster().set('arc', { selector: 'role=a,app=arc,tier in (x,y)' }));
+    guard.budgets = { podLabels: [['app=arc', 'role=a', 'chart=1.0']] };
+    change(guard);
     guard.settle();
-    expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
-    expect(guard.condition).toMatch(/^True EvictionsBlocked.*See the QuorumHealthy condition/);
-  });
+    return guard.own?.labels;
+  }
 
-  test('a crash-looping pod stays replaceable', () => {
-    const guard = guarded();
-    guard.world.leader(undefined).hangs('arc-2').pod('arc-2', { ready: false, endsSoon: true });
-    guard.settle();
-    expect(guard.budget).toBe('2 of arc-0 arc-1');
-  });
-
-  test('the budget is deleted once every pod is scaled away', () => {
-    const guard = guarded();
-    guard.world.scale('arc', 0);
-    guard.settle();
-    expect(guard.budget).toBe('none');
-  });
+  test.each<[string, (guard: Guarded) => unknown, string]>([
+    ['are those of the selector, which no rollout changes', () => {}, 'app=arc,role=a'],
+    [
+      'are shared by all StatefulSets',
+      ({ world }) => world.set('b', { replicas: 0, selector: 'app=arc,role=b' }),
+      'app=arc',
+    ],
+    ['outlast the StatefulSet', ({ world }) => world.missing('arc'), 'app=arc,role=a'],
+    ['follow a pod that was relabelled', (guard) => (guard.budgets = { podLabels: [['app=arc']] }), 'app=arc'],
+  ])('%s', (_, change, labels) => expect(labelled(change)).toBe(labels));
 });
 
-describe('before the store is queried', () => {
-  const closing = (change: (world: Cluster) => unknown) => {
-    const world = guarded().publish();
-    change(world);
-    const result = closingOnChange(world.observe());
-    return result && summary(result.to);
-  };
+describe('the status', () => {
+  test('shows the stored budget, and is False, until a stricter one is stored', () => {
+    const guard = guarded();
+    guard.failsToWrite = true;
+    guard.world.scale('arc', 5);
+    guard.pass();
+    expect(guard.world.status.disruptionGuard).toMatchObject({ minAvailable: 2, evictionsAllowed: 1 });
+    expect(guard.condition).toMatch(/^False BudgetPending: .* is out of date, so an eviction can break quorum/);
+    guard.failsToWrite = false;
+    guard.pass();
+    expect(guard.world.status.disruptionGuard).toMatchObject({ minAvailable: 3, evictionsAllowed: 0 });
+    expect(guard.condition).toMatch(/^True EvictionsBlocked/);
+  });
 
-  test.each<[string, (world: Cluster) => unknown]>([
-    ['terminating', (world) => world.terminating('arc-2')],
-    ['replaced', (world) => world.pod('arc-2', { uid: 'new' })],
-    ['scaled away', (world) => world.scale('arc', 2).pod('arc-2')],
-  ])('a pod that is %s closes the budget', (_, change) => expect(closing(change)).toBe('3 of arc-0 arc-1 arc-2'));
+  test('shows that every pod can be evicted while the budget is missing', () => {
+    const guard = guarded();
+    Object.assign(guard, { own: undefined, failsToWrite: true }).pass();
+    expect(guard.world.status.disruptionGuard).toMatchObject({ minAvailable: 0, evictionsAllowed: 3 });
+    expect(guard.condition).toMatch(/^False BudgetPending: .* is missing/);
+  });
 
-  test.each<[string, (world: Cluster) => unknown]>([
-    ['nothing changed', () => {}],
-    ['it is suspended', (world) => world.terminating('arc-2').spec({ suspend: true })],
-    ['its spec is invalid', (world) => world.terminating('arc-2').facts({ invalid: 'spec' })],
-    ['budgets were not read', (world) => world.terminating('arc-2').facts({ budgets: undefined })],
-  ])('the budget stays if %s', (_, change) => expect(closing(change)).toBeUndefined());
+  test('is False if the stored budget cannot be relied on', () => {
+    const guard = guarded();
+    guard.budgets = { problem: 'Weakened.' };
+    guard.pass();
+    expect(guard.condition).toBe('False BudgetUnavailable: Weakened.');
+  });
 });

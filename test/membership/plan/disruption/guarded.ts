@@ -1,6 +1,7 @@
 import type { Action } from '../../../../src/membership/model/action.ts';
 import type { Budget, KnownBudgets } from '../../../../src/membership/model/budget.ts';
-import type { StoreTraits } from '../../../../src/membership/model/observation.ts';
+import type { ReadFailure } from '../../../../src/membership/model/evidence.ts';
+import type { SetFacts, StoreTraits } from '../../../../src/membership/model/observation.ts';
 import { cluster } from '../../cluster.ts';
 import type { Cluster } from '../../cluster.ts';
 
@@ -11,6 +12,7 @@ export class Guarded {
   /** What the budget's status says. By default, every selected pod is healthy. */
   healthy: ((selected: number) => number | undefined) | undefined;
   budgets: Partial<KnownBudgets> = {};
+  failsToWrite = false;
 
   constructor(world: Cluster, guard: object = {}) {
     this.world = world.spec({ disruptionGuard: { evictions: true, ...guard } });
@@ -19,7 +21,9 @@ export class Guarded {
   /** One decision. The budget is tightened as the reconciler does, but no action is executed. */
   pass(): ReturnType<Cluster['pass']> {
     const decision = this.publish().pass();
-    if (decision.budgetChange) this.own = decision.budgetChange.to;
+    if (!decision.budgetChange || this.failsToWrite) return decision;
+    this.own = decision.budgetChange.to;
+    this.world.status = decision.statusOnceWritten ?? decision.status;
     return decision;
   }
 
@@ -65,6 +69,17 @@ export function guarded(voters = 3, guard: object = {}, world = cluster()): Guar
   return result;
 }
 
+/** A new template, with every pod still on the old one. */
+export function rolling(voters = 3, set: Partial<SetFacts> = {}): Guarded {
+  const guard = guarded(voters, { rollouts: true });
+  guard.world.set('arc', { revision: 'new', rolling: 1, claims: ['data'], ...set });
+  return guard;
+}
+
+export const updated = (ordinal: number) => ({ uid: `new-${ordinal}`, revision: 'new' });
+
+export const failure = (kind: ReadFailure) => ({ kind: 'failed', failure: kind, message: kind }) as const;
+
 export const lift =
-  'To lift the guard: kubectl -n db annotate raft arc --overwrite raftcluster.dev/disruption-guard=disabled && ' +
+  'To lift the guard and risk quorum: kubectl -n db annotate raft arc --overwrite raftcluster.dev/disruption-guard=disabled && ' +
   'kubectl -n db delete pdb raftcluster-arc --ignore-not-found';

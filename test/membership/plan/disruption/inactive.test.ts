@@ -15,7 +15,10 @@ const other = (changes: Partial<OtherBudget> = {}): OtherBudget => ({
   ...changes,
 });
 
-function beside(budget: OtherBudget, guard = guarded(3, {}, provenBy('vouched', cluster))): Guarded {
+/** Three healthy voters whose guard has just been enabled. */
+const enabled = (world = provenBy('vouched', cluster)) => new Guarded(world.set('arc').voters(3));
+
+function beside(budget: OtherBudget, guard = enabled()): Guarded {
   guard.budgets = { others: [budget] };
   guard.settle();
   return guard;
@@ -41,12 +44,12 @@ describe.each([false, true])('with suspend %s', (suspend) => {
   });
 });
 
-test('a suspended cluster keeps its budget and holds no pod', () => {
+test('a suspended cluster keeps its budget, and its held pods for when it is resumed', () => {
   const guard = guarded(3, { rollouts: true });
-  guard.world.spec({ suspend: true }).scale('arc', 0);
+  guard.world.spec({ suspend: true }).scale('arc', 2);
   guard.settle();
   expect(guard.budget).toBe('2 of arc-0 arc-1 arc-2');
-  expect(guard.world.status.disruptionGuard).not.toHaveProperty('heldPods');
+  expect(guard.world.status.disruptionGuard?.heldPods).toEqual(['arc-0', 'arc-1']);
   expect(guard.condition).toMatch(/^Unknown Suspended/);
   expect(guard.condition).toContain(lift);
   guard.own = undefined;
@@ -67,35 +70,65 @@ test('until budgets have been read, the status stays as it is', () => {
   expect(world.facts({ budgets: undefined }).pass()).toMatchObject({ status, action: undefined });
 });
 
-test('without permission, no pod is held, and a budget that is left is mentioned', () => {
+test('without permission, the voters stay held, and a budget that is left is mentioned', () => {
   const budgets = { kind: 'unavailable', message: 'No permission.' } as const;
   const guard = guarded(3, { rollouts: true });
-  expect(guard.world.facts({ budgets }).pass().status.disruptionGuard).not.toHaveProperty('heldPods');
-  expect(guard.condition).toBe(`False BudgetUnavailable: No permission. An existing budget is not updated. ${lift}`);
+  const { disruptionGuard } = guard.world.status;
+  expect(guard.world.facts({ budgets }).pass().status.disruptionGuard).toEqual(disruptionGuard);
+  expect(guard.condition).toBe(
+    `False BudgetUnavailable: No permission. Until then, an existing budget is not updated, and rollouts wait. ${lift}`,
+  );
+  expect(guard.world.scale('arc', 2).pass().status.disruptionGuard?.heldPods).toEqual(['arc-0', 'arc-1']);
   const fresh = new Guarded(cluster().set('arc').voters(3).facts({ budgets }));
   fresh.world.pass();
   expect(fresh.condition).toBe('False BudgetUnavailable: No permission.');
 });
 
-test('a refused write is reported until one succeeds or none is needed, and is retried after a pause', () => {
-  const guard = new Guarded(cluster().set('arc').voters(3));
+test('a failed write releases no pod, is reported until one succeeds, and is retried after a pause', () => {
+  const guard = guarded(3, { rollouts: true });
   const { world } = guard;
-  const until = world.monotonic + 10_000;
+  const until = world.monotonic + 5000;
+  world.set('arc', { revision: 'new' }).hangs('arc-0');
   world.memory = { ...world.memory, refusedBudget: { message: 'Refused.', until } };
-  expect(guard.pass()).toMatchObject({ action: undefined, wakeAt: until });
-  world.after(10_000);
-  expect(guard.pass().action?.kind).toBe('UpdateBudget');
-  expect(guard.condition).toBe('False BudgetUnavailable: Refused.');
+  expect(guard.pass()).toMatchObject({ action: undefined, budgetChange: undefined });
+  expect(world.status.disruptionGuard).toMatchObject({ heldPods: voters, minAvailable: 2 });
+  expect(guard.condition).toMatch(/^False BudgetUnavailable: Refused\. .* is out of date/);
+  world.after(5000);
   guard.settle();
-  expect(guard.condition).toMatch(/^True EvictionsAllowed/);
+  expect(guard.condition).toMatch(/^True RolloutWaiting/);
+  expect(world.memory.refusedBudget).toBeUndefined();
+});
+
+test('nothing else is planned while a write is in flight, and a stricter budget stays True', () => {
+  const guard = guarded();
+  guard.own = guard.own && { ...guard.own, minAvailable: 3 };
+  guard.world.memory = { ...guard.world.memory, isWritingBudget: true };
+  expect(guard.pass().action).toBeUndefined();
+  expect(guard.condition).toMatch(/^True EvictionsBlocked/);
 });
 
 describe('beside another budget', () => {
-  test('the own one is withdrawn, and the chart value is named', () => {
+  test('the guard stays off, and the chart value is named', () => {
     const guard = beside(other());
     expect(guard.budget).toBe('none');
     expect(guard.condition).toMatch(/^False BudgetConflict: PodDisruptionBudget chart .* set pdb\.create to false\.$/);
     expect(guard.condition).not.toContain('spareVoters');
+  });
+
+  test('the other one is to be kept until the operator could create its own', () => {
+    const guard = enabled();
+    guard.world.hangs(...voters);
+    expect(beside(other(), guard).condition).toMatch(/^False BudgetConflict.*Keep it: the operator cannot take over/);
+    guard.world.spec({ suspend: true });
+    expect(beside(other(), guard).condition).not.toContain('remove that budget');
+  });
+
+  test('an active guard keeps its budget up to date, and its held pods', () => {
+    const guard = guarded(3, { rollouts: true }, provenBy('vouched', cluster));
+    guard.world.hangs('arc-2');
+    expect(beside(other(), guard).budget).toBe('2 of arc-0 arc-1');
+    expect(guard.world.status.disruptionGuard?.heldPods).toEqual(voters);
+    expect(guard.condition).toMatch(/^False BudgetConflict: .* also selects.*pdb\.create to false\. To lift/);
   });
 
   test('a stricter one is replaced only with as many spare voters', () => {
@@ -104,7 +137,11 @@ describe('beside another budget', () => {
 
   test.each([
     ['also covers other pods', () => beside(other({ expectedPods: 7 })), 'Keep it, and exclude the voters'],
-    ['protects data outside the Raft log', () => beside(other(), guarded()), 'Keep it: Arc pods also hold data'],
+    [
+      'protects data outside the Raft log',
+      () => beside(other(), enabled(cluster())),
+      'Keep it: Arc pods also hold data',
+    ],
   ])('one that %s is to be kept', (_, make, advice) => {
     expect(make().condition).toContain(advice);
     expect(make().condition).not.toContain('remove that budget');
@@ -127,11 +164,11 @@ describe('beside another budget', () => {
 
   test('one with the same name is left alone', () => {
     const guard = beside(other({ name: 'raftcluster-arc', pods: [] }), new Guarded(cluster().set('arc').voters(3)));
-    expect(guard.condition).toContain('delete it: kubectl -n db delete pdb raftcluster-arc');
+    expect(guard.condition).toContain('(kubectl -n db delete pdb raftcluster-arc)');
   });
 
   test('the younger of two RaftClusters has none', () => {
-    const guard = guarded();
+    const guard = enabled();
     guard.world.facts({ rivals: [{ name: 'older', createdAt: '2020-01-01T00:00:00Z', sets: ['arc'] }] });
     guard.settle();
     expect(guard.budget).toBe('none');

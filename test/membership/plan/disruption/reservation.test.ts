@@ -73,6 +73,56 @@ test('a step waits until budgets have been read, and needs none while the guard 
   expect(world.facts({ isGuardLifted: true }).pass().action?.kind).toBe('Scale');
 });
 
+test('a step that has waited ten minutes for the budget is stalled', () => {
+  const guard = new Guarded(podFirst(4, 5), { spareVoters: 1 });
+  guard.healthy = () => 4;
+  guard.settle();
+  guard.world.after(599_000);
+  guard.settle();
+  expect(scaled(guard.world)?.reason).toBe('ScalingWaits');
+  guard.world.after(1000);
+  guard.settle();
+  expect(guard.world.status.conditions).toContainEqual(
+    expect.objectContaining({ type: 'Stalled', message: expect.stringContaining('disruption budget') }),
+  );
+});
+
+test.each<[string, (world: Cluster) => unknown]>([
+  ['read', (world) => world.facts({ budgets: { kind: 'unavailable', message: 'No permission.' } })],
+  ['written', (world) => (world.memory = { ...world.memory, refusedBudget: { message: 'No.', until: Infinity } })],
+])('a step waits while the budget of an active guard cannot be %s', (_, change) => {
+  const guard = new Guarded(podFirst(5, 5));
+  guard.settle();
+  change(guard.publish().spec({ replicas: 4 }));
+  expect(guard.world.pass().action).toBeUndefined();
+  expect(scaled(guard.world)?.reason).toBe('ScalingWaits');
+});
+
+test('a scale-up waits for a voter that is being evicted, although it still responds', () => {
+  const guard = new Guarded(podFirst(3, 3));
+  guard.settle();
+  guard.world.terminating('arc-2').spec({ replicas: 4 });
+  expect(guard.settle()).toBeUndefined();
+});
+
+test.each<[string, (guard: Guarded) => unknown, string | undefined]>([
+  ['the condition reports another problem', (guard) => (guard.budgets = { problem: 'Weakened.' }), 'Scale'],
+  ['the admission policy is missing', (guard) => (guard.budgets = { policyProblem: 'Missing.' }), undefined],
+])('a scale-up behind a rollout of two voters, while %s, plans %s', (_, change, kind) => {
+  const guard = new Guarded(podFirst(2, 2).set('arc', { rolling: 1 }), { rollouts: true });
+  change(guard);
+  guard.settle();
+  guard.world.spec({ replicas: 3 });
+  expect(guard.settle()?.kind).toBe(kind);
+});
+
+test('a reservation is not taken back while the disruption controller has yet to process it', () => {
+  const guard = new Guarded(podFirst(4, 5));
+  guard.own = guard.settle()?.reservation?.to;
+  guard.healthy = () => undefined;
+  expect(guard.pass().action).toBeUndefined();
+});
+
 test('a reservation that is in place is not lowered before the step', () => {
   const guard = new Guarded(podFirst(4, 5));
   guard.own = guard.settle()?.reservation?.to;

@@ -1,23 +1,15 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { SetFacts } from '../../../../src/membership/model/observation.ts';
 import { cluster, scaledDown } from '../../cluster.ts';
-import { Guarded, guarded, lift } from './guarded.ts';
+import { failure, Guarded, guarded, lift, rolling, updated } from './guarded.ts';
 
-/** A new template, with every pod still on the old one. */
-function rolling(voters = 3, set: Partial<SetFacts> = {}): Guarded {
-  const guard = guarded(voters, { rollouts: true });
-  guard.world.set('arc', { revision: 'new', rolling: 1, claims: ['data'], ...set });
-  return guard;
-}
-
-const updated = (ordinal: number) => ({ uid: `new-${ordinal}`, revision: 'new' });
+const spare = (spareVoters: number) => ({ disruptionGuard: { evictions: true, rollouts: true, spareVoters } });
 const held = ({ world }: Guarded) => world.status.disruptionGuard?.heldPods;
 
-test('live voters are held before the budget counts them', () => {
+test('voters are held, live or not, before the budget counts them', () => {
   const guard = new Guarded(cluster().set('arc').voters(3).hangs('arc-1'), { rollouts: true });
   expect(guard.pass().action?.kind).toBe('UpdateBudget');
-  expect(held(guard)).toEqual(['arc-0', 'arc-2']);
+  expect(held(guard)).toEqual(['arc-0', 'arc-1', 'arc-2']);
   expect(guard.condition).toBe('False BudgetPending: Creating PodDisruptionBudget raftcluster-arc.');
 });
 
@@ -55,10 +47,16 @@ test.each<[string, (guard: Guarded) => unknown, string]>([
   ],
   ['an earlier pod is not Ready', ({ world }) => world.pod('arc-1', { ready: false }), 'Pod arc-1 is not Ready.'],
   ['minReadySeconds have not elapsed', ({ world }) => world.set('arc', { available: 4 }), 'minReadySeconds'],
-  ['no voter can be spared', ({ world }) => world.hangs('arc-1', 'arc-2'), 'Not live or not Ready: arc-1, arc-2.'],
+  [
+    'the previous pod is sealed',
+    ({ world }) => world.pod('arc-4', { ...updated(4), ready: false }).answers('arc-4', failure('sealed')),
+    'Pod arc-4 is sealed. Unseal it.',
+  ],
+  ['no voter can be spared', ({ world }) => world.spec(spare(2)), 'spareVoters is 2'],
+  ['the strategy is Recreate', ({ world }) => world.set('arc', { strategy: 'Recreate' }), 'Use RollingUpdate.'],
   ['a drain took the budget', (guard) => (guard.healthy = () => 3), 'waiting to replace pod arc-4.'],
   ['the budget is not processed', (guard) => (guard.healthy = () => undefined), 'waiting to replace pod arc-4.'],
-  ['live voters are not verified', ({ world }) => world.commitsNothing(), 'See the QuorumHealthy condition'],
+  ['live voters are not verified', ({ world }) => world.commitsNothing(), 'Pod arc-4 may be part of a working quorum.'],
   [
     'the last eviction failed',
     ({ world }) => (world.memory = { ...world.memory, refusedEviction: { message: 'Refused.', until: Infinity } }),
@@ -81,28 +79,78 @@ test('a rollout waits for the removal of a dead voter', () => {
   expect(guard.condition).toContain('A member is being removed.');
 });
 
-test('a Parallel StatefulSet rolls past a broken outdated pod, and once minReadySeconds have elapsed', () => {
+test('a Parallel StatefulSet rolls past a live pod that is not Ready, and once minReadySeconds have elapsed', () => {
   const guard = rolling(5, { isParallel: true, available: 4 });
-  guard.world.pod('arc-1', { ready: false }).hangs('arc-1');
+  guard.world.pod('arc-1', { ready: false });
   expect(guard.settle()).toMatchObject({ pod: 'arc-4' });
 });
 
-test('a broken pod is not held, and is left to the StatefulSet controller', () => {
-  const guard = rolling();
-  guard.world.hangs('arc-2');
-  expect(guard.settle()).toBeUndefined();
-  expect(held(guard)).toEqual(['arc-0', 'arc-1']);
+describe('the voters stay held', () => {
+  test.each<[string, (world: Guarded['world']) => unknown]>([
+    ['with OnDelete', (world) => world.set('arc', { strategy: 'OnDelete' })],
+    ['with Recreate', (world) => world.set('arc', { strategy: 'Recreate' })],
+    ['while their StatefulSet is missing', (world) => world.missing('arc')],
+    ['while their StatefulSet is being deleted', (world) => world.set('arc', { deleting: true })],
+    ['while one of them is not live', (world) => world.hangs('arc-2')],
+    ['while none responds', (world) => world.hangs('arc-0', 'arc-1', 'arc-2')],
+    ['while a leader lists only itself', (world) => world.notMember('arc-0').notMember('arc-1').leader('arc-2')],
+  ])('%s', (_, change) => {
+    const guard = rolling();
+    change(guard.world);
+    guard.settle();
+    expect(guard.settle()).toBeUndefined();
+    expect(held(guard)).toEqual(['arc-0', 'arc-1', 'arc-2']);
+  });
+
+  test('until they are scaled away', () => {
+    const guard = rolling(5);
+    guard.world.hangs('arc-0', 'arc-1', 'arc-2').scale('arc', 3);
+    guard.settle();
+    expect(held(guard)).toEqual(['arc-0', 'arc-1', 'arc-2']);
+  });
+});
+
+describe('with OnDelete', () => {
+  const bypass = 'StatefulSet arc uses OnDelete, and deleting a pod bypasses the guard.';
+
+  test('the guard is active, and gives the command that evicts the next pod, the leader last', () => {
+    const guard = rolling(3, { strategy: 'OnDelete' });
+    guard.world.leader('arc-2');
+    expect(guard.settle()).toBeUndefined();
+    expect(guard.condition).toMatch(/^True EvictionsAllowed/);
+    expect(guard.condition).toContain(`${bypass} To update the next pod, evict it (echo '{`);
+    expect(guard.condition).toContain('| kubectl create --raw /api/v1/namespaces/db/pods/arc-1/eviction -f -).');
+  });
+
+  test('a pod that is not live is next', () => {
+    const guard = rolling(3, { strategy: 'OnDelete' });
+    guard.world.hangs('arc-1');
+    guard.settle();
+    expect(guard.condition).toContain('pods/arc-1/eviction');
+  });
+
+  test.each<[string, (world: Guarded['world']) => unknown]>([
+    ['every pod is up to date', (world) => world.set('arc', { revision: 'old' })],
+    ['the budget would refuse it', (world) => world.pod('arc-2', updated(2)).hangs('arc-2')],
+  ])('there is no command if %s', (_, change) => {
+    const guard = rolling(3, { strategy: 'OnDelete' });
+    change(guard.world);
+    guard.settle();
+    expect(guard.condition).toContain(bypass);
+    expect(guard.condition).not.toContain('/eviction');
+  });
 });
 
 test.each([
-  ['OnDelete', 'Replace its pods by evicting them, or use RollingUpdate.'],
-  ['Recreate', 'Recreate. Use RollingUpdate.'],
-] as const)('with %s, rollouts are reported as unprotected', (strategy, advice) => {
-  const guard = rolling(3, { strategy });
+  ['updated pod', ['arc-2'], true],
+  ['outdated pods', ['arc-0', 'arc-1'], true],
+  ['one of the outdated pods', ['arc-1'], false],
+])('if the operator cannot connect to the %s, the TLS guide is named: %s', (_, pods, isNamed) => {
+  const guard = rolling();
+  guard.world.pod('arc-2', updated(2));
+  for (const pod of pods) guard.world.answers(pod, failure('tls'));
   expect(guard.settle()).toBeUndefined();
-  expect(held(guard)).toEqual([]);
-  expect(guard.condition).toMatch(/^False RolloutsUnprotected.*allows 1 eviction/);
-  expect(guard.condition).toContain(advice);
+  expect(guard.condition?.includes('tls-and-auth.md#turn-on-tls')).toBe(isNamed);
 });
 
 test('a missing policy is reported', () => {
@@ -129,45 +177,16 @@ describe('when the leader is next', () => {
     expect(guard.settle()).toMatchObject({ kind: 'EvictPod', pod: 'arc-1' });
   });
 
-  test('a store that cannot transfer it has an election', () => {
-    expect(leaderNext(false).settle()).toMatchObject({ kind: 'EvictPod', pod: 'arc-1' });
-  });
-});
-
-describe('a fix while quorum is lost', () => {
-  function afterOutage(guard: Guarded): readonly string[] | undefined {
-    guard.settle();
-    guard.world.after(29_000);
-    guard.settle();
-    expect(held(guard)).toHaveLength(3);
-    guard.world.after(1000);
-    expect(guard.settle()).toBeUndefined();
-    return held(guard);
-  }
-
-  test('rolls out one pod at a time, each after 30 seconds, and the budget stays closed', () => {
-    const guard = rolling();
-    guard.world.leader(undefined);
-    expect(afterOutage(guard)).toEqual(['arc-0', 'arc-1']);
-    expect(guard.condition).toContain('may replace pod arc-2');
-    guard.world.pod('arc-2', updated(2));
-    expect(afterOutage(guard)).toEqual(['arc-0', 'arc-2']);
-    expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
+  test('a store that cannot transfer it has the leader evicted last', () => {
+    const guard = leaderNext(false);
+    expect(guard.settle()).toMatchObject({ kind: 'EvictPod', pod: 'arc-0' });
+    guard.world.pod('arc-0', updated(0));
+    expect(guard.settle()).toMatchObject({ kind: 'EvictPod', pod: 'arc-1' });
   });
 
-  test('replaces a pod that is down, also if nothing is known of the others', () => {
-    const guard = rolling();
-    guard.world.hangs('arc-0', 'arc-1', 'arc-2').pod('arc-2', { ready: false });
-    expect(afterOutage(guard)).toEqual(['arc-0', 'arc-1']);
-  });
-
-  test.each<[string, Partial<SetFacts>, (guard: Guarded) => unknown]>([
-    ['the operator only cannot reach the store', {}, ({ world }) => world.hangs('arc-0', 'arc-1', 'arc-2')],
-    ['the pod has no PVC', { claims: [] }, ({ world }) => world.leader(undefined)],
-    ['the previous pod is not Ready', {}, ({ world }) => world.leader(undefined).pod('arc-2', 'absent')],
-  ])('releases no pod if %s', (_, set, change) => {
-    const guard = rolling(3, set);
-    change(guard);
-    expect(afterOutage(guard)).toHaveLength(3);
+  test('without a rollingUpdate block the order is kept, or a lower pod would return outdated', () => {
+    const guard = leaderNext(false);
+    guard.world.set('arc', { isUnpartitioned: true });
+    expect(guard.settle()).toMatchObject({ kind: 'EvictPod', pod: 'arc-1' });
   });
 });

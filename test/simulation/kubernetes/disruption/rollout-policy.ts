@@ -22,7 +22,8 @@ export class RolloutPolicy {
   }
 
   install(): void {
-    for (const kind of parts) this.#objects.create(kind, { metadata: { name } }, 'user');
+    for (const kind of parts)
+      this.#objects.create(kind, { metadata: { name }, spec: { validationActions: ['Deny'] } }, 'user');
   }
 
   uninstall(): void {

@@ -11,11 +11,19 @@ function withoutCheck(name: string): Edit {
   return { file: rule('rollout-checks'), find: `  ['${name}', ${name}],\n`, replace: '' };
 }
 
+function withoutRelease(name: string): Edit {
+  return {
+    file: rule('rollout'),
+    find: 'return releaseChecks.flatMap(',
+    replace: `return releaseChecks.filter(({ name }) => name !== '${name}').flatMap(`,
+  };
+}
+
 const budgetDefects = [
   defect('quorum of live voters only', 'dead voters count toward quorum', '50a', {
     file: rule('desired-budget'),
-    find: 'minAvailable: futureQuorum(cluster) + spareVoters',
-    replace: 'minAvailable: quorum(pods.size) + spareVoters',
+    find: 'minAvailable: futureQuorum(guarded) + guard.spareVoters',
+    replace: 'minAvailable: quorum(pods.size) + guard.spareVoters',
   }),
   defect('selects voters that are not live', 'a Ready pod may be cut off', '50b', {
     file: rule('desired-budget'),
@@ -24,8 +32,8 @@ const budgetDefects = [
   }),
   defect('ignores spareVoters', 'users ask for voters above quorum', '50j', {
     file: rule('desired-budget'),
-    find: 'futureQuorum(cluster) + spareVoters',
-    replace: 'futureQuorum(cluster)',
+    find: 'futureQuorum(guarded) + guard.spareVoters',
+    replace: 'futureQuorum(guarded)',
   }),
   defect('ignores joining pods', 'a new voter raises the quorum before the operator sees it', '51f', {
     file: rule('desired-budget'),
@@ -34,23 +42,43 @@ const budgetDefects = [
   }),
   defect('stays open without a leader', 'any pod may be needed while the voters are unknown', '50d', {
     file: rule('tighten'),
-    find: 'Math.max(minAvailable, pods.size)',
-    replace: 'minAvailable',
+    find: 'Math.max(budget.minAvailable, budget.pods.size)',
+    replace: 'budget.minAvailable',
   }),
   defect('drops replaced pods without a leader', 'a pod that is not selected is evicted freely', '50h', {
     file: rule('tighten'),
-    find: '.filter(([name]) => !isScaledAway(name, facts, settings)',
-    replace: '.filter(([name, uid]) => runningPod(name, facts)?.uid === uid && !isScaledAway(name, facts, settings)',
+    find: '.filter((name) => name !== released',
+    replace: '.filter((name) => runningPod(name, facts)?.uid === own?.pods.get(name) && name !== released',
   }),
   defect('waits for the store before closing', 'a replaced pod counts as soon as it is Ready', '50l', {
     file: 'src/controller/reconciler.ts',
-    find: 'if (closing) await budgetWriter.tighten(before, closing);',
+    find: 'await this.#close(before, closingOnChange);',
     replace: '',
   }),
   defect('keeps a crash-looping pod selected', 'a broken pod must stay replaceable without quorum', '52i', {
     file: rule('tighten'),
-    find: ' && !isBroken(runningPod(name, facts))',
+    find: ' && !isReplaceable(name, guarded)',
     replace: '',
+  }),
+  defect('restores no budget without a leader', 'a deleted budget protects nothing', '55g', {
+    file: rule('guard'),
+    find: 'isActive ? closed(',
+    replace: 'own ? closed(',
+  }),
+  defect('gives up a slow write', 'an admission webhook may take 30 s', '55b', {
+    file: 'src/controller/execute/background.ts',
+    find: 'admissionTimeout = 35_000',
+    replace: 'admissionTimeout = 1000',
+  }),
+  defect('reports the intended budget', 'only the stored one is enforced', '55b', {
+    file: 'src/controller/reconciler.ts',
+    find: 'isBehind ? status : statusOnceWritten',
+    replace: 'statusOnceWritten',
+  }),
+  defect('polls once a minute', 'a hung voter counts until the next poll', '55e', {
+    file: 'src/api/spec/disruption-guard.ts',
+    find: "guardPollInterval = '10s'",
+    replace: "guardPollInterval = '60s'",
   }),
   defect('ignores other budgets', 'a pod with two budgets cannot be evicted', '50k', {
     file: rule('conflict'),
@@ -92,8 +120,8 @@ const stepDefects = [
   }),
   defect('reservation is written over a conflict', 'the conflict may be an eviction', '51b', {
     file: writer,
-    find: 'await this.#write(cluster, reservation, existing);\n  }\n\n  /** Throws `StartOver` unless',
-    replace: 'await this.tighten(cluster, reservation);\n  }\n\n  /** Throws `StartOver` unless',
+    find: 'await this.#write(cluster, reservation, existing);',
+    replace: 'await this.#tighten(cluster, reservation, 3);',
   }),
   defect('reservation ignores granted evictions', 'currentHealthy shows an eviction only later', '51i', {
     file: 'src/controller/budgets/budget-object.ts',
@@ -107,8 +135,8 @@ const stepDefects = [
   }),
   defect('loosens during a removal', 'the reservation must outlast the request', '51j', {
     file: rule('guard'),
-    find: 'desired && !context.inFlight ?',
-    replace: 'desired && context ?',
+    find: 'desired && !context.inFlight &&',
+    replace: 'desired && context &&',
   }),
   defect('last of two needs a spare voter', 'a planned 2→1 must work', '51g', {
     file: rule('reservation'),
@@ -119,9 +147,39 @@ const stepDefects = [
 
 const rolloutDefects = [
   defect('holds no pod', 'the StatefulSet controller ignores budgets', '52c', {
+    file: rule('guard-state'),
+    find: '{ heldPods: [...held] }',
+    replace: '{ heldPods: [] }',
+  }),
+  defect('holds no pod with OnDelete', 'the strategy can change at any moment', '55c', {
+    file: rule('guard-state'),
+    find: '{ heldPods: [...held] }',
+    replace: '{ heldPods: [...facts.sets.values()].some((set) => set.strategy) ? [] : [...held] }',
+  }),
+  defect('holds no pod without its StatefulSet', 'orphaned pods keep running', '55d', {
+    file: rule('protected-pods'),
+    find: '(set === undefined || inRange(set, ordinal))',
+    replace: 'set !== undefined && inRange(set, ordinal)',
+  }),
+  defect('holds no pod after a failed write', 'an error is no evidence', '55f', {
     file: rule('guard'),
-    find: '...(guard.rollouts && { heldPods }),',
-    replace: '...(guard.rollouts && { heldPods: [] }),',
+    find: 'statusOf(stored, held, facts, settings)',
+    replace: 'statusOf(stored, failure ? [] : held, facts, settings)',
+  }),
+  defect('holds pods that are scaled away', 'the StatefulSet controller must delete them', '50a', {
+    file: rule('protected-pods'),
+    find: '.filter((pod) => !isScaledAway(pod, facts, settings))',
+    replace: '',
+  }),
+  defect('evicts a pod that returns outdated', 'it would be evicted again and again', '56c', {
+    file: rule('rollout'),
+    find: 'step.set.isUnpartitioned !== true ||',
+    replace: 'true ||',
+  }),
+  defect('evicts the leader first', 'that can cost a second election', '56e', {
+    file: rule('rollout'),
+    find: '? steps[0] : leaderLast(steps, guarded)',
+    replace: '? steps[0] : steps[0]',
   }),
   defect(
     'rollout does not wait for the previous pod',
@@ -134,25 +192,40 @@ const rolloutDefects = [
     find: 'traits.transfersLeadership !== true',
     replace: 'traits !== undefined',
   }),
-  defect('holds a fix while quorum is lost', 'a new template may restore quorum', '52g', {
-    file: rule('rollout'),
-    find: 'if (duringOutage) return duringOutage;',
+  defect('holds a pod that is stopped', 'a new template may start it', '56d', withoutRelease('stopped')),
+  defect('holds a pod that is not live', 'a new template may make it live', '52d', withoutRelease('notLive')),
+  defect('holds a stray pod', 'only a new template brings it back', '55a', withoutRelease('outsideQuorum')),
+  defect('holds a fix while quorum is lost', 'a new template may restore quorum', '52g', withoutRelease('noQuorum')),
+  defect('takes a split brain for an outage', 'one side may have a quorum', '55a', {
+    file: rule('release-checks'),
+    find: 'return isProven && reportsNoLeader(judgement.newest.get(name)?.result);',
+    replace: "return state.quorumHealthy === 'False';",
+  }),
+  defect('takes a stray pod for a quorum', 'it is a quorum of its own configuration', '55a', {
+    file: rule('release-checks'),
+    find: ' && isMajority',
     replace: '',
+  }),
+  defect('takes silence for an outage', 'the operator may be the one that is cut off', '55h', {
+    file: rule('release-checks'),
+    find: 'return isProven && reportsNoLeader(judgement.newest.get(name)?.result);',
+    replace: 'return !state.leader;',
   }),
   defect('releases a pod at once without a leader', 'an election is no outage', '52j', {
-    file: rule('rollout'),
-    find: 'const outagePatience = 30_000;',
-    replace: 'const outagePatience = 0;',
+    file: rule('release-checks'),
+    find: 'const patience = 30_000;',
+    replace: 'const patience = 0;',
   }),
-  defect('releases a pod that has no PVC', 'it may hold the last copy of the data', '52k', {
-    file: rule('rollout'),
-    find: ' || set.claims.length === 0',
-    replace: '',
-  }),
+  defect(
+    'releases a pod that has no PVC',
+    'it may hold the last copy of the data',
+    '52k',
+    withoutCheck('dataSurvives'),
+  ),
   defect('held rollout blocks a scale-up', 'the rollout may be waiting for that voter', '52h', {
     file: 'src/membership/assess/min-safe-replicas/rolling.ts',
-    find: 'if (isRolloutHeld(facts.cluster, settings)) return 0;',
-    replace: '',
+    find: 'return isEnforced &&',
+    replace: 'return false &&',
   }),
 ];
 

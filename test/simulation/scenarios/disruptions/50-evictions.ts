@@ -141,7 +141,8 @@ const nonVoters = guarded(
       spec: { selector: {}, maxUnavailable: 1 },
     }));
     await guard.shows('BudgetConflict', /chart/, 'False');
-    await stage.until('our budget to be withdrawn', () => guard.budget === 'none');
+    await stage.polls();
+    await guard.needs(2, ids(3));
     objects.delete('poddisruptionbudgets', key, 'user');
     await guard.needs(2, ids(3));
   },

@@ -68,8 +68,9 @@ const anotherFails = guarded('52d', 'a voter is cut off in the middle of a rollo
   // Longer than a follower counts as live without a heartbeat, and shorter than a poll.
   await stage.pass(2_500);
   stage.users.setPartition(stage.world.set('arc'), 0);
-  await guard.expectKept('arc-1');
-  stage.store.reconnect('arc-0');
+  // The voter that is cut off is replaced first.
+  await guard.replaces('arc-0');
+  stage.expect(guard.outdated.includes('arc-1'), 'arc-1 was replaced first');
   await guard.rolledOut();
   await guard.needs(2, ids(3));
 });

@@ -4,6 +4,8 @@ import { ownStepScenarios } from './51-own-steps.ts';
 import { rolloutScenarios } from './52-rollouts.ts';
 import { wayOutScenarios } from './53-way-out.ts';
 import { limitScenarios } from './54-limits.ts';
+import { holdScenarios } from './55-holds.ts';
+import { fixScenarios } from './56-fixes.ts';
 
 /** The scenarios of the disruption guard. */
 export const disruptionScenarios: readonly Scenario[] = [
@@ -12,4 +14,6 @@ export const disruptionScenarios: readonly Scenario[] = [
   ...rolloutScenarios,
   ...wayOutScenarios,
   ...limitScenarios,
+  ...holdScenarios,
+  ...fixScenarios,
 ];

@@ -129,6 +129,15 @@ export class Guard {
     this.#stage.expect(uids() === before, `one of ${pods.join(', ')} was deleted`);
   }
 
+  /** Waits until the current pod of this name is being deleted, or is gone. */
+  async replaces(pod: string): Promise<void> {
+    const { uid } = this.#stage.pods.find(pod)?.metadata ?? {};
+    await this.#stage.until(`${pod} to be replaced`, () => {
+      const { metadata } = this.#stage.pods.find(pod) ?? {};
+      return metadata?.uid !== uid || metadata?.deletionTimestamp !== undefined;
+    });
+  }
+
   /** Waits for the next process of this pod, and cuts it off from its peers before it hears from any. */
   async returnsCutOff(pod: string): Promise<void> {
     const { store } = this.#stage.world;

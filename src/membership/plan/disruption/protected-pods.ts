@@ -1,0 +1,49 @@
+import { limits } from '../../../api/limits.ts';
+import { knownSet } from '../../assess/min-safe-replicas/margin.ts';
+import type { Member } from '../../model/evidence.ts';
+import { placeOf } from '../../model/identity.ts';
+import { inRange, podName } from '../../model/observation.ts';
+import type { Facts } from '../../model/observation.ts';
+import type { Settings } from '../../model/settings.ts';
+import { ordinalIn } from '../../views/answers.ts';
+import { desiredPodsOf, isVoter } from './guard-context.ts';
+
+/**
+ * The pods that the guard protects: those of the known voters, live or not, those that it protected before, and the desired pods
+ * beside them that may become voters unseen. No error or missing response shortens this list. A pod leaves it only when it is
+ * scaled away.
+ */
+export function protectedPods(
+  before: Iterable<string>,
+  members: readonly Member[],
+  facts: Facts,
+  settings: Settings,
+): readonly string[] {
+  const known = [...podsOfMembers(members.filter(isVoter), settings), ...before];
+  const nonVoters = settings.store.capabilities.promotesLearners ? [] : podsOfMembers(members, settings);
+  const joining = settings.targets
+    .filter(({ set }) => known.some((pod) => ordinalIn(set, pod) !== undefined))
+    .flatMap((target) => knownSet(target, facts) ?? [])
+    .flatMap(desiredPodsOf)
+    .filter((pod) => !nonVoters.includes(pod));
+  return [...new Set([...known, ...joining])]
+    .filter((pod) => !isScaledAway(pod, facts, settings))
+    .slice(0, limits.members)
+    .toSorted();
+}
+
+export function podsOfMembers(members: readonly Member[], settings: Settings): readonly string[] {
+  return members.flatMap(({ name }) => placeOf(name, settings) ?? []).map(({ set, ordinal }) => podName(set, ordinal));
+}
+
+/**
+ * Whether the user has scaled the pod away, or taken its StatefulSet out of the spec. A missing StatefulSet shows neither: its
+ * pods keep running after `--cascade=orphan`.
+ */
+export function isScaledAway(pod: string, facts: Facts, { targets }: Settings): boolean {
+  return !targets.some((target) => {
+    const set = knownSet(target, facts);
+    const ordinal = ordinalIn(target.set, pod);
+    return ordinal !== undefined && (set === undefined || inRange(set, ordinal));
+  });
+}

@@ -1,0 +1,50 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { pod, statefulSet } from '../fakes/objects.ts';
+import type { World } from '../fakes/world.ts';
+import { before, conditionOf, failing, guarded } from './guarded-world.ts';
+
+describe('a rollout', () => {
+  async function rolling(): Promise<World> {
+    const world = await guarded();
+    world.apply({ ...statefulSet(), status: { observedGeneration: 1, replicas: 5, updateRevision: 'b' } });
+    return world;
+  }
+
+  test('evicts the last pod', async () => {
+    const world = await rolling();
+    await world.pass();
+    expect(world.kube.calls.at(-1)).toEqual({ verb: 'create', resource: 'pods/eviction', name: 'arc-4' });
+  });
+
+  test('sends a slow eviction once, and goes on reconciling', async () => {
+    const world = await rolling();
+    before(world, 'create', 'pods/eviction', async () => world.clock.sleep(20_000));
+    await world.pass();
+    await world.pass();
+    expect(conditionOf(world)?.message).toContain('Its eviction is in progress.');
+    expect(world.kube.count('create', 'pods/eviction')).toBe(1);
+  });
+
+  test('evicts a stopped pod first', async () => {
+    const world = await rolling();
+    world.apply({ ...pod('arc-1'), status: { phase: 'Pending' } });
+    for (let passes = 0; passes < 2; passes++) await world.pass();
+    expect(world.kube.calls.at(-1)).toEqual({ verb: 'create', resource: 'pods/eviction', name: 'arc-1' });
+  });
+
+  test.each([
+    ['throttled', 'budget', 1000, 'The budget refused the last attempt.'],
+    ['forbidden', 'cannot create resource "pods/eviction"', 10_000, 'set disruptionGuard.rollouts to true'],
+  ] as const)('whose eviction is %s says so and pauses', async (code, message, pause, reported) => {
+    const world = await rolling();
+    before(world, 'create', 'pods/eviction', failing(code, message));
+    await world.pass();
+    expect(await world.pass()).toBeLessThanOrEqual(pause);
+    expect(conditionOf(world)?.message).toContain(reported);
+    expect(world.kube.count('create', 'pods/eviction')).toBe(1);
+    await world.clock.advance(pause);
+    await world.pass();
+    expect(world.kube.count('create', 'pods/eviction')).toBe(2);
+  });
+});

@@ -1,0 +1,106 @@
+import { expect } from '@jest/globals';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import type { AddressInfo } from 'node:net';
+
+import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import { ids } from '../harness/scene.ts';
+import type { Scene } from '../harness/scene.ts';
+import type { Store } from '../harness/store.ts';
+import { bothGuards, evictions, guarded } from './guarded.ts';
+
+const uidsOf = (store: Store, pods: readonly string[]) =>
+  pods.map((pod) => store.running.find(({ key }) => key === store.pod(pod))?.uid);
+
+export const strayPod = guarded(
+  'a bad template starts a cluster of its own, the other voters are held, and reverting it repairs the pod',
+  async (scene, guard) => {
+    const { store, raft } = await scene.healthy(3, bothGuards, { etcd: { startup: 'fixedList' } });
+    await guard.holds('arc-2');
+    const writes = new AcknowledgedWrites(scene, store);
+    await writes.reach(100);
+    // The stray pod would acknowledge writes too.
+    await writes.end();
+    const before = uidsOf(store, ids(2));
+    const flags = ['--data-dir=/var/lib/etcd/stray', '--initial-cluster=$(POD_NAME)=$(PEER_URL)'];
+    const patch = flags.map((value) => ({ op: 'add', path: '/spec/template/spec/containers/0/command/-', value }));
+    await guard.kubectl('patch', 'statefulset/arc', '--type=json', '-p', JSON.stringify(patch));
+
+    await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'SplitBrain' });
+    await raft.conditionIs('DisruptionGuarded', { reason: 'RolloutWaiting', message: /revert the template/ });
+    // Longer than any release check waits.
+    await scene.pollsLater(4);
+    await guard.holds('arc-1');
+    await guard.expectRefused(...ids(2));
+
+    await guard.kubectl('rollout', 'undo', 'statefulset/arc');
+    await guard.rolledOut();
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    expect([uidsOf(store, ids(2)), guard.evicted]).toEqual([before, ['arc-2', 'arc-2']]);
+    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  },
+);
+
+export const slowWebhook = guarded('a webhook that is down delays each budget write by 3 s', async (scene, guard) => {
+  const { store, raft } = await scene.healthy(3, evictions);
+  await guard.needs(2, ids(3));
+  await addSilentWebhook(scene);
+  await store.scaleTo(5);
+  await raft.conditionIs('DisruptionGuarded', { status: 'False', reason: 'BudgetPending', message: /out of date/ });
+  await guard.needs(3, ids(5));
+  await raft.conditionIs('DisruptionGuarded', { status: 'True', reason: 'EvictionsAllowed' });
+  const [budget] = await guard.budgets();
+  expect(budget?.spec.selector.matchLabels).toEqual({ app: 'arc' });
+
+  for (const pod of ['arc-3', 'arc-4']) {
+    scene.suite.bed.agent.hold(store.pod(pod));
+    await guard.evict(pod);
+  }
+  await guard.expectRefused('arc-2');
+});
+
+export const orphaned = guarded(
+  'two voters stay held while their StatefulSet is orphaned, recreated and changes its strategy',
+  async (scene, guard) => {
+    const { store, raft, operator } = await scene.healthy(2, bothGuards, { leave: 'none' });
+    await guard.holds('arc-1');
+    const before = uidsOf(store, ids(2));
+    await store.delete('Orphan');
+    await raft.conditionIs('Ready', { status: 'Unknown', reason: 'TargetMissing' });
+    operator.freeze();
+    await store.create(2);
+    await guard.patchSet({ updateStrategy: { type: 'OnDelete', rollingUpdate: null } });
+    await store.restartAll();
+    await guard.holds('arc-1');
+
+    operator.thaw();
+    await raft.conditionIs('DisruptionGuarded', { reason: 'EvictionsBlocked', message: /OnDelete/ });
+    await guard.patchSet({ updateStrategy: { type: 'RollingUpdate' } });
+    await guard.rolloutHeld();
+    expect(uidsOf(store, ids(2))).toEqual(before);
+  },
+);
+
+/** As Gatekeeper is configured by default, with a server that accepts connections and never responds. */
+async function addSilentWebhook(scene: Scene): Promise<void> {
+  const server = createServer((socket) =>
+    socket
+      .on('error', () => undefined)
+      .resume()
+      .unref(),
+  ).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  scene.afterwards(() => server.close());
+  const webhook = {
+    name: 'silent.raftcluster.dev',
+    clientConfig: { url: `https://127.0.0.1:${(server.address() as AddressInfo).port}/` },
+    namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': scene.namespace } },
+    rules: [{ apiGroups: ['policy'], apiVersions: ['v1'], operations: ['*'], resources: ['poddisruptionbudgets'] }],
+    failurePolicy: 'Ignore',
+    timeoutSeconds: 3,
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+  };
+  const type = { apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingWebhookConfiguration' };
+  await scene.suite.bed.kube.apply([{ ...type, metadata: { name: scene.namespace }, webhooks: [webhook] }]);
+}
