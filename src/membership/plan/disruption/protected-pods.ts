@@ -14,12 +14,12 @@ import { desiredPodsOf, isVoter } from './guard-context.ts';
  * scaled away.
  */
 export function protectedPods(
-  before: Iterable<string>,
+  before: readonly string[],
   members: readonly Member[],
   facts: Facts,
   settings: Settings,
 ): readonly string[] {
-  const known = [...podsOfMembers(members.filter(isVoter), settings), ...before];
+  const known = [...voterPods(before, members, facts, settings), ...before];
   const nonVoters = settings.store.capabilities.promotesLearners ? [] : podsOfMembers(members, settings);
   const joining = settings.targets
     .filter(({ set }) => known.some((pod) => ordinalIn(set, pod) !== undefined))
@@ -30,6 +30,18 @@ export function protectedPods(
     .filter((pod) => !isScaledAway(pod, facts, settings))
     .slice(0, limits.members)
     .toSorted();
+}
+
+/** None if they include no pod that is protected already: a non-voter that starts a cluster of its own calls itself a voter. */
+export function voterPods(
+  before: readonly string[],
+  members: readonly Member[],
+  facts: Facts,
+  settings: Settings,
+): readonly string[] {
+  const voters = podsOfMembers(members.filter(isVoter), settings);
+  const remaining = before.filter((pod) => !isScaledAway(pod, facts, settings));
+  return remaining.length === 0 || remaining.some((pod) => voters.includes(pod)) ? voters : [];
 }
 
 export function podsOfMembers(members: readonly Member[], settings: Settings): readonly string[] {

@@ -3,9 +3,9 @@ import { isSameBudget, unverified, votersIn } from '../../model/budget.ts';
 import type { Budget, BudgetChange } from '../../model/budget.ts';
 import { knownMembers } from '../../model/names.ts';
 import type { Facts } from '../../model/observation.ts';
-import { isVoter, runningPod } from './guard-context.ts';
+import { runningPod } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
-import { isScaledAway, podsOfMembers, protectedPods } from './protected-pods.ts';
+import { isScaledAway, protectedPods, voterPods } from './protected-pods.ts';
 import { isStopped } from './release-checks.ts';
 
 /** `budget` moved towards `desired` as far as that allows no new eviction of a live voter. */
@@ -24,7 +24,7 @@ export function closed(guarded: GuardContext, released: string | undefined): Bud
   const members = knownMembers(facts, judgement.configuration);
   const before =
     own && own.pods.size > 0 ? [...own.pods.keys()] : (facts.cluster.status.disruptionGuard?.heldPods ?? []);
-  const voters = podsOfMembers(members.filter(isVoter), settings);
+  const voters = voterPods(before, members, facts, settings);
   const uidOf = (name: string): string => {
     const stored = votersIn(own).includes(name) ? own?.pods.get(name) : undefined;
     return stored ?? (voters.includes(name) ? unverified.voter : unverified.joining);

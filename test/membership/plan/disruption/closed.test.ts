@@ -100,6 +100,17 @@ describe('without verified live voters', () => {
     expect(guard.budget).toBe(budget);
   });
 
+  test('a non-voter that starts a cluster of its own is not protected', () => {
+    const guard = guarded(3, { rollouts: true });
+    const { world } = guard;
+    world.set('read', { replicas: 1 }).notMember('arc-0').notMember('arc-1').notMember('arc-2');
+    world.member('read-0').leader('read-0').hangs('arc-0', 'arc-1', 'arc-2');
+    guard.settle();
+    guard.settle();
+    expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
+    expect(world.status.disruptionGuard?.heldPods).toHaveLength(3);
+  });
+
   test('an invalid spec closes the budget', () => {
     const guard = guarded(3, { rollouts: true });
     guard.world.facts({ invalid: 'spec.members' });
