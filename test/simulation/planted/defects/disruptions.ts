@@ -168,7 +168,7 @@ const rolloutDefects = [
   }),
   defect('holds pods that are scaled away', 'the StatefulSet controller must delete them', '50a', {
     file: rule('protected-pods'),
-    find: '.filter((pod) => !isScaledAway(pod, facts, settings))',
+    find: '.filter((pod) => !isScaledAway(pod, facts, settings))\n',
     replace: '',
   }),
   defect('evicts a pod that returns outdated', 'it would be evicted again and again', '56c', {
