@@ -32,6 +32,8 @@ export interface Passage {
 export interface Tap {
   /** Before anything is sent: a crash here has no effect outside. */
   readonly sending?: (exchange: Exchange) => void;
+  /** The network has decided what happens to it. */
+  readonly routed?: (exchange: Exchange, passage: Passage) => void;
   readonly arrived?: (exchange: Exchange) => void;
   /** The server has answered; the answer is on its way. */
   readonly answered?: (exchange: Exchange, status: number, body: string) => void;

@@ -48,7 +48,9 @@ export class Network {
   }
 
   passage(exchange: Exchange): Passage {
-    return this.#route(exchange);
+    const passage = this.#route(exchange);
+    for (const tap of this.#taps) tap.routed?.(exchange, passage);
+    return passage;
   }
 
   next(): number {

@@ -59,6 +59,11 @@ export class ApiServer implements Host {
     return this.#isUp;
   }
 
+  /** It is down, or a watch is frozen. */
+  get isInterrupted(): boolean {
+    return !this.#isUp || this.watches().some(({ isFrozen }) => isFrozen);
+  }
+
   /** The watches that are open, for those who want to do something to them. */
   watches(matching: (call: Call) => boolean = () => true): readonly WatchStream[] {
     return [...this.#streams].filter(({ call }) => matching(call));
@@ -276,7 +281,7 @@ export class ApiServer implements Host {
   }
 
   #withholds(change: Parameters<WatchStream['take']>[0], stream: WatchStream): boolean {
-    const isWithheld = this.troubles.withholds(change, stream.call);
+    const isWithheld = this.troubles.isWithheld(change, stream.call);
     if (isWithheld) this.#count('change withheld');
     return isWithheld;
   }

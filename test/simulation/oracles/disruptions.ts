@@ -4,167 +4,225 @@ import type { PodObject } from '../kubernetes/storage/objects-of.ts';
 import type { Change } from '../kubernetes/storage/stored.ts';
 import { votersOf } from '../store/raft/configuration.ts';
 import { namespace, type World } from '../world/world.ts';
-import { availableVoters, isDesired } from './available-voters.ts';
-import type { BudgetHistory } from './budget-history.ts';
-import { Noticed, reaction } from './noticed.ts';
+import { availableVoters, isDesired, isScaledAway, processIn } from './available-voters.ts';
+import { BudgetHistory, podsOf } from './budget-history.ts';
+import { Deadlines } from './deadlines.ts';
+import { evidenceAge, reaction, type Window, windows } from './limits.ts';
+import { type IsRecent, VoterHistory } from './voter-history.ts';
 
-/** The cases in which a disruption may break quorum. Each is a documented limit, and runs count them. */
-export const windows = {
-  unguarded: 'quorum broken: the guard was not active',
-  failure: 'quorum broken: a failure was not noticed yet',
-  growth: 'quorum broken: voters added by others were not noticed yet',
-  comeback: 'quorum broken: the voter was not known to be live',
-} as const;
+/** The store is sampled this often, and at every change in Kubernetes. Milliseconds. */
+const samplePeriod = 250;
 
 /** A voluntary disruption, by its effect on the voters. */
 interface Disruption {
   readonly what: string;
-  readonly isGuarded: boolean;
+  /** The limit that applies whatever the other voters do. */
+  readonly window: Window | undefined;
+  /** Which changes of the other voters it may overlook. */
+  readonly isRecent: IsRecent;
   /** The voter that stops. */
   readonly victim?: string | undefined;
   /** The change in the number of voters. */
   readonly growth?: number;
-  /** Whether the guard does not know the victim as a live voter, for a valid reason. */
-  readonly isOverlooked?: boolean;
 }
 
-/** D1: no eviction, rolling update or step of the operator leaves fewer available voters than the quorum. */
+/**
+ * D1: no eviction, rolling update or step of the operator leaves fewer available voters than the quorum. It never reads the
+ * operator's status.
+ */
 export class Disruptions {
+  readonly budgets: BudgetHistory;
   readonly #world: World;
-  readonly #history: BudgetHistory;
-  readonly #noticed: Noticed;
+  readonly #deadlines: Deadlines;
+  readonly #history: VoterHistory;
   readonly #tell: (message: string) => void;
   /** UIDs of pods whose eviction was granted. */
   readonly #evicted = new Set<string>();
-  /** Pods whose loss was charged to the budget, with their UIDs, until a successor is Ready. */
-  readonly #charged = new Map<string, string>();
-  /** Pods that the operator added, and that are not members yet. */
-  readonly #joining = new Set<string>();
-  /** The available voter that the operator last asked the store to remove. */
-  #leaving: string | undefined;
+  /** Voters' pods that were evicted, until a successor is Ready. `freeAt`: when, if the budget did not select them. */
+  readonly #replacing = new Map<string, { readonly uid: string; readonly freeAt: number }>();
+  /** Pods that the operator added. True until they are members. */
+  readonly #added = new Map<string, boolean>();
+  /** When each operator last sent an eviction or a scale request. */
+  readonly #sentAt = new Map<string, number>();
+  /** The operator's pending request to remove an available voter. */
+  #removal: { readonly voter: string; readonly exchange: Exchange } | undefined;
+  /** From the first RaftCluster with the guard on. */
+  #isWatching = false;
 
-  constructor(world: World, history: BudgetHistory, tell: (rule: string, message: string) => void) {
+  constructor(world: World, tell: (rule: string, message: string) => void) {
     this.#world = world;
-    this.#history = history;
-    this.#noticed = new Noticed(world);
+    this.#deadlines = new Deadlines(world);
+    this.#history = new VoterHistory(world);
+    this.budgets = new BudgetHistory(world, this.#deadlines, tell);
     this.#tell = (message) => tell('D1', message);
-    const { objects, evictions } = world.kubernetes;
-    evictions.onGranted((pod, actor) => this.#granted(pod, actor));
-    objects.watch('pods', (change) => this.#podChanged(change));
-    objects.watch('statefulsets', (change) => this.#scaled(change));
-    world.network.tap({ sending: (exchange) => this.#sending(exchange) });
+    world.kubernetes.objects.watch('raftclusters', ({ after }) => {
+      if (this.#isWatching) this.#update();
+      else if (after?.object.spec.disruptionGuard) this.#watch();
+    });
+  }
+
+  #watch(): void {
+    const { kubernetes, network, timeline } = this.#world;
+    this.#isWatching = true;
+    kubernetes.evictions.onGranted((pod, actor) => this.#granted(pod, actor));
+    kubernetes.objects.watch('pods', (change) => this.#podChanged(change));
+    kubernetes.objects.watch('statefulsets', (change) => this.#scaled(change));
+    const ended = (exchange: Exchange): void => {
+      if (exchange === this.#removal?.exchange) this.#removal = undefined;
+    };
+    network.tap({ sending: (exchange) => this.#sending(exchange), delivered: ended, failed: ended });
+    const sample = (): void => {
+      this.#update();
+      timeline.after(samplePeriod, sample);
+    };
+    sample();
+  }
+
+  #update(): void {
+    if (this.#removal?.exchange.process.isAlive === false) this.#removal = undefined;
+    for (const pod of this.#added.keys()) {
+      if (isScaledAway(this.#world, pod)) this.#added.delete(pod);
+      else if (this.#isMember(pod)) this.#added.set(pod, false);
+    }
+    this.#deadlines.update();
+    this.#history.update();
+    this.budgets.update();
   }
 
   #granted(pod: PodObject, actor: string): void {
+    this.#update();
     const { name, uid } = pod.metadata;
     const victim = this.#available().find((id) => this.#world.store.podOf(id) === name);
-    const isSelected = this.#history.selects(pod);
-    const isOverlooked = victim !== undefined && !isSelected && this.#isOverlooked(victim);
-    const isGuarded = this.#history.protectsEvictions;
-    if (victim !== undefined) this.#check({ what: `${actor} evicts ${name}`, isGuarded, victim, isOverlooked });
+    const isSelected = this.budgets.selects(pod);
+    if (victim !== undefined) {
+      const isRecent: IsRecent = actor.startsWith('operator-')
+        ? this.#sinceEvidenceOf(actor)
+        : (time) => !this.#deadlines.budget.hasPassedFor(time);
+      const isBack = !isSelected && this.#history.hasBecome('live', victim, isRecent);
+      const window = this.budgets.evictionWindow ?? (isBack ? 'comeback' : undefined);
+      this.#check({ what: `${actor} evicts ${name}`, window, isRecent, victim });
+    }
     this.#evicted.add(uid);
-    if (isSelected && isReady(pod) && !isTerminating(pod)) this.#charged.set(name, uid);
+    if (victim !== undefined) this.#replacing.set(name, { uid, freeAt: isSelected ? -Infinity : this.#world.now });
   }
 
   #podChanged({ actor, before, after, shown: { name } }: Change<'pods'>): void {
-    if (after && isReady(after.object) && after.object.metadata.uid !== this.#charged.get(name))
-      this.#charged.delete(name);
-    if (actor !== 'statefulset-controller' || !before || !after || !this.#history.budget) return;
+    this.#update();
+    if (after && isReady(after.object) && after.object.metadata.uid !== this.#replacing.get(name)?.uid)
+      this.#replacing.delete(name);
+    if (actor !== 'statefulset-controller' || !before || !after) return;
     const pod = before.object;
-    if (isTerminating(pod) || !isTerminating(after.object) || !isDesired(this.#world, pod)) return;
-    const victim = this.#stopping(pod);
+    const victim = isTerminating(after.object) && isDesired(this.#world, pod) ? this.#stopping(pod) : undefined;
     if (victim === undefined) return;
-    const isGuarded = this.#history.protectsRollouts;
-    this.#check({ what: `a rollout deletes ${name}`, isGuarded, victim, isOverlooked: this.#isOverlooked(victim) });
+    const isNew = this.#history.hasBecome('desired', victim, (time) => !this.#deadlines.hold.hasPassedFor(time));
+    const window = this.budgets.rolloutWindow ?? (isNew ? 'comeback' : undefined);
+    // A voter is held whatever the others do, so no failure of theirs is an excuse.
+    this.#check({ what: `a rollout deletes ${name}`, window, isRecent: () => false, victim });
   }
 
   #scaled({ actor, before, after, shown: { name: set } }: Change<'statefulsets'>): void {
-    if (!actor.startsWith('operator-') || !before || !after || !this.#history.budget) return;
+    this.#update();
+    if (!actor.startsWith('operator-') || !before || !after) return;
     const { store, kubernetes } = this.#world;
     const [from, { replicas: to, ordinals }] = [before.object.spec.replicas, after.object.spec];
     const name = `${set}-${(ordinals?.start ?? 0) + Math.min(from, to)}`;
-    const step = { what: `${actor} scales ${set} from ${from} to ${to}`, isGuarded: this.#history.protectsEvictions };
+    const step = this.#stepOf(actor, `scales ${set} from ${from} to ${to}`);
     const pod = kubernetes.objects.get('pods', namespace, name);
     const victim = pod && to < from ? this.#stopping(pod) : undefined;
     if (victim !== undefined) this.#check({ ...step, victim });
     const hasVoters = this.#voters().some((id) => store.podOf(id).replace(/-\d+$/, '') === set);
-    // The pod may have joined and left since an earlier step added it.
-    this.#joining.delete(name);
-    if (to > from && hasVoters && !this.#isMember(name)) {
-      this.#check({ ...step, growth: 1 });
-      this.#joining.add(name);
-    }
+    if (to <= from || !hasVoters) return;
+    if (!this.#isMember(name)) this.#check({ ...step, growth: 1 });
+    this.#added.set(name, !this.#isMember(name));
   }
 
   #sending(exchange: Exchange): void {
-    if (exchange.origin.startsWith('https:') || !this.#history.budget) return;
-    const { store } = this.#world;
-    const [actor, isGuarded] = [exchange.process.name, this.#history.protectsEvictions];
-    const promoted = store.admissionIn?.(exchange)?.member;
-    if (promoted !== undefined) this.#check({ what: `${actor} promotes ${promoted}`, isGuarded, growth: 1 });
-    const victim = store.removalIn(exchange);
+    const { store, now } = this.#world;
+    const actor = exchange.process.name;
+    const isToStore = !exchange.origin.startsWith('https:');
+    const promoted = isToStore ? store.admissionIn?.(exchange)?.member : undefined;
+    const victim = isToStore ? store.removalIn(exchange) : undefined;
+    if ((promoted ?? victim) === undefined && !/\/(eviction|scale)$/.test(exchange.path)) return;
+    this.#sentAt.set(actor, now);
+    this.#update();
+    if (promoted !== undefined) {
+      this.#check({ ...this.#stepOf(actor, `promotes ${promoted}`), growth: 1 });
+      this.#added.set(store.podOf(promoted), false);
+    }
     if (victim === undefined || !this.#available().includes(victim)) return;
-    this.#check({ what: `${actor} removes ${victim}`, isGuarded, victim, growth: -1 });
-    this.#leaving = victim;
+    this.#check({ ...this.#stepOf(actor, `removes ${victim}`), victim, growth: -1 });
+    this.#removal = { voter: victim, exchange };
   }
 
-  #check({ what, isGuarded, victim, growth = 0, isOverlooked = false }: Disruption): void {
-    const { store, counts } = this.#world;
-    const voters = this.#voters();
+  #stepOf(actor: string, what: string): Disruption {
+    return { what: `${actor} ${what}`, window: this.budgets.evictionWindow, isRecent: this.#sinceEvidenceOf(actor) };
+  }
+
+  #sinceEvidenceOf(operator: string): IsRecent {
+    const since = (this.#sentAt.get(operator) ?? this.#world.now) - evidenceAge;
+    return (time) => time >= since;
+  }
+
+  #check(disruption: Disruption): void {
+    const { what, victim, growth = 0 } = disruption;
+    const { counts, trace } = this.#world;
     const others = this.#available().filter((id) => id !== victim);
-    for (const pod of this.#joining) if (!this.#isJoining(pod)) this.#joining.delete(pod);
-    const size = voters.length + this.#joining.size;
+    const size = this.#voters().length + this.#joining();
     // A second voter cannot be added safely, and a quorum that is already lost cannot be broken.
     if ((size === 1 && growth > 0) || others.length + (victim === undefined ? 0 : 1) < quorumOf(size)) return;
     const quorum = quorumOf(size + growth);
     if (others.length >= quorum) return counts.add('disruption within quorum');
-    const isUnnoticed = (id: string): boolean =>
-      id !== victim && id !== this.#leaving && !others.includes(id) && !this.#charged.has(store.podOf(id));
-    const unnoticed = this.#noticed.assumedLive.filter(isUnnoticed);
-    const assumed = others.length + unnoticed.length;
-    const departed = unnoticed.filter((id) => !voters.includes(id)).length;
-    if (!isGuarded) counts.add(windows.unguarded);
-    else if (isOverlooked) counts.add(windows.comeback);
-    else if (assumed - departed >= quorum || assumed >= quorumOf(size + departed + growth)) counts.add(windows.failure);
-    else if (assumed >= quorumOf(Math.min(voters.length, this.#noticed.voters) + this.#joining.size + growth))
-      counts.add(windows.growth);
-    else this.#tell(`${what}, which leaves [${others.join(', ')}] for a quorum of ${quorum}`);
+    const message = `${what}, which leaves [${others.join(', ')}] for a quorum of ${quorum}`;
+    const window = disruption.window ?? this.#overlooked(disruption, others.length);
+    if (window === undefined) return this.#tell(message);
+    counts.add(windows[window]);
+    trace.tell('limit', `${message}; ${windows[window]}`);
   }
 
-  /** It was never selected, or was dropped while it was down or seemed so, and has not been known as live since. */
-  #isOverlooked(id: string): boolean {
-    const { at = 0, wasAvailable = false } = this.#history.dropOf(this.#world.store.podOf(id)) ?? {};
-    return !this.#noticed.isLive(id, at) && (!wasAvailable || this.#noticed.wasDoubted(id, at - reaction));
+  /** The kind of recent change without which quorum would have held. */
+  #overlooked({ isRecent, victim, growth = 0 }: Disruption, others: number): Window | undefined {
+    const { store, now } = this.#world;
+    const [voters, available] = [this.#voters(), this.#available()];
+    const failed = this.#history
+      .availableRecently(isRecent)
+      .filter((id) => id !== victim && id !== this.#removal?.voter && !available.includes(id))
+      .filter((id) => !this.#replacing.has(store.podOf(id)));
+    const departed = failed.filter((id) => !voters.includes(id)).length;
+    const holds = (live: number, size: number): boolean => live >= quorumOf(size + this.#joining() + growth);
+    const assumed = others + failed.length;
+    if (holds(assumed - departed, voters.length) || holds(assumed, voters.length + departed)) return 'failure';
+    const known = voters.filter(
+      (id) => this.#added.has(store.podOf(id)) || !this.#history.hasBecome('voter', id, isRecent),
+    );
+    const size = Math.max(known.length, this.#history.fewestVoters(isRecent));
+    if (holds(assumed, size)) return 'growth';
+    const selected = podsOf(this.budgets.budget);
+    const raced = [...this.#replacing].filter(([pod, { freeAt }]) => now - freeAt < reaction && selected.includes(pod));
+    return holds(assumed + raced.length, size) ? 'race' : undefined;
   }
 
   /** The voter of a pod that was available until the write that is being checked. */
   #stopping(pod: PodObject): string | undefined {
-    const { store } = this.#world;
     if (isTerminating(pod) || this.#evicted.has(pod.metadata.uid)) return undefined;
-    const id = this.#voters().find((voter) => store.podOf(voter) === pod.metadata.name);
-    return id !== undefined && store.runningVoters.includes(id) && !store.node(id)?.raft.isStuck ? id : undefined;
+    const node = processIn(this.#world, pod);
+    if (node === undefined || node.raft.isStuck) return undefined;
+    return this.#voters().find((id) => id === node.id && this.#world.store.runningVoters.includes(id));
   }
 
   /** Without the one whose removal is in flight. */
   #voters(): readonly string[] {
-    const { store, status } = this.#world;
-    const voters = votersOf(store.committed).map(({ id }) => id);
-    if (status.removal?.member !== this.#leaving && voters.includes(this.#leaving ?? '')) this.#leaving = undefined;
-    return voters.filter((id) => id !== this.#leaving);
+    return votersOf(this.#world.store.committed).flatMap(({ id }) => (id === this.#removal?.voter ? [] : id));
   }
 
   #available(): readonly string[] {
     const { store, kubernetes } = this.#world;
     const uidOf = (id: string): string =>
       kubernetes.objects.get('pods', namespace, store.podOf(id))?.metadata.uid ?? '';
-    const voters = this.#voters();
-    return availableVoters(this.#world).filter((id) => voters.includes(id) && !this.#evicted.has(uidOf(id)));
+    return availableVoters(this.#world).filter((id) => id !== this.#removal?.voter && !this.#evicted.has(uidOf(id)));
   }
 
-  #isJoining(name: string): boolean {
-    const [, set = '', ordinal] = /^(.*)-(\d+)$/.exec(name) ?? [];
-    const spec = this.#world.kubernetes.objects.get('statefulsets', namespace, set)?.spec;
-    return !this.#isMember(name) && Number(ordinal) < (spec?.ordinals?.start ?? 0) + (spec?.replicas ?? 0);
+  #joining(): number {
+    return [...this.#added.values()].filter(Boolean).length;
   }
 
   #isMember(pod: string): boolean {

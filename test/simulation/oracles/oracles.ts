@@ -1,6 +1,6 @@
 import type { World } from '../world/world.ts';
 import { Admissions } from './admissions.ts';
-import { BudgetHistory } from './budget-history.ts';
+import type { BudgetHistory } from './budget-history.ts';
 import { Disruptions } from './disruptions.ts';
 import { KubeHistory } from './kube-history.ts';
 import { Looks } from './looks.ts';
@@ -28,8 +28,7 @@ export class Oracles {
     void new Steps(world, looks, tell);
     void new Admissions(world, looks, tell);
     void new TakenBack(world, tell);
-    this.budgets = new BudgetHistory(world, tell);
-    void new Disruptions(world, this.budgets, tell);
+    this.budgets = new Disruptions(world, tell).budgets;
     void new Writes(world, tell);
     void new Requests(world, this.history, tell);
   }

@@ -4,6 +4,7 @@ import type { Violation } from '../oracles/violation.ts';
 import { World } from '../world/world.ts';
 import { diskTrouble } from './classes/disks.ts';
 import { weatherOf } from './classes/network.ts';
+import { fixTemplates } from './classes/rollouts.ts';
 import { scalingTrouble } from './classes/scaling.ts';
 import { heal } from './classes/store.ts';
 import { wantedSize } from './classes/users.ts';
@@ -84,6 +85,7 @@ export async function runSeed(seed: number, { only }: SeedOptions = {}): Promise
   let end = 'violated';
   if (!isBroken()) {
     stage.undoAll();
+    if (shape.disruptions > 0) fixTemplates(world);
     heal({ world });
     weatherOf(world).calm();
     calm(world, stage);

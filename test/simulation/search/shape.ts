@@ -35,7 +35,7 @@ export function shapeOf(seed: number, random: Seeded): Shape {
     troubled: chance.between(60_000, 150_000),
     events: chance.whole(0, 5),
     sizes: Math.max(shape.sizes, chance.whole(0, 1)),
-    disruptions: chance.whole(3, 7),
+    disruptions: chance.whole(4, 8),
   };
 }
 

@@ -1,10 +1,12 @@
-import { guardsEvictions } from '../kubernetes/disruption/rollout-policy.ts';
-import { isHealthy, outdatedPods } from '../kubernetes/sets/pod-of-set.ts';
+import { guardsEvictions, holdsRollouts } from '../kubernetes/disruption/rollout-policy.ts';
+import { identityOf, isHealthy, outdatedPods } from '../kubernetes/sets/pod-of-set.ts';
+import type { PodObject } from '../kubernetes/storage/objects-of.ts';
+import { flawOf } from '../kubernetes/workload.ts';
 import { availableVoters, isDesired } from '../oracles/available-voters.ts';
 import { podsOf } from '../oracles/budget-history.ts';
 import type { Oracles } from '../oracles/oracles.ts';
 import { quorumOf, votersOf } from '../store/raft/configuration.ts';
-import { cluster, namespace, type World } from '../world/world.ts';
+import { namespace, type World } from '../world/world.ts';
 
 /** Covers the longest backoff of the StatefulSet controller, and a rollout after it. Milliseconds. */
 const patience = 30 * 60_000;
@@ -12,8 +14,9 @@ const patience = 30 * 60_000;
 const longestRestart = 45_000;
 
 /**
- * L3: once faults have stopped, pods that are not desired are deleted. If every pod is then a running member, the budget
- * selects exactly the voters and allows every eviction that quorum allows, and a rollout that quorum allows finishes.
+ * L3: once faults have stopped, pods that are not desired are deleted, and a fixed template reaches every broken pod. If
+ * every pod is then a running member, the budget selects exactly the voters and allows every eviction that quorum allows,
+ * and a rollout that quorum allows finishes.
  */
 export async function expectUnblocked(world: World, oracles: Oracles): Promise<void> {
   let [last, lastAt] = ['', world.now];
@@ -22,31 +25,47 @@ export async function expectUnblocked(world: World, oracles: Oracles): Promise<v
     if (found !== undefined) [last, lastAt] = [found, world.now];
     return oracles.isBroken || world.now - lastAt > longestRestart;
   };
-  if (!(await world.until(isOver, patience))) oracles.fail('L3', last);
+  if (await world.until(isOver, patience)) return;
+  // Only for whoever reads the failure.
+  const guarded = world.status.conditions?.find(({ type }) => type === 'DisruptionGuarded');
+  oracles.fail('L3', `${last}: ${guarded?.message}`);
 }
 
 function blockage(world: World, { budgets: { budget } }: Oracles): string | undefined {
-  const { store, kubernetes, status } = world;
-  const object = kubernetes.objects.get('raftclusters', namespace, cluster.name);
+  const { store, kubernetes, raftCluster: object } = world;
   if (!object || !guardsEvictions(object)) return undefined;
   const pods = kubernetes.objects.list('pods', namespace);
   const held = pods.find((pod) => !isDesired(world, pod) && kubernetes.rolloutPolicy.denies(pod));
   if (held) return `${held.metadata.name} is not desired, and is held`;
+  const broken = holdsRollouts(object) ? pods.find((pod) => mustBeFixed(world, pod)) : undefined;
+  if (broken) return `the fixed template does not reach ${broken.metadata.name}`;
   const voters = availableVoters(world).map((id) => store.podOf(id));
   const replicas = kubernetes.objects.list('statefulsets').reduce((sum, { spec }) => sum + spec.replicas, 0);
   const members = new Set(store.committed.map(({ id }) => store.podOf(id)));
   const isWhole = voters.length === votersOf(store.committed).length && store.committed.length === replicas;
   const isRunning = pods.length === replicas && pods.every((pod) => isHealthy(pod) && members.has(pod.metadata.name));
   if (!isWhole || !isRunning || store.leader === undefined) return undefined;
-  const message = status.conditions?.find(({ type }) => type === 'DisruptionGuarded')?.message;
   if (podsOf(budget).toSorted().join() !== voters.toSorted().join())
-    return `the budget selects [${podsOf(budget).join(', ')}], not [${voters.join(', ')}]: ${message}`;
+    return `the budget selects [${podsOf(budget).join(', ')}], not [${voters.join(', ')}]`;
   // An etcd learner may be promoted at any time.
   const joining = world.options.store === 'Etcd' ? store.committed : votersOf(store.committed);
   const quorum = quorumOf(joining.map((member) => ({ ...member, suffrage: 'Voter' })));
   const spare = Math.max(voters.length - quorum - (object.spec.disruptionGuard?.spareVoters ?? 0), 0);
-  if ((budget?.status.disruptionsAllowed ?? 0) < spare) return `fewer than ${spare} evictions are allowed: ${message}`;
+  if ((budget?.status.disruptionsAllowed ?? 0) < spare) return `fewer than ${spare} evictions are allowed`;
   const outdated = outdatedPods(kubernetes.objects);
-  if (spare > 0 && outdated.length > 0) return `${outdated.join(', ')} is not updated: ${message}`;
+  if (spare > 0 && outdated.length > 0) return `${outdated.join(', ')} is not updated`;
   return undefined;
+}
+
+/** A pod with a bad template, outside the documented cases in which the user has to delete it. */
+function mustBeFixed({ kubernetes, store }: World, pod: PodObject): boolean {
+  const flaw = flawOf(pod.metadata);
+  const { set = '' } = identityOf(pod) ?? {};
+  const spec = kubernetes.objects.get('statefulsets', namespace, set)?.spec;
+  // Without a `rollingUpdate` block, the pod might return at its old revision.
+  if (flaw === undefined || spec?.updateStrategy.rollingUpdate === undefined) return false;
+  // The guard has no part in the rollouts of a StatefulSet without voters.
+  if (!votersOf(store.committed).some(({ id }) => store.podOf(id).replace(/-\d+$/, '') === set)) return false;
+  // Without quorum, a pod that leads may be the real cluster, and an emptyDir may hold the last copy of the data.
+  return store.hasQuorum || (flaw === 'crash' && spec.volumeClaimTemplates !== undefined);
 }

@@ -97,6 +97,12 @@ export class Faults {
     return this.#settings;
   }
 
+  /** Whether it responds to reads promptly and truthfully. */
+  get areViewsSound(): boolean {
+    const { view, clustered, token, clockSkewMs } = this.#settings;
+    return view === 'ok' && clustered && token === 'known' && clockSkewMs === 0;
+  }
+
   /** Replaces all settings; what is left out is healthy. */
   set(settings: Partial<FaultSettings>): void {
     const before = this.#settings;

@@ -16,6 +16,8 @@ export abstract class StoreNode {
   abstract readonly admin: AdminHost;
   /** It made a cluster of its own in this run. */
   abstract readonly isSecondCluster: boolean;
+  /** Of the pod that started it, which it may outlive. */
+  podUid = '';
   /** SIGTERM has come. */
   isStopping = false;
   #isolatedSince: number | undefined;

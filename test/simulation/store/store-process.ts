@@ -89,6 +89,7 @@ export class StoreProcess<Node extends StoreNode = StoreNode> implements Running
       chance: this.#cluster.random.fork(this.#runtime.name),
       enter: (node) => {
         this.#node = node;
+        node.podUid = this.#pod.uid;
         if (this.#pod.flaw === 'stray') node.stray();
         this.#cluster.enter(node);
       },

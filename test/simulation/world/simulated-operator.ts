@@ -15,12 +15,14 @@ import type { Trace } from '../engine/trace.ts';
 /** One run of the operator's program: the whole of `src/operator.ts` with the real driver, over simulated ports. */
 export class SimulatedOperator {
   readonly process: SimulatedProcess;
+  readonly elects: boolean;
   readonly #signal = new AbortController();
   #isOver = false;
 
   constructor(options: SimulatedOperatorOptions) {
     const { name, network, random, trace, server, token, through = (driver) => driver } = options;
     this.process = new SimulatedProcess(name, network.timeline, options.clock);
+    this.elects = options.elects;
     const createHttpClient = network.clientsOf(this.process);
     const { clock } = this.process;
     const connection = { server, authorize: async () => ({ headers: { authorization: `Bearer ${token}` } }) };
@@ -50,6 +52,10 @@ export class SimulatedOperator {
   /** It has ended by itself after `stop`. */
   get isOver(): boolean {
     return this.#isOver || !this.process.isAlive;
+  }
+
+  get isStopping(): boolean {
+    return this.#signal.signal.aborted;
   }
 
   /** SIGTERM. */

@@ -9,6 +9,7 @@ import { Trace } from '../engine/trace.ts';
 import { Kubernetes } from '../kubernetes/kubernetes.ts';
 import type { Release } from '../kubernetes/sets/plan.ts';
 import type { Key } from '../kubernetes/storage/objects.ts';
+import type { ClusterObject } from '../kubernetes/storage/objects-of.ts';
 import type { WantedSet } from '../kubernetes/users.ts';
 import { EtcdCluster, type EtcdSettings } from '../etcd/etcd-cluster.ts';
 import { etcd } from '../etcd/etcd-kind.ts';
@@ -133,9 +134,12 @@ export class World {
     throw new Error('this is Vault’s own, and another store is played');
   }
 
+  get raftCluster(): ClusterObject | undefined {
+    return this.kubernetes.objects.get('raftclusters', cluster.namespace, cluster.name);
+  }
+
   get status(): RaftClusterStatus {
-    const shown = this.kubernetes.objects.get('raftclusters', cluster.namespace, cluster.name)?.status ?? {};
-    return this.store.readable(shown);
+    return this.store.readable(this.raftCluster?.status ?? {});
   }
 
   set(name: string): Key {

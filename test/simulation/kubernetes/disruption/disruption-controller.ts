@@ -35,6 +35,10 @@ export class DisruptionController {
     });
   }
 
+  get isUp(): boolean {
+    return this.#isUp;
+  }
+
   /** Every status stays as it is until `start`. */
   stop(): void {
     this.#isUp = false;

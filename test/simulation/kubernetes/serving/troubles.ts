@@ -34,9 +34,27 @@ export class Troubles {
   goneAs: 'event' | 'answer' = 'event';
   /** Whether a watch leaves out a change, as if it had read the whole state anew after the next one. */
   withholds: (change: Change, call: Call) => boolean = () => false;
+  readonly #listeners: ((call: Call) => void)[] = [];
+
+  /** Reports every call that meets a trouble, and every watch from which a change is withheld. */
+  onBefalling(listener: (call: Call) => void): void {
+    this.#listeners.push(listener);
+  }
 
   /** The first of all that applies. */
   befalling(call: Call): Trouble | undefined {
+    const trouble = this.#first(call);
+    if (trouble) for (const listener of this.#listeners) listener(call);
+    return trouble;
+  }
+
+  isWithheld(change: Change, call: Call): boolean {
+    const isWithheld = this.withholds(change, call);
+    if (isWithheld) for (const listener of this.#listeners) listener(call);
+    return isWithheld;
+  }
+
+  #first(call: Call): Trouble | undefined {
     const isIn = (set: ReadonlySet<string>): boolean => set.has(call.identity) || set.has(call.from);
     if (isIn(this.unauthorized)) return { kind: 'refused', reason: 'Unauthorized' };
     if (isIn(this.forbidden)) return { kind: 'refused', reason: 'Forbidden' };

@@ -50,6 +50,10 @@ export class WatchStream {
     return this.#isOver;
   }
 
+  get isFrozen(): boolean {
+    return this.#isFrozen;
+  }
+
   /** The state that a watch without a version begins with, then the mark of its end if it was asked for. */
   begin(state: readonly Stored[], revision: number, marksEnd: boolean): void {
     for (const stored of state) this.#put(event('ADDED', stored.text), 0);

@@ -1,4 +1,5 @@
 import { ids } from '../stage.ts';
+import type { Matching } from '../status-writes.ts';
 import { guarded } from './guard.ts';
 
 const plainScaleDown = guarded(
@@ -71,5 +72,31 @@ const notKnownAsLive = guarded(
   },
 );
 
+const justBeforeSelected = guarded(
+  '54f',
+  'a voter that has returned is evicted while the operator adds it to the budget',
+  { limit: 'race' },
+  async (stage, guard) => {
+    const { evictions } = stage.world.kubernetes;
+    stage.store.isolate('arc-2');
+    await guard.needs(2, ids(2));
+    stage.once('sending', selects('arc-2'), () => {
+      // The eviction is granted at once, and the pod shows nothing for 4 s.
+      const latencies = [4_000];
+      evictions.latency = () => latencies.pop() ?? 1;
+      guard.drain(['arc-2']);
+    });
+    stage.store.reconnect();
+    await guard.drained(guard.drain(['arc-1'], 100), 1);
+    await stage.pass(10_000);
+    await guard.needs(2, ids(3));
+  },
+);
+
+function selects(pod: string): Matching {
+  return ({ method, path, body = '' }) =>
+    method === 'PUT' && path.includes('/poddisruptionbudgets/') && body.includes(pod);
+}
+
 /** Each breaks quorum inside one of the windows that invariant D1 excuses, and fails if it does not. */
-export const limitScenarios = [plainScaleDown, betweenPolls, growth, readyTooEarly, notKnownAsLive];
+export const limitScenarios = [plainScaleDown, betweenPolls, growth, readyTooEarly, notKnownAsLive, justBeforeSelected];

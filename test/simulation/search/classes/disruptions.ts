@@ -1,13 +1,17 @@
 import { Drain } from '../../kubernetes/disruption/drain.ts';
+import { budgetFailures } from '../../kubernetes/serving/troubles.ts';
 import { cluster, namespace } from '../../world/world.ts';
-import { somePod, someSet, type Stage, type Trouble } from '../trouble.ts';
+import { somePod, type Stage, type Trouble } from '../trouble.ts';
+import { rollouts } from './rollouts.ts';
 
 /** Drawn only for seeds with the disruption guard, in addition to the other troubles. */
 export const disruptions: readonly Trouble[] = [
-  { name: 'guard: drain', weight: 10, happen: drain },
-  { name: 'guard: constant evictions', weight: 10, happen: keepEvicting },
-  { name: 'guard: rollout', weight: 8, happen: rollOut },
-  { name: 'guard: voter cut off for long', weight: 5, happen: isolate },
+  { name: 'guard: drain', weight: 14, happen: drain },
+  { name: 'guard: constant evictions', weight: 14, happen: keepEvicting },
+  ...rollouts,
+  { name: 'guard: slow admission', weight: 4, happen: slowAdmission },
+  { name: 'guard: budget writes fail', weight: 4, happen: failWrites },
+  { name: 'guard: voter cut off for long', weight: 7, happen: isolate },
   { name: 'guard: operator down for long', weight: 2, happen: stopOperators },
   { name: 'guard: disruption controller down', weight: 2, happen: stopController },
   { name: 'guard: foreign budget', weight: 1, happen: addBudget },
@@ -42,14 +46,18 @@ function keepEvicting(stage: Stage): string {
   return `evicts a pod every ${period / 2} ms`;
 }
 
-function rollOut(stage: Stage): string | undefined {
-  const { world, random } = stage;
-  const name = someSet(stage);
-  if (name === undefined) return undefined;
-  const maxUnavailable = random.pick([1, 1, 2, 3]);
-  world.kubernetes.users.setMaxUnavailable(world.set(name), maxUnavailable);
-  world.kubernetes.users.restart(world.set(name));
-  return `restarts ${name} with maxUnavailable ${maxUnavailable}`;
+function slowAdmission({ world, random, later }: Stage): string {
+  const delay = random.whole(3, 10) * 1_000;
+  world.kubernetes.slowAdmission(delay);
+  later(random.between(30_000, 150_000), () => world.kubernetes.slowAdmission(0));
+  return `admission of budget writes and evictions takes ${delay} ms`;
+}
+
+function failWrites({ world, random, later }: Stage): string {
+  const { troubles } = world.kubernetes.server;
+  troubles.budgetFailure = random.pick(budgetFailures);
+  later(random.between(5_000, 90_000), () => void (troubles.budgetFailure = undefined));
+  return `budget writes fail: ${troubles.budgetFailure}`;
 }
 
 function isolate({ world, random, later }: Stage): string | undefined {

@@ -1,0 +1,97 @@
+import type { Exchange, Passage } from '../engine/exchange.ts';
+import { writesBudget } from '../kubernetes/serving/troubles.ts';
+import { adminSecret, type World } from '../world/world.ts';
+import { availableVoters } from './available-voters.ts';
+import { Deadline } from './deadline.ts';
+import { poll, reaction, retry, signInPause, takeover, writesPerReaction } from './limits.ts';
+
+/** A round trip that takes longer was slowed on purpose. Milliseconds. */
+const slowRoundTrip = 250;
+
+/** The operator's deadlines. Only injected faults and the user's own settings extend them, never what the operator does. */
+export class Deadlines {
+  /** For the pods that the rollout policy holds. */
+  readonly hold = new Deadline();
+  /** For the budget, whose writes can also be slow or fail on their own. */
+  readonly budget = new Deadline();
+  /** For the first budget, which also needs a healthy store that can be read, and no other budget. */
+  readonly activation = new Deadline();
+  readonly #world: World;
+  /** When admission last took so many milliseconds. */
+  readonly #admissions = new Map<number, number>();
+  /** The operators that were running at the last update. */
+  #running = '';
+
+  constructor(world: World) {
+    this.#world = world;
+    const { server } = world.kubernetes;
+    server.troubles.onBefalling((call) => {
+      const isOfBudget = writesBudget(call) && server.troubles.budgetFailure !== undefined;
+      this.#obstruct(retry, isOfBudget ? [this.budget, this.activation] : undefined);
+    });
+    world.network.tap({ routed: (exchange, passage) => this.#routed(exchange, passage) });
+  }
+
+  update(): void {
+    const { now, kubernetes, raftCluster } = this.#world;
+    this.#updateOperators();
+    if (kubernetes.server.isInterrupted) this.#obstruct(retry);
+    if (raftCluster?.spec.suspend === true) this.#obstruct(0);
+    if (!kubernetes.disruptionController.isUp) this.#obstruct(0, [this.budget]);
+    if (!this.#hasCredentials()) this.#obstruct(signInPause, [this.activation]);
+    if (!this.#canActivate()) this.#obstruct(0, [this.activation]);
+    const allowed = poll + reaction;
+    const admission = writesPerReaction * this.#slowestAdmission();
+    this.hold.advance(now, allowed);
+    this.budget.advance(now, allowed + admission);
+    this.activation.advance(now, allowed + admission);
+  }
+
+  #routed({ origin }: Exchange, { fate, there, back, breaksAfter }: Passage): void {
+    if (fate === 'arrives' && there + back < slowRoundTrip && breaksAfter === undefined) return;
+    if (origin.startsWith('https:')) this.#obstruct(there + back + (breaksAfter ?? 0) + retry);
+    else this.#obstruct(there + back, [this.activation]);
+  }
+
+  #updateOperators(): void {
+    const alive = this.#world.operators.filter(({ isOver }) => !isOver);
+    const running = alive.filter(({ process, isStopping }) => !process.stands && !isStopping);
+    const names = running.map(({ process }) => process.name).join();
+    const isWhole = running.length > 0 && running.length === alive.length;
+    if (!isWhole || names !== this.#running) this.#obstruct(alive.some(({ elects }) => elects) ? takeover : 0);
+    this.#running = names;
+  }
+
+  #slowestAdmission(): number {
+    const { now, kubernetes } = this.#world;
+    this.#admissions.set(kubernetes.server.troubles.budgetAdmission, now);
+    for (const [delay, at] of this.#admissions) if (this.budget.hasPassedFor(at)) this.#admissions.delete(delay);
+    return Math.max(...this.#admissions.keys());
+  }
+
+  #hasCredentials(): boolean {
+    const { kubernetes, secret } = this.#world;
+    const { data = {} } = kubernetes.objects.get('secrets', adminSecret.namespace, adminSecret.name) ?? {};
+    return Object.entries(secret).every(([key, value]) => data[key] === btoa(value));
+  }
+
+  #canActivate(): boolean {
+    const { store, kubernetes, raftCluster, options } = this.#world;
+    const nodes = [...store.nodes.values()];
+    const { objects } = kubernetes;
+    const voters = store.committed.filter(({ suffrage }) => suffrage === 'Voter').length;
+    return (
+      raftCluster?.spec.members.every(({ memberId }) => memberId === '{pod}') === true &&
+      objects.list('statefulsets').length === options.sets.length &&
+      objects.list('poddisruptionbudgets').every(({ metadata }) => metadata.ownerReferences !== undefined) &&
+      store.liveVoters.length === voters &&
+      availableVoters(this.#world).length === voters &&
+      nodes.every(({ faults, isStray, runtime }) => faults.areViewsSound && !isStray && runtime.isAwake)
+    );
+  }
+
+  /** For now, and for so many milliseconds more. */
+  #obstruct(duration: number, deadlines = [this.hold, this.budget, this.activation]): void {
+    for (const deadline of deadlines) deadline.obstructUntil(this.#world.now + duration);
+  }
+}

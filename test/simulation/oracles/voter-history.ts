@@ -1,0 +1,54 @@
+import { votersOf } from '../store/raft/configuration.ts';
+import type { World } from '../world/world.ts';
+import { isScaledAway, stayingVoters } from './available-voters.ts';
+
+/** Whether something that happened at this time may still be unknown to whoever decides. */
+export type IsRecent = (time: number) => boolean;
+
+/** When each voter joined, was available and returned, in truth. */
+export class VoterHistory {
+  readonly #world: World;
+  /** When each voter was last available, as far as the store could show. */
+  readonly #availableAt = new Map<string, number>();
+  /** When the store last had so many voters. */
+  readonly #sizeAt = new Map<number, number>();
+  /** Since when each has been so without interruption. */
+  #since = { voter: new Map<string, number>(), desired: new Map<string, number>(), live: new Map<string, number>() };
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  update(): void {
+    const { store, now } = this.#world;
+    const voters = votersOf(store.committed).map(({ id }) => id);
+    // A log that takes no entries shows only once it has missed one.
+    const committed = store.ledger.real?.entries.length ?? 0;
+    const available = stayingVoters(this.#world)
+      .filter(({ raft }) => !raft.isStuck || raft.disk.lastIndex >= committed)
+      .map(({ id }) => id);
+    for (const id of available) this.#availableAt.set(id, now);
+    this.#sizeAt.set(voters.length, now);
+    const continued = (before: ReadonlyMap<string, number>, ids: readonly string[]) =>
+      new Map(ids.map((id) => [id, before.get(id) ?? now]));
+    const desired = voters.filter((id) => !isScaledAway(this.#world, store.podOf(id)));
+    this.#since = {
+      voter: continued(this.#since.voter, voters),
+      desired: continued(this.#since.desired, desired),
+      live: continued(this.#since.live, available),
+    };
+  }
+
+  /** It has become a voter, a voter with a desired pod, or an available voter. */
+  hasBecome(what: 'voter' | 'desired' | 'live', id: string, isRecent: IsRecent): boolean {
+    return isRecent(this.#since[what].get(id) ?? this.#world.now);
+  }
+
+  availableRecently(isRecent: IsRecent): readonly string[] {
+    return [...this.#availableAt].flatMap(([id, at]) => (isRecent(at) ? id : []));
+  }
+
+  fewestVoters(isRecent: IsRecent): number {
+    return Math.min(...[...this.#sizeAt].flatMap(([size, at]) => (isRecent(at) ? size : [])));
+  }
+}
