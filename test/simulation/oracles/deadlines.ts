@@ -21,6 +21,8 @@ export class Deadlines {
   readonly #admissions = new Map<number, number>();
   /** The operators that were running at the last update. */
   #running = '';
+  /** When an eviction or the disruption controller last wrote a budget. */
+  #contendedAt = -Infinity;
 
   constructor(world: World) {
     this.#world = world;
@@ -29,7 +31,13 @@ export class Deadlines {
       const isOfBudget = writesBudget(call) && server.troubles.budgetFailure !== undefined;
       this.#obstruct(retry, isOfBudget ? [this.budget, this.activation] : undefined);
     });
-    world.network.tap({ routed: (exchange, passage) => this.#routed(exchange, passage) });
+    world.kubernetes.objects.watch('poddisruptionbudgets', ({ actor }) => {
+      if (!actor.startsWith('operator-')) this.#contendedAt = world.now;
+    });
+    world.network.tap({
+      routed: (exchange, passage) => this.#routed(exchange, passage),
+      answered: (exchange, status) => this.#answered(exchange, status),
+    });
   }
 
   update(): void {
@@ -51,6 +59,13 @@ export class Deadlines {
     if (fate === 'arrives' && there + back < slowRoundTrip && breaksAfter === undefined) return;
     if (origin.startsWith('https:')) this.#obstruct(there + back + (breaksAfter ?? 0) + retry);
     else this.#obstruct(there + back, [this.activation]);
+  }
+
+  /** No client can win against writes that come faster than admission: after a conflict, even a patch is admitted again. */
+  #answered({ path, sentAt }: Exchange, status: number): void {
+    const isSlow = this.#world.kubernetes.server.troubles.budgetAdmission > 0;
+    const wasOvertaken = status === 409 && path.includes('/poddisruptionbudgets/') && this.#contendedAt > sentAt;
+    if (isSlow && wasOvertaken) this.#obstruct(0, [this.budget]);
   }
 
   #updateOperators(): void {

@@ -93,10 +93,37 @@ const justBeforeSelected = guarded(
   },
 );
 
+const overtaken = guarded(
+  '54g',
+  'evictions keep overtaking the operator’s budget writes during slow admission',
+  { limit: 'failure' },
+  async (stage, guard) => {
+    const { troubles } = stage.world.kubernetes.server;
+    troubles.budgetAdmission = 10_000;
+    const stop = guard.keepEvicting(['arc-2']);
+    stage.store.isolate('arc-1');
+    await stage.pass(60_000);
+    stop();
+    await guard.needs(2, ['arc-0', 'arc-2']);
+    await guard.expectRefused('arc-2');
+    troubles.budgetAdmission = 0;
+    stage.store.reconnect();
+    await guard.needs(2, ids(3));
+  },
+);
+
 function selects(pod: string): Matching {
   return ({ method, path, body = '' }) =>
     method === 'PUT' && path.includes('/poddisruptionbudgets/') && body.includes(pod);
 }
 
 /** Each breaks quorum inside one of the windows that invariant D1 excuses, and fails if it does not. */
-export const limitScenarios = [plainScaleDown, betweenPolls, growth, readyTooEarly, notKnownAsLive, justBeforeSelected];
+export const limitScenarios = [
+  plainScaleDown,
+  betweenPolls,
+  growth,
+  readyTooEarly,
+  notKnownAsLive,
+  justBeforeSelected,
+  overtaken,
+];
