@@ -3,29 +3,33 @@ import { selects } from '../kubernetes/disruption/budget.ts';
 import { guardsEvictions, holdsRollouts } from '../kubernetes/disruption/rollout-policy.ts';
 import type { BudgetObject, PodObject } from '../kubernetes/storage/objects-of.ts';
 import type { Change } from '../kubernetes/storage/stored.ts';
-import { votersOf } from '../store/raft/configuration.ts';
+import { quorumOf, votersOf } from '../store/raft/configuration.ts';
 import { cluster, namespace, type World } from '../world/world.ts';
 import { isScaledAway } from './available-voters.ts';
 import type { Deadlines } from './deadlines.ts';
 import { reaction, type Window } from './limits.ts';
+import type { VoterHistory } from './voter-history.ts';
 
 /**
  * Whether the guard has to protect. Once active it stays so, until the user ends that.
  *
- * D2: the operator creates its budget in time, deletes it only if the user has ended the guard, and changes no other.
+ * D2: the operator creates its budget in time, and changes no other. It deletes it only if the user has ended the guard, or
+ * to release its last pod: a selector cannot be empty.
  */
 export class BudgetHistory {
   readonly #world: World;
   readonly #deadlines: Deadlines;
+  readonly #voters: VoterHistory;
   readonly #tell: (message: string) => void;
   #enabledAt = Infinity;
   #activeSince = Infinity;
   /** When the user last had the guard off, or only the hold on rollouts, and last deleted the budget. */
   readonly #userAt = { off: -Infinity, unheld: -Infinity, deleted: -Infinity };
 
-  constructor(world: World, deadlines: Deadlines, tell: (rule: string, message: string) => void) {
+  constructor(world: World, deadlines: Deadlines, voters: VoterHistory, tell: (rule: string, message: string) => void) {
     this.#world = world;
     this.#deadlines = deadlines;
+    this.#voters = voters;
     this.#tell = (message) => tell('D2', message);
     world.kubernetes.objects.watch('poddisruptionbudgets', (change) => this.#changed(change));
   }
@@ -99,8 +103,18 @@ export class BudgetHistory {
     }
     if (shown.name !== budgetNameOf(cluster.name) || after !== undefined) return;
     if (!isByOperator) this.#userAt.deleted = this.#world.now;
-    else if (this.#deadlines.budget.hasPassedFor(this.#userAt.off))
+    else if (this.#deadlines.budget.hasPassedFor(this.#userAt.off) && this.#isNeeded(shown.object))
       this.#tell(`${actor} deletes the budget, although the guard is on`);
+  }
+
+  /** It selects a quorum of steadily available voters, or more than the one that may be released without a quorum. */
+  #isNeeded(budget: BudgetObject): boolean {
+    const { store } = this.#world;
+    const isRecent = (time: number): boolean => !this.#deadlines.budget.hasPassedFor(time);
+    const steady = votersOf(store.committed).filter(
+      ({ id }) => podsOf(budget).includes(store.podOf(id)) && !this.#voters.hasBecome('live', id, isRecent),
+    );
+    return steady.length >= Math.min(quorumOf(store.committed), 2);
   }
 }
 

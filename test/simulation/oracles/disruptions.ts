@@ -53,7 +53,7 @@ export class Disruptions {
     this.#world = world;
     this.#deadlines = new Deadlines(world);
     this.#history = new VoterHistory(world);
-    this.budgets = new BudgetHistory(world, this.#deadlines, tell);
+    this.budgets = new BudgetHistory(world, this.#deadlines, this.#history, tell);
     this.#tell = (message) => tell('D1', message);
     world.kubernetes.objects.watch('raftclusters', ({ after }) => {
       if (this.#isWatching) this.#update();
