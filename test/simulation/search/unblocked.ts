@@ -43,7 +43,8 @@ function blockage(world: World, { budgets: { budget } }: Oracles): string | unde
   const replicas = kubernetes.objects.list('statefulsets').reduce((sum, { spec }) => sum + spec.replicas, 0);
   const members = new Set(store.committed.map(({ id }) => store.podOf(id)));
   const isWhole = voters.length === votersOf(store.committed).length && store.committed.length === replicas;
-  const isRunning = pods.length === replicas && pods.every((pod) => isHealthy(pod) && members.has(pod.metadata.name));
+  const isMember = (pod: PodObject): boolean => members.has(pod.metadata.name) && flawOf(pod.metadata) === undefined;
+  const isRunning = pods.length === replicas && pods.every((pod) => isHealthy(pod) && isMember(pod));
   if (!isWhole || !isRunning || store.leader === undefined) return undefined;
   if (podsOf(budget).toSorted().join() !== voters.toSorted().join())
     return `the budget selects [${podsOf(budget).join(', ')}], not [${voters.join(', ')}]`;
@@ -64,8 +65,10 @@ function mustBeFixed({ kubernetes, store }: World, pod: PodObject): boolean {
   const spec = kubernetes.objects.get('statefulsets', namespace, set)?.spec;
   // Without a `rollingUpdate` block, the pod might return at its old revision.
   if (flaw === undefined || spec?.updateStrategy.rollingUpdate === undefined) return false;
-  // The guard has no part in the rollouts of a StatefulSet without voters.
-  if (!votersOf(store.committed).some(({ id }) => store.podOf(id).replace(/-\d+$/, '') === set)) return false;
-  // Without quorum, a pod that leads may be the real cluster, and an emptyDir may hold the last copy of the data.
-  return store.hasQuorum || (flaw === 'crash' && spec.volumeClaimTemplates !== undefined);
+  const voters = votersOf(store.committed).map(({ id }) => store.podOf(id));
+  // The guard has no part in the rollouts of a StatefulSet without voters, unless it holds them up.
+  if (!voters.some((name) => name.replace(/-\d+$/, '') === set) && !kubernetes.rolloutPolicy.denies(pod)) return false;
+  // Only a quorum of several voters can be told from a stray cluster. Without quorum, an emptyDir may hold the last copy.
+  if (flaw === 'stray') return store.hasQuorum && voters.length > 1;
+  return store.hasQuorum || spec.volumeClaimTemplates !== undefined;
 }
