@@ -1,3 +1,4 @@
+import { parseDuration } from '../../../src/api/duration.ts';
 import type { Exchange, Passage } from '../engine/exchange.ts';
 import { writesBudget } from '../kubernetes/serving/troubles.ts';
 import { adminSecret, type World } from '../world/world.ts';
@@ -48,7 +49,8 @@ export class Deadlines {
     if (!kubernetes.disruptionController.isUp) this.#obstruct(0, [this.budget]);
     if (!this.#hasCredentials()) this.#obstruct(signInPause, [this.activation]);
     if (!this.#canActivate()) this.#obstruct(0, [this.activation]);
-    const allowed = poll + reaction;
+    const interval = raftCluster?.spec.disruptionGuard?.pollInterval;
+    const allowed = (interval === undefined ? poll : parseDuration(interval)) + reaction;
     const admission = writesPerReaction * this.#slowestAdmission();
     this.hold.advance(now, allowed);
     this.budget.advance(now, allowed + admission);

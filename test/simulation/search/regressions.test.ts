@@ -5,6 +5,7 @@ import { runSeed } from './run-seed.ts';
 test.each([
   ['an etcd member without a leader is not asked for a token before every request', 913_404_315],
   ['a cluster whose StatefulSet was just recreated is not judged at rest', 913_405_277],
+  ['a scale-up waits while an evicted voter still responds', -50],
 ])('%s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);

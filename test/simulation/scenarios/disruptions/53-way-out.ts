@@ -15,14 +15,19 @@ async function rollsOut(stage: Stage, guard: Guard): Promise<void> {
 
 const hasNoBudget = ({ world }: Stage): boolean => world.kubernetes.objects.list('poddisruptionbudgets').length === 0;
 
-const lifted = guarded('53a', 'the guard is lifted while the operator runs', { replicas: 2 }, async (stage, guard) => {
-  await blocked(stage, guard);
-  guard.lift();
-  await guard.shows('GuardLifted', /./, 'False');
-  await rollsOut(stage, guard);
-  await stage.becomesHealthy();
-  stage.expect(hasNoBudget(stage), 'the budget was created again');
-});
+const lifted = guarded(
+  '53a',
+  'the guard is lifted while the operator runs',
+  { replicas: 2, limit: 'unguarded' },
+  async (stage, guard) => {
+    await blocked(stage, guard);
+    guard.lift();
+    await guard.shows('GuardLifted', /./, 'False');
+    await rollsOut(stage, guard);
+    await stage.becomesHealthy();
+    stage.expect(hasNoBudget(stage), 'the budget was created again');
+  },
+);
 
 const uninstalled = guarded(
   '53b',
@@ -59,7 +64,7 @@ const suspended = guarded(
 const deleted = guarded(
   '53d',
   'the RaftCluster is deleted while the operator is down',
-  { replicas: 2 },
+  { replicas: 2, limit: 'unguarded' },
   async (stage, guard) => {
     await blocked(stage, guard);
     stage.operator.crash();
