@@ -4,6 +4,7 @@
  */
 import { buildArcd } from './build/arcd.ts';
 import { buildEtcd } from './build/etcd.ts';
+import { buildEtcdutl } from './build/etcdutl.ts';
 import { buildHelm } from './build/helm.ts';
 import { buildKstatus } from './build/kstatus.ts';
 import { prometheusPrograms } from './build/prometheus.ts';
@@ -18,6 +19,7 @@ if (process.argv[2] === 'weaviate') {
   console.log(await selectControlPlane('oldest', console.log));
   console.log(await buildArcd(console.log));
   console.log(await buildEtcd('3.7', console.log));
+  console.log(await buildEtcdutl(console.log));
   console.log(await buildHelm(console.log));
   console.log(await buildKstatus(console.log));
   const programs = await prometheusPrograms(console.log);

@@ -74,6 +74,7 @@ function podSpec(set: VaultSet, service: string): unknown {
   const field = (name: string, fieldPath: string) => ({ name, valueFrom: { fieldRef: { fieldPath } } });
   const values = {
     VAULT_BINARY: named ? resolve(named) : 'vault',
+    VAULT_ADDR: `${scheme}://127.0.0.1:${VAULT_PORTS.api}`,
     VAULT_API_ADDR: `${scheme}://${set.apiHost ?? '$(POD_IP)'}:${VAULT_PORTS.api}`,
     VAULT_CLUSTER_ADDR: `https://$(HOSTNAME).${service}:${VAULT_PORTS.cluster}`,
     VAULT_RAFT_PATH: DATA,

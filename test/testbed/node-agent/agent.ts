@@ -1,8 +1,9 @@
 import type { Network } from '../network.ts';
-import type { Processes } from '../processes.ts';
+import type { Processes, ProcessSpec } from '../processes.ts';
 import { watch } from '../kube-watch.ts';
 import { within } from '../wait-until.ts';
-import type { Host } from './container-process.ts';
+import { containerProcess, type Host } from './container-process.ts';
+import { ExecEndpoint } from './exec.ts';
 import { Faults } from './faults.ts';
 import type { HostsFile } from './hosts-file.ts';
 import { registerNode, renewLease, reportReady } from './node.ts';
@@ -38,7 +39,11 @@ export interface RunningPod {
  */
 export class NodeAgent {
   readonly name: string;
-  readonly portForward = new PortForwardEndpoint((pod) => this.pods.findLast(({ key }) => key === pod)?.address);
+  readonly #exec = new ExecEndpoint((pod, command) => this.#commandIn(pod, command));
+  readonly portForward = new PortForwardEndpoint(
+    (pod) => this.pods.findLast(({ key }) => key === pod)?.address,
+    this.#exec,
+  );
   readonly #options: NodeAgentOptions;
   readonly #faults = new Faults();
   readonly #readiness = new Readiness();
@@ -139,11 +144,21 @@ export class NodeAgent {
   async stop(): Promise<void> {
     this.#stopping.abort();
     this.portForward.close();
+    this.#exec.close();
     const runners = await Promise.all(this.#runners.values());
     for (const runner of runners) runner.forget();
     await within(20_000, 'the end of all pods', Promise.all(runners.map(({ done }) => done)));
     await Promise.all(this.#following);
     await this.#readiness.close();
+  }
+
+  async #commandIn(key: string, command: readonly string[]): Promise<ProcessSpec> {
+    const runner = [...this.#live.values()].findLast((each) => each.key === key && each.process !== undefined);
+    const container = runner?.pod.spec.containers[0];
+    if (!runner || !container) throw new Error(`no process runs for pod ${key}`);
+    // A kubelet expands no variables in these words.
+    const literal = command.map((word) => word.replaceAll('$', '$$$$'));
+    return containerProcess(this.#options.host, runner.pod, container, runner.address, { command: literal });
   }
 
   #processOf(key: PodKey): NonNullable<PodRunner['process']> {

@@ -26,7 +26,9 @@ export async function registerNode(kube: KubeClient, name: string, address: stri
     { type: 'Hostname', address: name },
   ];
   const daemonEndpoints = { kubeletEndpoint: { Port: port } };
-  const status = { capacity, allocatable: capacity, conditions: [ready], addresses, daemonEndpoints };
+  // With it, an API server from 1.36 on passes `kubectl exec` through as a WebSocket instead of translating it to SPDY.
+  const declaredFeatures = ['ExtendWebSocketsToKubelet'];
+  const status = { capacity, allocatable: capacity, conditions: [ready], addresses, daemonEndpoints, declaredFeatures };
   await kube.patch({ apiVersion: 'v1', kind: 'Node', name }, { status }, 'strategic-merge', 'status');
 }
 

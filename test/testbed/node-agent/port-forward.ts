@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type WebSocket, WebSocketServer } from 'ws';
 
 import { selfSigned } from '../../ports/self-signed.ts';
+import type { ExecEndpoint } from './exec.ts';
 
 /** How the tunnels to one pod misbehave. */
 export interface TunnelFault {
@@ -25,10 +26,11 @@ export class PortForwardEndpoint {
   readonly #sockets = new WebSocketServer({ noServer: true, handleProtocols: () => 'v4.channel.k8s.io' });
   readonly #open = new Set<{ destroy(): void }>();
 
-  /** `addressOf` gives the address of a running pod. */
-  constructor(addressOf: (pod: string) => string | undefined) {
+  /** `addressOf` gives the address of a running pod. `exec` shares the kubelet's port. */
+  constructor(addressOf: (pod: string) => string | undefined, exec: ExecEndpoint) {
     this.#server.on('upgrade', (request, socket, head) => {
       const url = new URL(request.url ?? '', 'https://kubelet');
+      if (url.pathname.startsWith('/exec/')) return exec.upgrade(url, request, socket, head);
       const pod = url.pathname.replace('/portForward/', '');
       const [address, { delay = 0, hangs = false } = {}] = [addressOf(pod), this.faults.get(pod)];
       this.#open.add(socket.on('error', () => undefined).on('close', () => this.#open.delete(socket)));
