@@ -1,6 +1,11 @@
-# etcd as a plain StatefulSet. The first three pods bootstrap the cluster, and later pods add themselves. So does a pod
-# that lost its volume, once you have removed its old member. The image needs etcd, etcdctl and a shell, which the
-# official image lacks.
+# etcd as a plain StatefulSet. The image needs etcd, etcdctl and a shell, which the official image lacks.
+#
+# An empty pod never starts a cluster by itself, because it cannot tell a new installation from an outage. Once the pods
+# of a new installation are Running, bootstrap them. Never do this for a cluster that has had data:
+#
+#   for n in 0 1 2; do kubectl exec etcd-$n -- touch /var/lib/etcd/bootstrap; done
+#
+# Later pods add themselves. So does a pod that lost its volume, once you have removed its old member.
 apiVersion: v1
 kind: Service
 metadata:
@@ -48,7 +53,8 @@ spec:
               if [ ! -d /var/lib/etcd/data/member/wal ]; then
                 # No data yet. The cluster does not respond during bootstrap, or while a second member that was added to
                 # a single one has not started (etcd 3.6 still lists it).
-                until members=$(listed) || [ "$POD_INDEX" -lt "$INITIAL_SIZE" ] || members=$(listed --consistency=s); do
+                until members=$(listed) || [ -e /var/lib/etcd/bootstrap ] || members=$(listed --consistency=s); do
+                  echo "Waiting for the cluster to respond, or for /var/lib/etcd/bootstrap." >&2
                   sleep 1
                 done
                 me=$(echo "$members" | grep -F "$PEER_URL" || true)
@@ -71,6 +77,7 @@ spec:
                   export $(echo "$added" | tr -d '"' | grep ^ETCD_INITIAL_CLUSTER)
                 fi
               fi
+              rm -f /var/lib/etcd/bootstrap
               exec etcd "$@"
             - start
           args:
@@ -84,14 +91,9 @@ spec:
           env:
             - name: POD_NAME
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
-            - name: POD_INDEX
-              valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
             - name: PEER_URL
               value: http://$(POD_NAME).etcd:2380
-            # Do not raise it when you scale up. Once the cluster is running, set it to 0: empty pods then wait for the
-            # members and can never start a second cluster.
-            - name: INITIAL_SIZE
-              value: '3'
+            # Only for the bootstrap. Do not extend it when you scale up.
             - name: ETCD_INITIAL_CLUSTER
               value: etcd-0=http://etcd-0.etcd:2380,etcd-1=http://etcd-1.etcd:2380,etcd-2=http://etcd-2.etcd:2380
             - name: ETCDCTL_ENDPOINTS

@@ -8,12 +8,14 @@ export const ETCD_VOLUME = '/var/lib/etcd';
 
 export interface EtcdStartup {
   /**
-   * - `sample` (default): the script of config/samples/etcd.yaml. A pod with an empty volume adds its own member.
+   * - `sample` (default): the script of config/samples/etcd.yaml. A pod with an empty volume adds its own member. The first
+   *   `initialSize` pods create their own bootstrap file.
+   * - `plainSample`: that script unchanged. The pods wait until they are bootstrapped.
    * - `readdsItself`: a script that also discards the data of a removed member and adds the member again.
    * - `fixedList`: no script. `--initial-cluster` lists the first `initialSize` pods.
    * - `listFromReplicas`: no script. `--initial-cluster` lists all replicas, so scaling changes the pod template.
    */
-  readonly startup?: 'sample' | 'readdsItself' | 'fixedList' | 'listFromReplicas';
+  readonly startup?: 'sample' | 'plainSample' | 'readdsItself' | 'fixedList' | 'listFromReplicas';
   /** With `sample`: false leaves out `member add`, so a new pod fails until its member has been added. */
   readonly addsItself?: boolean;
   /** With `readdsItself`: the number of attempts per volume that exit before they add the member. */
@@ -25,7 +27,8 @@ export interface EtcdStartup {
 /** The command up to etcd's common flags. `peers` is the value of `--initial-cluster`. */
 export function etcdCommand(options: EtcdStartup, peers: string): readonly string[] {
   const { startup = 'sample', addsItself = true, readdFailures = 0, clusterState = 'new' } = options;
-  if (startup === 'sample') return shell(addsItself ? SAMPLE : SAMPLE_WITHOUT_ADD);
+  if (startup === 'sample') return shell(BOOTSTRAP + (addsItself ? SAMPLE : SAMPLE_WITHOUT_ADD));
+  if (startup === 'plainSample') return shell(SAMPLE);
   if (startup === 'readdsItself') return shell(readding(readdFailures));
   return ['etcd', `--initial-cluster=${peers}`, `--initial-cluster-state=${clusterState}`];
 }
@@ -42,6 +45,8 @@ until etcdctl member remove "$(etcdctl member list | grep ", $POD_NAME, " | cut 
 function shell(script: string): readonly string[] {
   return ['/bin/sh', '-ec', script, 'start'];
 }
+
+const BOOTSTRAP = `[ "$POD_INDEX" -ge "$INITIAL_SIZE" ] || : > ${ETCD_VOLUME}/bootstrap\n`;
 
 const SAMPLE = startScript(readFileSync(new URL('../../config/samples/etcd.yaml', import.meta.url), 'utf8'));
 

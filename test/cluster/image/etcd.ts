@@ -5,7 +5,7 @@ import { imageArchive } from './archive.ts';
 import { withBusybox } from './busybox.ts';
 
 /** What the start script of config/samples/etcd.yaml calls, and the pods' entry points and hooks. */
-const APPLETS = ['sh', 'test', 'killall', 'sleep', 'grep', 'awk', 'paste', 'tr'];
+const APPLETS = ['sh', 'test', 'killall', 'sleep', 'grep', 'awk', 'paste', 'tr', 'rm'];
 
 /** The archive of an image with `etcd`, `etcdctl` and a shell. */
 export function etcdArchive(folder: string, name: string, etcd: string, busybox: string): string {

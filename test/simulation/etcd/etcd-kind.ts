@@ -1,7 +1,7 @@
 import type { StoreKind } from '../store/store-kind.ts';
 import { EtcdCluster, type EtcdSettings, password } from './etcd-cluster.ts';
 
-/** `INITIAL_SIZE` there. */
+/** The pods that the sample bootstraps. */
 const initialSize = 3;
 
 /** etcd as `config/samples/etcd.yaml` sets it up: the first pods of the first set found the cluster, the others add themselves. */
