@@ -935,7 +935,7 @@ spec:
                         maximum: 2147483647
                         format: int32
                       scaleDownWarning:
-                        description: Present if the pod template shows that a pod could not join again after its member is removed.
+                        description: Present if a pod could not join again after its member is removed, or its pod template does not show it.
                         type: string
                         maxLength: 1024
                 absentees:
@@ -1176,6 +1176,25 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 1024
+                dataCheck:
+                  description:
+                    etcd only. Present after a sign that members may hold different data, such as lost quorum, until their
+                    hashes match.
+                  type: object
+                  required:
+                    - voters
+                  properties:
+                    voters:
+                      description: IDs of the voters whose data has yet to be compared.
+                      type: array
+                      maxItems: 64
+                      items:
+                        type: string
+                        minLength: 1
+                        maxLength: 256
+                    isStrict:
+                      description: True if the data differed or most volumes were replaced. Voters that are down must then be compared too.
+                      type: boolean
                 leftovers:
                   description: Former members whose leftover records in the store were cleaned up.
                   type: array

@@ -140,12 +140,10 @@ const texts = {
   },
   QuorumLost: {
     meaning: 'Too few voters are live for quorum, so the store cannot elect a leader.',
-    cure:
-      'Run the command in the message, or start the pods that it lists. Removing members cannot help, because a ' +
-      'store without quorum cannot commit a membership change.',
+    cure: 'Follow the message, which says whether enough voters still have their data. Do not start pods on empty volumes. Removing members cannot help: without quorum, no membership change commits.',
   },
   SplitBrain: {
-    meaning: 'More than one node claims to be the leader, or the nodes belong to different clusters.',
+    meaning: 'Several nodes claim to be the leader, or the nodes belong to different clusters or hold different data.',
     cure:
       'Stop the pods of the wrong cluster. The message gives the term and voter count of each. No member is ' +
       'removed in the meantime.',
@@ -255,7 +253,7 @@ const texts = {
   },
   ScaleDownOneWay: {
     meaning:
-      'Fewer pods were requested, and the pod template shows that a pod cannot join again after its member is removed.',
+      'Fewer pods were requested, and a pod cannot join again after its member is removed, or the pod template does not show that it can.',
     cure: 'Scale back up before the removal, or change the pod template before you next scale up (docs/guides/old-data.md).',
   },
   SizeOwnedElsewhere: {

@@ -4,6 +4,7 @@ import { conditions } from './status/conditions.ts';
 import { limits } from './limits.ts';
 import { members } from './status/members.ts';
 import { decommissioned, leftovers, pendingRemovals, removal, removals } from './status/removals.ts';
+import { dataCheck } from './status/data-check.ts';
 import { disks } from './status/disks.ts';
 import { disruptionGuard } from './status/disruption-guard.ts';
 import { absentees, statefulSets } from './status/pods.ts';
@@ -60,6 +61,7 @@ export const raftClusterStatus = z
     scaling: scaling.optional(),
     disruptionGuard: disruptionGuard.optional(),
     disks: disks.optional(),
+    dataCheck: dataCheck.optional(),
     leftovers: leftovers.optional(),
     decommissioned: decommissioned.optional(),
     removal: removal.optional(),

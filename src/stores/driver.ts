@@ -1,4 +1,4 @@
-import type { DataPlacement, ReadResult, RemovalAnswer } from '../membership/model/evidence.ts';
+import type { DataComparison, DataPlacement, ReadResult, RemovalAnswer } from '../membership/model/evidence.ts';
 import type { StoreTraits } from '../membership/model/observation.ts';
 import type { HttpClient } from '../ports/http.ts';
 import type { Session } from './session.ts';
@@ -19,6 +19,8 @@ export interface StoreDriver {
    * whose `traits.data` is `shards`; without it, removals that could destroy data need a user's consent.
    */
   readonly readPlacement?: (leader: AdminNode, restApi: AdminNode) => Promise<DataPlacement>;
+  /** Compares the data of each of `others` with that of `reference`. Costly. Never throws. Absent: the store has no way to. */
+  readonly compareData?: (reference: AdminNode, others: readonly AdminNode[]) => Promise<readonly DataMatch[]>;
   /** Asks, without effect, whether the credentials would be allowed to remove. Never throws. */
   mayRemove(node: AdminNode): Promise<RemovalPermission>;
   /**
@@ -39,6 +41,8 @@ export interface StoreDriver {
   /** Only for a store that supports `spec.admin.kubernetesAuth`. */
   readonly login?: LoginApi;
 }
+
+export type DataMatch = { readonly kind: 'same' | 'different' } | Extract<DataComparison, { kind: 'failed' }>;
 
 /** By the peer URL that it will have, or by its id. */
 export type Admitted = { readonly peerUrl: string } | { readonly member: string };

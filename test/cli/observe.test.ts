@@ -12,6 +12,7 @@ function queryOf(replicas: number, scaling?: Query['scaling']): Query {
   return {
     spec: raftClusterSpec.parse({ store: { type: 'Arc' }, members: [{ statefulSet: 'arc' }] }),
     snapshot: { namespace: 'store', sets, pods: new Map() },
+    api: { get: async () => Promise.reject(new Error('no PVC is read')) },
     credentials: { kind: 'read' },
     username: undefined,
     tunnels: new Tunnels(async () => Promise.reject(new Error('no pod is queried'))),

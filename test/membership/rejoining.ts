@@ -14,7 +14,8 @@ export function fixedPeers(count: number): Startup {
 /** Three voters. The operator removed `count` more, whose pods are desired again, on their old PVCs, and do not respond. */
 export function scaledBackUp(set: Partial<SetFacts> = {}, count = 1, proof: Proof = 'vouched'): Cluster {
   const { claims = ['data'] } = set;
-  const world = provenBy(proof, () => cluster().set('etcd', { claims }).voters(4).settled());
+  const startup = { kind: 'addsItself' } as const;
+  const world = provenBy(proof, () => cluster().set('etcd', { claims, startup }).voters(4).settled());
   world.send();
   world.notMember('etcd-3').pass();
   const pods = Array.from({ length: count }, (_, index) => `etcd-${3 + index}`);

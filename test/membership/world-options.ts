@@ -17,7 +17,9 @@ export interface Spec {
   readonly disruptionGuard?: object | undefined;
 }
 
-export type GivenFacts = Partial<Pick<CachedObservation, 'mayRemove' | 'rivals' | 'placement' | 'budgets'>> & {
+export type GivenFacts = Partial<
+  Pick<CachedObservation, 'mayRemove' | 'rivals' | 'placement' | 'budgets' | 'comparison'>
+> & {
   readonly isGuardLifted?: boolean;
   readonly deleting?: boolean;
   readonly invalid?: string;

@@ -30,7 +30,8 @@ const statefulSet = z.object({
       'quorum. If it equals replicas, no scale-down is safe.',
   }),
   scaleDownWarning: message.optional().meta({
-    description: 'Present if the pod template shows that a pod could not join again after its member is removed.',
+    description:
+      'Present if a pod could not join again after its member is removed, or its pod template does not show it.',
   }),
 });
 

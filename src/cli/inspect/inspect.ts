@@ -82,6 +82,7 @@ export async function inspect(session: Session, request: Request): Promise<Inspe
       observe({
         spec: validSpecOf(derived),
         snapshot,
+        api: session.api,
         credentials: valuesOf(credentials, ca?.value),
         username: credentials.username?.value,
         tunnels,

@@ -16,6 +16,7 @@ import { newMemory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { drivers } from '../../stores/drivers.ts';
 import { Failure } from '../failure.ts';
+import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { slowClock } from './slow-clock.ts';
 import { createTunnelClient } from './tunnel-client.ts';
@@ -24,6 +25,8 @@ import type { Tunnels } from './tunnels.ts';
 export interface Query {
   readonly spec: RaftClusterSpec;
   readonly snapshot: Snapshot;
+  /** For PVCs, which are read only without a leader. */
+  readonly api: Pick<Api, 'get'>;
   readonly credentials: Extract<Credentials, { kind: 'read' }>;
   /** The user of a password that is not in `spec`. */
   readonly username: string | undefined;
@@ -68,8 +71,7 @@ export async function observe(query: Query): Promise<Observed> {
   );
   const observer = new Observer({
     caches: cachesOf(snapshot),
-    // The observer reads PVCs only for a RaftCluster that has a history.
-    client: { get: async () => Promise.reject(new TypeError('unexpected read')) },
+    client: { get: async (resource, key) => query.api.get(resource, key) },
     clock,
     // A busy observer skips its test of the right to remove, which for some stores is a removal request.
     isBusy: () => true,

@@ -49,10 +49,15 @@ export class Api {
     this.#transport = new KubeTransport(connection, createHttpClient, clock, noMetrics);
   }
 
+  /** Throws `KubeError` for any failure, a denial included. */
+  async get(resource: Resource, key: ObjectKey): Promise<KubeObject> {
+    return this.#client.get(resource, key, { timeout });
+  }
+
   /** Undefined if the object does not exist, or its kind is not installed. */
   async find(resource: Resource, key: ObjectKey): Promise<KubeObject | undefined> {
     try {
-      return await this.#client.get(resource, key, { timeout });
+      return await this.get(resource, key);
     } catch (error) {
       if (error instanceof KubeError && error.status === 404) return undefined;
       throw explained(error, { verb: 'get', resource, ...key });

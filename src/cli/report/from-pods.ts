@@ -1,5 +1,6 @@
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
+import { dataLossAdvice } from '../../membership/assess/advice.ts';
 import { whyNotLive } from '../../membership/assess/not-live.ts';
 import { inTermsOfFlags } from '../discover/flags.ts';
 import type { Inspection } from '../inspect/inspect.ts';
@@ -25,6 +26,7 @@ export function reportFromPods(inspection: Inspection): Report {
       ? stateCause(inspection)
       : []),
     ...causes,
+    ...lossNotes(inspection),
     ...accessAdvice(inspection),
     ...gainOf(conclusion),
     ...dataRisks(dead, context),
@@ -53,6 +55,21 @@ function stateCause({ context: { state, judgement } }: Inspection): readonly str
     .some(({ result }) => result.kind !== 'view' && message.includes(result.message));
   if (reason === 'LeaderUnmanaged') return ['The leader belongs to another StatefulSet. Name that one too.'];
   return isOfPod ? [] : [message];
+}
+
+/** What the conditions leave out because the plugin knows no history: the case of a lost quorum, and a failed comparison. */
+function lossNotes({ context: { state, facts, settings, judgement }, unreached }: Inspection): readonly string[] {
+  const { comparison } = facts;
+  if (comparison?.kind === 'failed') return [`The data of the members was not compared: ${comparison.cause}.`];
+  if (state.problem?.reason !== 'AdminUnreachable' || judgement.claims.highest) return [];
+  const loss = dataLossAdvice(facts, settings, judgement);
+  if (loss !== undefined) return [loss];
+  // If the plugin reached no pod, the cause is more likely on its own side.
+  if (judgement.newest.keys().every((pod) => unreached.has(pod))) return [];
+  return [
+    'Cannot determine whether quorum is lost, or which voters still have their data. Before you scale up or restart a pod, ' +
+      `check that the PVCs predate the outage (kubectl get pvc -n ${settings.namespace}, docs/runbooks/quorum-lost.md).`,
+  ];
 }
 
 /** One line for each distinct reason why members are not live or pods gave no view. */

@@ -9,7 +9,8 @@ import type { Resource } from '../../kube/resource.ts';
 import type { DataPlacement, Reading } from '../../membership/model/evidence.ts';
 import { judge } from '../../membership/views/judgement.ts';
 import { disksOfInterest } from '../../membership/assess/disks.ts';
-import { pvcsOfInterest } from '../../membership/assess/rejoin/pvcs.ts';
+import { pvcsOfInterest, pvcsOfVoters } from '../../membership/assess/rejoin/pvcs.ts';
+import { isUneventful } from '../../membership/views/data-check.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type {
   CachedObservation,
@@ -28,6 +29,7 @@ import type { Caches } from './caches.ts';
 import { DiskReader } from './disk-reader.ts';
 import { factsOf, isReadable } from './facts.ts';
 import type { ReadableCluster } from './facts.ts';
+import { HashReader } from './hash-reader.ts';
 import { readPlacement } from './placement-reader.ts';
 import { projectCluster, projectPod, projectSet } from './projections.ts';
 import type { CachedCluster } from './projections.ts';
@@ -54,6 +56,9 @@ export interface FreshLook {
 /** Milliseconds for one uncached read; the fence allows 3 s for everything. */
 const freshReadTimeout = 1500;
 
+/** After a comparison that took longer, the members' responses are too old and are read again. Milliseconds. */
+const longestComparison = 250;
+
 export interface ObserverOptions {
   readonly caches: Caches;
   readonly client: Pick<KubeClient, 'get'>;
@@ -70,6 +75,7 @@ export class Observer {
   readonly #client: Pick<KubeClient, 'get'>;
   readonly #clock: Clock;
   readonly #disks: DiskReader;
+  readonly #hashes: HashReader;
   readonly #asker: Asker;
   readonly #budgets: BudgetSource | undefined;
 
@@ -79,6 +85,7 @@ export class Observer {
     this.#client = client;
     this.#clock = clock;
     this.#disks = new DiskReader(client, clock);
+    this.#hashes = new HashReader(clock);
     this.#asker = new Asker(caches, clock, isBusy);
   }
 
@@ -96,17 +103,21 @@ export class Observer {
     const { status, metadata } = cluster;
     const wish = { status, generation: metadata.generation, requestedAt: requestedAt(metadata.annotations) };
     const calm = isCalm(wish, memory, this.#asker.podsToAsk(cluster));
-    const readings = await this.#asker.ask({ cluster, access, memory, signal }, calm);
+    const question = { cluster, access, memory, signal };
+    const first = await this.#asker.ask(question, calm);
+    const askedAt = this.#clock.now().monotonic;
+    const history = await this.#readHistory(cluster, access, first, signal);
+    const isStale = history.comparison !== undefined && this.#clock.now().monotonic - askedAt > longestComparison;
+    const readings = isStale ? await this.#asker.ask(question, calm) : first;
     const disks = seesDisks(cluster) ? await this.#readDisks(cluster, readings, signal) : undefined;
     const placement = hasShards(access) ? await this.#readPlacement(cluster, access, readings, signal) : undefined;
-    const pvcs = await this.#readPvcs(cluster, signal);
     const now = this.#amended(cluster);
     const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access.mayRemove, calm));
     const observation = {
       ...facts,
       ...(disks && { disks }),
       ...(placement && { placement }),
-      ...(pvcs && { pvcs }),
+      ...history,
       tokenExpiresAt: access.tokenExpiresAt,
       freshness: 'cached',
     } as const;
@@ -129,8 +140,8 @@ export class Observer {
     const firstReadAt = this.#clock.now().monotonic;
     const readings = await this.#asker.askBeforeRemoval({ cluster, access, memory, signal });
     const names = [...setsOfInterest(settingsOf(namespace, cluster.spec), cluster.status)];
-    const [pvcs, disks, placement, object, pod, ...sets] = await Promise.all([
-      this.#readPvcs(cluster, signal),
+    const [history, disks, placement, object, pod, ...sets] = await Promise.all([
+      this.#readHistory(cluster, access, readings, signal),
       seesDisks(cluster) ? this.#readDisks(cluster, readings, signal) : undefined,
       hasShards(access) ? this.#readPlacement(cluster, access, readings, signal) : undefined,
       gone === undefined ? this.#get(raftClusters, namespace, name, signal) : undefined,
@@ -148,7 +159,7 @@ export class Observer {
       isCalm: false,
       ...(disks && { disks }),
       ...(placement && { placement }),
-      ...(pvcs && { pvcs }),
+      ...history,
       tokenExpiresAt: access.tokenExpiresAt,
       freshness: 'fresh',
       firstReadAt,
@@ -165,12 +176,31 @@ export class Observer {
     return { ...facts, budgets: this.#budgets?.factsOf(cluster, pods) };
   }
 
-  /** Undefined: no pod is back after its member was removed. */
-  async #readPvcs(cluster: ReadableCluster, signal: AbortSignal): Promise<Facts['pvcs']> {
+  /** What shows whether members still have their data: PVCs, and a comparison. At rest it sends no request. */
+  async #readHistory(
+    cluster: ReadableCluster,
+    access: AdminAccess,
+    readings: readonly Reading[],
+    signal: AbortSignal,
+  ): Promise<Pick<Facts, 'pvcs' | 'comparison'>> {
     const { namespace, spec, status } = cluster;
-    if (!status.removals?.some(({ pod }) => pod !== undefined)) return undefined;
-    const names = pvcsOfInterest(this.unasked(cluster), settingsOf(namespace, spec));
-    return names.length > 0 ? readPvcs(this.#client, namespace, names, signal) : undefined;
+    const comparesData = access.driver.compareData !== undefined;
+    const isSettled = comparesData
+      ? isUneventful(status, readings)
+      : readings.some(({ result }) => result.kind === 'view' && result.view.role === 'Leader');
+    const skipped = comparesData ? ({ comparison: { kind: 'skipped' } } as const) : {};
+    if (isSettled && !status.removals?.some(({ pod }) => pod !== undefined)) return skipped;
+    const settings = settingsOf(namespace, spec);
+    const seen = factsOf(this.#caches, cluster, readings, 'unknown');
+    const judgement = judge(seen, settings, this.#clock.now().monotonic);
+    const names = new Set([
+      ...pvcsOfInterest(seen, settings),
+      ...pvcsOfVoters(seen, settings, judgement, comparesData),
+    ]);
+    const pvcs = names.size > 0 ? { pvcs: await readPvcs(this.#client, namespace, [...names], signal) } : {};
+    if (isSettled || !comparesData) return { ...pvcs, ...skipped };
+    const query = { facts: { ...seen, ...pvcs }, settings, judgement, access, pods: this.#asker.podsToAsk(cluster) };
+    return { ...pvcs, comparison: await this.#hashes.read(query, signal) };
   }
 
   /** Undefined: nobody is new, and nobody missing. */

@@ -18,7 +18,8 @@ export async function readPvcs(
     try {
       const { metadata } = await client.get(persistentVolumeClaims, { namespace, name }, { timeout, signal });
       const createdAt = parseTime(metadata.creationTimestamp ?? '');
-      return createdAt === undefined ? 'unreadable' : { createdAt };
+      if (createdAt === undefined) return 'unreadable';
+      return { createdAt, ...(metadata.deletionTimestamp !== undefined && { isDeleting: true }) };
     } catch (error) {
       if (!(error instanceof KubeError)) throw error;
       return error.code === 'notFound' ? 'absent' : 'unreadable';

@@ -2,7 +2,7 @@ import type { Target } from '../state/target.ts';
 import type { Context } from '../state/context.ts';
 import { isCrashLooping } from '../model/observation.ts';
 import { isToReturn, whyNotLive } from './not-live.ts';
-import { templateProblem } from './rejoin/template.ts';
+import { templateProblem, unknownStartup } from './rejoin/template.ts';
 
 const runbook = 'docs/runbooks/lost-disk.md';
 
@@ -31,8 +31,9 @@ export function lostDiskOf(target: Target, context: Context): string | undefined
       : undefined;
   if (problem !== undefined) return `${check} Do not remove its member yet. ${problem}`;
   if (!traits.removeCommand) return check;
+  const first = [check, typeof set === 'object' && unknownStartup(set, context)].filter(Boolean).join(' ');
   return (
-    `${check} If the volume is lost, run \`${traits.removeCommand(id)} && kubectl delete pod ${pod} ${inNamespace}\` soon. ` +
+    `${first} If the volume is lost, run \`${traits.removeCommand(id)} && kubectl delete pod ${pod} ${inNamespace}\` soon. ` +
     'If not, keep the member and the volume, which may hold the only good copy.'
   );
 }

@@ -84,6 +84,13 @@ export type DataPlacement =
   | { readonly kind: 'known'; readonly shards: ReadonlyMap<string, number> }
   | { readonly kind: 'unknown'; readonly cause: string; readonly isUnauthorized?: boolean };
 
+/** Whether the live voters hold the same data. Members are given by ID. */
+export type DataComparison =
+  | { readonly kind: 'skipped' }
+  | { readonly kind: 'same'; readonly members: readonly string[] }
+  | { readonly kind: 'different'; readonly reference: string; readonly members: readonly string[] }
+  | { readonly kind: 'failed'; readonly cause: string; readonly isForbidden: boolean };
+
 /** What the node's other records hold of a member: a sign of life, as the store gives it. */
 export type MemberRecord =
   /** When the store last heard from it, by the store's own clock, to be compared for equality only; `null`: never. */

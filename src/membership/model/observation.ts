@@ -1,6 +1,6 @@
 import type { StoreCapabilities } from '../../api/stores.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import type { DataPlacement, Reading, RemovalEffect } from './evidence.ts';
+import type { DataComparison, DataPlacement, Reading, RemovalEffect } from './evidence.ts';
 import type { JoinAdvice, PvcFacts, Startup } from './rejoin.ts';
 import type { Settings } from './settings.ts';
 import type { BudgetFacts } from './budget.ts';
@@ -42,7 +42,9 @@ export interface Facts {
   readonly disks?: DiskFacts | undefined;
   /** Read for this observation only, and only when a removal could destroy data. */
   readonly placement?: DataPlacement | undefined;
-  /** The PVCs of `pvcsOfInterest`, by name. They decide only what advice is given. */
+  /** Absent if the store cannot compare its members' data. */
+  readonly comparison?: DataComparison | undefined;
+  /** The PVCs of `pvcsOfInterest` and `pvcsOfVoters`, by name. They decide what advice is given, and when data is compared. */
   readonly pvcs?: ReadonlyMap<string, PvcFacts> | undefined;
   /** Undefined until PodDisruptionBudgets have been read, which happens only once the disruption guard is used. */
   readonly budgets?: BudgetFacts | undefined;

@@ -4,11 +4,13 @@ export type Startup =
   | { readonly kind: 'bootstraps'; readonly only?: readonly string[] }
   /** It joins once it has been added, if `peers` are exactly the members. Absent: the list cannot be read. */
   | { readonly kind: 'joinsFixedPeers'; readonly peers?: readonly string[] }
+  /** Its start script adds its member. */
+  | { readonly kind: 'addsItself' }
   /** It adds itself, and also discards the data of a removed member. */
   | { readonly kind: 'repairsItself' };
 
 /** A PVC as it was just read. `createdAt` is wall time in milliseconds. */
-export type PvcFacts = { readonly createdAt: number } | 'absent' | 'unreadable';
+export type PvcFacts = { readonly createdAt: number; readonly isDeleting?: boolean } | 'absent' | 'unreadable';
 
 /** A store's own words for the steps by which a user lets a pod join. */
 export interface JoinAdvice {

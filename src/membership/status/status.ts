@@ -8,6 +8,7 @@ import type { Settings } from '../model/settings.ts';
 import { concludeConditions } from './conditions/conditions.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
+import { dataCheckAfter } from '../views/data-check.ts';
 import { faultTolerance } from '../views/quorum.ts';
 import { isProven } from '../state/record-life.ts';
 import { disksAfter } from '../assess/disks.ts';
@@ -43,6 +44,7 @@ export function renderStatus(
     ...sizeAfter(context, scaling),
     ...(guard.status && { disruptionGuard: guard.status }),
     ...disksAfter(context),
+    ...dataCheckAfter(context.facts, context.settings, context.judgement, context.state.problem),
     ...recordsAfter(context),
     conditions: concludeConditions({ context, assessments, absentees, setRows, scaling }, guard.finding),
   };

@@ -1,5 +1,6 @@
 import { namingAdvice } from '../model/identity.ts';
 import type { CommitProof } from './commit-proof.ts';
+import { dataProblem } from './data-check.ts';
 import type { View } from '../model/evidence.ts';
 import type { Judgement } from './judgement.ts';
 import { isBacked, isInOwnConfiguration, newestTerm } from './leadership.ts';
@@ -64,10 +65,14 @@ export function clusterState(
   // 4. Nobody contradicts, and its configuration is proven committed.
   const disagreement = contradiction(judgement, leader) ?? unproven(judgement, leader);
   const committed = disagreement ? undefined : judgement.proof;
-  const admitting = committed && leader;
+  const data = dataProblem(facts, settings, judgement);
+  const admitting = data ? undefined : committed && leader;
+  if (data?.reason === 'SplitBrain') return without(data, 'False');
   // 5. It leads the history that was known, or nobody is left who could hold that.
   const other = lostHistory(facts, settings, judgement, leader);
   if (other) return without(other, 'Unknown', admitting);
+  // 6. After a sign of another history, the voters hold the same data.
+  if (data) return without(data, 'Unknown');
   const doubt = disagreement ?? slowStore(facts, judgement.at);
   return { leader, problem: undefined, disagreement: doubt, committed, admitting, quorumHealthy: 'True' };
 }

@@ -16,6 +16,7 @@ import { classifyAdmission } from './classify-admission.ts';
 import { classifyFailure } from './classify-read.ts';
 import { classifyPermission } from './classify-permission.ts';
 import { classifyRemoval } from './classify-removal.ts';
+import { compareData } from './compare-data.ts';
 import { readView } from './read-view.ts';
 import { describe } from './refusal.ts';
 import { Refused } from '../refused.ts';
@@ -32,6 +33,7 @@ export function createEtcdDriver(): StoreDriver {
       ...advice,
     },
     read,
+    compareData,
     mayRemove,
     removal,
     classifyRemoval,

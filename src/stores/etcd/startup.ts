@@ -8,7 +8,7 @@ import type { ContainerSpec } from '../container-spec.ts';
 export function etcdStartup(container: ContainerSpec): Startup | undefined {
   if (!runsEtcd(container)) return undefined;
   const text = container.words.join(' ');
-  if (/\bmember\s+add\b/.test(text)) return /\brm\s+-\w*r/i.test(text) ? { kind: 'repairsItself' } : undefined;
+  if (/\bmember\s+add\b/.test(text)) return { kind: /\brm\s+-\w*r/i.test(text) ? 'repairsItself' : 'addsItself' };
   if (overriding.some((name) => settingOf(name, container) !== undefined)) return undefined;
   const state = settingOf('initial-cluster-state', container);
   const list = settingOf('initial-cluster', container);

@@ -81,7 +81,7 @@ test.each<[what: string, container: object, expected: object | undefined]>([
 });
 
 test.each<[EtcdStartup, string | undefined]>([
-  [{ startup: 'sample' }, undefined],
+  [{ startup: 'sample' }, 'addsItself'],
   [{ startup: 'sample', addsItself: false }, undefined],
   [{ startup: 'readdsItself' }, 'repairsItself'],
   [{ startup: 'fixedList' }, 'bootstraps'],

@@ -24,6 +24,18 @@ test('only a 404 counts as absent, and a PVC that cannot be dated is unreadable'
   });
 });
 
+test('a PVC that is being deleted is marked', async () => {
+  const metadata = {
+    name: 'a',
+    uid: 'a',
+    resourceVersion: '1',
+    creationTimestamp: created,
+    deletionTimestamp: created,
+  };
+  const found = await readPvcs({ get: async () => ({ metadata }) }, 'db', ['a'], new AbortController().signal);
+  expect(found.get('a')).toEqual({ createdAt: Date.parse(created), isDeleting: true });
+});
+
 test('an error that is not from the API server is not hidden', async () => {
   await expect(read('defect')).rejects.toThrow('a defect');
 });

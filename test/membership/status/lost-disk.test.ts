@@ -7,7 +7,11 @@ import type { Proof } from '../proof.ts';
 
 /** Of three voters the last one’s pod ends soon after each start. */
 function ending(proof: Proof = 'vouched'): Cluster {
-  const world = provenBy(proof, () => cluster().set('etcd').voters(3));
+  const world = provenBy(proof, () =>
+    cluster()
+      .set('etcd', { startup: { kind: 'addsItself' } })
+      .voters(3),
+  );
   return world.hangs('etcd-2').pod('etcd-2', { endsSoon: true });
 }
 
@@ -35,6 +39,12 @@ test('the member stays until the pod template no longer starts a second cluster'
   expect(row?.reason).toBe('MayHaveLostDisk');
   expect(row?.message).toMatch(/Do not remove its member yet\. .* First set `--initial-cluster-state=existing`/);
   expect(row?.message).not.toMatch(/member remove|kubectl delete/);
+});
+
+test('an unknown start-up is mentioned before the removal', () => {
+  expect(rowOf(ending().set('etcd', { startup: undefined }))?.message).toMatch(
+    /does not show how the pod starts.*member remove/,
+  );
 });
 
 test('it is said since when that is so, pass after pass', () => {

@@ -248,3 +248,18 @@ test('a template that keeps removed pods from joining is reported before any sca
   expect(warningsOf(1)).toEqual([false, false]);
   expect(warningsOf(3, fixedPeers(3))).toEqual([false, false]);
 });
+
+describe('a start-up that the pod template does not show', () => {
+  test('is said to be unknown before the PVC is named', () => {
+    expect(absentee(scaledBackUp({ startup: undefined }))).toMatch(
+      /does not show how the pod starts\. Delete nothing until .*--initial-cluster-state=existing.* data-etcd-3/,
+    );
+  });
+
+  test('is a warning before any scale-down, which a script that adds the member is not', () => {
+    const warning = (startup: Startup | undefined) =>
+      scaledBackUp({ startup }).pass().status.statefulSets?.[0]?.scaleDownWarning;
+    expect(warning(undefined)).toMatch(/may not be reversible: the pod template does not show how its pods start/);
+    expect(warning({ kind: 'addsItself' })).toBeUndefined();
+  });
+});

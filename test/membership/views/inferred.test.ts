@@ -34,7 +34,7 @@ describe('when no member shows a configuration', () => {
     [
       ['leaderless', 'timeout', 'removed'],
       'QuorumLost',
-      /Missing: arc-1\. Marked as removed: arc-2\. .* Check the pods of arc-1, arc-2\.$/,
+      /Missing: arc-1\. Marked as removed: arc-2\. .* bring back the pods of arc-1, arc-2\.$/,
     ],
     [['unreachable', 'leaderless', 'leaderless'], 'NoLeader', /^2 of 3 voters respond, but they have no leader\.$/],
   ] as const)('%j is %s', (failures, reason, message) =>

@@ -1,8 +1,14 @@
 import { parseTime } from '../../../ports/wall-time.ts';
-import type { Facts, SetFacts } from '../../model/observation.ts';
+import { isCrashLooping } from '../../model/observation.ts';
+import type { Facts } from '../../model/observation.ts';
 import type { Finished } from '../../model/records.ts';
 import type { Settings } from '../../model/settings.ts';
 import { ordinalIn } from '../../views/answers.ts';
+import { attendance } from '../../views/attendance.ts';
+import { isSameLeader } from '../../views/data-check.ts';
+import type { Judgement } from '../../views/judgement.ts';
+import { isHibernating } from '../../views/no-leader.ts';
+import { pvcsOf, pvcsOfMember } from '../../views/volumes.ts';
 
 export const oldDataGuide = 'docs/guides/old-data.md';
 
@@ -21,9 +27,30 @@ export function pvcsOfInterest(
   });
 }
 
-export function pvcsOf({ claims }: SetFacts, pod: string): readonly string[] {
-  return claims.map((template) => `${template}-${pod}`);
+/**
+ * The PVCs of all voters, if they may show that quorum is lost for good, or that a new leader has another history. None
+ * while a store that cannot compare data has a leader, or is merely unreachable.
+ */
+export function pvcsOfVoters(
+  facts: Facts,
+  settings: Settings,
+  judgement: Judgement,
+  comparesData: boolean,
+): readonly string[] {
+  if (isHibernating(facts, settings) && facts.readings.length === 0) return [];
+  const { configuration, voters, missing } = attendance(facts, settings, judgement);
+  const { status } = facts.cluster;
+  const isFailing = (pod: string) =>
+    isCrashLooping(pod, facts) || judgement.newest.get(pod)?.result.kind === 'notClustered';
+  const isWorthIt =
+    comparesData && (judgement.claims.highest !== undefined || status.leader !== undefined)
+      ? status.members !== undefined && !isSameLeader(status, facts.readings)
+      : !judgement.claims.highest && (missing.length > 0 || facts.pods.keys().some(isFailing));
+  const members = isWorthIt ? configuration.filter(({ id }) => voters.includes(id)) : [];
+  return members.flatMap((member) => pvcsOfMember(member, facts, settings));
 }
+
+export { pvcsOf };
 
 /** The operator's removal of the last member that ran in this pod. */
 export function removalIn(pod: string, { cluster }: Pick<Facts, 'cluster'>): Finished | undefined {

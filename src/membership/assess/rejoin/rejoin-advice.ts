@@ -5,7 +5,7 @@ import { peerUrlOf } from '../../model/peer-url.ts';
 import type { Finished } from '../../model/records.ts';
 import type { Context } from '../../state/context.ts';
 import { ageOf, oldDataGuide, pvcsOf, removalIn } from './pvcs.ts';
-import { memberNameOf, templateProblem } from './template.ts';
+import { memberNameOf, templateProblem, unknownStartup } from './template.ts';
 
 type Scene = Pick<Context, 'facts' | 'settings' | 'judgement' | 'state' | 'traits'>;
 
@@ -30,7 +30,8 @@ export function rejoinAdvice({ set: name, ordinal }: Place, scene: Scene): Rejoi
     : unverified(set, ordinal, scene);
   const blocker =
     turnOf(set, ordinal, scene) ?? templateProblem(set, ordinal, scene) ?? partitionOf(set, ordinal, scene);
-  const next = blocker === undefined ? steps : ['Do not delete anything yet.', blocker];
+  const next =
+    blocker === undefined ? [unknownStartup(set, scene), ...steps] : ['Do not delete anything yet.', blocker];
   return { cause, message: [situation, ...next].filter(Boolean).join(' ') };
 }
 
@@ -92,7 +93,7 @@ function addition(set: SetFacts, ordinal: number, scene: Scene): string | undefi
     return undefined;
   if (set.startup?.kind === 'repairsItself') return undefined;
   const peerUrl = peerUrlOf(podName(set.name, ordinal), set.name, judgement.configuration, settings);
-  if (set.startup === undefined || peerUrl === undefined)
+  if (set.startup === undefined || set.startup.kind === 'addsItself' || peerUrl === undefined)
     return 'Unless its start script adds the member, add it yourself.';
   return `Add its member with \`${traits.joining.add(memberNameOf(set, ordinal, scene), peerUrl)}\`.`;
 }

@@ -21,6 +21,18 @@ export function templateProblem(set: SetFacts, ordinal: number, scene: Scene): s
   return `${pod} can join only if its peer list matches the members. ${edit(setting, set)}`;
 }
 
+/** What must precede any advice to empty a volume or remove a member, if the pod template does not show the start-up. */
+export function unknownStartup(
+  { startup }: SetFacts,
+  { traits: { joining } }: Pick<Scene, 'traits'>,
+): string | undefined {
+  if (!joining || startup) return undefined;
+  return (
+    'The pod template does not show how the pod starts. Delete nothing until you have checked that an empty pod joins the ' +
+    `cluster (\`${joining.joinSetting}\`) instead of starting a second one.`
+  );
+}
+
 /** A rolling update while a pod is down could cost quorum, or move leadership while a volume is lost. */
 function edit(setting: string, { name, rolling }: SetFacts): string {
   const safely = rolling > 0 ? ', with updateStrategy OnDelete so that no live voter restarts' : '';
@@ -32,7 +44,14 @@ export function scaleDownWarning(
   { name, replicas, startup }: SetFacts,
   { traits: { joining } }: Pick<Scene, 'traits'>,
 ): string | undefined {
-  if (!joining || startup?.kind !== 'bootstraps' || replicas < 2) return undefined;
+  if (!joining || replicas < 2) return undefined;
+  if (!startup) {
+    return (
+      `A scale-down of StatefulSet ${name} may not be reversible: the pod template does not show how its pods start. Check ` +
+      `that an empty pod joins the cluster (\`${joining.joinSetting}\`).`
+    );
+  }
+  if (startup.kind !== 'bootstraps') return undefined;
   return (
     `A scale-down of StatefulSet ${name} cannot be undone by scaling up: its pods join again only after you set ` +
     `\`${joining.joinSetting}\` in the pod template.`

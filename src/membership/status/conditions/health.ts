@@ -1,4 +1,4 @@
-import { lockoutAdvice, quorumLostAdvice } from '../../assess/advice.ts';
+import { dataLossAdvice, lockoutAdvice, quorumLostAdvice } from '../../assess/advice.ts';
 import type { Reason } from '../../../api/reasons.ts';
 import type { Context } from '../../state/context.ts';
 import type { Findings } from './findings.ts';
@@ -29,7 +29,9 @@ export function quorumHealth({ context, assessments }: Findings): Finding {
 /** What a person can do that the problem itself does not say. */
 function adviceOn(reason: Reason, { facts, settings, judgement }: Context): string {
   if (reason === 'QuorumLost') return ` ${quorumLostAdvice(facts, settings, judgement)}`;
-  return reason === 'AdminUnauthorized' || reason === 'AdminForbidden' ? ` ${lockoutAdvice(facts, settings)}` : '';
+  if (reason === 'AdminUnauthorized' || reason === 'AdminForbidden') return ` ${lockoutAdvice(facts, settings)}`;
+  const loss = judgement.claims.highest ? undefined : dataLossAdvice(facts, settings, judgement);
+  return loss === undefined ? '' : ` ${loss}`;
 }
 
 /** Why a wanted pod that is no member will not become one without somebody's help, or has yet to. */

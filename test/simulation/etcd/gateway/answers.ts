@@ -54,6 +54,14 @@ export function status(node: EtcdNode): Answer {
   });
 }
 
+/** The model stores no keys, so it stays at revision 1. Members that descend from one founding have the same hash. */
+export function hash(node: EtcdNode, request: string): Answer {
+  const { revision } = JSON.parse(request) as { readonly revision: string };
+  if (BigInt(revision) > 1n) return refusals.futureRevision;
+  const { lineage = 0 } = node.raft.disk;
+  return json(200, { header: { ...header(node), revision: '1' }, hash: lineage + 1, compact_revision: '-1' });
+}
+
 /** What the member has applied. */
 export function members(node: EtcdNode): Answer {
   const { ids } = node.cluster;

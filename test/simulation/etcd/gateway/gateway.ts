@@ -5,7 +5,7 @@ import { json, page } from '../../store/answer.ts';
 import type { RemovalRequest } from '../../store/oracle/removal-request.ts';
 import type { EtcdNode } from '../etcd-node.ts';
 import { addLearner, promote } from './admission.ts';
-import { header, members, metrics, refusals, status } from './answers.ts';
+import { hash, header, members, metrics, refusals, status } from './answers.ts';
 import { paths } from './paths.ts';
 import { answerRemoval } from './removal.ts';
 import { Tokens } from './tokens.ts';
@@ -57,7 +57,7 @@ export class Gateway extends AdminServer {
       removal.fault = node.faults.takeRemoval(removal.member);
       return answerRemoval(node, removal.member, removal.fault, reply);
     }
-    if (path === paths.hash) return reply(refusals.futureRevision);
+    if (path === paths.hash) return reply(hash(node, body));
     if (path === paths.status) return this.spoiled(reply, () => reply(status(node)));
     if (path === paths.transfer) return this.#transfer(body, reply);
     if (path === paths.add)

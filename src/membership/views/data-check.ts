@@ -1,0 +1,119 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import type { DataComparison } from '../model/evidence.ts';
+import { labelIn } from '../model/names.ts';
+import type { Facts } from '../model/observation.ts';
+import type { Settings } from '../model/settings.ts';
+import type { Judgement } from './judgement.ts';
+import { lastKnownVoters } from './last-known.ts';
+import { problem } from './no-leader.ts';
+import type { Problem } from './no-leader.ts';
+import { outageStart, volumeOf } from './volumes.ts';
+
+type DataCheck = NonNullable<RaftClusterStatus['dataCheck']>;
+
+/** After these, members may hold different histories under the same cluster ID, member IDs and log positions. */
+const signs: ReadonlySet<string | undefined> = new Set(['QuorumLost', 'SplitBrain', 'ViewsDisagree']);
+
+const runbook = 'docs/runbooks/split-brain.md';
+
+/** Why the voters are not known to hold the same data. Undefined if they are, or nothing suggests otherwise. */
+export function dataProblem(facts: Facts, settings: Settings, judgement: Judgement): Problem | undefined {
+  const { comparison } = facts;
+  if (!comparison) return undefined;
+  const { liveVoters, configuration } = judgement;
+  const labels = (ids: readonly string[]) => ids.map((id) => labelIn(configuration, id)).join(', ');
+  if (comparison.kind === 'different') {
+    const who = `The data of ${labels(comparison.members)} differs from that of ${labels([comparison.reference])}`;
+    return problem('SplitBrain', `${who}. Do not delete any PVC: either side may hold the only copy (${runbook}).`);
+  }
+  const { voters, isStrict } = openCheck(facts, settings, judgement);
+  const open = uncompared(voters, comparison);
+  const absent = open.filter((id) => !liveVoters.includes(id));
+  if (open.length > absent.length) return notCompared(comparison);
+  if (isStrict !== true || absent.length === 0) return undefined;
+  return problem(
+    'ViewsDisagree',
+    `Voters that are not live may hold data that the others lack: ${labels(absent)}. Keep their PVCs, and start them so ` +
+      `that their data can be compared (${runbook}).`,
+  );
+}
+
+function notCompared(comparison: DataComparison): Problem {
+  const state = 'The voters may hold different data after an outage, and have not been compared';
+  if (comparison.kind !== 'failed') return problem('ViewsDisagree', `${state} yet.`);
+  return problem(comparison.isForbidden ? 'AdminForbidden' : 'ViewsDisagree', `${state}: ${comparison.cause}.`);
+}
+
+/** Whether to compare the live voters now. A cluster that is seen for the first time is compared too, but need not be. */
+export function isComparisonDue(facts: Facts, settings: Settings, judgement: Judgement): boolean {
+  const { voters } = openCheck(facts, settings, judgement);
+  return facts.cluster.status.term === undefined || voters.some((id) => judgement.liveVoters.includes(id));
+}
+
+/** What the status keeps, so that neither a later problem nor a restart of the operator drops a comparison. */
+export function dataCheckAfter(
+  facts: Facts,
+  settings: Settings,
+  judgement: Judgement,
+  found: Problem | undefined,
+): Pick<RaftClusterStatus, 'dataCheck'> {
+  const { comparison } = facts;
+  if (!comparison) return {};
+  const open = openCheck(facts, settings, judgement, found);
+  const voters = found ? open.voters : uncompared(open.voters, comparison);
+  const isStrict = open.isStrict === true || comparison.kind === 'different';
+  return voters.length > 0 ? { dataCheck: { voters, ...(isStrict && { isStrict }) } } : {};
+}
+
+/** Whether the status shows a healthy cluster, and the same pod still leads in the same term. */
+export function isUneventful(status: RaftClusterStatus, readings: Facts['readings']): boolean {
+  return status.dataCheck === undefined && status.leader !== undefined && isSameLeader(status, readings);
+}
+
+export function isSameLeader({ term, leaderPodUid }: RaftClusterStatus, readings: Facts['readings']): boolean {
+  return readings.some(
+    ({ podUid, result }) =>
+      podUid === leaderPodUid &&
+      result.kind === 'view' &&
+      result.view.role === 'Leader' &&
+      String(result.view.term) === term,
+  );
+}
+
+/** The voters that still have to be compared: all of them after a sign of another history, else those on record. */
+function openCheck(facts: Facts, settings: Settings, judgement: Judgement, found?: Problem): DataCheck {
+  const { dataCheck, conditions } = facts.cluster.status;
+  const { voters, quorum } = judgement.voters.length > 0 ? judgement : lastKnownVoters(facts, settings);
+  const published = conditions?.find(({ type }) => type === 'QuorumHealthy')?.reason;
+  const replaced = replacedVolumes(facts, settings).filter((id) => voters.includes(id));
+  const isSuspect =
+    signs.has(published) || signs.has(found?.reason) || replaced.length > 0 || isOtherTerm(facts, judgement);
+  return {
+    voters: voters.filter((id) => isSuspect || dataCheck?.voters.includes(id)),
+    // A quorum on new volumes agrees with itself, whatever the others hold.
+    isStrict: dataCheck?.isStrict === true || replaced.length >= quorum,
+  };
+}
+
+/** Members whose PVCs are newer than the last time they are known to have been live, even if the operator was down since. */
+function replacedVolumes(facts: Facts, settings: Settings): readonly string[] {
+  const { members = [], leader, term } = facts.cluster.status;
+  // Until a first leader is verified, new volumes are those of a new cluster.
+  if (term === undefined) return [];
+  return members.flatMap(({ id, name = id, live, since }) => {
+    const moment = live && leader !== undefined ? parseTime(since) : outageStart(facts);
+    return volumeOf({ id, name }, moment, facts, settings) === 'replaced' ? id : [];
+  });
+}
+
+/** Terms only grow, and each has one leader at most. */
+function isOtherTerm({ cluster }: Facts, { leader }: Judgement): boolean {
+  const { term, leaderPodUid } = cluster.status;
+  if (!leader || term === undefined) return false;
+  return leader.view.term < BigInt(term) || (leader.view.term === BigInt(term) && leader.podUid !== leaderPodUid);
+}
+
+function uncompared(voters: readonly string[], comparison: DataComparison): string[] {
+  return voters.filter((id) => comparison.kind !== 'same' || !comparison.members.includes(id));
+}

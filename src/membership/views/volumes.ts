@@ -1,0 +1,45 @@
+import { parseTime } from '../../ports/wall-time.ts';
+import { placeOf } from '../model/identity.ts';
+import type { Named } from '../model/names.ts';
+import { podName } from '../model/observation.ts';
+import type { Facts, SetFacts } from '../model/observation.ts';
+import type { PvcFacts } from '../model/rejoin.ts';
+import type { Settings } from '../model/settings.ts';
+
+/** What became of a member's volume. `kept`: its PVCs predate some moment. `replaced`: they are all newer. */
+export type VolumeState = 'kept' | 'replaced' | 'deleted' | 'unknown';
+
+/** Judges a member's PVCs against `moment`, in wall milliseconds. Without a moment, only their deletion is known. */
+export function volumeOf(member: Named, moment: number | undefined, facts: Facts, settings: Settings): VolumeState {
+  const states = pvcsOfMember(member, facts, settings).map((name) => stateOf(facts.pvcs?.get(name), moment));
+  const [first = 'unknown'] = states;
+  return states.every((state) => state === first) ? first : 'unknown';
+}
+
+function stateOf(pvc: PvcFacts | undefined, moment: number | undefined): VolumeState {
+  if (pvc === 'absent') return 'deleted';
+  if (typeof pvc !== 'object' || pvc.isDeleting === true || moment === undefined) return 'unknown';
+  // Both times are whole seconds, so equal ones have no order.
+  if (pvc.createdAt === moment) return 'unknown';
+  return pvc.createdAt < moment ? 'kept' : 'replaced';
+}
+
+/** None if the member has no known StatefulSet, or that has no volumeClaimTemplates. */
+export function pvcsOfMember({ name }: Named, { sets }: Pick<Facts, 'sets'>, settings: Settings): readonly string[] {
+  const place = placeOf(name, settings);
+  const set = place && sets.get(place.set);
+  return place && typeof set === 'object' ? pvcsOf(set, podName(place.set, place.ordinal)) : [];
+}
+
+export function pvcsOf({ claims }: SetFacts, pod: string): readonly string[] {
+  return claims.map((template) => `${template}-${pod}`);
+}
+
+/**
+ * When the operator first found no verified leader, in wall milliseconds. Infinity if the status still shows one. Unlike
+ * QuorumHealthy, MembersInSync keeps one status throughout an outage.
+ */
+export function outageStart({ cluster }: Pick<Facts, 'cluster'>): number | undefined {
+  const sync = cluster.status.conditions?.find(({ type }) => type === 'MembersInSync');
+  return sync && (sync.status === 'Unknown' ? parseTime(sync.lastTransitionTime) : Infinity);
+}

@@ -1,0 +1,57 @@
+import { expect, test } from '@jest/globals';
+
+import type { HttpAnswer, HttpRequest } from '../../../src/ports/http.ts';
+import { compareData } from '../../../src/stores/etcd/compare-data.ts';
+import { answered, ScriptedHttp } from '../scripted-http.ts';
+import { nodeOf } from './node.ts';
+
+/** A member that gives these responses to requests for a hash, and then repeats the last. */
+class Member extends ScriptedHttp {
+  readonly asked: string[] = [];
+  readonly #hashes: readonly HttpAnswer[];
+
+  constructor(...hashes: readonly HttpAnswer[]) {
+    super(answered(200, {}));
+    this.#hashes = hashes;
+  }
+
+  override async send(request: HttpRequest): Promise<HttpAnswer> {
+    const text = JSON.stringify(request);
+    const count = this.asked.filter((each) => each !== 'barrier').length;
+    const isHash = text.includes('hashkv');
+    this.asked.push(isHash ? String(/revision\W+(\d+)/.exec(text)?.[1]) : 'barrier');
+    return (isHash && (this.#hashes[count] ?? this.#hashes.at(-1))) || super.send(request);
+  }
+}
+
+const hash = (value: number, revision = 50, compacted = -1) =>
+  answered(200, { header: { revision: String(revision) }, hash: value, compact_revision: String(compacted) });
+const refusal = (status: number, code: number, message: string) => answered(status, { code, message });
+const future = refusal(400, 11, 'etcdserver: mvcc: required revision is a future revision');
+const compacted = refusal(400, 11, 'etcdserver: mvcc: required revision has been compacted');
+const denied = refusal(403, 7, 'etcdserver: permission denied');
+
+test.each<[string, readonly HttpAnswer[], HttpAnswer, object]>([
+  ['the same hash, with later writes', [hash(7)], hash(7, 60), { kind: 'same' }],
+  ['another hash', [hash(7), hash(9, 70)], hash(8), { kind: 'different' }],
+  ['a revision that a caught-up member lacks', [hash(7)], future, { kind: 'different' }],
+  ['a compaction that only the member has', [hash(7)], compacted, { kind: 'different' }],
+  ['a compaction meanwhile', [hash(7), hash(9, 70, 60)], compacted, { kind: 'failed', isForbidden: false }],
+  ['a smaller compaction meanwhile', [hash(7), hash(9, 70, 40)], hash(8, 70, 40), { kind: 'failed' }],
+  ['compacted up to the newest revision', [hash(7, 50, 50)], hash(7, 50, 50), { kind: 'same' }],
+  ['the same with a write meanwhile', [hash(7, 50, 50), hash(8, 51, 50)], hash(8, 51, 50), { kind: 'failed' }],
+  ['no permission at the leader', [denied], hash(7), { kind: 'failed', isForbidden: true }],
+  ['no permission at the member', [hash(7)], denied, { kind: 'failed', isForbidden: true }],
+  ['an invalid response', [hash(7)], answered(200, {}), { kind: 'failed', isForbidden: false }],
+])('%s', async (_, ofLeader, ofMember, expected) => {
+  expect(await compareData(nodeOf(new Member(...ofLeader)), [nodeOf(new Member(ofMember))])).toMatchObject([expected]);
+});
+
+test.each([
+  [-1, '50'],
+  [50, '0'],
+])('with compaction at %i, a member catches up and is then asked for revision %s', async (at, revision) => {
+  const member = new Member(hash(7, 50, at));
+  await compareData(nodeOf(new Member(hash(7, 50, at))), [nodeOf(member)]);
+  expect(member.asked).toEqual(['barrier', revision]);
+});
