@@ -10,13 +10,15 @@ export type AdviceTest =
   | 'lostDiskByStatus'
   | 'lostDiskBySample'
   | 'fixByHand'
-  | 'keptVolume';
+  | 'keptVolume'
+  | 'recoverEtcd';
 
 interface Followed {
   readonly file: string;
   /** In the order in which they appear, repeats included. */
   readonly commands: readonly string[];
-  readonly by: AdviceTest;
+  /** `recoverVault` runs its whole page on real Vault. */
+  readonly by: AdviceTest | 'recoverVault';
 }
 
 const pvc = 'kubectl delete pvc';
@@ -33,6 +35,8 @@ export const followed: readonly Followed[] = [
   { file: 'docs/guides/old-data.md', commands: [pvc, pod], by: 'preUpgradeJob' },
   { file: 'docs/guides/lost-disks.md', commands: [pvc, pod], by: 'keptVolume' },
   { file: 'docs/runbooks/lost-disk.md', commands: [member, pod], by: 'lostDisk' },
+  { file: 'docs/runbooks/recover-etcd.md', commands: [pod, pvc, pod], by: 'recoverEtcd' },
+  { file: 'docs/runbooks/recover-vault.md', commands: [pvc, pod, pod], by: 'recoverVault' },
   { file: 'config/samples/etcd.yaml', commands: [member], by: 'lostDiskBySample' },
 ];
 

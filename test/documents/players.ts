@@ -20,6 +20,8 @@ export const players: Readonly<Record<string, string>> = {
   'docs/runbooks/operator-down.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/operator-failing.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/quorum-lost.md': 'test/documents/runbooks.check.ts',
+  'docs/runbooks/recover-etcd.md': 'test/e2e/scenarios/etcd-recovery.ts',
+  'docs/runbooks/recover-vault.md': 'test/e2e/scenarios/vault-recovery.ts',
   'docs/runbooks/removal-unconfirmed.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/split-brain.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/stalled.md': 'test/documents/runbooks.check.ts',

@@ -94,7 +94,17 @@ export class EtcdUser {
       ETCDCTL_ENDPOINTS: `http://${address}:${ETCD_PORTS.client}`,
     };
     await promisify(execFile)('sh', ['-euc', script], { env, timeout: 120_000, killSignal: 'SIGKILL' });
+    this.note(script, source);
+  }
+
+  /** Records a script that succeeded. */
+  note(script: string, source: string): void {
     this.#ran.push({ source, command: script });
+  }
+
+  /** Resolves when every member has applied every acknowledged write. */
+  async stopWriting(): Promise<void> {
+    await this.#writes.end();
   }
 
   /** What `kubectl logs` would show, including earlier runs. */

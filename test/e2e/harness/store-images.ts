@@ -13,6 +13,8 @@ export async function storeImages(): Promise<Readonly<Record<string, string>>> {
   const say = (line: string): void => console.error(line);
   return {
     [etcdImage(etcdVersion)]: await buildEtcd(etcdVersion, say),
+    // The helper pods of the etcd recovery runbook, which only sleep.
+    'busybox:1.37': '/bin/sleep',
     ...(playsWeaviate && { [WEAVIATE_IMAGE]: await buildWeaviate(say) }),
     ...(vaultVersion && { [VAULT_IMAGE]: await findVault(vaultVersion, say) }),
   };

@@ -42,6 +42,7 @@ import {
 import { alarm } from './etcd-alarm.ts';
 import { otherKeys } from './etcd-other-keys.ts';
 import { peerTls } from './etcd-peer-tls.ts';
+import { recoverEtcd, twinCluster } from './etcd-recovery.ts';
 import { secured } from './etcd-secured.ts';
 import { listFromReplicas, preStopHook, preUpgradeJob, readdingScript } from './etcd-charts.ts';
 import { fixByHand } from './etcd-fix-by-hand.ts';
@@ -51,7 +52,7 @@ import { downAndUp, fixedPeerList, newerPvc, plannedDownAndUp, quickstart } from
 const first = [leaderGoes, quorumLost, downAndUp];
 const siblings = [ungracefulScaleDown, gracefulLeave, inRangePods, rollingRestart, thereAndBack, refusedThenAllowed];
 
-const own = [fixedPeerList, lostDisk, lostDiskReplaced, secured, voteFirst, ...disruptionsOnEtcd];
+const own = [twinCluster, fixedPeerList, lostDisk, lostDiskReplaced, secured, voteFirst, ...disruptionsOnEtcd];
 const ownSiblings = [alarm, otherKeys, admitted, addingThemselves, leaderLast, notPermitted, lostDiskAdmitted];
 
 /** Every version has a start of its own for a pod without data. */
@@ -60,6 +61,7 @@ const ofDisks = [lostDisksReplaced, lostThreeTimes, plannedDownAndUp];
 /** These take a few minutes: `make e2e-etcd`. */
 const more = [
   fixByHand,
+  recoverEtcd,
   listFromReplicas,
   readdingScript,
   preStopHook,

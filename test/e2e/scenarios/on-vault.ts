@@ -18,6 +18,7 @@ import { guardedWhileSealed } from './vault-guard.ts';
 import { loginGuide, loginLifetime, loginWithoutQuorum } from './vault-login.ts';
 import { oldData, oldDataUnderNewLeader } from './vault-old-data.ts';
 import { pollCost } from './vault-poll-cost.ts';
+import { recoverVault, recoverVaultFromTwo } from './vault-recovery.ts';
 import { sealedPods, tlsReload } from './vault-settings.ts';
 
 const scenarios = [
@@ -40,6 +41,8 @@ const scenarios = [
   oldData,
   oldDataUnderNewLeader,
   pollCost,
+  recoverVault,
+  recoverVaultFromTwo,
   guardedWhileSealed,
   refusedThenAllowed,
   onDelete,

@@ -1,0 +1,169 @@
+/** A majority of the etcd voters loses its volumes. */
+import { expect } from '@jest/globals';
+import { readFileSync } from 'node:fs';
+
+import { buildEtcdutl } from '../../testbed/build/etcdutl.ts';
+import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
+import { EtcdNode } from '../../testbed/etcd-node.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { EtcdUser } from '../harness/etcd-user.ts';
+import { Provisioner } from '../harness/provisioner.ts';
+import type { RaftCluster } from '../harness/raft-cluster.ts';
+import { Runbook, runAsUser } from '../harness/runbook.ts';
+import { scenario } from '../harness/scenario.ts';
+import { ids } from '../harness/scene.ts';
+import type { Scene } from '../harness/scene.ts';
+import type { Store } from '../harness/store.ts';
+
+const runbook = 'docs/runbooks/recover-etcd.md';
+const patience = { timeout: 90_000, interval: 250 };
+
+export const twinCluster = scenario(
+  'recovery: empty pods found a twin cluster, which is never healthy',
+  async (scene) => {
+    const { store, raft, operator } = await scene.healthy(3, {}, { etcd: { startup: 'fixedList' } });
+    await electUntil(store, 5);
+    const user = await EtcdUser.withData(scene, store);
+    await user.stopWriting();
+    const { term, index } = await positionOf(store, 'arc-0');
+    await loseMajority(scene, store, raft);
+    const position = raft.history.length;
+
+    // Against the advice.
+    await scene.suite.bed.agent.killAndStayDown(store.pod('arc-0'));
+    await store.scaleTo(3);
+    await waitUntil('two empty pods', patience, () => store.running.length === 2);
+    // Raft identifies an entry by its term and index. Once the twin has the survivor's last one, the survivor follows it.
+    await electUntil(store, term);
+    const twin = nodeOf(store, 'arc-1');
+    await waitUntil('the twin to outgrow the survivor', patience, async () => {
+      await Promise.all(Array.from({ length: 100 }, () => twin.call('/v3/kv/put', { key: btoa('twin') })));
+      return (await positionOf(store, 'arc-1')).index > index;
+    });
+    await electUntil(store, term + 1);
+    await raft.conditionIs('QuorumHealthy', {
+      reason: 'ViewsDisagree',
+      message: /may hold data that the others lack: arc-0/,
+    });
+    await operator.stop();
+    scene.suite.bed.agent.release(store.pod('arc-0'));
+    await store.allReady(3);
+    await scene.operator();
+
+    await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'SplitBrain', message: /The data of .*arc-0/ });
+    expect(await Promise.all(ids(3).map(async (pod) => (await keysOn(store, pod)) >= 500))).toEqual([
+      true,
+      false,
+      false,
+    ]);
+    await expectFinding(scene, /The data of .* differs/);
+    const health = raft.history.slice(position).flatMap(({ object }) => object.status?.conditions ?? []);
+    expect(health.filter(({ reason }) => reason === 'Healthy')).toEqual([]);
+
+    await followRunbook(scene, user, "survivors=arc-0 lost='arc-1 arc-2'", raft);
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    expect(raft.status.dataCheck).toBeUndefined();
+    await user.expectNoLoss(3, 'recoverEtcd');
+  },
+);
+
+export const recoverEtcd = scenario(
+  'recovery: the sample waits on empty volumes, and the runbook restores it',
+  async (scene) => {
+    const provisioner = new Provisioner(scene.suite.bed.kube, scene.namespace);
+    try {
+      const [store] = await Promise.all([
+        scene.store(3, { etcd: { startup: 'plainSample' } }),
+        bootstrap(scene),
+        scene.suite.crds(),
+      ]);
+      await Promise.all([scene.operator(), scene.suite.guard()]);
+      const raft = await scene.raftCluster({ scaleDownGuard: 'Enforce' });
+      await raft.settledAs({ voters: ids(3) }, store);
+      await store.leadBy('arc-2');
+      const user = await EtcdUser.withData(scene, store);
+      await user.stopWriting();
+
+      // The survivor is not the first pod, and it crashes, so it serves no snapshot.
+      store.ungraceful();
+      await scene.suite.bed.agent.killAndStayDown(store.pod('arc-2'));
+      await runAsUser(scene, 'kubectl delete pvc data-arc-0 data-arc-1 --wait=false; kubectl delete pod arc-0 arc-1');
+      await waitUntil('the empty pods to wait', patience, () =>
+        ['arc-0', 'arc-1'].every((pod) => user.logOf(pod).split('Waiting for the cluster').length > 3),
+      );
+      await expect(nodeOf(store, 'arc-0').members()).rejects.toThrow('ECONNREFUSED');
+      await raft.conditionIs('QuorumHealthy', {
+        message: /a minority of the voters still has its data.*recover from arc-2/,
+      });
+      scene.suite.bed.agent.release(store.pod('arc-2'));
+
+      await followRunbook(scene, user, "survivors=arc-2 lost='arc-0 arc-1'", raft);
+      await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+      await user.expectNoLoss(3, 'recoverEtcd');
+    } finally {
+      await provisioner.end();
+    }
+  },
+);
+
+/** 3→1, and the PVCs are deleted. */
+async function loseMajority(scene: Scene, store: Store, raft: RaftCluster): Promise<void> {
+  await store.scaleTo(1);
+  await raft.conditionIs('QuorumHealthy', {
+    reason: 'QuorumLost',
+    message: /still have their data, so run: kubectl scale/,
+  });
+  await expectFinding(scene, /Cannot determine .* Only if they do, run: kubectl scale/);
+  await runAsUser(scene, 'kubectl delete pvc data-arc-1 data-arc-2');
+  await expectFinding(scene, /Only a minority/);
+  await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost', message: /^(?!.*kubectl scale).*Only a minority/ });
+}
+
+/** The plugin queries the pods itself, and knows nothing of the cluster's past. */
+async function expectFinding(scene: Scene, text: RegExp): Promise<void> {
+  const plugin = `${await installPlugin(scene.suite.bed.run.folder('plugin', scene.namespace))}/kubectl-raft`;
+  const status = runAsUser(scene, 'kubectl raft status sts/arc', [plugin]);
+  await expect(status).rejects.toMatchObject({ code: 1, stdout: expect.stringMatching(text) });
+}
+
+/** Runs the command in the sample's header. */
+async function bootstrap(scene: Scene): Promise<void> {
+  const sample = readFileSync(new URL('../../../config/samples/etcd.yaml', import.meta.url), 'utf8');
+  const [command = 'false'] = /for n in .*done/.exec(sample) ?? [];
+  const { agent } = scene.suite.bed;
+  const running = () => agent.pods.filter(({ key, pid }) => key.startsWith(`${scene.namespace}/`) && pid !== undefined);
+  await waitUntil('three running pods', patience, () => running().length === 3);
+  await runAsUser(scene, command.replace('etcd-$n', 'arc-$n'));
+}
+
+async function followRunbook(scene: Scene, user: EtcdUser, members: string, raft: RaftCluster): Promise<void> {
+  const settings = `raft=arc statefulset=arc ${members}
+peer_url() { echo "http://$1.arc.${scene.namespace}.svc.cluster.local:2380"; }`;
+  raft.changedByOthers();
+  const etcdutl = await buildEtcdutl(() => undefined);
+  user.note(await new Runbook(scene, runbook, settings, [etcdutl]).follow(), runbook);
+}
+
+/** Moves the leadership between arc-1 and arc-2 until the cluster has reached this term. */
+async function electUntil(store: Store, term: number): Promise<void> {
+  for (let leader = await store.leader(); (await positionOf(store, leader)).term < term; leader = await store.leader())
+    await store.leadBy(leader === 'arc-1' ? 'arc-2' : 'arc-1');
+}
+
+async function positionOf(store: Store, pod: string): Promise<{ readonly term: number; readonly index: number }> {
+  const node = nodeOf(store, pod);
+  await node.call('/v3/cluster/member/list', { linearizable: true });
+  const { raftTerm, raftIndex } = (await node.call('/v3/maintenance/status')) as Readonly<Record<string, string>>;
+  return { term: Number(raftTerm), index: Number(raftIndex) };
+}
+
+function nodeOf(store: Store, pod: string): EtcdNode {
+  return new EtcdNode(String(store.running.find(({ key }) => key === store.pod(pod))?.address));
+}
+
+/** How many of the user's keys this member serves. */
+async function keysOn(store: Store, pod: string): Promise<number> {
+  const range = { key: btoa('w/'), range_end: btoa('w0'), count_only: true };
+  const { count = '0' } = (await nodeOf(store, pod).call('/v3/kv/range', range)) as { readonly count?: string };
+  return Number(count);
+}

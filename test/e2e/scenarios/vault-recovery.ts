@@ -1,0 +1,70 @@
+/** A majority of the Vault voters loses its volumes. */
+import { expect } from '@jest/globals';
+
+import { nameIn } from '../../testbed/vault-cluster.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { Runbook, runAsUser } from '../harness/runbook.ts';
+import { scenario } from '../harness/scenario.ts';
+import type { Scenario } from '../harness/scenario.ts';
+import { ids } from '../harness/scene.ts';
+import { asVault, type VaultStore } from '../harness/vault-store.ts';
+
+const patience = { timeout: 60_000, interval: 1000 };
+const secrets = Array.from({ length: 100 }, (_, number) => `secret/kept-${number}`);
+
+export const recoverVault = recovery(3, 1, false);
+export const recoverVaultFromTwo = recovery(5, 2, true);
+
+function recovery(replicas: number, surviving: number, setNodeId: boolean): Scenario {
+  return scenario(`recovery: the runbook restores ${replicas} voters from ${surviving}`, async (scene) => {
+    const healthy = await scene.healthy(replicas, {}, { vault: { setNodeId } });
+    const [store, { raft }] = [asVault(healthy.store), healthy];
+    const [survivors, lost] = [ids(surviving), ids(replicas).slice(surviving)];
+    // The leader has every acknowledged write, so none may be lost.
+    await store.leadBy('arc-0');
+    for (const path of secrets) await store.at('arc-0').call('POST', path, { value: path });
+    await store.stopWriting();
+
+    store.ungraceful();
+    await store.scaleTo(surviving);
+    await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost', message: /still have their data, so run/ });
+    await runAsUser(scene, `kubectl delete pvc ${lost.map((pod) => `data-${pod}`).join(' ')}`);
+    await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost', message: /^(?!.*kubectl scale).*Only a minority/ });
+
+    // The store unseals every pod that starts, as the key holders do. The empty ones must join first.
+    for (const pod of lost) store.keptSealed.add(pod);
+    raft.changedByOthers();
+    const settings = `raft=arc statefulset=arc replicas=${replicas} survivors='${survivors.join(' ')}' lost='${lost.join(' ')}'
+active=http://arc-0.arc-internal:8200`;
+    const runbook = new Runbook(scene, 'docs/runbooks/recover-vault.md', settings);
+    await runbook.follow('6. Resume the operator');
+    store.keptSealed.clear();
+    await runbook.follow();
+    await store.everyNodeLists(ids(replicas));
+    await raft.becomes('all voters live', ({ voters, liveVoters }) => voters === replicas && liveVoters === replicas);
+
+    await healthy.operator.stop();
+    await readFromEach(store, ids(replicas));
+    console.log(`Vault: ${secrets.length} secrets written, all read back from each of ${replicas} members`);
+  });
+}
+
+/** A standby forwards reads. So each active node is read, steps down and is removed, until every member has been active. */
+async function readFromEach(store: VaultStore, members: readonly string[]): Promise<void> {
+  for (let left = members; left.length > 0;) {
+    const anchor = store.at(String(left[0]));
+    const active = await waitUntil('an active node', patience, () => anchor.leader());
+    const node = store.at(active);
+    const read = secrets.map(async (path) => (await node.call<{ data: { value: string } }>('GET', path)).data.value);
+    expect(await Promise.all(read)).toEqual(secrets);
+    left = left.filter((pod) => pod !== active);
+    if (left.length === 0) return;
+    const other = store.at(String(left[0]));
+    await waitUntil(`the removal of ${active}`, patience, async () => {
+      const server = (await other.servers()).find(({ address }) => nameIn(address) === active);
+      if (server?.leader === true) await node.call('POST', 'sys/step-down');
+      else if (server) await other.call('POST', 'sys/storage/raft/remove-peer', { server_id: server.node_id });
+      return server === undefined;
+    });
+  }
+}
