@@ -1199,9 +1199,14 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 256
-                    isStrict:
-                      description: True if the data differed or most volumes were replaced. Voters that are down must then be compared too.
-                      type: boolean
+                    required:
+                      description: Those that must be compared even while they are down, because they may hold data that the others lack.
+                      type: array
+                      maxItems: 64
+                      items:
+                        type: string
+                        minLength: 1
+                        maxLength: 256
                 leftovers:
                   description: Former members whose leftover records in the store were cleaned up.
                   type: array

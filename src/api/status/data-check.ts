@@ -8,9 +8,9 @@ export const dataCheck = z
     voters: z.array(memberId).max(limits.members).meta({
       description: 'IDs of the voters whose data has yet to be compared.',
     }),
-    isStrict: z.boolean().optional().meta({
+    required: z.array(memberId).max(limits.members).optional().meta({
       description:
-        'True if the data differed or most volumes were replaced. Voters that are down must then be compared too.',
+        'Those that must be compared even while they are down, because they may hold data that the others lack.',
     }),
   })
   .meta({

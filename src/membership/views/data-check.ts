@@ -10,10 +10,16 @@ import { problem } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
 import { outageStart, volumeOf } from './volumes.ts';
 
-type DataCheck = NonNullable<RaftClusterStatus['dataCheck']>;
+interface DataCheck {
+  readonly voters: string[];
+  readonly required: readonly string[];
+}
 
 /** After these, members may hold different histories under the same cluster ID, member IDs and log positions. */
 const signs: ReadonlySet<string | undefined> = new Set(['QuorumLost', 'SplitBrain', 'ViewsDisagree']);
+
+/** A member goes live seconds after its PVC is created, and the two times come from different clocks. Milliseconds. */
+const clockSkew = 300_000;
 
 const runbook = 'docs/runbooks/split-brain.md';
 
@@ -27,11 +33,11 @@ export function dataProblem(facts: Facts, settings: Settings, judgement: Judgeme
     const who = `The data of ${labels(comparison.members)} differs from that of ${labels([comparison.reference])}`;
     return problem('SplitBrain', `${who}. Do not delete any PVC: either side may hold the only copy (${runbook}).`);
   }
-  const { voters, isStrict } = openCheck(facts, settings, judgement);
+  const { voters, required } = openCheck(facts, settings, judgement);
   const open = uncompared(voters, comparison);
-  const absent = open.filter((id) => !liveVoters.includes(id));
-  if (open.length > absent.length) return notCompared(comparison);
-  if (isStrict !== true || absent.length === 0) return undefined;
+  if (open.some((id) => liveVoters.includes(id))) return notCompared(comparison);
+  const absent = open.filter((id) => required.includes(id));
+  if (absent.length === 0) return undefined;
   return problem(
     'ViewsDisagree',
     `Voters that are not live may hold data that the others lack: ${labels(absent)}. Keep their PVCs, and start them so ` +
@@ -62,8 +68,8 @@ export function dataCheckAfter(
   if (!comparison) return {};
   const open = openCheck(facts, settings, judgement, found);
   const voters = found ? open.voters : uncompared(open.voters, comparison);
-  const isStrict = open.isStrict === true || comparison.kind === 'different';
-  return voters.length > 0 ? { dataCheck: { voters, ...(isStrict && { isStrict }) } } : {};
+  const required = voters.filter((id) => comparison.kind === 'different' || open.required.includes(id));
+  return voters.length > 0 ? { dataCheck: { voters, ...(required.length > 0 && { required }) } } : {};
 }
 
 /** Whether the status shows a healthy cluster, and the same pod still leads in the same term. */
@@ -92,17 +98,20 @@ function openCheck(facts: Facts, settings: Settings, judgement: Judgement, found
   return {
     voters: voters.filter((id) => isSuspect || dataCheck?.voters.includes(id)),
     // A quorum on new volumes agrees with itself, whatever the others hold.
-    isStrict: dataCheck?.isStrict === true || replaced.length >= quorum,
+    required: [
+      ...(dataCheck?.required ?? []),
+      ...(replaced.length >= quorum ? voters.filter((id) => !replaced.includes(id)) : []),
+    ],
   };
 }
 
 /** Members whose PVCs are newer than the last time they are known to have been live, even if the operator was down since. */
 function replacedVolumes(facts: Facts, settings: Settings): readonly string[] {
   const { members = [], leader, term } = facts.cluster.status;
-  // Until a first leader is verified, new volumes are those of a new cluster.
-  if (term === undefined) return [];
+  // Before the first leader, new volumes are those of a new cluster. Under the same leader, they get its history.
+  if (term === undefined || isSameLeader(facts.cluster.status, facts.readings)) return [];
   return members.flatMap(({ id, name = id, live, since }) => {
-    const moment = live && leader !== undefined ? parseTime(since) : outageStart(facts);
+    const moment = live && leader !== undefined ? Number(parseTime(since)) + clockSkew : outageStart(facts);
     return volumeOf({ id, name }, moment, facts, settings) === 'replaced' ? id : [];
   });
 }

@@ -11,7 +11,10 @@ export type VolumeState = 'kept' | 'replaced' | 'deleted' | 'unknown';
 
 /** Judges a member's PVCs against `moment`, in wall milliseconds. Without a moment, only their deletion is known. */
 export function volumeOf(member: Named, moment: number | undefined, facts: Facts, settings: Settings): VolumeState {
-  const states = pvcsOfMember(member, facts, settings).map((name) => stateOf(facts.pvcs?.get(name), moment));
+  // The operator's clock may be behind the API server's, but what it observed came after the RaftCluster was created.
+  const earliest = Number(parseTime(facts.cluster.createdAt));
+  const at = moment === undefined ? undefined : Math.max(moment, earliest);
+  const states = pvcsOfMember(member, facts, settings).map((name) => stateOf(facts.pvcs?.get(name), at));
   const [first = 'unknown'] = states;
   return states.every((state) => state === first) ? first : 'unknown';
 }

@@ -18,7 +18,7 @@ function healthy(): Cluster {
     .voters(3)
     .facts({ comparison: skipped });
   world.pass();
-  return world.after(10_000);
+  return world.after(3_600_000);
 }
 
 /** Quorum was lost, then nothing responded, and the operator restarted. Now all is as before. */
@@ -78,11 +78,37 @@ test('a new RaftCluster is compared, and only a difference counts', () => {
 test.each<[string, (world: Cluster) => unknown]>([
   ['an earlier term', (world) => (world.status = { ...world.status, term: '100' })],
   ['another leader in the same term', (world) => (world.status = { ...world.status, leaderPodUid: 'other' })],
-  ['a replaced volume', (world) => world.pvcs.set('data-arc-1', { createdAt: world.wall })],
+  [
+    'a new leader with a replaced volume',
+    (world) => world.leader('arc-1').pvcs.set('data-arc-1', { createdAt: world.wall }),
+  ],
 ])('%s is a sign, even if the operator saw no outage', (_, change) => {
   const world = healthy();
   change(world);
   expect(health(world, skipped)).toMatch(/^Unknown ViewsDisagree/);
+});
+
+test('a volume that is replaced under the same leader is no sign', () => {
+  const world = healthy();
+  world.pvcs.set('data-arc-1', { createdAt: world.wall });
+  expect(health(world, skipped)).toMatch(/^True Healthy/);
+});
+
+test('PVCs that predate the RaftCluster are not replaced ones, however far behind the clock of the operator is', () => {
+  const world = cluster()
+    .set('arc', { claims: ['data'] })
+    .voters(3)
+    .facts({ comparison: skipped });
+  world.wall = 0;
+  world.pass();
+  for (const pod of all) world.pvcs.set(`data-${pod}`, { createdAt: Date.parse('2026-01-01T00:00:00Z') });
+  expect(health(world.leader('arc-1').hangs('arc-2'), skipped)).toMatch(/^True Healthy/);
+});
+
+test('PVCs that seem a minute younger than their members are not replaced ones', () => {
+  const world = healthy();
+  for (const pod of ['arc-0', 'arc-1']) world.pvcs.set(`data-${pod}`, { createdAt: world.wall - 3_540_000 });
+  expect(health(world.leader('arc-1').hangs('arc-2'), skipped)).toMatch(/^True Healthy/);
 });
 
 test('a voter that is down does not hold up the others, and is compared when it returns', () => {
