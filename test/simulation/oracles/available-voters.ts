@@ -1,5 +1,6 @@
 import { controllerOf, identityOf, isTerminating } from '../kubernetes/sets/pod-of-set.ts';
 import type { PodObject } from '../kubernetes/storage/objects-of.ts';
+import { quorumOf, votersOf } from '../store/raft/configuration.ts';
 import type { StoreNode } from '../store/store-node.ts';
 import { namespace, type World } from '../world/world.ts';
 
@@ -16,6 +17,18 @@ export function stayingVoters(world: World): readonly StoreNode[] {
     const node = pod && !isTerminating(pod) && isDesired(world, pod) ? processIn(world, pod) : undefined;
     return node?.id === id && !node.isStopping ? node : [];
   });
+}
+
+/**
+ * Whether these voters have a leader or can elect one. A leader that commits its own removal and stops may leave the others
+ * with the older configuration, in which they are no quorum.
+ */
+export function canElect({ store }: World, voters: readonly string[]): boolean {
+  const isQuorumFor = (voter: string): boolean => {
+    const known = store.node(voter)?.raft.configurations.latest ?? [];
+    return votersOf(known).filter(({ id }) => voters.includes(id)).length >= quorumOf(known);
+  };
+  return store.leader !== undefined || voters.some(isQuorumFor);
 }
 
 /** A process that outlives its force-deleted pod does not belong to the pod's successor. */

@@ -4,7 +4,7 @@ import type { PodObject } from '../kubernetes/storage/objects-of.ts';
 import type { Change } from '../kubernetes/storage/stored.ts';
 import { votersOf } from '../store/raft/configuration.ts';
 import { namespace, type World } from '../world/world.ts';
-import { availableVoters, isDesired, isScaledAway, processIn } from './available-voters.ts';
+import { availableVoters, canElect, isDesired, isScaledAway, processIn } from './available-voters.ts';
 import { BudgetHistory, podsOf } from './budget-history.ts';
 import { Deadlines } from './deadlines.ts';
 import { evidenceAge, reaction, type Window, windows } from './limits.ts';
@@ -170,6 +170,7 @@ export class Disruptions {
     const size = this.#voters().length + this.#joining();
     // A second voter cannot be added safely, and a quorum that is already lost cannot be broken.
     if ((size === 1 && growth > 0) || others.length + (victim === undefined ? 0 : 1) < quorumOf(size)) return;
+    if (!canElect(this.#world, [...others, victim ?? ''])) return;
     const quorum = quorumOf(size + growth);
     if (others.length >= quorum) return counts.add('disruption within quorum');
     const message = `${what}, which leaves [${others.join(', ')}] for a quorum of ${quorum}`;

@@ -6,6 +6,7 @@ test.each([
   ['an etcd member without a leader is not asked for a token before every request', 913_404_315],
   ['a cluster whose StatefulSet was just recreated is not judged at rest', 913_405_277],
   ['a scale-up waits while an evicted voter still responds', -50],
+  ['a voter that missed the commit of a removal is no quorum by itself', -393],
 ])('%s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);
