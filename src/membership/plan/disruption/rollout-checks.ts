@@ -115,7 +115,10 @@ function orderKept({ set }: RolloutStep, guarded: GuardContext): Wait | undefine
   return firstUnready(set, desiredPodsOf(set), guarded);
 }
 
-function lowerPodsReady({ set, pod }: RolloutStep, guarded: GuardContext): Wait | undefined {
+/** A stray pod goes even if it is not recreated yet: while it runs, no member can be removed, which a lower pod may wait for. */
+function lowerPodsReady(step: RolloutStep, guarded: GuardContext): Wait | undefined {
+  if (isStray(step, guarded)) return undefined;
+  const { set, pod } = step;
   const pods = desiredPodsOf(set);
   return firstUnready(set, pods.slice(0, pods.indexOf(pod.name)), guarded);
 }
@@ -159,10 +162,12 @@ function dataSurvives({ set, pod, release }: RolloutStep, { own, desired }: Guar
 function updateWorks(step: RolloutStep, guarded: GuardContext): Wait | undefined {
   const { desired, context } = guarded;
   const { pod, release } = step;
-  const isStray =
-    release === 'outsideQuorum' && context.judgement.claims.claimants.some((claim) => claim.pod === pod.name);
-  if (release === 'stopped' || isStray || (desired && isDown(pod, context.facts))) return undefined;
+  if (release === 'stopped' || isStray(step, guarded) || (desired && isDown(pod, context.facts))) return undefined;
   return updatedPodsReady(step, guarded) ?? (desired && updatedPodsLive(step, guarded));
+}
+
+function isStray({ pod, release }: RolloutStep, { context: { judgement } }: GuardContext): boolean {
+  return release === 'outsideQuorum' && judgement.claims.claimants.some((claim) => claim.pod === pod.name);
 }
 
 function notSelected({ pod }: RolloutStep, { own }: GuardContext): Wait | undefined {

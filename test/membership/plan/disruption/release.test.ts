@@ -71,6 +71,11 @@ describe('an outdated pod is replaced without the budget if', () => {
     expect(releaseIn(after(change, { claims: [] }, 5))).toBe('arc-2 outsideQuorum after 30s');
   });
 
+  test('it is a stray pod, although a lower pod is not Ready', () => {
+    const change: Change = (world) => stray(world, 'arc-2').pod('arc-1', { ...updated(1), ready: false });
+    expect(releaseIn(after(change, {}, 5))).toBe('arc-2 outsideQuorum after 30s');
+  });
+
   test('it is down beside a quorum, whatever became of an updated pod', () => {
     const change: Change = (world) => world.pod('arc-4', 'absent').hangs('arc-1').pod('arc-1', { ready: false });
     expect(releaseIn(after(change, {}, 5))).toBe('arc-1 notLive after 30s');

@@ -182,10 +182,7 @@ const briefOutage = guarded(
     await guard.shows('RolloutWaiting');
     stage.store.isolate('arc-1');
     await stage.shows('no leader', ({ leader }) => leader === undefined);
-    await stage.pass(15_000);
-    // Any write to the StatefulSet makes its controller try again.
-    restart(stage);
-    await stage.pass(5_000);
+    await stage.pass(20_000);
     stage.store.reconnect();
     await stage.polls();
     stage.expect(guard.outdated.length === 2, 'a pod was replaced');

@@ -31,7 +31,11 @@ const slowAdmission = guarded(
     stage.world.kubernetes.slowAdmission(3_000);
     stage.scale(5);
     await guard.shows('BudgetPending', /out of date/, 'False');
-    stage.expect(stage.status.disruptionGuard?.minAvailable === 2, 'the status does not show the stored budget');
+    await stage.until('the budget to be raised', () => {
+      const isStored = !guard.budget.startsWith('2 of');
+      stage.expect(isStored || stage.status.disruptionGuard?.minAvailable === 2, 'the status is ahead of the budget');
+      return isStored;
+    });
     await guard.needs(3, ids(5));
     stage.users.restart(set(stage));
     await guard.rolledOut();
@@ -76,14 +80,21 @@ const orphaned = guarded(
   },
 );
 
-const hangs = guarded('55e', 'a follower hangs and stays Ready, with default settings', {}, async (stage, guard) => {
-  await guard.needs(2, ids(3));
-  stage.store.isolate('arc-2');
-  await stage.pass(15_000);
-  await guard.expectRefused('arc-1');
-  stage.store.reconnect();
-  await guard.needs(2, ids(3));
-});
+const defaultPoll = { spec: { admin: { pollInterval: '60s' } } };
+
+const hangs = guarded(
+  '55e',
+  'a follower hangs and stays Ready, with default settings',
+  defaultPoll,
+  async (stage, guard) => {
+    await guard.needs(2, ids(3));
+    stage.store.isolate('arc-2');
+    await stage.pass(15_000);
+    await guard.expectRefused('arc-1');
+    stage.store.reconnect();
+    await guard.needs(2, ids(3));
+  },
+);
 
 const refusedWrites = guarded(
   '55f',
@@ -130,7 +141,7 @@ const unreadable = guarded(
     await guard.needs(3, ids(3));
     stage.users.restart(set(stage));
     await guard.expectKept(...ids(3));
-    await guard.expectKept(...ids(3));
+    await guard.expectRefused(...ids(3));
     stage.store.faults({});
     await guard.rolledOut();
     await guard.needs(2, ids(3));
