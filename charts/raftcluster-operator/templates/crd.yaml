@@ -1291,6 +1291,11 @@ spec:
                       type: string
                       minLength: 1
                       maxLength: 64
+                    pod:
+                      description: Pod of the member. Only set for stores whose removed members cannot rejoin with their old data.
+                      type: string
+                      minLength: 1
+                      maxLength: 253
                     attempts:
                       description: Number of attempts.
                       type: integer

@@ -21,6 +21,7 @@ const dataExpiresAt = time.optional().meta({
   description: 'Arc only. When the store may start deleting files that the removed writer had not published.',
 });
 
+const podName = z.string().min(1).max(253);
 const receiverUid = z.string().min(1).max(64);
 
 export const removal = z
@@ -38,6 +39,9 @@ export const removal = z
     dataExpiresAt,
     startedAt: time.meta({ description: 'When the removal started.' }),
     receiverUid: receiverUid.optional().meta({ description: 'UID of the pod that the request is sent to.' }),
+    pod: podName.optional().meta({
+      description: 'Pod of the member. Only set for stores whose removed members cannot rejoin with their old data.',
+    }),
     attempts: count.meta({ description: 'Number of attempts.' }),
     term: counter.optional().meta({ description: 'Raft term of the leader when the removal started.' }),
     commitIndex: counter.optional().meta({
@@ -63,16 +67,11 @@ const finished = z.object({
   result: z.enum(['Removed', 'NotRemoved']).meta({ description: 'The result, as verified in the Raft configuration.' }),
   answer: message.meta({ description: 'Response of the store, if any.' }),
   evidence: message.meta({ description: 'Evidence for the result.' }),
-  pod: z
-    .string()
-    .min(1)
-    .max(253)
-    .optional()
-    .meta({
-      description:
-        'The pod whose volume still holds data of the removed member, until a new member runs in it. Only set ' +
-        'for stores whose removed members cannot rejoin with their old data.',
-    }),
+  pod: podName.optional().meta({
+    description:
+      'The pod whose volume still holds data of the removed member, until a new member runs in it. Only set ' +
+      'for stores whose removed members cannot rejoin with their old data.',
+  }),
   podUid: z
     .string()
     .max(64)

@@ -103,7 +103,10 @@ function withRecord(written: ReportableCluster, decided: RaftClusterStatus): Rep
 
 /** The records without the fields that the fence does not depend on, so that removals continue under the previous CRD. */
 function fencing({ removal, scaling }: RaftClusterStatus) {
-  return { removal: removal && { ...removal, receiverUid: undefined, dataExpiresAt: undefined }, scaling };
+  return {
+    removal: removal && { ...removal, receiverUid: undefined, pod: undefined, dataExpiresAt: undefined },
+    scaling,
+  };
 }
 
 /** Whether all that a decision rests on is unchanged; annotations, labels and what the status only tells may differ. */

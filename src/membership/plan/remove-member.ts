@@ -28,6 +28,7 @@ export function planRemoval(target: Target, context: Context, holder: string): R
       ...expiryOfUnpublished(target, leader.view, context),
       startedAt: formatMilliTime(now.wall),
       receiverUid: leader.podUid,
+      ...(!context.traits.rejoins && target.pod !== undefined && { pod: target.pod }),
       attempts: (memory.failures.get(target.id)?.count ?? 0) + 1,
       ...(committed.term > 0n && { term: String(committed.term) }),
       commitIndex: String(committed.commitIndex),

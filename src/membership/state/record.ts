@@ -92,13 +92,13 @@ function proofOfFailure(scene: Scene, { record, flight, until }: InFlight): Fini
 /** The entry of `status.removals` for a removal whose result has just been verified. */
 export function finish(
   scene: Scene,
-  { member, suffrage, planned, lostDisk, dataExpiresAt, startedAt }: RemovalRecord | Finished,
+  { member, suffrage, planned, lostDisk, dataExpiresAt, startedAt, pod: recorded }: RemovalRecord | Finished,
   flight: Pick<Flight, 'answer'>,
   result: Finished['result'],
   evidence: string,
 ): Finished {
   const finishedAt = formatMilliTime(scene.now.wall);
-  const pod = result === 'Removed' ? podLeftBehind(member, scene) : undefined;
+  const pod = result === 'Removed' ? (recorded ?? podLeftBehind(member, scene)) : undefined;
   const running = planned && pod !== undefined ? scene.facts.pods.get(pod) : undefined;
   const finished = { member, startedAt, finishedAt, result, answer: answerOf(flight), evidence: clipped(evidence) };
   return {

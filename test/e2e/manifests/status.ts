@@ -104,6 +104,7 @@ export const fullStatus: Change = {
     phase: 'Removing',
     startedAt: now,
     receiverUid: 'b6f1c1de-52f7-4c59-9d0c-3f0e6f1f7a11',
+    pod: 'arc-reader-4',
     attempts: 1,
     term: '12',
     commitIndex: '811',

@@ -263,3 +263,10 @@ describe('a start-up that the pod template does not show', () => {
     expect(warning({ kind: 'addsItself' })).toBeUndefined();
   });
 });
+
+test('a removal keeps its pod although another replica has dropped the member from the status first', () => {
+  const world = provenBy('vouched', () => cluster().set('etcd').voters(4).settled());
+  const { id } = world.send();
+  world.status = { ...world.status, members: world.status.members?.filter((member) => member.id !== id) ?? [] };
+  expect(world.notMember('etcd-3').pass().status.removals).toMatchObject([{ member: id, pod: 'etcd-3' }]);
+});
