@@ -10,7 +10,7 @@ export function hibernating({ set, desired, assessments, context: { settings } }
   );
   const replicas = sizes.length > 0 ? Math.max(...sizes) : desired;
   const message =
-    `StatefulSet ${set.name} is scaled to 0, so spec.replicas (${desired}) is not applied. To resume: ` +
+    `StatefulSet ${set.name} is scaled to 0, so spec.replicas (${desired}) is not applied. If its PVCs still exist, resume with: ` +
     `kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${replicas}`;
   return { status: 'Unknown', reason: 'Hibernating', message };
 }

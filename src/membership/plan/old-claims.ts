@@ -1,5 +1,5 @@
 import { ageOf, oldDataGuide, pvcsOf, removalIn } from '../assess/rejoin/pvcs.ts';
-import { memberNameOf, templateProblem } from '../assess/rejoin/template.ts';
+import { memberNameOf, templateProblem, unknownStartup } from '../assess/rejoin/template.ts';
 import type { Refusal } from '../checks/refusal.ts';
 import type { OldClaims } from '../model/action.ts';
 import { blocked } from './check.ts';
@@ -17,7 +17,7 @@ export function oldClaims({ set, context: { facts, settings, traits } }: Scaling
     removal && ageOf(claims, removal, facts) === 'older'
       ? `Pod ${pod} cannot start on the data of its removed member. Run \`kubectl delete pvc ${claims.join(' ')} -n ${settings.namespace}\`.`
       : `Pod ${pod} would start on an existing PVC, which may hold writes that the cluster does not have. Back the volume up before you replace it (${oldDataGuide}).`;
-  return { claims, message };
+  return { claims, message: [unknownStartup(set, { traits }), message].filter(Boolean).join(' ') };
 }
 
 /** The next pod must be able to join with an empty volume, unless it is still a member and returns on its data. */

@@ -31,6 +31,10 @@ test('a PVC that is newer than the removal needs a backup, as does one whose mem
   expect(world.pass().step?.oldData?.message).toMatch(backUp);
 });
 
+test('an unknown start-up is mentioned before the PVC', () => {
+  expect(growing({ startup: undefined }).pass().step?.oldData?.message).toMatch(/does not show how.*data-etcd-3/);
+});
+
 test('no PVC has to be deleted if the start script replaces the data', () => {
   const { step } = growing({ startup: { kind: 'repairsItself' } }).pass();
   expect(step).toMatchObject({ to: 4, oldData: undefined });

@@ -1,6 +1,7 @@
 import type { Assessment } from '../../assess/assessment.ts';
 import type { Refusal } from '../../checks/refusal.ts';
 import { isTakenByUs } from '../../state/leaving.ts';
+import { outageStart, volumeOf } from '../../views/volumes.ts';
 import { firstFailure, waiting } from '../check.ts';
 import type { CheckTable, MemberStep, Outcome } from '../check.ts';
 import { nothingInFlight, permissionChecks } from '../cluster-checks.ts';
@@ -79,9 +80,11 @@ function notNewLearner({ member }: MemberStep, scaling: ScalingContext): Refusal
 /** Where a member id belongs to a volume, a pod with an empty one cannot start, or rejoins without acknowledged writes. */
 function volumeRetained({ member }: MemberStep, scaling: ScalingContext): Refusal | undefined {
   const { set, context } = scaling;
-  const isRetained = set.claims.length > 0 && set.deletesClaims !== true;
+  const { facts, settings } = context;
+  const isLost = ['deleted', 'replaced'].includes(volumeOf(member.target, outageStart(facts), facts, settings));
+  const isRetained = set.claims.length > 0 && set.deletesClaims !== true && !isLost;
   if (isRetained || !context.traits.idBoundToVolume || neverRan(member, scaling)) return undefined;
-  return waiting('The volume of the member was deleted with its pod.');
+  return waiting('The volume of the member was deleted or replaced.');
 }
 
 function neverRan({ target }: Assessment, { context: { judgement } }: ScalingContext): boolean {
