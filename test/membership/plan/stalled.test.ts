@@ -28,6 +28,11 @@ describe('after ten minutes without progress, Stalled names', () => {
     expect(afterDeadline(world)).toMatch(/pod arc-2 is not created: kubectl describe statefulset arc -n db$/);
   });
 
+  test('the pod that keeps the StatefulSet controller from deleting another', () => {
+    const world = wanting(4, 5).scale('arc', 4).pod('arc-4').hangs('arc-1');
+    expect(afterDeadline(world)).toMatch(/Pod arc-4 still exists.*kubectl describe pod arc-1 -n db$/);
+  });
+
   test('the cause, if every pod is live', () => {
     const world = wanting(4, 3).member('elsewhere').member('other');
     expect(afterDeadline(world)).toMatch(/Only 3 of 5 voters are live.*kubectl describe raft arc -n db$/);

@@ -16,7 +16,9 @@ export function concludeConditions(findings: Findings, guard: Finding | undefine
   const health = quorumHealth(findings);
   const sync = membersSync(findings);
   const failing = stall(context);
-  const going = failing ? undefined : (reconciliation(findings) ?? resizing(findings.scaling));
+  const going = failing
+    ? undefined
+    : (overdue(findings.scaling) ?? reconciliation(findings) ?? resizing(findings.scaling));
   // Of a size that cannot be reached a person has to hear, but the cluster is well.
   const isStuck = going !== undefined && (going.reason === 'ScalingBlocked' || going.reason === 'ScalingOverruled');
   const [reconciling, stalled] = isStuck
@@ -43,6 +45,11 @@ export function concludeConditions(findings: Findings, guard: Finding | undefine
       return finding && following(before, stateOf(type, finding, facts), formatTime(now.wall));
     })
     .filter((condition) => condition !== undefined);
+}
+
+/** A member that waits for its pod to be deleted is part of the wait, and must not hide that the deadline has passed. */
+function overdue(scaling: ScalingPlan | undefined): Finding | undefined {
+  return scaling?.scalingWait && scaling.finding.reason === 'ScalingBlocked' ? resizing(scaling) : undefined;
 }
 
 function resizing(scaling: ScalingPlan | undefined): Finding | undefined {
