@@ -63,7 +63,7 @@ export function budgetObject(owner: Identified, budget: Budget, existing?: Objec
   };
 }
 
-function specOf({ pods, minAvailable, labels = '' }: Budget) {
+function specOf({ pods, minAvailable, labels }: Budget) {
   const pairs = labels.split(',').map((label) => label.split('='));
   return {
     minAvailable,
@@ -86,5 +86,5 @@ function budgetIn(object: KubeObject): Budget {
   const isOwnForm =
     field(spec, 'minAvailable') === budget.minAvailable &&
     isDeepStrictEqual(field(spec, 'selector'), specOf(budget).selector);
-  return isOwnForm ? budget : { pods: new Map(), minAvailable: 0 };
+  return isOwnForm ? budget : { pods: new Map(), minAvailable: 0, labels: '' };
 }

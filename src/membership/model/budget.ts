@@ -7,7 +7,7 @@ export interface Budget {
    * Its `matchLabels`, sorted, such as `app=etcd,release=db`. They select no other pods than the names do, but admission policies
    * that read only `matchLabels` would take a budget without them to cover the whole namespace.
    */
-  readonly labels?: string | undefined;
+  readonly labels: string;
 }
 
 /** A closed budget also selects pods that were not verified: those of voters, and those that may have become voters. */
@@ -68,7 +68,5 @@ export interface Reservation extends BudgetChange {
 export function isSameBudget(a: Budget | undefined, b: Budget | undefined): boolean {
   if (!a || !b) return a === b;
   const isSameSize = a.minAvailable === b.minAvailable && a.pods.size === b.pods.size;
-  return (
-    isSameSize && (a.labels ?? '') === (b.labels ?? '') && [...a.pods].every(([name, uid]) => b.pods.get(name) === uid)
-  );
+  return isSameSize && a.labels === b.labels && [...a.pods].every(([name, uid]) => b.pods.get(name) === uid);
 }

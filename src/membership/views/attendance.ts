@@ -6,7 +6,7 @@ import type { Settings } from '../model/settings.ts';
 import type { Judgement } from './judgement.ts';
 import { lastKnownVoters } from './last-known.ts';
 
-/** What is known of each voter, by ID, while no node leads. For reporting only: no action rests on this. */
+/** What is known of each voter, by ID, while no node leads. No action rests on this alone. */
 export interface Attendance extends Pick<Judgement, 'configuration' | 'voters' | 'quorum' | 'gone'> {
   /** A member shows the configuration. Otherwise the voters are the last known ones. */
   readonly isShown: boolean;

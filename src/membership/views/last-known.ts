@@ -8,7 +8,7 @@ import { quorum } from './quorum.ts';
 
 /**
  * The voters of the last status, for when no member shows a configuration. An etcd member that restarts without quorum does
- * not respond at all. For reporting only: no action rests on this.
+ * not respond at all. They may be outdated, so no action rests on them alone.
  */
 export function lastKnownVoters(
   facts: Facts,

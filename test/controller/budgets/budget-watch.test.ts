@@ -46,7 +46,7 @@ afterEach(async () => {
 });
 
 function own(resourceVersion: string, currentHealthy: number): object {
-  const object = budgetObject(cluster, { pods: new Map([['arc-0', 'uid-arc-0']]), minAvailable: 1 });
+  const object = budgetObject(cluster, { pods: new Map([['arc-0', 'uid-arc-0']]), minAvailable: 1, labels: '' });
   const metadata = { ...object.metadata, uid: 'own', resourceVersion, generation: 1 };
   return { ...object, metadata, status: { observedGeneration: 1, currentHealthy } };
 }

@@ -145,6 +145,15 @@ describe('tightening', () => {
     expect(conditionOf(world)?.status).toBe('True');
   });
 
+  test('starts no second write while the first is in flight', async () => {
+    const world = await guarded();
+    before(world, 'update', budgets, async () => world.clock.sleep(20_000));
+    world.apply(pod('arc-4', { uid: 'new' }));
+    await world.pass();
+    await world.pass();
+    expect(world.kube.count('update', budgets)).toBe(1);
+  });
+
   test('gives up after three conflicts, and the condition is False', async () => {
     const world = await guarded();
     edit(world, spare);

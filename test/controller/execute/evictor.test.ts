@@ -24,6 +24,9 @@ describe('a rollout', () => {
     await world.pass();
     expect(conditionOf(world)?.message).toContain('Its eviction is in progress.');
     expect(world.kube.count('create', 'pods/eviction')).toBe(1);
+    await world.clock.advance(20_000);
+    await world.pass();
+    expect(conditionOf(world)?.message).not.toContain('in progress');
   });
 
   test('evicts a stopped pod first', async () => {

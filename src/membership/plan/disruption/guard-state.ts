@@ -92,7 +92,7 @@ export function statusOf(
   facts: Facts,
   { disruptionGuard }: Settings,
 ): GuardReport['status'] {
-  const budget = stored ?? { pods: new Map(held.map((pod) => [pod, ''])), minAvailable: 0 };
+  const budget = stored ?? { pods: new Map(held.map((pod) => [pod, ''])), minAvailable: 0, labels: '' };
   return {
     podDisruptionBudget: budgetNameOf(facts.cluster.name),
     minAvailable: budget.minAvailable,

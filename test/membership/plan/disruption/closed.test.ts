@@ -61,7 +61,7 @@ describe('without verified live voters', () => {
 
   test.each<[string, Budget | undefined]>([
     ['deleted', undefined],
-    ['edited', { pods: new Map(), minAvailable: 0 }],
+    ['edited', { pods: new Map(), minAvailable: 0, labels: '' }],
   ])('a budget that was %s is restored, closed', (_, own) => {
     const guard = guarded();
     guard.world.hangs('arc-0', 'arc-1', 'arc-2');
