@@ -13,8 +13,11 @@ test.each(rules)('$alert has a runbook that names it', ({ alert, annotations: { 
   expect(read(runbook)).toContain(`\nAlert: \`${alert}\`\n`);
 });
 
-test('every runbook is that of an alert, and in the list of runbooks', () => {
-  const pages = readdirSync(join(root, 'docs/runbooks')).filter((name) => name !== 'README.md');
+test('every runbook is that of an alert or a recovery that one leads to, and in the list of runbooks', () => {
+  const isRecovery = (name: string) =>
+    name.startsWith('recover-') &&
+    ['README.md', 'quorum-lost.md'].every((page) => read(`docs/runbooks/${page}`).includes(`(${name})`));
+  const pages = readdirSync(join(root, 'docs/runbooks')).filter((name) => name !== 'README.md' && !isRecovery(name));
   expect(rules.map(({ annotations }) => basename(annotations.runbook)).toSorted()).toEqual(pages.toSorted());
   const rows = [...read('docs/runbooks/README.md').matchAll(/^\| \[(\S+)\]\((\S+)\) +\| `(\w+)`/gm)];
   const listed = rows.map(([, , page, alert]) => ({ alert, runbook: `docs/runbooks/${page}` }));
