@@ -123,6 +123,7 @@ export class Reflector<T extends Identified> {
   /** The state where it is needed, then changes until the stream ends or fails. Answers how long to wait for the next. */
   async #session(signal: AbortSignal): Promise<number> {
     const isStreamed = this.#replica.version === undefined && this.#refusal === undefined;
+    const isAfterOutage = this.#replica.version !== undefined && this.#trouble !== undefined;
     this.#openedAt = undefined;
     try {
       await this.#prepare(signal);
@@ -130,7 +131,9 @@ export class Reflector<T extends Identified> {
       return this.#hasLived() ? 0 : this.#backoff.next(longestBackoff);
     } catch (thrown) {
       const error = KubeError.from(thrown, this.#what);
-      return signal.aborted ? 0 : this.#learn(error, isStreamed);
+      const pause = signal.aborted ? 0 : this.#learn(error, isStreamed);
+      // A restarted server has forgotten the version. Another backoff would leave the cache stale with no trouble reported.
+      return isAfterOutage && error.code === 'gone' ? 0 : pause;
     }
   }
 

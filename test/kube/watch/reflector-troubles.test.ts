@@ -107,6 +107,16 @@ test('starts with the first page again when the next one is gone', async () => {
   expect(harness.held).toEqual(['arc/b@25']);
 });
 
+test('reads the state at once when the server has forgotten the version during an outage', async () => {
+  (await synced()).reset();
+  for (let round = 0; round < 3; round += 1) (await harness.server.next()).refuse(503);
+  const resumed = await harness.server.next();
+  const { length } = harness.pauses;
+  resumed.error(410, 'Expired');
+  expect((await harness.server.next()).query['sendInitialEvents']).toBe('true');
+  expect(harness.pauses).toHaveLength(length);
+});
+
 test('waits as long as the server asks for', async () => {
   (await synced()).reset();
   (await harness.server.next()).refuse(429, 'TooManyRequests', { 'retry-after': '20' });
