@@ -1,6 +1,7 @@
 import { isSameRequest } from '../api/request.ts';
 import { KubeError } from '../kube/kube-error.ts';
 import type { StoreEvent } from '../kube/watch/object-store.ts';
+import { pollIntervalOf } from '../membership/model/settings.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
 import { Debouncer } from './queue/debouncer.ts';
@@ -194,12 +195,19 @@ export class Controller {
         ended(error instanceof StartOver ? 'requeue' : 'error');
         if (!(error instanceof StartOver)) metrics.count('controller_runtime_reconcile_errors_total', labels);
         if (!signal.aborted) this.#complain(key, 'Reconcile', error);
-        this.#queue.failed(key);
+        this.#queue.failed(key, this.#longestBackoff(key));
       }
       this.#undisturbed.delete(key);
       logs.end(key);
       metrics.time('controller_runtime_reconcile_time_seconds', labels, clock.now().monotonic - start);
     }
+  }
+
+  /** Errors must not stretch the time for which the disruption guard counts a voter that has failed. */
+  #longestBackoff(key: string): number | undefined {
+    const [namespace = '', name = ''] = key.split('/');
+    const spec = this.#options.caches.cluster(namespace, name)?.spec;
+    return spec && !('invalid' in spec) && spec.disruptionGuard?.evictions === true ? pollIntervalOf(spec) : undefined;
   }
 
   /** `what` failed, or has to start over: it is tried again. */

@@ -158,6 +158,13 @@ test('a pass that fails is tried again with backoff; conflicts are no news, the 
   expect(world.log.lines.map(({ level }) => level)).toEqual(['debug', 'warn', 'error']);
 });
 
+test('errors do not stretch the poll interval of a RaftCluster with the disruption guard', async () => {
+  const world = World.healthy({ disruptionGuard: { evictions: true } });
+  const { next } = running(world, async () => Promise.reject(new KubeError('unavailable', 'down')));
+  await next(600_000);
+  expect((await next(60_000)).length).toBeGreaterThanOrEqual(6);
+});
+
 test('a pass that starts over waits its turn, and is counted as no error', async () => {
   const world = World.healthy();
   let overtaken = 3;

@@ -84,11 +84,11 @@ export class WorkQueue {
   }
 
   /** The key is tried again after its backoff, which grows with every failure in a row, unless it was added meanwhile. */
-  failed(key: string): void {
+  failed(key: string, longest = longestBackoff): void {
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);
     this.#metrics.count('workqueue_retries_total', queueLabels);
-    const backoff = Math.min(shortestBackoff * 2 ** failures, longestBackoff);
+    const backoff = Math.min(shortestBackoff * 2 ** failures, longest, longestBackoff);
     this.#release(key, this.#now() + backoff * (0.5 + this.#random.fraction() / 2));
   }
 
