@@ -8,6 +8,8 @@ import { hasLostDisk } from '../checks/disk-checks.ts';
 import { conflictIn } from '../checks/identity-checks.ts';
 import { quietness } from '../checks/pace-checks.ts';
 import type { Refusal } from '../checks/refusal.ts';
+import { podName } from '../model/observation.ts';
+import type { SetFacts } from '../model/observation.ts';
 import { leavingPod } from '../state/leaving.ts';
 import type { Target } from '../state/target.ts';
 import { quorum } from '../views/quorum.ts';
@@ -84,13 +86,25 @@ export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal
   return leaving && waiting(`${labelOf(leaving.target)} is still a member. ${outlookOf(leaving)}`);
 }
 
+/** With `addMembers` a pod cannot become a member by itself, and the operator adds none to a recreated StatefulSet. */
+function notAccepted({ name }: SetFacts, { set, assessments, context }: ScalingContext): Refusal {
+  const message = `StatefulSet ${name} was recreated, and is not scaled until each of its pods is a live member.`;
+  const pods = Array.from({ length: set.replicas }, (_, index) => podName(set.name, set.start + index));
+  const outside = pods.find((pod) =>
+    assessments.every((member) => member.target.pod !== pod || member.suffrage !== 'Voter'),
+  );
+  const isStuck = name === set.name && context.settings.size?.addsMembers === true && outside !== undefined;
+  return isStuck ? blocked(`${message} Make pod ${outside} a voter yourself.`) : waiting(message);
+}
+
 /** No StatefulSet of the spec is shrinking or rolling, and its controller has observed its spec. */
 function setsStable({ to }: Step, scaling: ScalingContext): Refusal | undefined {
   const { facts, settings, trust } = scaling.context;
   for (const target of settings.targets) {
     const set = knownSet(target, facts);
     if (!set || set.deleting) return waiting(`StatefulSet ${target.set} does not exist or is being deleted.`);
-    const isSeen = set.observedGeneration >= set.generation && trust.get(set.name)?.uid === set.uid;
+    if (trust.get(set.name)?.uid !== set.uid) return notAccepted(set, scaling);
+    const isSeen = set.observedGeneration >= set.generation;
     // A pod without a vote never becomes Ready. It holds up a rolling update until it is deleted, or added and promoted.
     const unblocksRollout =
       lastPodOf(set) === leavingPod(facts, settings) || (set === scaling.set && to === set.replicas);

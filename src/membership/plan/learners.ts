@@ -1,10 +1,11 @@
+import { rollingIn } from '../assess/min-safe-replicas/rolling.ts';
 import { inRange, podName } from '../model/observation.ts';
 import { leavingPod } from '../state/leaving.ts';
 import { planAddLearner } from './actions/add-learner.ts';
 import { planPromoteLearner } from './actions/promote-learner.ts';
 import { planRemoveLearner } from './actions/remove-learner.ts';
 import type { Outcome } from './check.ts';
-import { lastMember, nextPodOf } from './scaling-context.ts';
+import { lastMember, lastPodOf, nextPodOf } from './scaling-context.ts';
 import type { ScalingContext } from './scaling-context.ts';
 import { planStepDown } from './step-down.ts';
 
@@ -48,6 +49,11 @@ function isNeededFirst(scaling: ScalingContext): boolean {
   const last = lastMember(scaling);
   const voters = new Set(assessments.filter(({ suffrage }) => suffrage === 'Voter').map(({ target }) => target.pod));
   const staying = Array.from({ length: desired }, (_, index) => podName(set.name, set.start + index));
-  if (staying.every((pod) => voters.has(pod))) return false;
+  if (staying.every((pod) => voters.has(pod))) return last?.suffrage !== 'Voter' && holdsUpRollout(scaling);
   return last ? last.suffrage === 'Voter' && last.live : !('action' in planStepDown(scaling));
+}
+
+/** A last pod that is not a voter is never Ready, so the rollout waits for it while the step down waits for the rollout. */
+function holdsUpRollout({ set, context: { facts, settings } }: ScalingContext): boolean {
+  return rollingIn(set, facts, settings) > 0 && lastPodOf(set) !== leavingPod(facts, settings);
 }

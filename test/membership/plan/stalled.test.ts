@@ -3,6 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { next, said, scaled, toOne, wanting } from './expelling.ts';
+import { adding } from './learner-worlds.ts';
 
 const stalled = ({ status }: Cluster) => status.conditions?.find(({ type }) => type === 'Stalled');
 
@@ -37,6 +38,31 @@ describe('after ten minutes without progress, Stalled names', () => {
     const world = wanting(4, 3).member('elsewhere').member('other');
     expect(afterDeadline(world)).toMatch(/Only 3 of 5 voters are live.*kubectl describe raft arc -n db$/);
   });
+});
+
+describe('a last pod without a member, with addMembers,', () => {
+  const outside = () => adding(2, 3).notMember('arc-2').hangs('arc-2');
+
+  test('is added first if a rollout waits for it', () => {
+    const world = outside().set('arc', { rolling: 1 }).pod('arc-2', { revision: 'new' });
+    expect(world.pass().learner).toMatchObject({ kind: 'AddLearner', pod: 'arc-2' });
+  });
+
+  test('has to be added by hand if the StatefulSet was recreated', () => {
+    const world = outside();
+    world.pass();
+    world.set('arc', { uid: 'recreated' }).pass();
+    expect(stalled(world)?.message).toContain(
+      'was recreated, and is not scaled until each of its pods is a live member. Make pod arc-2 a voter',
+    );
+  });
+});
+
+test('scaling waits for the pods of a recreated StatefulSet', () => {
+  const world = wanting(3, 3);
+  world.pass();
+  world.set('arc', { uid: 'recreated' }).hangs('arc-2').spec({ replicas: 2 });
+  expect(said(world)).toMatch(/^False ScalingWaits: .*StatefulSet arc was recreated/);
 });
 
 test('the ten minutes begin again when spec.replicas changes', () => {
