@@ -12,7 +12,7 @@ import { Reconciler } from './reconciler.ts';
 import type { ReconcilerOptions } from './reconciler.ts';
 import type { StatusStore } from './report/status-store.ts';
 
-interface Parts extends Omit<ReconcilerOptions, 'remover' | 'executor' | 'budgetWriter'> {
+interface Parts extends Omit<ReconcilerOptions, 'remover' | 'executor' | 'budgetWriter' | 'evictor'> {
   readonly client: Pick<KubeClient, 'get' | 'create' | 'update' | 'delete' | 'updateScale' | 'evict'>;
   readonly statuses: StatusStore;
   readonly budgets: BudgetSource;
@@ -27,6 +27,7 @@ export function createReconciler(parts: Parts): Reconciler {
   const fence = new Fence({ client, statuses, clock, mayAct: () => isLeading() && !stopping.aborted });
   const remover = new Remover({ ...parts, fence });
   const budgetWriter = new BudgetWriter(parts);
+  const evictor = new Evictor(parts);
   const executor = new Executor({
     fence,
     caches,
@@ -36,7 +37,7 @@ export function createReconciler(parts: Parts): Reconciler {
     learners: new LearnerManager(memories, clock),
     leadership: new LeadershipTransferrer(memories, clock),
     scaler: new Scaler(parts),
-    evictor: new Evictor(parts),
+    evictor,
   });
-  return new Reconciler({ ...parts, remover, executor, budgetWriter });
+  return new Reconciler({ ...parts, remover, executor, budgetWriter, evictor });
 }

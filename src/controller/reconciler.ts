@@ -31,6 +31,7 @@ import { Semaphore } from './queue/semaphore.ts';
 import { fenceWindow } from '../membership/state/record.ts';
 import { intentOf } from '../membership/model/action.ts';
 import type { Intent } from '../membership/model/action.ts';
+import type { Evictor } from './execute/evictor.ts';
 import type { Executor } from './execute/executor.ts';
 import type { BudgetWriter } from './execute/budget-writer.ts';
 import { usesBudgets } from './budgets/budget-facts.ts';
@@ -60,6 +61,7 @@ export interface ReconcilerOptions {
   readonly remover: Remover;
   readonly executor: Executor;
   readonly budgetWriter: BudgetWriter;
+  readonly evictor: Pick<Evictor, 'review'>;
   readonly clock: Clock;
   readonly random: Random;
   readonly logs: PassLogs;
@@ -255,6 +257,7 @@ export class Reconciler {
 
   #remember<T extends { readonly memory: Memory }>(cluster: CachedCluster, conclusion: T): T {
     this.#options.memories.put(cluster, conclusion.memory);
+    this.#options.evictor.review(conclusion.memory);
     return conclusion;
   }
 }

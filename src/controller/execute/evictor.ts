@@ -1,6 +1,7 @@
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import type { EvictPod } from '../../membership/model/action.ts';
+import type { Memory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { describeRefusal } from '../budgets/permission.ts';
 import type { Memories } from '../memories.ts';
@@ -23,6 +24,8 @@ interface EvictorOptions {
 /** Replaces a pod for a rolling update. The Eviction API makes it compete with node drains for the same budget. */
 export class Evictor {
   readonly #options: EvictorOptions;
+  /** Evictions of released pods that are in flight, by the UID of their RaftCluster. No budget stops these. */
+  readonly #released = new Map<string, { readonly key: string | undefined; readonly cancel: AbortController }>();
 
   constructor(options: EvictorOptions) {
     this.#options = options;
@@ -34,9 +37,18 @@ export class Evictor {
     await finishesSoon(this.#send(execution), clock, () => again(keyOf(execution.cluster)));
   }
 
+  /** Cancels the eviction of a released pod once a decision no longer releases it, as when quorum has returned. */
+  review({ uid, releaseTimer }: Memory): void {
+    const eviction = this.#released.get(uid);
+    if (eviction && eviction.key !== releaseTimer?.key) eviction.cancel.abort();
+  }
+
   /** Remembers a failure for the next status. */
   async #send({ action: { pod, podUid, release }, cluster, log }: Execution<EvictPod>): Promise<void> {
-    const { client, memories, clock, stopping: signal } = this.#options;
+    const { client, memories, clock, stopping } = this.#options;
+    const cancel = new AbortController();
+    const signal = AbortSignal.any([stopping, cancel.signal]);
+    if (release) this.#released.set(cluster.uid, { key: memories.known(cluster)?.releaseTimer?.key, cancel });
     memories.note(cluster, { refusedEviction: { message: 'Its eviction is in progress.', until: Infinity } });
     try {
       await client.evict(
@@ -54,6 +66,8 @@ export class Evictor {
       const until = clock.now().monotonic + (isTaken ? retryAfter.budgetTaken : retryAfter.failure);
       memories.note(cluster, { refusedEviction: { message, until } });
       log[isTaken ? 'debug' : 'warn']({ pod, code: error.code }, `Pod ${pod} was not evicted: ${error.message}`);
+    } finally {
+      this.#released.delete(cluster.uid);
     }
   }
 }

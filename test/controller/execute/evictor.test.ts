@@ -29,6 +29,23 @@ describe('a rollout', () => {
     expect(conditionOf(world)?.message).not.toContain('in progress');
   });
 
+  test('cancels the eviction of a released pod once that pod is live', async () => {
+    const world = await rolling();
+    world.apply({ ...pod('arc-1'), status: { phase: 'Pending' } });
+    let signal: AbortSignal | undefined;
+    world.kube.before = async ({ resource }, options) => {
+      if (resource !== 'pods/eviction') return;
+      ({ signal } = options);
+      await world.clock.sleep(20_000);
+    };
+    for (let passes = 0; passes < 3; passes++) await world.pass();
+    expect(await world.pass()).toBeLessThanOrEqual(500);
+    expect(signal?.aborted).toBe(false);
+    world.apply(pod('arc-1'));
+    await world.pass();
+    expect(signal?.aborted).toBe(true);
+  });
+
   test('evicts a stopped pod first', async () => {
     const world = await rolling();
     world.apply({ ...pod('arc-1'), status: { phase: 'Pending' } });

@@ -215,3 +215,21 @@ describe('the budget', () => {
     expect(verdicts()).toEqual(expected);
   });
 });
+
+test.each([
+  [evidenceAge - margin, 'operator-1', 'restored'],
+  [evidenceAge + margin, 'operator-1', 'D1'],
+  [margin, 'drain', 'D1'],
+])('quorum that returned %d ms before %s evicts a released pod gives %s', async (wait, actor, verdict) => {
+  const { stage, world, guard, neglect, evict, verdicts } = setUp();
+  await stage.healthy();
+  stage.store.isolate('arc-1', 'arc-2');
+  await guard.needs(3, ['arc-0', 'arc-1', 'arc-2']);
+  stage.users.restart(world.set('arc'));
+  await stage.until('arc-0 to be released', () => !guard.budget.includes('arc-0'));
+  neglect();
+  stage.store.reconnect('arc-1');
+  await world.pass(wait);
+  await evict('arc-0', actor);
+  expect(verdicts()).toEqual([verdict]);
+});

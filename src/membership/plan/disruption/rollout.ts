@@ -44,10 +44,10 @@ export function nextByHand(set: SetFacts, guarded: GuardContext): RolloutStep | 
   return releasesAmong(outdated, guarded)[0]?.step ?? leaderLast(outdated, guarded);
 }
 
-/** The StatefulSets whose rollouts are the guard's concern. */
+/** The StatefulSets whose rollouts are the guard's concern. Until it is active, a broken pod in any may be what it waits for. */
 export function heldSets(guarded: GuardContext): readonly SetFacts[] {
   return votingSets(guarded).filter(
-    (set) => !set.deleting && desiredPodsOf(set).some((pod) => guarded.held.includes(pod)),
+    (set) => !set.deleting && (!guarded.isActive || desiredPodsOf(set).some((pod) => guarded.held.includes(pod))),
   );
 }
 
@@ -90,6 +90,9 @@ function releasesAmong(steps: readonly RolloutStep[], guarded: GuardContext): re
   );
 }
 
+/** Milliseconds. */
+const recheckAfter = 500;
+
 /** One pod at a time. Undefined if no release check applies to any. */
 function planRelease(steps: readonly RolloutStep[], guarded: GuardContext): RolloutPlan | undefined {
   const { memory, now } = guarded.context;
@@ -112,7 +115,9 @@ function planRelease(steps: readonly RolloutStep[], guarded: GuardContext): Roll
       releaseTimer,
     };
   const outcome = firstWait(evictionChecks, step, guarded) ?? { action: { ...evictionOf(step), release: check.name } };
-  return { step, message: evidence, ...outcome, isReleased: true, releaseTimer };
+  // An eviction that is still in admission is cancelled if its evidence ends.
+  const recheck = memory.refusedEviction?.until === Infinity && { until: now.monotonic + recheckAfter };
+  return { step, message: evidence, ...outcome, ...recheck, isReleased: true, releaseTimer };
 }
 
 function planEviction(step: RolloutStep, guarded: GuardContext): RolloutPlan {

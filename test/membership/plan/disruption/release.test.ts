@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { SetFacts } from '../../../../src/membership/model/observation.ts';
+import { cluster } from '../../cluster.ts';
 import type { Cluster } from '../../cluster.ts';
-import { failure, rolling, updated } from './guarded.ts';
-import type { Guarded } from './guarded.ts';
+import { failure, Guarded, rolling, updated } from './guarded.ts';
 
 type Change = (world: Cluster) => unknown;
 
@@ -147,6 +147,18 @@ test('without quorum one pod is released at a time, and is selected again once i
   guard.settle();
   expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
   expect(releaseIn(guard)).toBe('arc-1 noQuorum after 30s');
+});
+
+test('a stopped pod is replaced before the guard is active, because a leader may depend on it', () => {
+  const guard = new Guarded(
+    cluster()
+      .set('arc', { claims: ['data'] })
+      .voters(3),
+    { rollouts: true },
+  );
+  stop(guard.world.hangs(...all), 'arc-0');
+  expect(releaseIn(guard)).toBe('arc-0 stopped after 0s');
+  expect(guard.budget).toBe('none');
 });
 
 test('the lowest broken pod goes first, because the controller recreates no other before it', () => {

@@ -222,6 +222,11 @@ const rolloutDefects = [
     '52k',
     withoutCheck('dataSurvives'),
   ),
+  defect('lets a late eviction land', 'quorum may return during admission', '56g', {
+    file: 'src/controller/execute/evictor.ts',
+    find: 'eviction.cancel.abort()',
+    replace: 'return',
+  }),
   defect('held rollout blocks a scale-up', 'the rollout may be waiting for that voter', '52h', {
     file: 'src/membership/assess/min-safe-replicas/rolling.ts',
     find: 'return isEnforced &&',

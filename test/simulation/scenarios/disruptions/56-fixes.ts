@@ -94,5 +94,27 @@ const stalledStep = guarded(
   },
 );
 
+const quorumReturns = guarded(
+  '56g',
+  'quorum returns while the eviction of a released pod is in admission',
+  { replicas: 2 },
+  async (stage, guard) => {
+    stage.world.kubernetes.slowAdmission(10_000);
+    stage.store.isolate('arc-1');
+    await stage.shows('no leader', ({ leader }) => leader === undefined);
+    let isSent = false;
+    stage.once(
+      'sending',
+      ({ path }) => path.endsWith('/eviction'),
+      () => (isSent = true),
+    );
+    stage.users.restart(set(stage));
+    await stage.until('an eviction', () => isSent);
+    stage.store.reconnect();
+    await guard.expectKept(...ids(2));
+    await guard.needs(2, ids(2));
+  },
+);
+
 /** The guard traps no one. */
-export const fixScenarios = [...lowestPod, withoutBlock, twoBroken, leaderLast, stalledStep];
+export const fixScenarios = [...lowestPod, withoutBlock, twoBroken, leaderLast, stalledStep, quorumReturns];
