@@ -1,10 +1,11 @@
-import { ageOf, oldDataGuide, pvcsOf, removalIn } from '../assess/rejoin/pvcs.ts';
+import { ageOf, oldDataGuide, removalIn } from '../assess/rejoin/pvcs.ts';
 import { memberNameOf, templateProblem, unknownStartup } from '../assess/rejoin/template.ts';
 import type { Refusal } from '../checks/refusal.ts';
 import type { OldClaims } from '../model/action.ts';
 import { blocked } from './check.ts';
 import type { Step } from './check.ts';
 import { nextPodOf } from './scaling-context.ts';
+import { pvcsOf } from '../views/volumes.ts';
 import type { ScalingContext } from './scaling-context.ts';
 
 /** The PVCs that must be gone before the next pod is created. They are named for deletion only if that loses nothing. */

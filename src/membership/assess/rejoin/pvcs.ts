@@ -50,8 +50,6 @@ export function pvcsOfVoters(
   return members.flatMap((member) => pvcsOfMember(member, facts, settings));
 }
 
-export { pvcsOf };
-
 /** The operator's removal of the last member that ran in this pod. */
 export function removalIn(pod: string, { cluster }: Pick<Facts, 'cluster'>): Finished | undefined {
   return cluster.status.removals?.findLast((removal) => removal.pod === pod);

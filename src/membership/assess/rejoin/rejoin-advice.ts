@@ -4,7 +4,8 @@ import type { Place, SetFacts } from '../../model/observation.ts';
 import { peerUrlOf } from '../../model/peer-url.ts';
 import type { Finished } from '../../model/records.ts';
 import type { Context } from '../../state/context.ts';
-import { ageOf, oldDataGuide, pvcsOf, removalIn } from './pvcs.ts';
+import { pvcsOf } from '../../views/volumes.ts';
+import { ageOf, oldDataGuide, removalIn } from './pvcs.ts';
 import { memberNameOf, templateProblem, unknownStartup } from './template.ts';
 
 type Scene = Pick<Context, 'facts' | 'settings' | 'judgement' | 'state' | 'traits'>;
