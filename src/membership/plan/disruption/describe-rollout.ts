@@ -31,6 +31,27 @@ export function describeOnDelete(guarded: GuardContext, canEvict: boolean): stri
   return `${bypass} To update the next pod, evict it (${evictCommand(next.pod.name, guarded.context.settings.namespace)}).`;
 }
 
+/**
+ * Where no release check applies and no node claims to lead, only the user can get the evidence. The command names no pod that
+ * would lose its data, return outdated, or not be recreated at all.
+ */
+export function describeByHand({ step, releaseTimer }: RolloutPlan, { context }: GuardContext): string | undefined {
+  const { set, pod: next } = step;
+  const { facts, settings, judgement } = context;
+  if (releaseTimer || judgement.claims.claimants.length > 0 || set.claims.length === 0 || set.strategy)
+    return undefined;
+  const holdsUpOthers = (name: string) => set.isParallel !== true && runningPod(name, facts)?.ready !== true;
+  const name = String(desiredPodsOf(set).find((each) => each === next.name || holdsUpOthers(each)));
+  const pod = runningPod(name, facts);
+  const isUpdatable =
+    desiredPodsOf(set).indexOf(name) >= set.partition && (pod === next || set.isUnpartitioned !== true);
+  if (!pod || pod.revision === set.revision || !isUpdatable) return undefined;
+  return (
+    'If you have checked that the store has no quorum and that the pod can be restarted, apply the template by ' +
+    `hand: kubectl -n ${settings.namespace} delete pod ${name}`
+  );
+}
+
 function describeStranded({ set, pod }: RolloutStep, { context: { settings } }: GuardContext): string {
   const patch = JSON.stringify({ spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
   return (

@@ -7,7 +7,7 @@ import { isSameBudget } from '../../model/budget.ts';
 import type { Budget } from '../../model/budget.ts';
 import type { Finding } from '../../model/finding.ts';
 import { isWanted } from '../../model/observation.ts';
-import { describeOnDelete, describeRollout } from './describe-rollout.ts';
+import { describeByHand, describeOnDelete, describeRollout } from './describe-rollout.ts';
 import { futureQuorum, joiningPods, strayedPods } from './desired-budget.ts';
 import { desiredPodsOf, evictionsAllowed, isVoter, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
@@ -36,7 +36,7 @@ export function describeGuard(situation: Situation, guarded: GuardContext, { bud
   const isStale = !isSameBudget(stored, safe);
   const stale = isStale && `${name} is ${stored ? 'out of date' : 'missing'}, so an eviction can break quorum.`;
   if (failure !== undefined) return inactive('BudgetUnavailable', failure, stale, lift);
-  if (conflict !== undefined) return inactive('BudgetConflict', conflict, lift);
+  if (conflict !== undefined && stored) return inactive('BudgetConflict', conflict, lift);
   if (isStale) return inactive('BudgetPending', stale, 'The operator is writing it.');
   if (!stored) {
     const pending = `${name} is created once a leader and its live voters are verified. Keep any other budget until then.`;
@@ -93,18 +93,12 @@ function whyBlocked(rollout: RolloutPlan | undefined, guarded: GuardContext): re
 }
 
 function whyClosed(rollout: RolloutPlan | undefined, guarded: GuardContext): readonly Sentence[] {
-  const { state, settings, judgement } = guarded.context;
-  const strayed = state.committed ? strayedPods(guarded) : [];
-  // The operator has no evidence either way, and only the user can get it.
-  const isHeld = rollout !== undefined && !rollout.releaseTimer && judgement.claims.claimants.length === 0;
-  const pod = (rollout?.stranded ?? rollout?.step)?.pod.name;
+  const strayed = guarded.context.state.committed ? strayedPods(guarded) : [];
   return [
     strayed.length > 0
       ? listed('The leader may belong to a stray cluster. Check these protected pods, which it does not list', strayed)
       : 'No quorum of live voters is verified to stay. Fix the cause in the QuorumHealthy condition.',
-    isHeld &&
-      'If you have checked that the store has no quorum and that the pod can be restarted, apply the template by ' +
-        `hand: kubectl -n ${settings.namespace} delete pod ${pod}`,
+    rollout && describeByHand(rollout, guarded),
   ];
 }
 

@@ -131,6 +131,12 @@ describe('beside another budget', () => {
     expect(guard.condition).toMatch(/^False BudgetConflict: .* also selects.*pdb\.create to false\. To lift/);
   });
 
+  test('it is not to be removed while the budget of an active guard is missing', () => {
+    const guard = guarded(3, {}, provenBy('vouched', cluster));
+    Object.assign(guard, { own: undefined, failsToWrite: true, budgets: { others: [other()] } }).pass();
+    expect(guard.condition).toMatch(/^False BudgetPending/);
+  });
+
   test('a stricter one is replaced only with as many spare voters', () => {
     expect(beside(other({ desiredHealthy: 3 })).condition).toContain('set spec.disruptionGuard.spareVoters to 1.');
   });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { SetFacts } from '../../../../src/membership/model/observation.ts';
+import type { PodFacts, SetFacts } from '../../../../src/membership/model/observation.ts';
 import { cluster } from '../../cluster.ts';
 import type { Cluster } from '../../cluster.ts';
 import { failure, Guarded, rolling, updated } from './guarded.ts';
@@ -179,6 +179,21 @@ test('a pod is to be deleted by hand only while no node claims to lead', () => {
   expect(unknown.condition).toMatch(/QuorumHealthy condition\. If you have checked .* delete pod arc-2/);
   expect(split.condition).toContain('revert the template');
   expect(split.condition).not.toContain('delete pod');
+});
+
+test.each<[string, Partial<SetFacts>, Partial<PodFacts> | 'absent', string | undefined]>([
+  ['is not Ready, that one', {}, { ready: false }, 'arc-0'],
+  ['is not Ready in a Parallel StatefulSet, the next one', { isParallel: true }, { ready: false }, 'arc-2'],
+  ['is not Ready and up to date, none', {}, { ...updated(0), ready: false }, undefined],
+  ['is absent, none', {}, 'absent', undefined],
+  ['is not Ready and would return outdated, none', { isUnpartitioned: true }, { ready: false }, undefined],
+  ['is not Ready and below the partition, none', { partition: 1 }, { ready: false }, undefined],
+  ['has no PVC, none', { claims: [] }, {}, undefined],
+  ['would not be recreated under Recreate, none', { strategy: 'Recreate' }, {}, undefined],
+])('if the lowest pod %s is to be deleted by hand', (_, set, lowest, pod) => {
+  const guard = after((world) => world.hangs(...all).pod('arc-0', lowest), set);
+  guard.settle();
+  expect(/delete pod (\S+)/.exec(String(guard.condition))?.[1]).toBe(pod);
 });
 
 test('the eviction of a stopped pod is not fenced by responses that other pods delay', () => {
