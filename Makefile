@@ -61,7 +61,7 @@ dashboard: needs-all install dist/operator.js ## Render every dashboard panel fr
 	@node test/dashboard/main.ts
 
 image: needs-node install dist/operator.js ## Build the image into the container engine and dist/image.tar. ARCH=arm64 cross-builds.
-	@scripts/with-engine.sh node scripts/image/main.ts $(if $(ARCH),--architecture=$(ARCH))
+	@scripts/with-engine.sh node scripts/image/main.ts $(if $(ARCH),--architecture=$(ARCH)) $(if $(BASE),--base=$(BASE))
 
 release: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Build the release artifacts into dist/release. REPOSITORY=… sets the image repository, TAG=v… checks the version.
 	@$(if $(IMAGES),,scripts/with-engine.sh) node scripts/release/main.ts $(if $(REPOSITORY),--repository='$(REPOSITORY)') $(if $(TAG),--tag='$(TAG)') $(if $(IMAGES),--images='$(IMAGES)')

@@ -25,7 +25,10 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: make image
+      # A release never falls back to substitute base images.
+      - run: make image BASE=public
+        env:
+          SOURCE: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: ${{ matrix.architecture }}

@@ -47,7 +47,12 @@ function build(tag: string): readonly string[] {
   docker(
     'build',
     ...bases,
-    ...buildArguments({ BUNDLE: 'context', VERSION: version, REVISION: revision() }),
+    ...buildArguments({
+      BUNDLE: 'context',
+      VERSION: version,
+      REVISION: revision(),
+      SOURCE: process.env['SOURCE'] ?? '',
+    }),
     // Two builds have nothing in common but their sources.
     '--network=none',
     '--no-cache',
