@@ -22,7 +22,7 @@ export const parts: readonly Part[] = [
     name: 'bed',
     covers:
       'recorded Arc, rqlite and OpenBao responses, all end-to-end scenarios, Kubernetes 1.31 to 1.37, Helm 3, ' +
-      'etcd 3.5 to 3.7, Weaviate, simulation conformance, a real cluster',
+      'etcd 3.5 to 3.7, Vault, Weaviate, simulation conformance, a real cluster',
     steps: [
       { name: 'recorded Arc responses', command: 'node', args: ['test/stores/arc/fixtures/compare.ts'] },
       { name: 'recorded rqlite responses', command: 'node', args: ['test/stores/rqlite/fixtures/compare.ts'] },
@@ -35,6 +35,7 @@ export const parts: readonly Part[] = [
       counting('the etcd demo: its suggested commands', 'test/demo/keep.check.ts'),
       counting('rqlite: end-to-end scenarios', 'scripts/e2e-stores.ts', 'rqlite'),
       counting('OpenBao: end-to-end scenarios', 'scripts/e2e-stores.ts', 'openbao'),
+      counting('Vault: end-to-end scenarios', 'scripts/e2e-stores.ts', 'vault'),
       counting('Weaviate: end-to-end scenarios', 'scripts/e2e-stores.ts', 'weaviate'),
       counting('etcd’s contract: 3.5', 'test/stores/etcd/contract/contract.check.ts', '3.5'),
       counting('etcd’s contract: 3.6', 'test/stores/etcd/contract/contract.check.ts', '3.6'),
