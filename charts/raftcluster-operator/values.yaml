@@ -108,8 +108,8 @@ dashboard:
   # -- Labels that the Grafana dashboard sidecar selects.
   labels: { grafana_dashboard: '1' }
 
-# -- Container resources. There is no CPU limit: if a quota requires one, set `limits.cpu: 500m`. The memory limit is
-# enough for 10,000 RaftClusters (docs/performance.md).
+# -- Container resources. There is no CPU limit: if a quota requires one, set `limits.cpu: 500m`. For many
+# RaftClusters, above all over TLS, see the sizing advice in docs/performance.md.
 resources:
   requests:
     cpu: 20m
