@@ -34,7 +34,7 @@ export const comesBack = scenario('a pod comes back after its removal, with a pa
   await raft.conditionIs('QuorumHealthy', {
     status: 'Unknown',
     reason: 'AdminUnauthorized',
-    message: /Check that rqlite user _system_rqlite has the password in the Secret/,
+    message: /Check that the rqlite user has the password in the Secret/,
   });
   await kube.apply([secretOf(secret, { rqlitePassword: user.password })]);
   await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);
