@@ -4,7 +4,7 @@ import type { KubeObject } from '../../kube/kube-object.ts';
 import { persistentVolumeClaims, persistentVolumes, pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { DisksOfInterest } from '../../membership/assess/disks.ts';
-import type { DiskFacts, PodDisk, UnknownDisk, Volume } from '../../membership/model/observation.ts';
+import type { DiskFacts, Facts, PodDisk, UnknownDisk, Volume } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { field } from '../../kube/kube-object.ts';
 import { claimsOf, podDisk, storageOf } from './pod-disk.ts';
@@ -13,14 +13,42 @@ import type { BoundClaim } from './pod-disk.ts';
 /** Milliseconds for one read: three follow each other, and the fence allows 3 s for everything. */
 const timeout = 800;
 
-/** Looks into the disks of pods, always afresh: no claim and no volume is watched. */
+/** Bounds the requests while a burst of pod events causes several reconciles a second. Milliseconds. */
+const reusedFor = 1000;
+
+interface Scope extends Pick<Facts, 'pods'> {
+  /** An object that belongs to one RaftCluster. */
+  readonly cacheKey: object;
+  readonly namespace: string;
+}
+
+interface Recent {
+  readonly key: string;
+  readonly until: number;
+  readonly disks: DiskFacts | undefined;
+}
+
+/** Reads the volumes of pods. No PVC and no volume is watched. */
 export class DiskReader {
   readonly #client: Pick<KubeClient, 'get'>;
   readonly #clock: Pick<Clock, 'now'>;
+  readonly #recent = new WeakMap<object, Recent>();
 
   constructor(client: Pick<KubeClient, 'get'>, clock: Pick<Clock, 'now'>) {
     this.#client = client;
     this.#clock = clock;
+  }
+
+  /** Not for confirming an action: the result for the same pods and volumes may be a second old. */
+  async readRecent(scope: Scope, wanted: DisksOfInterest, signal: AbortSignal): Promise<DiskFacts | undefined> {
+    if (wanted.pods.length === 0) return undefined;
+    const uids = wanted.pods.map((name) => field(scope.pods.get(name), 'uid'));
+    const [key, now] = [JSON.stringify([wanted, uids]), this.#clock.now().monotonic];
+    const recent = this.#recent.get(scope.cacheKey);
+    if (recent?.key === key && now < recent.until) return recent.disks;
+    const disks = await this.read(scope.namespace, wanted, signal);
+    this.#recent.set(scope.cacheKey, { key, until: now + reusedFor, disks });
+    return disks;
   }
 
   /** Never throws: what cannot be read is unknown. Undefined: nothing was to be looked at. */

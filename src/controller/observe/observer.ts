@@ -109,7 +109,7 @@ export class Observer {
     const history = await this.#readHistory(cluster, access, first, signal);
     const isStale = history.comparison !== undefined && this.#clock.now().monotonic - askedAt > longestComparison;
     const readings = isStale ? await this.#asker.ask(question, calm) : first;
-    const disks = seesDisks(cluster) ? await this.#readDisks(cluster, readings, signal) : undefined;
+    const disks = seesDisks(cluster) ? await this.#readDisks(cluster, readings, signal, access) : undefined;
     const placement = hasShards(access) ? await this.#readPlacement(cluster, access, readings, signal) : undefined;
     const now = this.#amended(cluster);
     const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access.mayRemove, calm));
@@ -208,11 +208,14 @@ export class Observer {
     cluster: ReadableCluster,
     readings: readonly Reading[],
     signal: AbortSignal,
+    cacheKey?: object,
   ): Promise<DiskFacts | undefined> {
     const settings = settingsOf(cluster.namespace, cluster.spec);
     const facts = factsOf(this.#caches, cluster, readings, 'unknown');
     const judgement = judge(facts, settings, this.#clock.now().monotonic);
-    return this.#disks.read(cluster.namespace, disksOfInterest(facts, settings, judgement), signal);
+    const wanted = disksOfInterest(facts, settings, judgement);
+    if (!cacheKey) return this.#disks.read(cluster.namespace, wanted, signal);
+    return this.#disks.readRecent({ cacheKey, namespace: cluster.namespace, pods: facts.pods }, wanted, signal);
   }
 
   async #readPlacement(

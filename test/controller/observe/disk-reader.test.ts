@@ -248,3 +248,21 @@ test.each<[what: string, served: Served, gone: readonly string[]]>([
 ])('whether a volume is gone, by %s', async (_, served, gone) => {
   expect([...((await read({ ...well, ...served }, ['old']))?.gone ?? [])]).toEqual(gone);
 });
+
+test('a recent result is reused for a second, and only for the same pod', async () => {
+  const state = { requests: 0, monotonic: 0 };
+  const get: KubeClient['get'] = async () => {
+    state.requests++;
+    throw new KubeError('notFound', '404');
+  };
+  const reader = new DiskReader({ get }, { now: () => ({ monotonic: state.monotonic, wall: 0 }) });
+  const requestsAfter = async (monotonic: number, uid: string) => {
+    state.monotonic = monotonic;
+    const known = { name: 'etcd-1', uid, ownerUid: null, terminating: false, ip: null, revision: undefined };
+    const scope = { cacheKey: state, namespace: 'db', pods: new Map([['etcd-1', known]]) };
+    await reader.readRecent(scope, { pods: ['etcd-1'], volumes: [] }, new AbortController().signal);
+    return state.requests;
+  };
+  expect([await requestsAfter(0, 'a'), await requestsAfter(999, 'a')]).toEqual([1, 1]);
+  expect([await requestsAfter(1000, 'a'), await requestsAfter(1001, 'b')]).toEqual([2, 3]);
+});
