@@ -5,9 +5,11 @@ import { knownMembers } from '../../model/names.ts';
 import type { Memory } from '../../state/memory.ts';
 import { describeGuard } from './describe.ts';
 import { desiredBudget, sharedLabels } from './desired-budget.ts';
+import { desiredPodsOf, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { guardState, heldPods, statusOf } from './guard-state.ts';
 import type { Enabled, GuardReport } from './guard-state.ts';
+import { isInKnownSet } from './protected-pods.ts';
 import { reservationFor } from './reservation.ts';
 import { planRollout } from './rollout.ts';
 import { changeOf, closed, tightened } from './tighten.ts';
@@ -47,7 +49,10 @@ function contextOf(cluster: ClusterAssessment, { guard, budgets, isActive }: Ena
   const base = { ...cluster, guard, own, labels, isActive };
   const desired = desiredBudget(base);
   const held = isActive || desired ? heldPods(knownMembers(facts, judgement.configuration), facts, settings) : [];
-  return { ...base, desired, held };
+  if (!desired) return { ...base, desired, held };
+  // A StatefulSet that is verified to have only non-voters rolls out by itself.
+  const voting = new Set(votingSets(cluster).flatMap(desiredPodsOf));
+  return { ...base, desired, held: held.filter((pod) => voting.has(pod) || !isInKnownSet(pod, facts, settings)) };
 }
 
 function maintain(guarded: GuardContext, state: Enabled, step: Action | undefined): GuardPlan {

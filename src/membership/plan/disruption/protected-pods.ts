@@ -59,3 +59,7 @@ export function isScaledAway(pod: string, facts: Facts, { targets }: Settings): 
     return ordinal !== undefined && (set === undefined || inRange(set, ordinal));
   });
 }
+
+export function isInKnownSet(pod: string, facts: Facts, { targets }: Settings): boolean {
+  return targets.some((target) => ordinalIn(target.set, pod) !== undefined && knownSet(target, facts) !== undefined);
+}

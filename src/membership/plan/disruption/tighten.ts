@@ -3,9 +3,9 @@ import { isSameBudget, unverified, votersIn } from '../../model/budget.ts';
 import type { Budget, BudgetChange } from '../../model/budget.ts';
 import { knownMembers } from '../../model/names.ts';
 import type { Facts } from '../../model/observation.ts';
-import { runningPod } from './guard-context.ts';
+import { isVoter, runningPod } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
-import { isScaledAway, protectedPods, voterPods } from './protected-pods.ts';
+import { isScaledAway, podsOfMembers, protectedPods, voterPods } from './protected-pods.ts';
 import { isStopped } from './release-checks.ts';
 
 /** `budget` moved towards `desired` as far as that allows no new eviction of a live voter. */
@@ -20,10 +20,12 @@ export function tightened(budget: Budget, desired: Budget): Budget {
  */
 export function closed(guarded: GuardContext, released: string | undefined): Budget | undefined {
   const { own, labels, context } = guarded;
-  const { facts, settings, judgement } = context;
+  const { facts, settings, judgement, state } = context;
   const members = knownMembers(facts, judgement.configuration);
-  const before =
-    own && own.pods.size > 0 ? [...own.pods.keys()] : (facts.cluster.status.disruptionGuard?.heldPods ?? []);
+  const kept = own && own.pods.size > 0 ? [...own.pods.keys()] : (facts.cluster.status.disruptionGuard?.heldPods ?? []);
+  // The guard may have become active on a stray cluster. A verified one that is at least as large is protected too.
+  const isTrusted = state.committed !== undefined && judgement.voters.length >= Math.max(votersIn(own).length, 2);
+  const before = [...kept, ...(isTrusted ? podsOfMembers(members.filter(isVoter), settings) : [])];
   const voters = voterPods(before, members, facts, settings);
   const uidOf = (name: string): string => {
     const stored = votersIn(own).includes(name) ? own?.pods.get(name) : undefined;

@@ -111,6 +111,17 @@ describe('without verified live voters', () => {
     expect(world.status.disruptionGuard?.heldPods).toHaveLength(3);
   });
 
+  test('a guard that became active on a stray pod moves to the real voters, and lets that pod go', () => {
+    const world = cluster().set('arc').set('read', { replicas: 1 }).member('read-0').leader('read-0');
+    const guard = new Guarded(world, { rollouts: true });
+    guard.settle();
+    expect(guard.budget).toMatch(/of read-0$/);
+    world.voters(3).member('read-0', 'Nonvoter').leader('arc-0');
+    guard.settle();
+    expect(guard.budget).toBe('2 of arc-0 arc-1 arc-2');
+    expect(world.status.disruptionGuard?.heldPods).toEqual(['arc-0', 'arc-1', 'arc-2']);
+  });
+
   test('an invalid spec closes the budget', () => {
     const guard = guarded(3, { rollouts: true });
     guard.world.facts({ invalid: 'spec.members' });
