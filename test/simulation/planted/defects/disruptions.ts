@@ -70,7 +70,7 @@ const budgetDefects = [
     find: 'admissionTimeout = 35_000',
     replace: 'admissionTimeout = 1000',
   }),
-  defect('reports the intended budget', 'only the stored one is enforced', '55b', {
+  defect('reports the intended budget', 'only the stored one is enforced', '55f', {
     file: 'src/controller/reconciler.ts',
     find: 'isBehind ? status : statusOnceWritten',
     replace: 'statusOnceWritten',

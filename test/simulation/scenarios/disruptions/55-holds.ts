@@ -30,12 +30,15 @@ const slowAdmission = guarded(
   async (stage, guard) => {
     stage.world.kubernetes.slowAdmission(3_000);
     stage.scale(5);
-    await guard.shows('BudgetPending', /out of date/, 'False');
+    let wasPending = false;
     await stage.until('the budget to be raised', () => {
+      const { disruptionGuard, conditions = [] } = stage.status;
       const isStored = !guard.budget.startsWith('2 of');
-      stage.expect(isStored || stage.status.disruptionGuard?.minAvailable === 2, 'the status is ahead of the budget');
+      stage.expect(isStored || disruptionGuard?.minAvailable === 2, 'the status is ahead of the budget');
+      wasPending ||= conditions.some(({ reason }) => reason === 'BudgetPending');
       return isStored;
     });
+    stage.expect(wasPending, 'the condition stayed True');
     await guard.needs(3, ids(5));
     stage.users.restart(set(stage));
     await guard.rolledOut();
@@ -109,7 +112,11 @@ const refusedWrites = guarded(
       ...spec,
       disruptionGuard: { evictions: true, rollouts: true, spareVoters: 1 },
     }));
-    await guard.shows('BudgetUnavailable', /out of date/, 'False');
+    await stage.until('the refusal to be reported', () => {
+      const { disruptionGuard, conditions = [] } = stage.status;
+      stage.expect(disruptionGuard?.minAvailable === 2, 'the status is ahead of the budget');
+      return conditions.some(({ reason, status }) => reason === 'BudgetUnavailable' && status === 'False');
+    });
     stage.users.restart(set(stage));
     await guard.expectKept(...ids(2));
     troubles.budgetFailure = undefined;
