@@ -42,19 +42,24 @@ function isNotLive({ name }: PodFacts, { desired }: GuardContext): boolean {
 
 /**
  * A pod that started a cluster of its own keeps any leader from being verified. It may go if the other responses alone show a
- * leader with a quorum. Its followers must be a majority of the selected voters, or the stray pod would count as one.
+ * leader with a quorum. Its followers must be a majority of the selected voters, or of those that are not
+ * clusters of one. Otherwise the stray pod would count as a quorum.
  */
 function isOutsideQuorum({ name }: PodFacts, { desired, own, context }: GuardContext): boolean {
   const { facts, settings, judgement, now } = context;
   if (desired) return false;
   const voters = votersIn(own);
+  const alone = judgement.claims.claimants.filter(({ view }) => view.configuration.length === 1).map(({ pod }) => pod);
+  const electorates = [voters, voters.filter((pod) => !alone.includes(pod))];
   return judgement.claims.claimants.some(({ view: { memberId, clusterName } }) => {
     const follows = ({ view }: (typeof judgement.views)[number]) =>
       view.leaderId === memberId && view.clusterName === clusterName;
     const followers = new Set(judgement.views.filter(follows).map(({ pod }) => pod));
     const readings = facts.readings.filter(({ pod }) => followers.has(pod));
     const side = judge({ ...facts, readings }, settings, now.monotonic);
-    const isMajority = voters.filter((pod) => followers.has(pod)).length >= quorum(voters.length);
+    const isMajority = electorates.some(
+      (pods) => pods.filter((pod) => followers.has(pod)).length >= quorum(pods.length),
+    );
     return !followers.has(name) && isMajority && side.lasting.size >= side.quorum && side.leader !== undefined;
   });
 }

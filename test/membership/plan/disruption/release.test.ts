@@ -71,6 +71,12 @@ describe('an outdated pod is replaced without the budget if', () => {
     expect(releaseIn(after(change, { claims: [] }, 5))).toBe('arc-2 outsideQuorum after 30s');
   });
 
+  test('it is one of several stray pods, whose members have left the real cluster', () => {
+    const strays = ['arc-2', 'arc-3', 'arc-4'];
+    const change: Change = (world) => strays.map((pod) => stray(world.notMember(pod), pod));
+    expect(releaseIn(after(change, {}, 5))).toBe('arc-2 outsideQuorum after 30s');
+  });
+
   test('it is a stray pod, although a lower pod is not Ready', () => {
     const change: Change = (world) => stray(world, 'arc-2').pod('arc-1', { ...updated(1), ready: false });
     expect(releaseIn(after(change, {}, 5))).toBe('arc-2 outsideQuorum after 30s');
