@@ -1,10 +1,11 @@
 import { budgetNameOf } from '../../api/disruption-guard.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
+import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
-import { podDisruptionBudgets } from '../../kube/resource.ts';
+import { podDisruptionBudgets, pods as podResource } from '../../kube/resource.ts';
 import { isSameBudget } from '../../membership/model/budget.ts';
-import type { BudgetChange, Reservation } from '../../membership/model/budget.ts';
+import type { Budget, BudgetChange, Reservation } from '../../membership/model/budget.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { BudgetSource } from '../budgets/budget-facts.ts';
 import { budgetObject, projectBudget } from '../budgets/budget-object.ts';
@@ -101,7 +102,7 @@ export class BudgetWriter {
   }
 
   /** Throws `StartOver` unless the budget is the RaftCluster's own, and says what the decision assumed. */
-  async #read(cluster: CachedCluster, { from }: BudgetChange): Promise<KubeObject | undefined> {
+  async #read(cluster: CachedCluster, { from, quorum }: BudgetChange): Promise<KubeObject | undefined> {
     const { client, budgets, stopping: signal } = this.#options;
     const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name) };
     const object = await client
@@ -111,7 +112,27 @@ export class BudgetWriter {
     if (found) budgets.put(found);
     if ((found && found.ownerUid !== cluster.uid) || !isSameBudget(found?.budget, from))
       throw startOver(cluster, 'has changed since it was read');
+    if (quorum) await this.#expectRunning(cluster, quorum, object);
     return object;
+  }
+
+  /**
+   * An eviction that was granted before `budget` was read shows in its status, or else on the pod. A later one makes the write
+   * fail.
+   */
+  async #expectRunning(cluster: CachedCluster, pods: Budget['pods'], budget: KubeObject | undefined): Promise<void> {
+    const { client, stopping: signal } = this.#options;
+    const disrupted = field(field(budget, 'status'), 'disruptedPods');
+    const expectRunning = async ([name, uid]: readonly [string, string]): Promise<void> => {
+      const { metadata } = await client.get(
+        podResource,
+        { namespace: cluster.namespace, name },
+        { timeout: readTimeout, signal },
+      );
+      if (metadata.uid !== uid || metadata.deletionTimestamp !== undefined || field(disrupted, name) !== undefined)
+        throw startOver(cluster, `keeps its pods, because ${name} is being replaced`);
+    };
+    await Promise.all([...pods].map(expectRunning));
   }
 
   async #write(cluster: CachedCluster, change: BudgetChange, existing: KubeObject | undefined): Promise<void> {

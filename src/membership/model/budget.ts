@@ -57,6 +57,11 @@ export interface BudgetChange {
   /** The write is made only if this is still what the budget says. */
   readonly from: Budget | undefined;
   readonly to: Budget | undefined;
+  /**
+   * Set if a running pod leaves the selector because these pods, by name and UID, are a quorum without it. The write is made
+   * only if none of them is being evicted, which the cache may not show yet.
+   */
+  readonly quorum?: Budget['pods'];
 }
 
 /** Takes one of the operator's own steps out of the budget, by raising `minAvailable` before it. */

@@ -145,6 +145,25 @@ describe('tightening', () => {
     expect(conditionOf(world)?.status).toBe('True');
   });
 
+  test.each<[string, (world: World) => unknown, string]>([
+    ['the others are running', () => {}, '3 of 4'],
+    ['an eviction of another was just granted', (world) => world.budgets.process('arc-1'), '3 of 5'],
+    ['another is terminating', (world) => unseen(world, { deletionTimestamp: '2027-01-01T00:00:00Z' }), '3 of 5'],
+    ['another was replaced', (world) => unseen(world, { uid: 'new' }), '3 of 5'],
+  ])('that drops a running pod, where %s, leaves %s', async (_, change, budget) => {
+    const world = await guarded();
+    world.apply({ ...pod('arc-4'), status: { phase: 'Running' } });
+    change(world);
+    await world.pass();
+    expect(budgetOf(world)).toEqual([budget]);
+  });
+
+  /** Changes pod arc-1 on the API server, but not in the cache. */
+  function unseen(world: World, metadata: object): void {
+    const object = world.kube.peek('pods', 'arc-1');
+    world.kube.put({ ...object, metadata: { ...object.metadata, ...metadata } });
+  }
+
   test('starts no second write while the first is in flight', async () => {
     const world = await guarded();
     before(world, 'update', budgets, async () => world.clock.sleep(20_000));

@@ -5,7 +5,7 @@ import type { BudgetObject, PodObject } from '../kubernetes/storage/objects-of.t
 import type { Change } from '../kubernetes/storage/stored.ts';
 import { quorumOf, votersOf } from '../store/raft/configuration.ts';
 import { cluster, namespace, type World } from '../world/world.ts';
-import { isScaledAway } from './available-voters.ts';
+import { canElect, isScaledAway } from './available-voters.ts';
 import type { Deadlines } from './deadlines.ts';
 import { reaction, type Window } from './limits.ts';
 import type { VoterHistory } from './voter-history.ts';
@@ -114,7 +114,8 @@ export class BudgetHistory {
     const steady = votersOf(store.committed).filter(
       ({ id }) => podsOf(budget).includes(store.podOf(id)) && !this.#voters.hasBecome('live', id, isRecent),
     );
-    return steady.length >= Math.min(quorumOf(store.committed), 2);
+    const ids = steady.map(({ id }) => id);
+    return ids.length >= 2 || (ids.length >= quorumOf(store.committed) && canElect(this.#world, ids));
   }
 }
 

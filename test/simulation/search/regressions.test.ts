@@ -7,6 +7,7 @@ test.each([
   ['a cluster whose StatefulSet was just recreated is not judged at rest', 913_405_277],
   ['a scale-up waits while an evicted voter still responds', -50],
   ['a voter that missed the commit of a removal is no quorum by itself', -393],
+  ['a voter stays selected while another one’s eviction is not in the cache yet', -60_186],
 ])('%s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);

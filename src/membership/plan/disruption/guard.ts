@@ -5,7 +5,7 @@ import { knownMembers } from '../../model/names.ts';
 import type { Memory } from '../../state/memory.ts';
 import { describeGuard } from './describe.ts';
 import { desiredBudget, sharedLabels } from './desired-budget.ts';
-import { desiredPodsOf, votingSets } from './guard-context.ts';
+import { desiredPodsOf, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { guardState, heldPods, statusOf } from './guard-state.ts';
 import type { Enabled, GuardReport } from './guard-state.ts';
@@ -61,7 +61,9 @@ function maintain(guarded: GuardContext, state: Enabled, step: Action | undefine
   const rollout = guard.rollouts ? planRollout(guarded) : undefined;
   const released = rollout?.isReleased === true ? rollout.step.pod.name : undefined;
   const safe = desired ? own && tightened(own, desired) : isActive ? closed(guarded, released) : undefined;
-  const change = changeOf(own, safe);
+  const quorum = desired && safe && dropsRunningPod(safe, guarded) ? { quorum: safe.pods } : {};
+  const tightening = changeOf(own, safe);
+  const change = tightening && { ...tightening, ...quorum };
   const update = planUpdate(safe, guarded);
   const isPaused = memory.refusedBudget !== undefined && now.monotonic < memory.refusedBudget.until;
   const refusedBudget = isPaused || change || update ? memory.refusedBudget : undefined;
@@ -79,10 +81,18 @@ function maintain(guarded: GuardContext, state: Enabled, step: Action | undefine
     ...observed,
     change,
     onceWritten: change && report(safe),
-    action: charged ?? (awaitsStatus ? undefined : update) ?? (change ? undefined : rollout?.action),
+    action:
+      charged ??
+      (awaitsStatus ? undefined : update && { ...update, ...quorum }) ??
+      (change ? undefined : rollout?.action),
     stepWaits: charged ? undefined : waitsForBudget,
     until: rollout?.until,
   };
+}
+
+/** Such a pod may be a live voter that the operator cannot read, and can be evicted as soon as it is not selected. */
+function dropsRunningPod({ pods }: Budget, { own, context }: GuardContext): boolean {
+  return own?.pods.keys().some((pod) => !pods.has(pod) && runningPod(pod, context.facts) !== undefined) === true;
 }
 
 /** Not during a removal: what was reserved for it must stay reserved. */

@@ -49,8 +49,10 @@ function isOutsideQuorum({ name }: PodFacts, { desired, own, context }: GuardCon
   const { facts, settings, judgement, now } = context;
   if (desired) return false;
   const voters = votersIn(own);
-  const alone = judgement.claims.claimants.filter(({ view }) => view.configuration.length === 1).map(({ pod }) => pod);
-  const electorates = [voters, voters.filter((pod) => !alone.includes(pod))];
+  const alone = new Set(
+    judgement.claims.claimants.filter(({ view }) => view.configuration.length === 1).map(({ pod }) => pod),
+  );
+  const electorates = [voters, voters.filter((pod) => !alone.has(pod))];
   return judgement.claims.claimants.some(({ view: { memberId, clusterName } }) => {
     const follows = ({ view }: (typeof judgement.views)[number]) =>
       view.leaderId === memberId && view.clusterName === clusterName;
