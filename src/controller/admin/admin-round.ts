@@ -5,6 +5,8 @@ import type { Clock, Timer } from '../../ports/clock.ts';
 
 /** Before a pod is asked that has been asked twice already. Milliseconds. */
 const pause = 25;
+/** The same after ten reads. It bounds the rate at a leader whose configuration cannot be verified, round after round. */
+const longPause = 60;
 /**
  * How long the others wait for the pod that led last, and within how much of each other answers are weighed together.
  * Milliseconds.
@@ -111,7 +113,7 @@ class Round<Pod extends RoundPod> {
     const { signal } = this.#late;
     const times = (this.#times.get(pod.name) ?? 0) + 1;
     this.#times.set(pod.name, times);
-    if (times > 2) await clock.sleep(pause, signal).catch(() => {});
+    if (times > 2) await clock.sleep(times > 10 ? longPause : pause, signal).catch(() => {});
     if (signal.aborted) return;
     const askedAt = clock.now().monotonic;
     const result = await ask(pod, signal);
