@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { stores } from '../e2e/stores.ts';
 import { deletingCommandsIn, followed } from './deleting-commands.ts';
 import { pages } from './pages.ts';
 
@@ -26,8 +27,8 @@ const onEtcd = [...new Set(followed.map(({ by }) => by))].filter((name) => name 
 test.each(onEtcd)('the scenario %s is run, and checks the data', (name) => {
   const scenarios = find('test/e2e/scenarios/*.ts').map(read).join('\n');
   expect(scenarios).toMatch(new RegExp(String.raw`expectNoLoss\(\d+, '${name}'\)`));
-  const lists = read('test/e2e/scenarios/on-etcd.ts').replaceAll(/^import [^;]+;/gm, '');
-  expect(lists).toMatch(new RegExp(String.raw`\b${name}\b`));
+  const { scenarios: anyVersion, defaultVersionScenarios = {} } = stores.etcd;
+  expect([anyVersion, defaultVersionScenarios].flatMap(Object.values).flat(2)).toContain(name);
 });
 
 test.each([

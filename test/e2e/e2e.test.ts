@@ -10,10 +10,10 @@ import { noTokenSecret, tokenWithoutAdmin, wrongToken } from './errors/tokens.ts
 import { strictMesh } from './errors/strict-mesh.ts';
 import { untrustedTls } from './errors/untrusted-tls.ts';
 import { wrongPort } from './errors/wrong-port.ts';
-import { etcdVersion } from './harness/etcd-version.ts';
 import { playsAll } from './harness/plays-all.ts';
 import { Scene } from './harness/scene.ts';
 import type { Scenario } from './harness/scenario.ts';
+import { storeScenarios } from './harness/store-scenarios.ts';
 import { Suite } from './harness/suite.ts';
 import { summarize } from './harness/summary.ts';
 import { Turns } from './harness/turns.ts';
@@ -80,10 +80,6 @@ import { appliedAgain, flapping } from './scenarios/guard-retries.ts';
 import { nineToThree, sevenToTwo } from './scenarios/guard-step-by-step.ts';
 import { canary } from './scenarios/canary.ts';
 import { byKubectl } from './scenarios/kubectl.ts';
-import { onEtcd } from './scenarios/on-etcd.ts';
-import { onPlayed } from './scenarios/on-played.ts';
-import { onVault } from './scenarios/on-vault.ts';
-import { onWeaviate } from './scenarios/on-weaviate.ts';
 import { slowStore } from './scenarios/slow-store.ts';
 import { upgrade } from './scenarios/upgrade.ts';
 
@@ -164,11 +160,7 @@ const scenarios = [
   leaderChangesBefore,
   secondCluster,
   ...inGenerationB(),
-  ...onEtcd(etcdVersion),
-  ...onPlayed('rqlite'),
-  ...onPlayed('openbao'),
-  ...onVault(),
-  ...onWeaviate(),
+  ...storeScenarios(),
   leaderKilled,
   inRangePods,
   survivorDown,

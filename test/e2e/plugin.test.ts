@@ -1,8 +1,8 @@
 /** `kubectl raft` through real kubectl. SHOW=1 prints every command with its output. */
 import { afterAll, beforeAll, describe, test } from '@jest/globals';
 
-import { playsAll, playsWeaviate } from './harness/plays-all.ts';
-import { vaultVersion } from './harness/vault-version.ts';
+import { playsAll } from './harness/plays-all.ts';
+import { isSelected } from './harness/store-versions.ts';
 import { credentialRules, likeKubectl } from './plugin/access.ts';
 import { beforeInstalling, broken, installed } from './plugin/check.ts';
 import { Site } from './plugin/site.ts';
@@ -31,8 +31,8 @@ const cases: readonly Case[] = [
   ['chart: Arc with two roles', 'arc', arc],
   ['chart: Bitnami etcd with mutual TLS', 'etcd-tls', etcdWithTls],
   ...(playsAll ? otherCharts : []),
-  ...(vaultVersion ? [['chart: Vault', 'vault', vault] as const] : []),
-  ...(playsWeaviate ? [['chart: Weaviate', 'weaviate', weaviate] as const] : []),
+  ...(isSelected('vault') ? [['chart: Vault', 'vault', vault] as const] : []),
+  ...(isSelected('weaviate') ? [['chart: Weaviate', 'weaviate', weaviate] as const] : []),
 ];
 
 let site: Site;

@@ -37,6 +37,7 @@ export const livesOn: Scenario = {
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     scene.expectDeletes([{ member: name, status: 200 }]);
   }),
-  etcd: '3.7',
+  store: 'etcd',
+  version: '3.7',
   isSeenElsewhere: true,
 };

@@ -20,6 +20,7 @@ export const lostDisk: Scenario = {
     console.log(`from the loss of the disk to a vote: ${Math.round((performance.now() - lostAt) / 1000)} s`);
     scene.expectDeletes([{ member: 'arc-1', status: 200 }]);
   }),
-  etcd: '3.7',
+  store: 'etcd',
+  version: '3.7',
   isSeenElsewhere: true,
 };

@@ -62,6 +62,7 @@ export const restoredDisk: Scenario = {
     expect(lost).toEqual([]);
     scene.expectDeletes([{ member: pod, status: 200 }]);
   }),
-  etcd: '3.7',
+  store: 'etcd',
+  version: '3.7',
   isSeenElsewhere: true,
 };

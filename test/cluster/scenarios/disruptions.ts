@@ -88,5 +88,5 @@ const healthyRollouts = onEtcd(
 export const disruptions = [unguardedDrain, guardedDrain, unguardedRollout, guardedRollout, healthyRollouts];
 
 function onEtcd(title: string, play: (scene: Scene) => Promise<void>): Scenario {
-  return { title: `disruptions: ${title}`, play, etcd: '3.7', isSeenElsewhere: true };
+  return { title: `disruptions: ${title}`, play, store: 'etcd', version: '3.7', isSeenElsewhere: true };
 }

@@ -29,6 +29,7 @@ export const plugin: Scenario = {
     expect((await shows('status sts/arc', '2 dead voters. One more failure breaks quorum.')).code).toBe(1);
     await store.everyNodeLists(ids(5));
   }),
-  etcd: '3.7',
+  store: 'etcd',
+  version: '3.7',
   isSeenElsewhere: true,
 };

@@ -1,13 +1,12 @@
 import { playsAll } from '../harness/plays-all.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { hasReleasedCommit } from '../installation/released-operator.ts';
-import { cannotJoin, turnsOnTls } from './advice.ts';
 import { atRestAndDeleted, refusedThenAllowed, severalSets } from './evictions.ts';
-import { orphaned, slowWebhook, strayPod } from './holds.ts';
+import { orphaned } from './holds.ts';
 import { liftedAfterRollback, liftedWhileDown, liftedWhileRunning } from './lift.ts';
-import { conflictingWrite, hibernation, lastOfTwo } from './own-steps.ts';
-import { fixReachesLowestPod, guardedRollout, onDelete } from './rollouts.ts';
-import { foreignBudget, notPermitted } from './setup-errors.ts';
+import { hibernation } from './own-steps.ts';
+import { fixReachesLowestPod, onDelete } from './rollouts.ts';
+import { notPermitted } from './setup-errors.ts';
 
 const siblings = [severalSets, onDelete, orphaned, hibernation, notPermitted, liftedWhileRunning];
 
@@ -19,11 +18,4 @@ export const disruptionsOnArc: readonly Scenario[] = [
   fixReachesLowestPod,
   ...(playsAll ? siblings : []),
   ...(playsAll && hasReleasedCommit ? [liftedAfterRollback] : []),
-];
-
-/** Those that need real etcd. */
-export const disruptionsOnEtcd: readonly Scenario[] = [
-  guardedRollout,
-  conflictingWrite,
-  ...(playsAll ? [lastOfTwo, foreignBudget, strayPod, slowWebhook, cannotJoin, turnsOnTls] : []),
 ];

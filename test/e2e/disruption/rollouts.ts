@@ -63,15 +63,18 @@ export const onDelete = guarded(
   },
 );
 
-export const leaderLast = guarded('a leader that cannot transfer leadership is evicted last', async (scene, guard) => {
-  const { store, raft } = await scene.healthy(3, bothGuards, { leave: 'none' });
-  await store.leadBy('arc-2');
-  await guard.holds('arc-2');
-  await store.restartAll();
-  await guard.rolledOut();
-  await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  expect(guard.evicted).toEqual(['arc-1', 'arc-0', 'arc-2']);
-});
+export const leaderEvictedLast = guarded(
+  'a leader that cannot transfer leadership is evicted last',
+  async (scene, guard) => {
+    const { store, raft } = await scene.healthy(3, bothGuards, { leave: 'none' });
+    await store.leadBy('arc-2');
+    await guard.holds('arc-2');
+    await store.restartAll();
+    await guard.rolledOut();
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    expect(guard.evicted).toEqual(['arc-1', 'arc-0', 'arc-2']);
+  },
+);
 
 export const fixReachesLowestPod = guarded(
   'a fix reaches the lowest pod, once the strategy has a partition',

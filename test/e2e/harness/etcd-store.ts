@@ -14,10 +14,8 @@ interface Kind {
   readonly names: MemberNames;
 }
 
-/** One StatefulSet of real etcd pods. It is called as Arc's is, for the stories are told once for all stores. */
+/** One StatefulSet of real etcd pods. It is named `arc` too, because all stores share the scenarios. */
 export class EtcdStore extends Store {
-  override readonly canBeCutOff = false;
-  override readonly takesBack = false;
   readonly #set: Partial<EtcdSet>;
   readonly #access: EtcdAccess;
   readonly #names: MemberNames;

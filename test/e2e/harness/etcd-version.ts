@@ -1,7 +1,5 @@
-import { isEtcdVersion } from '../../testbed/build/etcd.ts';
+import { etcdVersionOf } from '../../testbed/build/etcd.ts';
+import { selectedVersion } from './store-versions.ts';
 
-const asked = process.env['ETCD'] || '3.7';
-if (!isEtcdVersion(asked)) throw new Error(`the test bed has no etcd ${asked}`);
-
-/** Which etcd the stories are played on. `make e2e ETCD=3.5`. */
-export const etcdVersion = asked;
+/** The etcd of this run, for tests that deploy it or call `etcdctl` themselves. */
+export const etcdVersion = etcdVersionOf(selectedVersion('etcd'));

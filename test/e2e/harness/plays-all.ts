@@ -5,6 +5,3 @@ export const playsEveryStore = stories === 'every store';
 
 /** All stories of Arc and the first of the others: `make e2e`. Without it one of several that are alike: `make test`. */
 export const playsAll = playsEveryStore || stories === 'all';
-
-/** Weaviate takes minutes to build: only where its stories are asked for. `make e2e-weaviate`. */
-export const playsWeaviate = process.env['WEAVIATE'] === 'real';

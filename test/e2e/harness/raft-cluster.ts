@@ -1,12 +1,12 @@
 import { expect } from '@jest/globals';
 
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
-import type { StoreType } from '../../../src/api/stores.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { raftClusters } from './histories.ts';
 import type { RaftClusterObject, Seen } from './histories.ts';
 import type { MemberNames } from './member-names.ts';
+import type { StoreRow } from './store-row.ts';
 import type { Store } from './store.ts';
 import type { Suite } from './suite.ts';
 
@@ -22,12 +22,6 @@ export interface SpecOptions {
   readonly scaleDownGuard?: 'Warn' | 'Enforce';
   readonly scaling?: Given;
   readonly disruptionGuard?: Given;
-}
-
-/** What the spec says of every store of this kind. */
-export interface StoreKind {
-  readonly type: StoreType;
-  readonly admin: Given;
 }
 
 interface Finding {
@@ -48,7 +42,7 @@ export class RaftCluster {
   readonly #namespace: string;
   readonly #name: string;
   readonly #names: MemberNames;
-  readonly #kind: StoreKind;
+  readonly #row: StoreRow;
   #uid: string | undefined;
   /** Of the spec that was applied last. */
   #generation: number | undefined;
@@ -56,11 +50,11 @@ export class RaftCluster {
   #position = 0;
   #nonvoters: readonly string[] = [];
 
-  constructor(suite: Suite, namespace: string, name: string, kind: StoreKind, names: MemberNames) {
+  constructor(suite: Suite, namespace: string, name: string, row: StoreRow, names: MemberNames) {
     this.#suite = suite;
     this.#namespace = namespace;
     this.#name = name;
-    this.#kind = kind;
+    this.#row = row;
     this.#names = names;
   }
 
@@ -78,10 +72,10 @@ export class RaftCluster {
     } = options;
     const { kube } = this.#suite.bed;
     const spec = {
-      store: { type: this.#kind.type },
+      store: { type: this.#row.type },
       members,
       removal: { delay: '10s', ...removal },
-      admin: { pollInterval: '10s', ...this.#kind.admin, ...admin },
+      admin: { pollInterval: '10s', ...this.#row.admin, ...admin },
       decommission: decommission.map((name) => this.#names.idOf(name)),
       suspend,
       ...(scaleDownGuard && { scaleDownGuard }),

@@ -1,5 +1,4 @@
-import type { EtcdVersion } from '../../testbed/build/etcd.ts';
-import type { PlayedStoreName } from '../../testbed/played-cluster.ts';
+import type { StoreName } from '../stores.ts';
 import type { Scene } from './scene.ts';
 
 /** One story, told to a bed. */
@@ -8,14 +7,12 @@ export interface Scenario {
   readonly play: (scene: Scene) => Promise<void>;
   /** Of the store; default A. */
   readonly generation?: Generation;
-  /** The store is etcd in this version; default: it is Arc. */
-  readonly etcd?: EtcdVersion;
-  /** The store is this one, which the test node plays. */
-  readonly played?: PlayedStoreName;
-  /** The store is a real Weaviate. */
-  readonly isWeaviate?: boolean;
-  /** The store is a real Vault. */
-  readonly isVault?: boolean;
+  /** Default: Arc. */
+  readonly store?: StoreName;
+  /** Of a real server. Default: the version that the run selects. */
+  readonly version?: string;
+  /** It builds the released operator from the git history, which a shallow clone lacks. */
+  readonly needsReleasedCommit?: boolean;
   /** What people see of it is in the golden file of another one. */
   readonly isSeenElsewhere?: boolean;
   /** It does something to the whole bed: it plays when all others are over. */

@@ -3,26 +3,23 @@ import { expect } from '@jest/globals';
 import { tokenSecret } from '../../testbed/arc-cluster.ts';
 import type { LoggedRequest } from '../../testbed/request-log.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { stores } from '../stores.ts';
 import { deletionsIn, shortestDelays, violationsIn } from './deletions.ts';
 import type { Deletion } from './deletions.ts';
-import { EtcdStore } from './etcd-store.ts';
 import { Golden } from './golden.ts';
 import { leaksIn } from './leaks.ts';
 import { maskedDescription, maskedTable } from './masked.ts';
 import { MemberNames } from './member-names.ts';
 import type { OperatorOptions, SceneOperator } from './operator-process.ts';
 import { RaftCluster } from './raft-cluster.ts';
-import type { SpecOptions, StoreKind } from './raft-cluster.ts';
-import { PlayedStore } from './played-store.ts';
-import { arcKind, kindOf } from './store-kinds.ts';
-import { Store } from './store.ts';
-import type { StoreOptions } from './store.ts';
+import type { SpecOptions } from './raft-cluster.ts';
+import type { Capabilities, StoreRow } from './store-row.ts';
+import { selectedVersion } from './store-versions.ts';
+import type { Store, StoreOptions } from './store.ts';
 import type { Suite } from './suite.ts';
 import { timingsOf } from './timings.ts';
 import { unknownReasons } from './unknown-reasons.ts';
 import { lastWordsIn, operatorsWords } from './last-words.ts';
-import { VaultStore } from './vault-store.ts';
-import { WeaviateStore } from './weaviate-store.ts';
 import type { Generation, Scenario } from './scenario.ts';
 
 /** Most of a poll interval of 10 s: polls come up to a tenth early. Milliseconds. */
@@ -49,11 +46,12 @@ export interface Healthy {
 export class Scene {
   readonly suite: Suite;
   readonly namespace: string;
+  /** Of the store that the scenario runs on. */
+  readonly capabilities: Capabilities;
+  readonly #row: StoreRow;
+  readonly #version: string | undefined;
   readonly #generation: Generation;
-  readonly #etcd: Scenario['etcd'];
-  readonly #played: Scenario['played'];
   readonly #stores: Store[] = [];
-  readonly #kind: StoreKind;
   readonly #names = new MemberNames();
   readonly #operators: SceneOperator[] = [];
   readonly #raftClusters: RaftCluster[] = [];
@@ -67,11 +65,17 @@ export class Scene {
   #shortestDelay: number = shortestDelays.usual;
 
   private constructor(suite: Suite, namespace: string, scenario: Scenario) {
-    const { title, generation = 'A', etcd, played, isSeenElsewhere = false } = scenario;
+    const {
+      title,
+      generation = 'A',
+      store = 'arc',
+      version = selectedVersion(store),
+      isSeenElsewhere = false,
+    } = scenario;
     this.suite = suite;
-    this.#etcd = etcd;
-    this.#played = played;
-    this.#kind = kindOf(scenario);
+    this.#row = stores[store];
+    this.#version = version;
+    this.capabilities = this.#row.capabilities;
     this.namespace = namespace;
     this.#generation = generation;
     this.#golden = isSeenElsewhere ? undefined : new Golden(title, suite.golden);
@@ -95,25 +99,16 @@ export class Scene {
 
   /** A store with this many nodes, all of them Ready. */
   async store(replicas: number, options: StoreOptions = {}): Promise<Store> {
-    const store = this.#storeOf(options);
+    const context = { scene: this, names: this.#names, generation: this.#generation, version: this.#version };
+    const store = this.#row.create(context, options);
     this.#stores.push(store);
     await store.start(replicas);
     return store;
   }
 
-  #storeOf(options: StoreOptions): Store {
-    const { suite, namespace } = this;
-    if (this.#played) return new PlayedStore(suite, namespace, options, this.#played);
-    if (this.#kind.type === 'Vault') return new VaultStore(this, options, this.#names);
-    if (this.#kind.type === 'Weaviate') return new WeaviateStore(suite, namespace, options);
-    if (this.#etcd) return new EtcdStore(suite, namespace, options, { version: this.#etcd, names: this.#names });
-    const generation = this.#generation === 'B' ? ['--generation=B'] : [];
-    return new Store(suite, namespace, { ...options, flags: [...generation, ...(options.flags ?? [])] });
-  }
-
   async raftCluster(spec: SpecOptions = {}, name = 'arc'): Promise<RaftCluster> {
     await this.suite.crds();
-    const raftCluster = new RaftCluster(this.suite, this.namespace, name, this.#kind, this.#names);
+    const raftCluster = new RaftCluster(this.suite, this.namespace, name, this.#row, this.#names);
     this.#raftClusters.push(raftCluster);
     await raftCluster.apply(spec);
     return raftCluster;
@@ -264,8 +259,7 @@ export class Scene {
       presence: this.suite.presence,
       requests: this.requests,
       operators: this.#operators,
-      // Two heartbeat intervals of Arc; the others know at once.
-      silence: this.#kind === arcKind ? 10_000 : 0,
+      silence: this.capabilities.failureDetectionMs ?? 0,
       onlyFollowers: this.#onlyFollowers,
     };
     const timings = raftCluster && this.#timed ? timingsOf(deletions, raftCluster, evidence) : [];

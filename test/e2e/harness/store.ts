@@ -18,8 +18,8 @@ export type StoreOptions = Omit<ArcSet, 'namespace' | 'name' | 'replicas'> & {
   readonly token?: string;
   /** What only an etcd is told. */
   readonly etcd?: Partial<EtcdSet> & { readonly access?: EtcdAccess };
-  /** What only an rqlite is told; the headers by which it and OpenBao let our own questions in. */
-  readonly played?: Pick<PlayedSet, 'usersSecret' | 'flags'> & { readonly access?: Readonly<Record<string, string>> };
+  /** Options of an emulated rqlite or OpenBao. `access` holds the headers that authenticate the test's own requests. */
+  readonly emulated?: Pick<PlayedSet, 'usersSecret' | 'flags'> & { readonly access?: Readonly<Record<string, string>> };
   /** What only a Vault is told. */
   readonly vault?: Omit<VaultSet, 'namespace' | 'name' | 'replicas'>;
   /** What only a Weaviate is told; the headers by which it lets our own questions in. */
@@ -54,10 +54,6 @@ const patience = { timeout: 120_000, interval: 100 };
 /** One StatefulSet of `arcd` pods. */
 export class Store {
   readonly name: string;
-  /** Whether a node can be cut off from the others while it answers us. */
-  readonly canBeCutOff: boolean = true;
-  /** Whether a member that was removed joins again on its old data. */
-  readonly takesBack: boolean = true;
   readonly #suite: Suite;
   readonly #namespace: string;
   protected readonly options: StoreOptions;
@@ -92,8 +88,7 @@ export class Store {
   }
 
   protected manifests(size: Pick<ArcSet, 'namespace' | 'name' | 'replicas'>): readonly Manifest[] {
-    const { token: _, etcd: __, played: ___, weaviate: ____, vault: _____, ...set } = this.options;
-    return arcCluster({ ...set, ...size });
+    return arcCluster({ ...this.options, ...size });
   }
 
   /** Throws if data that the store acknowledged is missing. Runs at the end of every scenario. */

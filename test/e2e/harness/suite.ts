@@ -7,13 +7,13 @@ import type { Manifest } from '../../testbed/kube-object.ts';
 import type { KubectlOptions } from '../../testbed/kubectl.ts';
 import { goldenFolder } from './golden-folder.ts';
 import { Histories } from './histories.ts';
-import { storeImages } from './store-images.ts';
 import { expectKubernetesVersion, kubernetesVersion } from './kubernetes-version.ts';
 import { OperatorProcess } from './operator-process.ts';
 import type { OperatorOptions, SceneOperator } from './operator-process.ts';
 import { PodPresence } from './pod-presence.ts';
 import type { SceneBed } from './scene-bed.ts';
 import { raftClustersServed } from './served.ts';
+import { selectedServers } from './store-versions.ts';
 import type { SceneResult } from './summary.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -48,7 +48,9 @@ export class Suite {
   /** A bed with `config/rbac`, without the CRD. `images` are executables by image name, beside the stores'. */
   static async start(images: Readonly<Record<string, string>> = {}): Promise<Suite> {
     const controllers = ['horizontal-pod-autoscaler-controller', 'persistentvolume-binder-controller'];
-    const bed = await startBed({ ...kubernetesVersion, controllers, images: { ...(await storeImages()), ...images } });
+    // The helper pods of the etcd recovery runbook only sleep.
+    const executables = { ...(await selectedServers()), 'busybox:1.37': '/bin/sleep', ...images };
+    const bed = await startBed({ ...kubernetesVersion, controllers, images: executables });
     try {
       const own = bed.run.file('operator.mjs');
       copyFileSync(await operatorBundle(), own);

@@ -6,7 +6,7 @@ import { followPage } from './follow-page.ts';
 import type { RaftCluster } from './raft-cluster.ts';
 import type { Scene } from './scene.ts';
 import type { VaultStore } from './vault-store.ts';
-import { vaultVersion } from './vault-version.ts';
+import { selectedVersion } from './store-versions.ts';
 
 const page = 'docs/guides/tls-and-auth.md';
 /** How every JWT and every service token begins. */
@@ -43,7 +43,7 @@ export async function followLoginGuide(
 
 /** Shell lines that make `vault` an administrator's CLI. */
 async function vaultCli(store: VaultStore): Promise<string> {
-  const binary = await findVault(vaultVersion ?? '', console.error);
+  const binary = await findVault(selectedVersion('vault') ?? '', console.error);
   const { auth } = await store.at('arc-0').call<{ auth: { client_token: string } }>('POST', 'auth/token/create', {});
   const address = `${store.scheme}://${store.running[0]?.address}:${VAULT_PORTS.api}`;
   return `vault() { VAULT_ADDR=${address} VAULT_SKIP_VERIFY=true VAULT_TOKEN=${auth.client_token} '${binary}' "$@"; }\n`;

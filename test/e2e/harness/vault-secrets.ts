@@ -1,4 +1,4 @@
-import { expect } from '@jest/globals';
+import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { VaultNode } from '../../testbed/vault-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
@@ -33,7 +33,7 @@ export class VaultSecrets {
   /** Stops writing, and fails unless every acknowledged secret reads back. */
   async verify(): Promise<void> {
     await this.stop();
-    expect(this.#acknowledged.length).toBeGreaterThan(0);
+    assert.ok(this.#acknowledged.length > 0, 'Vault acknowledged no write');
     let turn = 0;
     const values = await waitUntil('every secret to be readable', { timeout: 60_000, interval: 250 }, async () => {
       const node = this.#node(turn++);
@@ -42,7 +42,10 @@ export class VaultSecrets {
         read.push((await node.call<{ data: { value: string } }>('GET', `secret/${number}`)).data.value);
       return read;
     });
-    expect(values).toEqual(this.#acknowledged.map((number) => `value ${number}`));
+    assert.deepEqual(
+      values,
+      this.#acknowledged.map((number) => `value ${number}`),
+    );
   }
 
   #node(turn: number): VaultNode {

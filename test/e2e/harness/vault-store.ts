@@ -28,8 +28,6 @@ export function asVault(store: Store): VaultStore {
 
 /** One StatefulSet of real Vault pods: initialized, unsealed whenever a pod starts, and written to throughout. */
 export class VaultStore extends Store {
-  override readonly canBeCutOff = false;
-  override readonly takesBack = false;
   /** Pods that are left sealed. */
   readonly keptSealed = new Set<string>();
   readonly #scene: Host;

@@ -5,9 +5,8 @@ import { WeaviateNode } from '../../testbed/weaviate-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { Store } from './store.ts';
 
-/** One StatefulSet of real Weaviate pods. It is called as Arc's is, for the stories are told once for all stores. */
+/** One StatefulSet of real Weaviate pods. */
 export class WeaviateStore extends Store {
-  override readonly canBeCutOff = false;
   /** How many pods made the cluster. */
   #voters: number | undefined;
 

@@ -137,7 +137,7 @@ export async function vault(user: User): Promise<void> {
   await Scene.play(user.site.suite, `${user.namespace}-server`, {
     title: 'plugin',
     play,
-    isVault: true,
+    store: 'vault',
     isSeenElsewhere: true,
   });
 }

@@ -29,7 +29,7 @@ export const decommission = scenario('26: decommission a foreign voter, and by m
   scene.expectDeletes([{ member: 'other-0', status: 200 }]);
   raft.expectRemovals(['other-0 Removed']);
 
-  if (!store.takesBack) return;
+  if (!scene.capabilities.rejoins) return;
 
   // Honoured once: it comes back, and is not removed again when it goes.
   await other.start(1);

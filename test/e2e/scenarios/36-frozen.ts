@@ -21,7 +21,7 @@ export const frozen = scenario(
     agent.thaw(store.pod('arc-1'));
     await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
 
-    if (store.canBeCutOff) await candidate(scene, store, raft);
+    if (scene.capabilities.canBePartitioned) await candidate(scene, store, raft);
     await scene.pollsLater(1);
     scene.expectDeletes([]);
     raft.expectRemovals([]);

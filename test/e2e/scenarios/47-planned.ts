@@ -1,7 +1,6 @@
 import { expect } from '@jest/globals';
 
 import { blocksOf } from '../../documents/pages.ts';
-import { EtcdStore } from '../harness/etcd-store.ts';
 import { followPage } from '../harness/follow-page.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
@@ -27,7 +26,7 @@ export const planned = scenario('47: kubectl scale raft/arc, and an autoscaler',
   const missing = raft.history.map(({ object: { status } }) =>
     (status?.leader === undefined ? [] : (status.members ?? [])).filter(({ id, live }) => !live && leaving.has(id)),
   );
-  expect(Math.max(...missing.map(({ length }) => length))).toBe(store instanceof EtcdStore ? 0 : 1);
+  expect(Math.max(...missing.map(({ length }) => length))).toBe(scene.capabilities.removesLiveMembers ? 0 : 1);
   scene.expectDeletes([
     { member: 'arc-4', status: 200 },
     { member: 'arc-3', status: 200 },
@@ -40,7 +39,7 @@ export const planned = scenario('47: kubectl scale raft/arc, and an autoscaler',
     .replace('namespace: store', `namespace: ${namespace}`)
     .replace('minReplicas: 3', 'minReplicas: 4');
   await suite.kubectl(['apply', '-f', '-'], { input });
-  if (!store.takesBack) {
+  if (!scene.capabilities.rejoins) {
     await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /kubectl delete pvc data-arc-3/ });
     await suite.kubectl(['delete', 'pvc', 'data-arc-3', '-n', namespace]);
   }

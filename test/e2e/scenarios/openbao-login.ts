@@ -48,7 +48,7 @@ export const logsIn = scenario('Kubernetes login, set up with the commands in th
   expect(logins()).toHaveLength(2);
 });
 
-export const loginRolledBack = scenario('the released operator cannot log in, and removes nothing', async (scene) => {
+const rolledBack = scenario('the released operator cannot log in, and removes nothing', async (scene) => {
   const { namespace, suite } = scene;
   const released = buildReleased(suite.bed.run.folder(`${namespace}-released`));
   const [store, { bundle }] = await Promise.all([startStore(scene, 'raftcluster-login'), released]);
@@ -76,6 +76,8 @@ export const loginRolledBack = scenario('the released operator cannot log in, an
   scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
 });
 
+export const loginRolledBack = { ...rolledBack, needsReleasedCommit: true };
+
 /** Four nodes with a role for this ServiceAccount. */
 async function startStore(scene: Scene, account = 'login') {
   const { namespace } = scene;
@@ -87,8 +89,8 @@ async function startStore(scene: Scene, account = 'login') {
     `--login-subject=system:serviceaccount:${namespace}:${account}`,
     `--login-audience=raftcluster.dev/${namespace}/arc`,
   ];
-  const played = { flags, access: { 'x-vault-token': token } };
-  return scene.store(4, { tokenSecret: 'root', played });
+  const emulated = { flags, access: { 'x-vault-token': token } };
+  return scene.store(4, { tokenSecret: 'root', emulated });
 }
 
 /** An operator whose own ServiceAccount is in the scene's namespace. */

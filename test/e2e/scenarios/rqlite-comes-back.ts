@@ -6,7 +6,7 @@ const secret = 'arc-internal';
 const user = { username: '_system_rqlite', password: 'correct horse/battery+staple' };
 
 /** What etcd never does: who was removed is a voter again as soon as its pod is back, on its old data. */
-export const comesBack = scenario('a pod comes back after its removal, with a password', async (scene) => {
+export const rqliteRejoins = scenario('a pod comes back after its removal, with a password', async (scene) => {
   const { kube } = scene.suite.bed;
   const secretOf = (name: string, stringData: Readonly<Record<string, string>>) => ({
     apiVersion: 'v1',
@@ -27,7 +27,7 @@ export const comesBack = scenario('a pod comes back after its removal, with a pa
   const operator = scene.operator();
   const store = await scene.store(4, {
     // The version that its chart installs.
-    played: { flags: ['--rqlite-release=v9.1.3'], usersSecret: 'arc', access: { authorization: `Basic ${pair}` } },
+    emulated: { flags: ['--rqlite-release=v9.1.3'], usersSecret: 'arc', access: { authorization: `Basic ${pair}` } },
   });
   await operator;
   const raft = await scene.raftCluster({ admin: { passwordSecretRef: { name: secret, key: 'rqlitePassword' } } });

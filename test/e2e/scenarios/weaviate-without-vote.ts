@@ -2,7 +2,7 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
 /** As its chart has it by default: of five pods three vote. */
-export const withoutVote = scenario(
+export const weaviateNonVoters = scenario(
   '2: non-voters stay members after their pods stop, and are removed',
   async (scene) => {
     const operator = scene.operator();

@@ -15,6 +15,12 @@ export function isEtcdVersion(text: string): text is EtcdVersion {
   return Object.hasOwn(MODULE_FILES, text);
 }
 
+/** Throws if the test bed cannot build this version. */
+export function etcdVersionOf(text = ''): EtcdVersion {
+  if (isEtcdVersion(text)) return text;
+  throw new RangeError(`the test bed has no etcd ${text}, only ${Object.keys(MODULE_FILES).join(', ')}`);
+}
+
 /** The path of the `etcd` binary, with `etcdctl` beside it, built once for each version and state of its sources. */
 export async function buildEtcd(version: EtcdVersion, say: (line: string) => void): Promise<string> {
   const { minor, platform } = await goToolchain(MODULE);

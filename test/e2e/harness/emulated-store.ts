@@ -6,10 +6,8 @@ import { Store } from './store.ts';
 import type { StoreOptions } from './store.ts';
 import type { Suite } from './suite.ts';
 
-/** One StatefulSet of pods that play rqlite or OpenBao. It is called as Arc's is, for the stories are told once for all stores. */
-export class PlayedStore extends Store {
-  override readonly canBeCutOff = false;
-  override readonly takesBack: boolean;
+/** One StatefulSet of `arcd` pods that emulate rqlite or OpenBao. */
+export class EmulatedStore extends Store {
   readonly #store: PlayedStoreName;
   /** How many pods made the cluster. */
   #initialSize: number | undefined;
@@ -17,11 +15,10 @@ export class PlayedStore extends Store {
   constructor(suite: Suite, namespace: string, options: StoreOptions, store: PlayedStoreName) {
     super(suite, namespace, options);
     this.#store = store;
-    this.takesBack = store === 'rqlite';
   }
 
   protected override manifests(size: Pick<PlayedSet, 'namespace' | 'name' | 'replicas'>): readonly Manifest[] {
-    const { leave, tokenSecret, played: { usersSecret, flags = [] } = {} } = this.options;
+    const { leave, tokenSecret, emulated: { usersSecret, flags = [] } = {} } = this.options;
     this.#initialSize ??= size.replicas;
     return playedCluster({
       store: this.#store,
@@ -35,6 +32,6 @@ export class PlayedStore extends Store {
   }
 
   protected override nodeAt(address: string): PlayedNode {
-    return new PlayedNode(this.#store, address, this.options.played?.access);
+    return new PlayedNode(this.#store, address, this.options.emulated?.access);
   }
 }

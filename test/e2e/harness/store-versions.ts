@@ -1,0 +1,31 @@
+import { storeNames, stores, type StoreName } from '../stores.ts';
+
+/** The version of a real server in this run, if any. */
+export function selectedVersion(name: StoreName): string | undefined {
+  return process.env[versionVariable(name)] || stores[name].defaultVersion;
+}
+
+export function versionVariable(name: StoreName): string {
+  return name.toUpperCase();
+}
+
+/** Whether this run includes the store. */
+export function isSelected(name: StoreName): boolean {
+  return stores[name].server === 'emulated' || selectedVersion(name) !== undefined;
+}
+
+/** `etcd 3.5`, or `rqlite` for a store without a choice of versions. The titles of its scenarios start with this. */
+export function labelOf(name: StoreName, version: string | undefined): string {
+  return stores[name].versions.length > 1 ? `${name} ${version}` : name;
+}
+
+/** The executables of the real servers in this run, by image name. */
+export async function selectedServers(): Promise<Readonly<Record<string, string>>> {
+  const executables: Record<string, string> = {};
+  for (const name of storeNames) {
+    const [{ server }, version] = [stores[name], selectedVersion(name)];
+    if (server !== 'emulated' && version !== undefined)
+      executables[server.image(version)] = await server.executable(version, console.error);
+  }
+  return executables;
+}

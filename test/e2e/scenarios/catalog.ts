@@ -1,0 +1,65 @@
+/** The scenarios that rows of `../stores.ts` can name. */
+export { cannotJoin, turnsOnTls } from '../disruption/advice.ts';
+export { refusedThenAllowed } from '../disruption/evictions.ts';
+export { slowWebhook, strayPod } from '../disruption/holds.ts';
+export { conflictingWrite, lastOfTwo } from '../disruption/own-steps.ts';
+export { guardedRollout, leaderEvictedLast, onDelete } from '../disruption/rollouts.ts';
+export { foreignBudget } from '../disruption/setup-errors.ts';
+export { ungracefulScaleDown } from './01-ungraceful-scale-down.ts';
+export { gracefulLeave } from './02-graceful-leave.ts';
+export { leaderGoes } from './03-leader-goes.ts';
+export { inRangePods } from './04-in-range-pods.ts';
+export { rollingRestart } from './05-rolling-restart.ts';
+export { quorumLost } from './06-quorum-lost.ts';
+export { thereAndBack } from './07-there-and-back.ts';
+export { survivorDown } from './09-survivor-down.ts';
+export { lostNode } from './11-lost-node.ts';
+export { twoSets } from './12-two-sets.ts';
+export { setDeleted, setOrphaned } from './14-set-deleted.ts';
+export { answeredButStays } from './15-answered-but-stays.ts';
+export { errorAfterSuccess } from './16-error-after-success.ts';
+export { hangs, hangsAfterSuccess, resetAfterSuccess } from './17-unknown-outcome.ts';
+export { leaderChangesBefore, leaderChangesDuring } from './18-leader-changes.ts';
+export { killedBeforeFence, killedBeforeReport, killedBeforeSend, killedInFlight } from './19-operator-killed.ts';
+export { foreignVoter } from './25-foreign-voter.ts';
+export { decommission } from './26-decommission.ts';
+export { observeAndSuspend } from './27-observe-and-suspend.ts';
+export { frozen } from './36-frozen.ts';
+export { backButNeverStarts } from './42-back-but-never-starts.ts';
+export { addingThemselves, admitted } from './47-admitted.ts';
+export { downThroughKills, upThroughKills } from './47-killed.ts';
+export { leaderLast } from './47-leader-last.ts';
+export { notPermitted } from './47-not-permitted.ts';
+export { planned } from './47-planned.ts';
+export { failedRestart, failedScaleUp, overruledAndRestored, returnsDuringLastStep } from './47-taken-back.ts';
+export { voteFirst } from './47-vote-first.ts';
+export { lostDiskAdmitted } from './48-admitted.ts';
+export { keptVolume } from './48-kept-volume.ts';
+export {
+  lostDiskReplaced,
+  lostDisksReplaced,
+  lostThreeTimes,
+  lostThroughKills,
+  lostWhileScaling,
+} from './48-lost-disks.ts';
+export { alarm } from './etcd-alarm.ts';
+export { listFromReplicas, preStopHook, preUpgradeJob, readdingScript } from './etcd-charts.ts';
+export { fixByHand } from './etcd-fix-by-hand.ts';
+export { leftOverMember, lostDisk, lostDiskBySample, lostDiskByStatus, lostDiskFixedPeers } from './etcd-lost-disk.ts';
+export { downAndUp, fixedPeerList, newerPvc, plannedDownAndUp, quickstart } from './etcd-old-data.ts';
+export { otherKeys } from './etcd-other-keys.ts';
+export { peerTls } from './etcd-peer-tls.ts';
+export { recoverEtcd, twinCluster } from './etcd-recovery.ts';
+export { secured } from './etcd-secured.ts';
+export { loginRolledBack, logsIn } from './openbao-login.ts';
+export { openBaoNonVoter } from './openbao-without-vote.ts';
+export { rqliteRejoins } from './rqlite-comes-back.ts';
+export { guardedWhileSealed } from './vault-guard.ts';
+export { loginGuide, loginLifetime, loginWithoutQuorum } from './vault-login.ts';
+export { oldData, oldDataUnderNewLeader } from './vault-old-data.ts';
+export { pollCost } from './vault-poll-cost.ts';
+export { recoverVault, recoverVaultFromTwo } from './vault-recovery.ts';
+export { sealedPods, tlsReload } from './vault-settings.ts';
+export { weaviateRejoins } from './weaviate-comes-back.ts';
+export { acceptedLoss, dataSurvives, plannedWithData } from './weaviate-data.ts';
+export { weaviateNonVoters } from './weaviate-without-vote.ts';

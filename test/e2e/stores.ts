@@ -1,0 +1,145 @@
+/**
+ * The stores that the tests run, one row for each store type in `src`. Scripts import this file, so nothing that it loads
+ * may import Jest: rows refer to scenarios by their names in `scenarios/catalog.ts`.
+ */
+import { stores as supported, type StoreType } from '../../src/api/stores.ts';
+import { buildEtcd, etcdVersionOf } from '../testbed/build/etcd.ts';
+import { findVault } from '../testbed/build/vault.ts';
+import { buildWeaviate } from '../testbed/build/weaviate.ts';
+import { ETCD_PORTS, etcdImage } from '../testbed/etcd-cluster.ts';
+import { VAULT_IMAGE, VAULT_PORTS } from '../testbed/vault-cluster.ts';
+import { WEAVIATE_IMAGE } from '../testbed/weaviate-cluster.ts';
+import { EmulatedStore } from './harness/emulated-store.ts';
+import { EtcdStore } from './harness/etcd-store.ts';
+import type { ScenarioName, StoreRow } from './harness/store-row.ts';
+import { Store } from './harness/store.ts';
+import { operatorToken, VaultStore } from './harness/vault-store.ts';
+import { WeaviateStore } from './harness/weaviate-store.ts';
+
+/** As in `make e2e STORE=…`. */
+export type StoreName = Lowercase<StoreType>;
+
+const unknownOutcomes = ['errorAfterSuccess', 'hangs', 'hangsAfterSuccess', 'resetAfterSuccess'] as const;
+
+/** The scenarios that need nothing but reading and removing members. */
+const shared: readonly ScenarioName[] = [
+  'ungracefulScaleDown',
+  'leaderGoes',
+  'inRangePods',
+  'rollingRestart',
+  'quorumLost',
+  'thereAndBack',
+  ...unknownOutcomes,
+  'survivorDown',
+  'answeredButStays',
+  'observeAndSuspend',
+  'refusedThenAllowed',
+];
+
+export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow<Type> } = {
+  arc: {
+    type: 'Arc',
+    create: ({ scene, generation }, { flags = [], ...options }) =>
+      new Store(scene.suite, scene.namespace, {
+        ...options,
+        flags: generation === 'B' ? ['--generation=B', ...flags] : flags,
+      }),
+    server: 'emulated',
+    versions: [],
+    // Two heartbeat intervals.
+    capabilities: { rejoins: true, canBePartitioned: true, failureDetectionMs: 10_000 },
+    // Arc is the default store: `e2e.test.ts` lists its scenarios.
+    scenarios: {},
+  },
+  etcd: {
+    type: 'Etcd',
+    // The proxy on this port logs the requests.
+    admin: { port: ETCD_PORTS.front },
+    create: ({ scene, names, version }, options) =>
+      new EtcdStore(scene.suite, scene.namespace, options, { version: etcdVersionOf(version), names }),
+    server: {
+      image: (version) => etcdImage(etcdVersionOf(version)),
+      executable: (version, log) => buildEtcd(etcdVersionOf(version), log),
+    },
+    versions: ['3.5', '3.6', '3.7'],
+    defaultVersion: '3.7',
+    capabilities: { removesLiveMembers: true },
+    scenarios: {
+      basic: ['leaderGoes', 'quorumLost', 'downAndUp'],
+      extended: [
+        ['ungracefulScaleDown', 'gracefulLeave', 'inRangePods', 'rollingRestart', 'thereAndBack', 'refusedThenAllowed'],
+      ],
+      // A pod without data starts differently in each version.
+      full: ['lostDisksReplaced', 'lostThreeTimes', 'plannedDownAndUp'],
+    },
+    defaultVersionScenarios: {
+      basic: [
+        ['twinCluster', 'fixedPeerList', 'lostDisk', 'lostDiskReplaced', 'secured', 'voteFirst'],
+        ['guardedRollout', 'conflictingWrite'],
+      ],
+      extended: [
+        ['alarm', 'otherKeys', 'admitted', 'addingThemselves', 'leaderLast', 'notPermitted', 'lostDiskAdmitted'],
+        ['lastOfTwo', 'foreignBudget', 'strayPod', 'slowWebhook', 'cannotJoin', 'turnsOnTls'],
+      ],
+      full: [
+        ['fixByHand', 'recoverEtcd', 'newerPvc', 'quickstart', 'peerTls'],
+        ['listFromReplicas', 'readdingScript', 'preStopHook', 'preUpgradeJob'],
+        ['lostDiskByStatus', 'lostDiskBySample', 'lostDiskFixedPeers', 'leftOverMember'],
+        ['keptVolume', 'lostWhileScaling', 'lostThroughKills'],
+        ['overruledAndRestored', 'failedRestart', 'returnsDuringLastStep', 'failedScaleUp'],
+        ['downThroughKills', 'upThroughKills', 'planned'],
+        ['survivorDown', 'lostNode', 'twoSets', 'setDeleted', 'setOrphaned'],
+        unknownOutcomes,
+        ['leaderChangesBefore', 'leaderChangesDuring'],
+        ['killedBeforeFence', 'killedBeforeSend', 'killedInFlight', 'killedBeforeReport'],
+        ['foreignVoter', 'decommission', 'observeAndSuspend', 'frozen', 'backButNeverStarts'],
+      ],
+    },
+  },
+  rqlite: {
+    type: 'Rqlite',
+    create: ({ scene }, options) => new EmulatedStore(scene.suite, scene.namespace, options, 'rqlite'),
+    server: 'emulated',
+    versions: [],
+    capabilities: { rejoins: true },
+    scenarios: { basic: ['rqliteRejoins'], full: [shared, 'gracefulLeave'] },
+  },
+  openbao: {
+    type: 'OpenBao',
+    create: ({ scene }, options) => new EmulatedStore(scene.suite, scene.namespace, options, 'openbao'),
+    server: 'emulated',
+    versions: [],
+    capabilities: {},
+    scenarios: { basic: ['openBaoNonVoter', 'logsIn'], full: ['loginRolledBack', shared, 'gracefulLeave'] },
+  },
+  // No default version: Vault is not open source, so it is downloaded only on request.
+  vault: {
+    type: 'Vault',
+    admin: { port: VAULT_PORTS.front, tokenSecretRef: { name: operatorToken.secret } },
+    create: ({ scene, names }, options) => new VaultStore(scene, options, names),
+    server: { image: () => VAULT_IMAGE, executable: findVault, binaryVariable: 'VAULT_BINARY' },
+    versions: supported.Vault.versions.servers,
+    capabilities: {},
+    scenarios: {
+      basic: [
+        shared,
+        ['planned', 'sealedPods', 'tlsReload', 'oldData', 'oldDataUnderNewLeader', 'pollCost'],
+        ['recoverVault', 'recoverVaultFromTwo', 'guardedWhileSealed', 'onDelete', 'leaderEvictedLast'],
+        ['loginGuide', 'loginLifetime', 'loginWithoutQuorum'],
+      ],
+    },
+  },
+  // No default version: the build takes several minutes.
+  weaviate: {
+    type: 'Weaviate',
+    create: ({ scene }, options) => new WeaviateStore(scene.suite, scene.namespace, options),
+    server: { image: () => WEAVIATE_IMAGE, executable: (_, log) => buildWeaviate(log) },
+    versions: supported.Weaviate.versions.servers,
+    capabilities: { rejoins: true },
+    scenarios: {
+      basic: ['dataSurvives', 'plannedWithData', 'acceptedLoss', 'weaviateRejoins', 'weaviateNonVoters', shared],
+    },
+  },
+};
+
+export const storeNames = Object.keys(stores) as readonly StoreName[];
