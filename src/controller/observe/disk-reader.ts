@@ -23,9 +23,11 @@ interface Scope extends Pick<Facts, 'pods'> {
 }
 
 interface Recent {
-  readonly key: string;
   readonly until: number;
-  readonly disks: DiskFacts | undefined;
+  /** By pod name and UID, so that one recreated pod does not invalidate the others. */
+  readonly disks: Map<string, PodDisk | UnknownDisk>;
+  /** By volume UID. */
+  readonly gone: Map<string, boolean>;
 }
 
 /** Reads the volumes of pods. No PVC and no volume is watched. */
@@ -42,21 +44,34 @@ export class DiskReader {
   /** Not for confirming an action: the result for the same pods and volumes may be a second old. */
   async readRecent(scope: Scope, wanted: DisksOfInterest, signal: AbortSignal): Promise<DiskFacts | undefined> {
     if (wanted.pods.length === 0) return undefined;
-    const uids = wanted.pods.map((name) => field(scope.pods.get(name), 'uid'));
-    const [key, now] = [JSON.stringify([wanted, uids]), this.#clock.now().monotonic];
-    const recent = this.#recent.get(scope.cacheKey);
-    if (recent?.key === key && now < recent.until) return recent.disks;
-    const disks = await this.read(scope.namespace, wanted, signal);
-    this.#recent.set(scope.cacheKey, { key, until: now + reusedFor, disks });
-    return disks;
+    const now = this.#clock.now().monotonic;
+    const before = this.#recent.get(scope.cacheKey);
+    const recent = before && now < before.until ? before : emptyCache(now + reusedFor);
+    this.#recent.set(scope.cacheKey, recent);
+    return this.#read(scope, wanted, recent, signal);
   }
 
-  /** Never throws: what cannot be read is unknown. Undefined: nothing was to be looked at. */
+  /** Never throws: what cannot be read is unknown. Undefined if there is nothing to read. */
   async read(namespace: string, wanted: DisksOfInterest, signal: AbortSignal): Promise<DiskFacts | undefined> {
     if (wanted.pods.length === 0) return undefined;
+    return this.#read({ namespace, pods: new Map() }, wanted, emptyCache(0), signal);
+  }
+
+  async #read(
+    scope: Omit<Scope, 'cacheKey'>,
+    wanted: DisksOfInterest,
+    recent: Recent,
+    signal: AbortSignal,
+  ): Promise<DiskFacts> {
+    const diskOf = async (pod: string) => {
+      const key = JSON.stringify([pod, field(scope.pods.get(pod), 'uid')]);
+      return [pod, await cached(recent.disks, key, () => this.#diskOf(scope.namespace, pod, signal))] as const;
+    };
+    const uidIfGone = async (volume: Volume) =>
+      (await cached(recent.gone, volume.uid, () => this.#isGone(volume, signal))) ? volume.uid : [];
     const [disks, gone] = await Promise.all([
-      Promise.all(wanted.pods.map(async (pod) => [pod, await this.#diskOf(namespace, pod, signal)] as const)),
-      Promise.all(wanted.volumes.map(async (volume) => ((await this.#isGone(volume, signal)) ? volume.uid : []))),
+      Promise.all(wanted.pods.map(diskOf)),
+      Promise.all(wanted.volumes.map(uidIfGone)),
     ]);
     return { pods: new Map(disks), gone: new Set(gone.flat()) };
   }
@@ -105,6 +120,16 @@ export class DiskReader {
   ): Promise<KubeObject> {
     return this.#client.get(resource, key, { timeout, signal });
   }
+}
+
+function emptyCache(until: number): Recent {
+  return { until, disks: new Map(), gone: new Map() };
+}
+
+async function cached<T>(cache: Map<string, T>, key: string, read: () => Promise<T>): Promise<T> {
+  const result = cache.get(key) ?? (await read());
+  cache.set(key, result);
+  return result;
 }
 
 function inWords({ code, message }: KubeError): string {
