@@ -73,13 +73,16 @@ function remake(stage: Stage, pod: PodObject): string {
   return 'finds its storage under another name';
 }
 
-/** As it was a moment ago, so that nothing that was acknowledged is lost with it. */
+/**
+ * A snapshot from a moment ago. The old process does not outlive its pod: two processes with one member ID and separate logs
+ * vote twice, which makes Raft itself lose committed entries.
+ */
 function restore(stage: Stage, pod: PodObject): string {
   const { store, kubernetes, now } = stage.world;
   const { volumes } = kubernetes;
   const { name } = pod.metadata;
   const storage = `snapshot-${name}-${now}`;
-  end(stage, pod);
+  end(stage, pod, [0]);
   store.disk(storage).copy(store.disk(volumes.diskOf(pod)));
   volumes.discard(namespace, name);
   volumes.claim(namespace, name, { name: storage, uid: storage, storage }, true);
@@ -87,13 +90,17 @@ function restore(stage: Stage, pod: PodObject): string {
 }
 
 /** As people do it, or by force: then its process may live on. */
-function end({ world, random, later }: Stage, { metadata: { name } }: PodObject): void {
+function end(
+  { world, random, later }: Stage,
+  { metadata: { name } }: PodObject,
+  lingering = [0, 5_000, Infinity],
+): void {
   const { users, kubelets } = world.kubernetes;
   if (random.chance(0.6)) {
     users.deletePod(world.pod(name));
     return;
   }
-  kubelets.linger(world.pod(name), random.pick([0, 5_000, Number.POSITIVE_INFINITY]));
+  kubelets.linger(world.pod(name), random.pick(lingering));
   users.forceDeletePod(world.pod(name));
   later(random.between(20_000, 90_000), () => kubelets.killLingering());
 }
