@@ -126,7 +126,8 @@ function lowerPodsReady(step: RolloutStep, guarded: GuardContext): Wait | undefi
 /** With OrderedReady, the controller does not recreate a pod while an earlier one is not Ready. */
 function firstUnready(set: SetFacts, pods: readonly string[], { context: { facts } }: GuardContext): Wait | undefined {
   const pod = pods.find((name) => runningPod(name, facts)?.ready !== true);
-  return set.isParallel === true || pod === undefined ? undefined : { message: `Pod ${pod} is not Ready.` };
+  if (set.isParallel === true || pod === undefined) return undefined;
+  return { message: `Pod ${pod} is not Ready. With OrderedReady, no later pod is recreated until it is.` };
 }
 
 function minReadyElapsed({ set }: RolloutStep, { context: { facts } }: GuardContext): Wait | undefined {
