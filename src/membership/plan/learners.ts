@@ -1,10 +1,14 @@
+import { requestCommand } from '../../api/request.ts';
 import { rollingIn } from '../assess/min-safe-replicas/rolling.ts';
+import type { Refusal } from '../checks/refusal.ts';
 import { inRange, podName } from '../model/observation.ts';
 import { leavingPod } from '../state/leaving.ts';
 import { planAddLearner } from './actions/add-learner.ts';
 import { planPromoteLearner } from './actions/promote-learner.ts';
 import { planRemoveLearner } from './actions/remove-learner.ts';
+import { blocked } from './check.ts';
 import type { Outcome } from './check.ts';
+import { desiredPodsOf, isVoter, runningPod } from './disruption/guard-context.ts';
 import { lastMember, lastPodOf, nextPodOf } from './scaling-context.ts';
 import type { ScalingContext } from './scaling-context.ts';
 import { planStepDown } from './step-down.ts';
@@ -41,6 +45,29 @@ export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | un
   const pod = nextPodOf(set);
   const isNext = desired > set.replicas && assessments.every(({ target }) => target.pod !== pod);
   return isNext ? planAddLearner({ pod, to: to + 1 }, leader, scaling) : undefined;
+}
+
+/**
+ * With OrderedReady, surplus pods are not deleted until every lower pod is Ready, which a pod is only as a voter. No voter is
+ * added while members are about to leave, because they would all stop before any could be removed.
+ */
+export function scaleDownDeadlock({
+  set,
+  assessments,
+  context: { facts, settings },
+}: ScalingContext): Refusal | undefined {
+  const voters = new Set(assessments.filter(isVoter).map(({ target }) => target.pod));
+  const pod = desiredPodsOf(set).find((name) => !voters.has(name) && runningPod(name, facts)?.ready !== true);
+  const sizes = assessments.flatMap(({ target: { place } }) => {
+    const isSurplus = place?.set === set.name && place.ordinal >= set.start + set.replicas;
+    return isSurplus && runningPod(podName(set.name, place.ordinal), facts) ? place.ordinal - set.start + 1 : [];
+  });
+  if (set.isParallel === true || pod === undefined || sizes.length === 0) return undefined;
+  const undo = `kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${Math.max(...sizes)}`;
+  return blocked(
+    `Kubernetes deletes the surplus pods only when pod ${pod} is Ready, and that pod is made a voter only when they are gone. ` +
+      `Undo the scale-down with \`${undo}\`, then let the operator repeat it: \`${requestCommand(facts.cluster, settings.namespace)}\`.`,
+  );
 }
 
 /** A step down gives up a live voter only after every pod that stays has become one. Any other pod goes first if it can. */

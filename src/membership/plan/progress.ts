@@ -11,6 +11,8 @@ export interface Progress {
   readonly action?: Action | undefined;
   /** The action prevents a removal, so it comes before any. */
   readonly isUrgent?: boolean;
+  /** Only the user can end the wait, including that of any member whose pod is to be deleted. */
+  readonly isStalled?: boolean;
   /** The `Scaled` condition. */
   readonly finding: Finding;
   /** When time alone may change the outcome, in monotonic milliseconds. */
@@ -31,7 +33,7 @@ export function withDeadline(progress: Progress, scaling: ScalingContext): Progr
   const due = scalingWait.since + deadline;
   if (context.now.monotonic < due) return { ...progress, scalingWait, until: due };
   const message = `${finding.message} Scaling has made no progress for ${deadline / 60_000} minutes. ${whatToInspect(scaling)}`;
-  return { finding: { ...finding, reason: 'ScalingBlocked', message }, scalingWait };
+  return { finding: { ...finding, reason: 'ScalingBlocked', message }, scalingWait, isStalled: true };
 }
 
 function whatToInspect(scaling: ScalingContext): string {

@@ -11,7 +11,7 @@ import type { CheckTable, Outcome } from './check.ts';
 import { allLive, leaderVerified, noPendingRemoval } from './cluster-checks.ts';
 import { contestOf } from './contested.ts';
 import { hibernating, overruled } from './foreign-size.ts';
-import { planLearners } from './learners.ts';
+import { planLearners, scaleDownDeadlock } from './learners.ts';
 import { withDeadline } from './progress.ts';
 import type { Progress } from './progress.ts';
 import { continueRecord } from './record.ts';
@@ -76,6 +76,8 @@ function progressOf(scaling: ScalingContext, limit: Limit | undefined): Progress
     const note = `Pod ${lastPodOf(set)} must be recreated because its member was removed.`;
     return reported(planStepDown(scaling), 'ScalingDown', scaling, note);
   }
+  const deadlock = learner && !('action' in learner) && scaleDownDeadlock(scaling);
+  if (deadlock) return { ...reported(deadlock, 'ScalingUp', scaling), isStalled: true };
   if (learner) return reported(learner, 'ScalingUp', scaling);
   if (desired > set.replicas) return reported(planScaleUp(scaling), 'ScalingUp', scaling);
   if (desired === set.replicas) return { finding: atDesiredSize(scaling) };

@@ -58,6 +58,27 @@ describe('a last pod without a member, with addMembers,', () => {
   });
 });
 
+describe('a pod without a member below a surplus pod, with addMembers,', () => {
+  const stuck = () => adding(2, 3).scale('arc', 2).pod('arc-2').notMember('arc-1').hangs('arc-1');
+
+  test.each([
+    ['is not a member', stuck],
+    ['is a learner', () => stuck().member('arc-1', 'Nonvoter').answers('arc-1', {})],
+  ])('is Stalled with the commands that undo the scale-down if it %s', (_, given) => {
+    const world = given().pod('arc-1', { ready: false });
+    expect(world.pass().learner).toBeUndefined();
+    expect(stalled(world)?.message).toMatch(/scale statefulset\/arc -n db --replicas=3`.*annotate .*requestedAt/);
+  });
+
+  test.each([
+    ['it is Ready', () => stuck().pod('arc-1', { ready: true })],
+    ['pods are managed in parallel', () => stuck().set('arc', { isParallel: true })],
+    ['the surplus pod is terminating', () => stuck().pod('arc-2', { terminating: true })],
+  ])('only waits if %s', (_, given) => {
+    expect(said(given())).toMatch(/^False ScalingWaits/);
+  });
+});
+
 test('scaling waits for the pods of a recreated StatefulSet', () => {
   const world = wanting(3, 3);
   world.pass();

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 
+import { cluster, namespace } from '../world/world.ts';
 import { runSeed } from './run-seed.ts';
 
 test.each([
@@ -9,7 +10,24 @@ test.each([
   ['a voter that missed the commit of a removal is no quorum by itself', -393],
   ['a voter stays selected while another one’s eviction is not in the cache yet', -60_186],
   ['a leader that cannot commit is not read without pause while pods keep changing', -70_117],
+  ['volumes are not all read again whenever one pod is evicted', -30_168],
+  ['two members that are restored from snapshots keep the committed log', -70_227],
 ])('%s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);
+});
+
+test('the suggested commands end a deadlock between a scale-down and a pod without a member', async () => {
+  const { violations, world } = await runSeed(1989);
+  const scaled = () => world.status.conditions?.find(({ type }) => type === 'Scaled');
+  expect(violations).toEqual([]);
+  expect(scaled()?.message).toContain(`kubectl scale statefulset/arc -n ${namespace} --replicas=3`);
+
+  const operator = world.startOperator({ elects: false });
+  world.kubernetes.users.scale({ namespace, name: 'arc' }, 3);
+  await world.pass(2000);
+  world.kubernetes.users.request(cluster, 'again');
+  await world.until(() => scaled()?.status === 'True', 3_600_000);
+  operator.crash();
+  expect(scaled()?.message).toBe('StatefulSet arc has 2 pods, each a live member.');
 });

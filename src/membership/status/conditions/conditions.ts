@@ -47,9 +47,9 @@ export function concludeConditions(findings: Findings, guard: Finding | undefine
     .filter((condition) => condition !== undefined);
 }
 
-/** A member that waits for its pod to be deleted is part of the wait, and must not hide that the deadline has passed. */
+/** A member that waits for its pod to be deleted is part of the wait, and must not hide that scaling has stalled. */
 function overdue(scaling: ScalingPlan | undefined): Finding | undefined {
-  return scaling?.scalingWait && scaling.finding.reason === 'ScalingBlocked' ? resizing(scaling) : undefined;
+  return scaling?.isStalled === true ? resizing(scaling) : undefined;
 }
 
 function resizing(scaling: ScalingPlan | undefined): Finding | undefined {
