@@ -39,7 +39,7 @@ h3 { font-size: 1rem; }
 }
 .badge.ready, .badge.working { color: var(--good); }
 .badge.notReady, .badge.stalled { color: var(--on); background: var(--bad); border-color: var(--bad); }
-.badge.unknown, .badge.blocked { color: var(--warn); }
+.badge.unknown, .badge.blocked, .badge.fragile { color: var(--warn); }
 .badge.suspended, .badge.new { color: var(--calm); }
 .summary, .settings, .is, .result, .next { color: var(--soft); }
 .settings { font-size: 0.875rem; margin-bottom: 0.75rem; }
@@ -49,8 +49,8 @@ h3 { font-size: 1rem; }
 }
 .lead p + p, .notice p + p { margin-top: 0.5rem; }
 .lead.notReady, .lead.stalled { border-left-color: var(--bad); }
-.lead.unknown, .lead.blocked { border-left-color: var(--warn); }
 .lead.ready, .lead.working { border-left-color: var(--good); }
+.lead.unknown, .lead.blocked, .lead.fragile { border-left-color: var(--warn); }
 form { display: flex; flex-wrap: wrap; gap: 0.5rem; align-items: center; margin: 0.75rem 0; font-size: 0.875rem; }
 input, button {
   font: inherit; color: inherit; background: var(--card); border: 1px solid var(--soft); border-radius: 6px;

@@ -94,6 +94,11 @@ describe('the page of a RaftCluster', () => {
     expect(page(name)).toMatch(expected);
   });
 
+  test('shows a Ready cluster without fault tolerance as a warning', () => {
+    expect(ask('/arc/settling').text).toMatch(/class="badge working fragile".*class="lead working fragile"/s);
+    expect(ask('/arc/healthy').text).toContain('class="badge ready"');
+  });
+
   test('shows no message and no remedy twice', () => {
     for (const [name, { status }] of states) {
       if ('invalid' in status || name === 'malicious') continue;
@@ -153,7 +158,7 @@ describe('the page of a RaftCluster', () => {
 describe('the list', () => {
   test('puts first who needs a person most', () => {
     const { text } = ask('/');
-    const badges = [...text.matchAll(/class="badge (\w+)"/g)].map(([, kind = '']) => kind);
+    const badges = [...text.matchAll(/class="badge (\w+)/g)].map(([, kind = '']) => kind);
     const order = ['stalled', 'notReady', 'unknown', 'new', 'blocked', 'working', 'suspended', 'ready'];
     expect(badges).toEqual(badges.toSorted((a, b) => order.indexOf(a) - order.indexOf(b)));
     expect(new Set(badges)).toEqual(new Set(order));

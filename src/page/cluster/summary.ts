@@ -4,18 +4,19 @@ import type { Reason } from '../../api/reasons.ts';
 import { html } from '../html.ts';
 import type { Content } from '../html.ts';
 import { quorumInWords } from '../signs/quorum.ts';
+import { classesOf } from '../signs/standing.ts';
 import type { Standing } from '../signs/standing.ts';
 import { reasonName } from './reason-name.ts';
 
 /** The top of a cluster page: what to do, then the state and its cause, then the quorum. */
 export function summary(standing: Standing, status: RaftClusterStatus): Content {
-  const { kind, reason, message } = standing;
+  const { reason, message } = standing;
   const remedies = remediesFor(standing, status);
   const isHealthy = reason === 'Healthy';
   const quorum = quorumInWords(status, standing);
   return [
     (remedies.length > 0 || !isHealthy) &&
-      html`<div class="lead ${kind}">
+      html`<div class="lead ${classesOf(standing)}">
         ${remedies.map((remedy, index) => html`<p class="remedy">${index === 0 && html`<b>What to do:</b> `}${remedy}</p>`)}
         ${!isHealthy && html`<p>${reason !== undefined && html`<b>${reasonName(reason)}.</b> `}${message}</p>`}
       </div>`,

@@ -1,5 +1,6 @@
 import { html } from '../html.ts';
 import type { Html } from '../html.ts';
+import { classesOf } from './standing.ts';
 import type { Standing } from './standing.ts';
 
 const words: Readonly<Record<Standing['kind'], string>> = {
@@ -14,6 +15,6 @@ const words: Readonly<Record<Standing['kind'], string>> = {
 };
 
 /** How a RaftCluster is, in a word with a sign before it: its colour only repeats that. */
-export function badge({ kind }: Pick<Standing, 'kind'>): Html {
-  return html`<span class="badge ${kind}">${words[kind]}</span>`;
+export function badge(standing: Standing): Html {
+  return html`<span class="badge ${classesOf(standing)}">${words[standing.kind]}</span>`;
 }

@@ -10,6 +10,8 @@ export interface Standing {
   readonly reason: Condition['reason'] | undefined;
   /** Why, for people. */
   readonly message: string;
+  /** Ready, but one more failure breaks quorum: shown as a warning instead of in green. */
+  readonly isFragile?: boolean;
 }
 
 /** How a RaftCluster is, and why, from its own status. */
@@ -33,7 +35,16 @@ export function standingOf({ spec, status }: DecodedRaftCluster): Standing {
   if (ready.status === 'False') return { ...toldBy(ready), kind: 'notReady' };
   const blocked = is('RemovalBlocked');
   if (blocked !== undefined) return { ...toldBy(blocked), kind: 'blocked' };
-  return { ...toldBy(ready), kind: working === undefined ? 'ready' : 'working' };
+  return {
+    ...toldBy(ready),
+    kind: working === undefined ? 'ready' : 'working',
+    isFragile: status.faultTolerance === 0,
+  };
+}
+
+/** The CSS classes that colour a standing. */
+export function classesOf({ kind, isFragile = false }: Standing): string {
+  return isFragile ? `${kind} fragile` : kind;
 }
 
 function toldBy({ reason, message }: Condition): Pick<Standing, 'reason' | 'message'> {
