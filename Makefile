@@ -10,7 +10,7 @@ OPERATOR_ARCHIVE := $(or $(OPERATOR_IMAGE),dist/image.tar)
 
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 .DEFAULT_GOAL := help
-.PHONY: help dashboard picture image release publish e2e-container cluster e2e-cluster demo test test-times test-long check unit e2e e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate contract contract-etcd fixtures-compare simulate soak exhaustive planted told conformance bench bench-scale page-picture build plugin bench-plugin generate format install clean needs-node needs-all needs-namespaces
+.PHONY: help dashboard picture image release publish e2e-container cluster e2e-cluster demo test test-times test-long check unit e2e e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate contract contract-etcd fixtures-compare simulate soak exhaustive planted golden told conformance bench bench-scale page-picture build plugin bench-plugin generate format install clean needs-node needs-all needs-namespaces
 
 help: ## List the targets.
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -104,8 +104,10 @@ exhaustive: needs-node install ## Search exhaustively: small clusters, stale cac
 planted: needs-node install ## Inject known bugs into the operator, one at a time, and show which search finds each.
 	@node test/simulation/planted/main.ts
 
-told: needs-all install ## Compare simulated events, logs and statuses with golden files. UPDATE_GOLDEN=1 rewrites them.
-	@node test/simulation/told/main.ts
+golden: needs-all install ## Compare simulated events, logs and statuses with golden files. UPDATE_GOLDEN=1 rewrites them.
+	@node test/simulation/golden/main.ts
+
+told: golden
 
 conformance: needs-all install dist/operator.js ## Compare the simulation with a real control plane on the fault-free scenarios. ONLY=6 runs one.
 	@node test/simulation/conformance/main.ts

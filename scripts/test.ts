@@ -182,7 +182,7 @@ const steps: readonly Step[] = [
   {
     name: 'simulation: golden events, logs and statuses',
     command: 'node',
-    args: ['test/simulation/told/main.ts'],
+    args: ['test/simulation/golden/main.ts'],
     count: saidAtTheEnd,
     after: [binaries.name],
   },

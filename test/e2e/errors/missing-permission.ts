@@ -1,6 +1,6 @@
 import { scenario } from '../harness/scenario.ts';
 
-export const missingPermission = scenario('error: a permission is missing', async (scene) => {
+export const missingPermission = scenario('error-rbac: a permission is missing', async (scene) => {
   const { kube } = scene.suite.bed;
   const { namespace } = scene;
   const metadata = (name: string) => ({ name, namespace });

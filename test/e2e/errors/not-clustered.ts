@@ -1,6 +1,6 @@
 import { scenario } from '../harness/scenario.ts';
 
-export const notClustered = scenario('error: the store is not clustered', async (scene) => {
+export const notClustered = scenario('error-unclustered: the store is not clustered', async (scene) => {
   const store = await scene.store(1);
   await scene.operator();
   const raft = await scene.raftCluster();

@@ -8,7 +8,7 @@ const read = 'a-token-that-may-read-and-nothing-else-here';
 const withToken = { tokenSecret: 'store', token: right, readToken: read };
 const tokenSecretRef = { name: 'admin', key: 'bootstrap-token' };
 
-export const wrongToken = scenario('error: wrong token, then the right one', async (scene) => {
+export const wrongToken = scenario('error-token: wrong token, then the right one', async (scene) => {
   await scene.token('store', right);
   await scene.token('admin', wrong);
   const store = await scene.store(1, withToken);
@@ -22,7 +22,7 @@ export const wrongToken = scenario('error: wrong token, then the right one', asy
   await raft.settledAs({ voters: ['arc-0'] }, store);
 });
 
-export const tokenWithoutAdmin = scenario('error: token without admin, then one with it', async (scene) => {
+export const tokenWithoutAdmin = scenario('error-admin: token without admin, then one with it', async (scene) => {
   await scene.token('store', right);
   await scene.token('admin', read);
   const store = await scene.store(4, withToken);
@@ -48,7 +48,7 @@ export const tokenWithoutAdmin = scenario('error: token without admin, then one 
   scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
 });
 
-export const noTokenSecret = scenario('error: token Secret missing, then created', async (scene) => {
+export const noTokenSecret = scenario('error-secret: token Secret missing, then created', async (scene) => {
   await scene.token('store', right);
   const store = await scene.store(1, withToken);
   await scene.operator();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const untrustedTls = scenario('error: TLS not trusted, then its CA from a Secret', async (scene) => {
+export const untrustedTls = scenario('error-tls: TLS not trusted, then its CA from a Secret', async (scene) => {
   const { kube, run, controlPlane } = scene.suite.bed;
   // A certificate with a DNS name and an authority of its own: the API server's will do.
   const folder = run.folder('api-server');

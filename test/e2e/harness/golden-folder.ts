@@ -1,4 +1,4 @@
 import { fileURLToPath } from 'node:url';
 
-/** Where the pictures of the process bed are. */
+/** The golden files of the process test bed. */
 export const goldenFolder = fileURLToPath(new URL('../golden', import.meta.url));

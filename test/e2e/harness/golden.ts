@@ -1,85 +1,85 @@
 import { expect } from '@jest/globals';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { readSnapshots, writeSnapshots } from './golden-file.ts';
+import type { Snapshot } from './golden-file.ts';
+import { summarizeSnapshot } from './golden-summary.ts';
 
-const updates = process.env['UPDATE_GOLDEN'] === '1';
+const isUpdate = process.env['UPDATE_GOLDEN'] === '1';
 
-/** How long a picture may take to become the expected one, and to stand still before it is taken. Milliseconds. */
-const patience = 30_000;
-const stillFor = 4_000;
+/** How long the output may take to match, and how long it must be stable before it is recorded. Milliseconds. */
+const timeout = 30_000;
+const stableFor = 4_000;
 
-/**
- * What a person sees at the telling moments of one scenario, as a file to be reviewed: `golden/06.txt`. With
- * `UPDATE_GOLDEN=1` the file is written instead of compared.
- */
+/** Scenarios whose output is kept whole: healthy, quorum lost, a removal in flight, and not yet reconciled. */
+const keptWhole: ReadonlySet<string> = new Set(['1', '6', '23b', 'kubectl']);
+
+/** The masked output of `kubectl get raft -o wide` and `kubectl describe raft`. */
+export interface Output {
+  readonly table: string;
+  readonly description: string;
+}
+
+/** Compares the snapshots of one scenario with the golden files. `UPDATE_GOLDEN=1` records them instead. */
 export class Golden {
-  readonly #title: string;
+  readonly #id: string;
   readonly #file: string;
-  readonly #expected: ReadonlyMap<string, string>;
-  readonly #shown = new Map<string, string>();
+  readonly #expected: readonly Snapshot[];
+  readonly #taken: Snapshot[] = [];
 
-  /** Of several folders the first counts that has a picture of this scenario. */
+  /** The first folder that has snapshots of the scenario is used. */
   constructor(title: string, [folder, ...others]: readonly [string, ...string[]]) {
-    this.#title = title;
-    const name = `${nameOf(title)}.txt`;
-    this.#file = [folder, ...others].map((path) => `${path}/${name}`).find(existsSync) ?? `${folder}/${name}`;
-    this.#expected = existsSync(this.#file) ? sectionsOf(readFileSync(this.#file, 'utf8')) : new Map();
+    this.#id = goldenId(title);
+    const name = keptWhole.has(this.#id) ? 'whole.txt' : 'summaries.txt';
+    const snapshotsIn = (file: string) => readSnapshots(file).filter(({ id }) => id === this.#id);
+    const files = [folder, ...others].map((path) => join(path, name));
+    this.#file = files.find((file) => snapshotsIn(file).length > 0) ?? join(folder, name);
+    this.#expected = snapshotsIn(this.#file);
   }
 
-  /** Waits until what is seen is what the file says of this moment. */
-  async show(moment: string, look: () => Promise<string>): Promise<void> {
-    const expected = this.#expected.get(moment);
-    let seen = '';
-    if (updates) seen = await still(moment, look);
+  /** Waits until the output matches the scenario's next snapshot. */
+  async show(label: string, read: () => Promise<Output>): Promise<void> {
+    const render = async () => renderSnapshot(this.#id, await read());
+    const expected = this.#expected[this.#taken.length]?.text;
+    let text = '';
+    if (isUpdate) text = await stable(label, render);
     else if (expected !== undefined) {
-      const matches = async () => (seen = await look()) === expected;
-      await waitUntil(`the picture "${moment}"`, { timeout: patience, interval: 500 }, matches).catch(() => undefined);
+      const matches = async () => (text = await render()) === expected;
+      await waitUntil(`the snapshot "${label}"`, { timeout, interval: 500 }, matches).catch(() => undefined);
     }
-    this.#shown.set(moment, seen);
-    if (!updates) expect(`${moment}\n${seen}`).toBe(`${moment}\n${expected ?? missing}`);
+    this.#taken.push({ id: this.#id, label, text });
+    if (!isUpdate) expect(`${label}\n${text}`).toBe(`${label}\n${expected ?? missing}`);
   }
 
-  /** Something was shown, and nothing that the file says was left out; or the file is written. */
+  /** Checks that the scenario took every recorded snapshot, or writes the file. */
   end(): void {
-    if (this.#shown.size === 0) throw new Error(`show() a moment of "${this.#title}": people have to see it, too`);
-    if (updates) {
-      const sections = [...this.#shown].map(([moment, seen]) => `## ${moment}\n\n${seen}\n`);
-      writeFileSync(this.#file, [`# ${this.#title}\n`, ...sections].join('\n'));
-    }
-    if (!updates) expect([...this.#shown.keys()]).toEqual([...this.#expected.keys()]);
+    if (this.#taken.length === 0) throw new Error(`scenario ${this.#id} takes no snapshot: call scene.show()`);
+    if (isUpdate) writeSnapshots(this.#file, this.#id, this.#taken);
+    else expect({ snapshotsNotTaken: this.#expected.slice(this.#taken.length) }).toEqual({ snapshotsNotTaken: [] });
   }
 }
 
-const missing = '(not in the golden file: run with UPDATE_GOLDEN=1, and review what it wrote)';
+const missing = '(not in the golden file: run with UPDATE_GOLDEN=1, and review the diff)';
 
-/** `06` of `6: 3→1 at once`, `17a` of `17a: DELETE hangs`, `upgrade` of `upgrade: …`, `error-wrong-port` of `error: wrong port`. */
-function nameOf(title: string): string {
-  const [, number, letter = ''] = /^(\d+)([a-zA-Z]*):/.exec(title) ?? [];
-  if (number !== undefined) return number.padStart(2, '0') + letter;
-  const name = title.startsWith('error:') ? title : (title.split(':')[0] ?? title);
-  return name
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9]+/g, '-')
-    .replaceAll(/^-|-$/g, '');
+/** The ID that starts a title: `17a` of `17a: DELETE hangs`. The rest of the title can be reworded freely. */
+function goldenId(title: string): string {
+  const id = /^([\w-]+): /.exec(title)?.[1];
+  if (id === undefined) throw new Error(`"${title}" takes snapshots, so it must start with an ID, such as "17a: "`);
+  return id;
 }
 
-function sectionsOf(text: string): ReadonlyMap<string, string> {
-  const sections = text.split(/^## /m).slice(1);
-  return new Map(
-    sections.map((section) => {
-      const [moment = '', ...lines] = section.split('\n');
-      return [moment, lines.join('\n').trim()];
-    }),
-  );
+function renderSnapshot(id: string, { table, description }: Output): string {
+  if (!keptWhole.has(id)) return summarizeSnapshot(table, description);
+  return `$ kubectl get raft -o wide\n${table}\n\n$ kubectl describe raft\n${description}`;
 }
 
-/** What is seen once it has not changed for a while: not what merely passes. */
-async function still(moment: string, look: () => Promise<string>): Promise<string> {
-  let [seen, since] = ['', 0];
-  return waitUntil(`"${moment}" to stand still`, { timeout: patience, interval: 500 }, async () => {
-    const now = await look();
-    if (now !== seen) [seen, since] = [now, performance.now()];
-    return performance.now() - since >= stillFor && seen;
+/** The output once it has stopped changing, so that no transient state is recorded. */
+async function stable(label: string, render: () => Promise<string>): Promise<string> {
+  let [last, since] = ['', 0];
+  return waitUntil(`"${label}" to be stable`, { timeout, interval: 500 }, async () => {
+    const text = await render();
+    if (text !== last) [last, since] = [text, performance.now()];
+    return performance.now() - since >= stableFor && last;
   });
 }

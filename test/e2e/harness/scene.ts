@@ -186,10 +186,7 @@ export class Scene {
     await this.#golden?.show(moment, async () => {
       const table = await this.suite.kubectl(['get', 'raft', '-o', 'wide', ...inNamespace]);
       const description = await this.suite.kubectl(['describe', 'raft', ...inNamespace]);
-      return [
-        `$ kubectl get raft -o wide\n${maskedTable(table)}`,
-        `$ kubectl describe raft\n${maskedDescription(description)}`,
-      ].join('\n\n');
+      return { table: maskedTable(table), description: maskedDescription(description) };
     });
   }
 

@@ -1,7 +1,7 @@
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const slowStore = scenario('a slow store: reported at 1.2 s a response, repaired at 550 ms', async (scene) => {
+export const slowStore = scenario('slow-store: reported at 1.2 s a response, repaired at 550 ms', async (scene) => {
   const { store, raft } = await scene.healthy(4);
   await store.leadBy('arc-0');
   await raft.becomes('arc-0 leading all four', ({ leader, liveVoters }) => leader === 'arc-0' && liveVoters === 4);
