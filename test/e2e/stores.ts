@@ -46,6 +46,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
       }),
     server: 'emulated',
     versions: [],
+    pollPaths: ['/api/v1/cluster'],
     // Two heartbeat intervals.
     capabilities: { rejoins: true, canBePartitioned: true, failureDetectionMs: 10_000 },
     // Arc is the default store: `e2e.test.ts` lists its scenarios.
@@ -63,6 +64,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     },
     versions: ['3.5', '3.6', '3.7'],
     defaultVersion: '3.7',
+    pollPaths: ['/v3/maintenance/status'],
     capabilities: { removesLiveMembers: true },
     scenarios: {
       basic: ['leaderGoes', 'quorumLost', 'downAndUp'],
@@ -101,6 +103,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     create: ({ scene }, options) => new EmulatedStore(scene.suite, scene.namespace, options, 'rqlite'),
     server: 'emulated',
     versions: [],
+    pollPaths: ['/status'],
     capabilities: { rejoins: true },
     scenarios: { basic: ['rqliteRejoins'], full: [shared, 'gracefulLeave'] },
   },
@@ -109,6 +112,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     create: ({ scene }, options) => new EmulatedStore(scene.suite, scene.namespace, options, 'openbao'),
     server: 'emulated',
     versions: [],
+    pollPaths: ['/v1/sys/health', '/v1/sys/leader'],
     capabilities: {},
     scenarios: { basic: ['openBaoNonVoter', 'logsIn'], full: ['loginRolledBack', shared, 'gracefulLeave'] },
   },
@@ -119,6 +123,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     create: ({ scene, names }, options) => new VaultStore(scene, options, names),
     server: { image: () => VAULT_IMAGE, executable: findVault, binaryVariable: 'VAULT_BINARY' },
     versions: supported.Vault.versions.servers,
+    pollPaths: ['/v1/sys/health', '/v1/sys/leader'],
     capabilities: {},
     scenarios: {
       basic: [
@@ -135,6 +140,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     create: ({ scene }, options) => new WeaviateStore(scene.suite, scene.namespace, options),
     server: { image: () => WEAVIATE_IMAGE, executable: (_, log) => buildWeaviate(log) },
     versions: supported.Weaviate.versions.servers,
+    pollPaths: ['/nodes/statistics'],
     capabilities: { rejoins: true },
     scenarios: {
       basic: ['dataSurvives', 'plannedWithData', 'acceptedLoss', 'weaviateRejoins', 'weaviateNonVoters', shared],

@@ -25,9 +25,6 @@ import type { Generation, Scenario } from './scenario.ts';
 /** Most of a poll interval of 10 s: polls come up to a tenth early. Milliseconds. */
 const betweenPolls = 8_000;
 
-/** What an operator asks a node at every poll. */
-const polled = /^\/(api\/v1\/cluster|(v3\/maintenance\/)?status|v1\/sys\/(leader|health)|nodes\/statistics)$/;
-
 type ExpectedDeletion = Pick<Deletion, 'member'> & Partial<Deletion>;
 
 /** Of a store in generation B. */
@@ -171,7 +168,7 @@ export class Scene {
     let last = Date.now();
     for (let poll = 0; poll < polls; poll++) {
       const next = await waitUntil('a poll', { timeout: 45_000, interval: 250 }, () =>
-        this.requests.find(({ at, path }) => polled.test(path) && at >= last + betweenPolls),
+        this.requests.find(({ at, path }) => this.#row.pollPaths.includes(path) && at >= last + betweenPolls),
       );
       last = next.at;
     }

@@ -18,6 +18,8 @@ export interface StoreRow<Type extends StoreType = StoreType> {
   readonly versions: readonly string[];
   /** A real server without one runs only when a version is selected. */
   readonly defaultVersion?: string;
+  /** Every poll of the operator requests one of these, as the request log records them. */
+  readonly pollPaths: readonly string[];
   readonly capabilities: Capabilities;
   readonly scenarios: ScenarioSets;
   /** Further scenarios, which only the default version runs. */
