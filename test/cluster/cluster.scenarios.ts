@@ -76,14 +76,14 @@ const alone = [plugin, lostNode, livesOn, podKilled, drained, ...failovers, roll
 for (const scenario of alone) test(scenario.title, () => play(scenario), sceneTimeout);
 
 test(
-  '1 again, after `kubectl delete -k config/default`, by the Helm chart',
+  '1 by the Helm chart, installed after `kubectl delete -k config/default`',
   async () => {
     const helm = await buildHelm(() => undefined);
     await uninstallOperator(suite.cluster);
     await installChart(suite.cluster, helm);
     await play({
       ...ungracefulScaleDown,
-      title: '1 by the Helm chart: 5→3, killed without leave',
+      title: '1 by the Helm chart: 5→3 without a graceful leave',
       isSeenElsewhere: true,
     });
   },

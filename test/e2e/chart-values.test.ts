@@ -32,7 +32,7 @@ async function rendered(values: object, path = chart): Promise<string> {
 
 const everything = { networkPolicy: { enabled: true }, dashboard: { enabled: true }, alerts: { enabled: true } };
 
-describe('what Terraform, Flux and other charts make of a value is taken for what it is', () => {
+describe('accepts values as Terraform, Flux and parent charts convert them', () => {
   test.each([
     [{ replicas: '3' }, { replicas: 3 }],
     [{ replicas: null, logLevel: null, resources: null, affinity: null }, {}],
@@ -91,7 +91,7 @@ test.each([
   [{ extraEnv: { HTTPS_PROXY: 'x' } }, "at '/extraEnv'"],
   [{ podLabels: { version: 1.1 } }, "at '/podLabels/version'"],
   [{ leaderElection: { leaseDuration: 60 } }, "at '/leaderElection/leaseDuration'"],
-])('what could mean two things is refused with its name: %j', async (values, message) => {
+])('rejects an ambiguous value and names it: %j', async (values, message) => {
   await expect(rendered(values)).rejects.toThrow(message);
 });
 
@@ -101,7 +101,7 @@ test('replicas 0 pauses the operator', async () => {
   });
 });
 
-test('the Lease times and the proxy reach the operator, and the check of `helm test` asks through the proxy, too', async () => {
+test('passes the Lease durations and the proxy to the operator, and the proxy to `helm test`', async () => {
   const times = { leaseDuration: '1m', renewDeadline: '40s', retryPeriod: '5s' };
   const proxy = { httpsProxy: 'http://proxy.example:3128', noProxy: ['10.96.0.0/12'] };
   const objects = objectsByName(await rendered({ leaderElection: times, proxy }));
@@ -117,13 +117,13 @@ test('the Lease times and the proxy reach the operator, and the check of `helm t
   expect(containerOf(objects['Pod/raftcluster-operator-check']).env).toEqual(expect.arrayContaining(variables));
 });
 
-test('switched off, it renders nothing, whatever else is wanted', async () => {
+test('renders nothing when disabled, regardless of other values', async () => {
   for (const enabled of [false, 'false']) {
     expect(objectsByName(await rendered({ ...everything, enabled }))).toEqual({});
   }
 });
 
-describe('as a part of another chart', () => {
+describe('as a subchart', () => {
   const umbrella = (): string => {
     const path = run.folder('umbrella');
     cpSync(chart, `${path}/charts/raftcluster-operator`, { recursive: true });
@@ -135,7 +135,7 @@ describe('as a part of another chart', () => {
     return path;
   };
 
-  test('it renders the same, and nothing where its condition says no', async () => {
+  test('renders the same objects, and none if its condition is false', async () => {
     const path = umbrella();
     const values = { ...everything, replicas: null };
     const [alone, part] = [await rendered(values), await rendered({ 'raftcluster-operator': values }, path)];
@@ -147,7 +147,7 @@ describe('as a part of another chart', () => {
   });
 });
 
-test.each(['1.20.0', '1.34.9', '1.35.1-gke.1200'])('it renders for Kubernetes %s', async (version) => {
+test.each(['1.20.0', '1.34.9', '1.35.1-gke.1200'])('renders for Kubernetes %s', async (version) => {
   const { code, stderr } = await askHelm(place, ['template', 'x', chart, '--kube-version', version]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
 });

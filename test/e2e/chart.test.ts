@@ -31,7 +31,7 @@ beforeAll(async () => {
 afterAll(() => run.remove());
 
 describe('the chart renders the objects of', () => {
-  test('config/default, but for the namespace that Helm makes', async () => {
+  test('config/default, except the namespace, which Helm creates', async () => {
     const { 'Namespace/raftcluster-system': namespace, ...expected } = objectsByName(
       await kustomized(kubectl, run, 'raftcluster-system', { folders: ['default'] }),
     );
@@ -60,7 +60,7 @@ describe('the chart renders the objects of', () => {
     expect(rendered).toEqual({ ...objectsByName(plain), ...objectsByName(policies) });
   });
 
-  test('config/alerts, with what Prometheus expands untouched', async () => {
+  test('config/alerts, with the Prometheus templates unchanged', async () => {
     const expected = objectsByName(await kustomized(kubectl, run, 'demo', { folders: ['alerts'] }));
     const rendered = objectsByName(await templated(place, 'demo', ['alerts.enabled=true']));
     const { 'PrometheusRule/raftcluster-operator': rule, ...others } = rendered;
@@ -132,7 +132,7 @@ test.each([
       'affinity.podAffinity.x=y',
     ],
   },
-])('helm lint --strict finds nothing with $settings', async ({ settings }) => {
+])('helm lint --strict passes with $settings', async ({ settings }) => {
   const set = settings.flatMap((setting) => ['--set', setting]);
   expect(await helm(place, 'lint', '--strict', '--quiet', chart, ...set)).toBe('');
 });
@@ -145,13 +145,13 @@ test.each([
   ['networkPolicy.storePorts[0]=70000', "at '/networkPolicy/storePorts/0': maximum"],
   ['networkPolicy.metricsFrom=anybody', "at '/networkPolicy/metricsFrom': got string, want null or array or object"],
   ['image.digest=latest', "at '/image/digest': 'latest' does not match pattern"],
-])('--set %s is refused with the field and what is wrong', async (setting, message) => {
+])('--set %s is rejected with the field and the cause', async (setting, message) => {
   const { code, stderr } = await askHelm(place, ['template', 'x', chart, '--set', setting]);
   expect(code).not.toBe(0);
   expect(stderr).toContain(message);
 });
 
-test('the status page is served inside the pod where it is wanted, and opens no port', async () => {
+test('the status page, if enabled, is served only inside the pod', async () => {
   const settings = ['networkPolicy.enabled=true'];
   const [without, served] = [
     await templated(place, 'demo', settings),
@@ -166,7 +166,7 @@ test('the status page is served inside the pod where it is wanted, and opens no 
   expect(oneOf(served, 'NetworkPolicy')).toEqual(oneOf(without, 'NetworkPolicy'));
 });
 
-test('alerts and dashboard carry the labels by which they are found', async () => {
+test('the alerts and the dashboard have their discovery labels', async () => {
   const settings = [
     'alerts.enabled=true',
     'alerts.labels.release=mine',
@@ -179,7 +179,7 @@ test('alerts and dashboard carry the labels by which they are found', async () =
   expect(labels).toMatchObject({ grafana_dashboard: '1', team: 'db' });
 });
 
-test('every value is in the schema, and nothing else', () => {
+test('the schema lists exactly the chart’s values', () => {
   const schema = JSON.parse(read(`${chart}/values.schema.json`)) as Schema;
   const known = leaves(schema, []).filter((path) => path !== 'global');
   expect(known.toSorted()).toEqual(
@@ -201,7 +201,7 @@ test('the overlay in docs/installation.md renders config/default with its image'
   expect(documented).toBe(plain.replace(image, image.replace(': ', ': registry.example.com/')));
 });
 
-test('chart, image and package are of one version', () => {
+test('the chart, image and package have the same version', () => {
   const { version } = JSON.parse(read(`${chart}/../../package.json`)) as { readonly version: string };
   const { version: ofChart, appVersion } = parse(read(`${chart}/Chart.yaml`)) as Record<string, string>;
   expect({ ofChart, appVersion }).toEqual({ ofChart: version, appVersion: version });
@@ -217,7 +217,7 @@ test('the image runs the Node.js that the tests run on', () => {
   expect(new Set(Object.values(optionalDependencies))).toEqual(new Set([version]));
 });
 
-test('the PodMonitor finds the operator’s pods, and their port by its name, and keeps the labels of RaftClusters', async () => {
+test('the PodMonitor selects the operator’s pods and named port, and keeps the labels of RaftClusters', async () => {
   const settings = ['podMonitor.enabled=true', 'podMonitor.labels.release=mine'];
   const rendered = await templated(place, 'demo', settings);
   const monitor = oneOf(rendered, 'PodMonitor');
@@ -233,7 +233,7 @@ test('the PodMonitor finds the operator’s pods, and their port by its name, an
   ]);
 });
 
-test('the network policy lets whoever asks to the metrics, or only those who are named', async () => {
+test('the network policy opens the metrics port to all clients, or only to the listed ones', async () => {
   const ingress = async (...settings: readonly string[]) => {
     const rendered = await templated(place, 'demo', ['networkPolicy.enabled=true', ...settings]);
     return oneOf(rendered, 'NetworkPolicy').spec.ingress;

@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => guarded.stop(), patience);
 
 test(
-  'the scale-down guard is taken without a complaint of the type checker, who sees a field that is not there',
+  'the scale-down guard passes the type checker, which does report an unknown field',
   async () => {
     for (const { name } of modes) expect(await guarded.complaintsAbout(name)).toEqual([]);
     expect(await guarded.complaintsAbout(await guarded.misspelt())).toEqual([
@@ -43,7 +43,7 @@ describe('the scale-down guard', () => {
 });
 
 test(
-  'the scale-down guard fails a helm upgrade that goes too deep, and the next one goes on; an uninstall is only warned of',
+  'the scale-down guard fails a helm upgrade below minSafeReplicas, allows the next one, and only warns on uninstall',
   async () => {
     const release = await guarded.release();
     const tooDeep = await waitUntil('a status that Helm meets', { timeout: 30_000 }, async () => {
@@ -60,14 +60,14 @@ test(
   patience,
 );
 
-test('the scale-down guard marks in the audit log what it refused or warned of, and nothing else', () => {
+test('the scale-down guard annotates only refusals and warnings in the audit log', () => {
   expect(guarded.marked(rows.length)).toEqual(
     rows.flatMap(({ answer }, index) => (answer === 'allowed' ? [] : [index])),
   );
 });
 
 test(
-  'a HorizontalPodAutoscaler that is refused says so, and goes on when it may',
+  'a HorizontalPodAutoscaler reports the refusal, and continues once it is allowed',
   async () => {
     const refused = rows.findIndex(({ what }) => what === 'kubectl scale to 2');
     const autoscaler = guarded.autoscaler(refused);
@@ -92,7 +92,7 @@ describe('the scale-down guard without its bindings', () => {
 
 describe('without its CRD the scale-down guard', () => {
   const [guardedSet, unlabelledSet] = [
-    rows.findIndex(({ what }) => what === 'a set that no RaftCluster names'),
+    rows.findIndex(({ what }) => what === 'a StatefulSet that no RaftCluster lists'),
     rows.findIndex(({ given }) => given?.labelled === false),
   ];
 
@@ -104,7 +104,7 @@ describe('without its CRD the scale-down guard', () => {
     await guarded.install();
   }, patience);
 
-  test('refuses every update of a StatefulSet where the label is, and says why', async () => {
+  test('refuses every StatefulSet update in a labelled namespace, and gives the reason', async () => {
     const { answer, says } = await guarded.ask(guardedSet, label);
     expect(answer).toBe('refused');
     expect(says).toMatch(
@@ -113,18 +113,18 @@ describe('without its CRD the scale-down guard', () => {
     expect(await guarded.ask(guardedSet, scale(10))).toMatchObject({ answer: 'refused' });
   });
 
-  test('refuses nobody who deletes one', async () => {
+  test('allows the deletion of a StatefulSet', async () => {
     expect(await guarded.ask(guardedSet, remove())).toEqual({ answer: 'allowed', says: '' });
   });
 
-  test('does nothing where the label is not', async () => {
+  test('ignores an unlabelled namespace', async () => {
     expect(await guarded.ask(unlabelledSet, label)).toEqual({ answer: 'allowed', says: '' });
     expect(await guarded.ask(unlabelledSet, scale(9))).toEqual({ answer: 'allowed', says: '' });
     expect(await guarded.ask(unlabelledSet, scale(0))).toEqual({ answer: 'allowed', says: '' });
   });
 
   test(
-    'lets go of a namespace that loses the label',
+    'stops applying to a namespace whose label is removed',
     async () => {
       await guarded.label(false);
       await guarded.becomes('allowed', guardedSet, scale(8));
@@ -135,7 +135,7 @@ describe('without its CRD the scale-down guard', () => {
   );
 
   test(
-    'lets go of everything when it is uninstalled',
+    'stops applying when it is uninstalled',
     async () => {
       await guarded.uninstall();
       expect(await guarded.ask(guardedSet, scale(6))).toEqual({ answer: 'allowed', says: '' });
@@ -146,7 +146,7 @@ describe('without its CRD the scale-down guard', () => {
   );
 
   test(
-    'works again once the CRD is back, and guards nothing once it goes: the RaftClusters go with it',
+    'works again once the CRD is reinstalled, and guards nothing once the CRD and its RaftClusters are deleted',
     async () => {
       await guarded.installCrd();
       await guarded.becomes('allowed', guardedSet, scale(4));

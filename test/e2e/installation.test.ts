@@ -38,14 +38,10 @@ afterAll(async () => {
   executable.remove();
 }, 600_000);
 
-test(
-  'uninstalling leaves nothing stuck, in any order and in mid-removal',
-  () => uninstallInAnyOrder(bed),
-  storyTimeout,
-);
+test('uninstalling completes in any order, also during a removal', () => uninstallInAnyOrder(bed), storyTimeout);
 
 test(
-  'a Helm release is installed from the chart before this one, upgraded, tested, rolled back, uninstalled, installed again',
+  'a Helm release is installed from the previous chart, upgraded, tested, rolled back, uninstalled and reinstalled',
   async () => {
     const { path, commit } = await olderChart(bed.run.folder('older-chart'));
     console.info(
@@ -56,10 +52,10 @@ test(
   storyTimeout,
 );
 
-test('a release for one namespace removes a voter with its Roles alone', () => inOneNamespace(bed, helm), storyTimeout);
+test('a namespaced release removes a voter with only its Roles', () => inOneNamespace(bed, helm), storyTimeout);
 
 test(
-  'where a quota wants a limit for the processor, the documented value lets the operator run',
+  'the operator runs with the documented CPU limit under a quota that requires one',
   () => withinLimits(bed, helm),
   storyTimeout,
 );
@@ -71,7 +67,7 @@ test(
 );
 
 test(
-  'what a GitOps tool applies shows no difference, also after the operator has worked',
+  'objects that a GitOps tool applies show no drift, also after the operator has acted',
   () => byGitOps(bed, helm),
   storyTimeout,
 );

@@ -33,17 +33,17 @@ const kubectl: Kubectl = async (args, options) => {
 };
 
 test.each<[string, (kubectl: Kubectl, namespace: string) => Promise<string[]>]>([
-  ['refuses bad specs with a message that names the field and the cure', checkRefused],
-  ['says of what people mistype what docs/troubleshooting.md explains', checkTyped],
-  ['refuses a name that fits into no label value', checkName],
-  ['stores good specs with their defaults', checkAccepted],
+  ['rejects invalid specs with a message that names the field and the fix', checkRefused],
+  ['reports common typos as docs/troubleshooting.md describes', checkTyped],
+  ['rejects a name that is too long for a label value', checkName],
+  ['stores valid specs with their defaults', checkAccepted],
   ['treats unknown fields as kubectl users expect', checkUnknownFields],
-  ['lets everything be changed but the store', checkUpdates],
-  ['does not let the store be changed', checkStoreIsImmutable],
-  ['holds a status to its bounds, its resourceVersion and its uid', checkStatus],
-  ['takes everything in config/ without a warning', checkConfig],
-  ['is asked by config/namespaced for what config/rbac asks for', checkNamespacedPermissions],
-  ['admits the operator’s pods where Pod Security is restricted', checkPodSecurity],
+  ['accepts updates of every field except the store', checkUpdates],
+  ['rejects a change of the store', checkStoreIsImmutable],
+  ['enforces the bounds, resourceVersion and UID of a status update', checkStatus],
+  ['accepts everything in config/ without a warning', checkConfig],
+  ['grants the same permissions for config/namespaced as for config/rbac', checkNamespacedPermissions],
+  ['admits the operator’s pods under the restricted Pod Security level', checkPodSecurity],
 ])(
   'the API server %s',
   async (_, check) => {

@@ -10,7 +10,7 @@ import { rollBack } from './installation/rollback.ts';
 if (!hasReleasedCommit) console.info(`the rollback test is skipped: this clone does not have commit ${releasedCommit}`);
 
 (hasReleasedCommit ? test : test.skip)(
-  'the rollback guide leads to the released operator and loses no field; the released CRD causes a warning',
+  'the rollback guide restores the released operator without losing a field, and the released CRD causes a warning',
   async () => {
     const source = new RunFolder();
     const executables: OperatorExecutable[] = [];

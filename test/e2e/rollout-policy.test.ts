@@ -69,7 +69,7 @@ describe('the rollout policy', () => {
     expect(await held.uidOf('evicted-0')).toBeUndefined();
   });
 
-  test('holds a real rolling update and says why in an event, until the lift command is run', async () => {
+  test('holds a real rolling update and gives the reason in an event, until the lift command is run', async () => {
     const uid = await held.heldStatefulSet('rolled');
     await held.run(`kubectl -n ${HeldPods.namespace} rollout restart statefulset/rolled`);
     expect(await held.failedDelete('rolled')).toContain(`kubectl describe raft rolled -n ${HeldPods.namespace}`);
@@ -84,7 +84,7 @@ describe('the rollout policy', () => {
     await held.released('lifted');
   });
 
-  test('blocks nothing once the CRD is deleted, also if it is installed again without the CRD', async () => {
+  test('blocks nothing once the CRD is deleted, even if the policy is reinstalled', async () => {
     await held.hold('orphaned');
     await held.deleteCrd();
     await held.released('orphaned');

@@ -27,16 +27,16 @@ test(metrics.title, () => Scene.play(suite, 'metrics', metrics), sceneTimeout);
 
 if ('missing' in programs) {
   console.warn(`The lint of the metrics is skipped: ${programs.missing}`);
-  test.skip('promtool finds no fault with the metrics', () => undefined);
+  test.skip('promtool accepts the metrics', () => undefined);
 } else {
   const { promtool } = programs;
 
-  test('promtool finds no fault with the metrics', () => {
+  test('promtool accepts the metrics', () => {
     expect(text).toMatch(/^raftcluster_removals_total\{.*\} 2$/m);
     expect(lint(promtool, text)).toEqual([]);
   });
 
-  test('promtool finds the faults that are there', () => {
+  test('promtool rejects invalid metrics', () => {
     const mute = text.replace(/^# HELP raftcluster_voters .*\n/m, '');
     expect(lint(promtool, mute)).toEqual(['raftcluster_voters no help text']);
     const misnamed = text.replaceAll('raftcluster_removals_total', 'raftcluster_removals');

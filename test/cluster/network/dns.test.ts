@@ -13,18 +13,18 @@ beforeAll(async () => {
 });
 afterAll(() => new Promise<void>((resolve) => server.close(() => resolve())));
 
-test('a pod of a headless Service has its address', async () => {
+test('resolves a pod of a headless Service', async () => {
   await expect(resolver.resolve4('arc-0.arc-headless.store.svc.cluster.local')).resolves.toEqual(['198.18.2.7']);
 });
 
-test('a pod that is not there does not exist', async () => {
+test('returns NXDOMAIN for an unknown pod', async () => {
   await expect(resolver.resolve4('arc-1.arc-headless.store.svc.cluster.local')).rejects.toThrow('ENOTFOUND');
 });
 
-test('the same name outside of the cluster does not exist', async () => {
+test('returns NXDOMAIN for a name outside the cluster domain', async () => {
   await expect(resolver.resolve4('arc-0.arc-headless.store.example')).rejects.toThrow('ENOTFOUND');
 });
 
-test('a pod has no address of version 6, but it exists', async () => {
+test('returns no data for a pod’s AAAA record', async () => {
   await expect(resolver.resolve6('arc-0.arc-headless.store.svc.cluster.local')).rejects.toThrow('ENODATA');
 });

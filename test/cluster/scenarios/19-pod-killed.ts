@@ -7,7 +7,7 @@ import { OPERATOR } from '../operator/deployed-operator.ts';
 import { rolledOut } from '../operator/install.ts';
 
 export const podKilled = scenario(
-  '19f: the leading operator’s pod killed while its DELETE is in flight',
+  '19f: the leading operator’s pod is killed while its DELETE is in flight',
   async (scene) => {
     const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } });
     scene.timeNothing();

@@ -70,7 +70,7 @@ const unguardedRollout = onEtcd('control: with a percentage budget, the same rol
 });
 
 const healthyRollouts = onEtcd(
-  'rollouts of three healthy voters, without and with the guard in turn',
+  'rollouts of three healthy voters, alternately without and with the guard',
   async (scene) => {
     const etcd = await DisruptedEtcd.start(scene, 3);
     for (let round = 0; round < 2; round++) {

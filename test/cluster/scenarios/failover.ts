@@ -22,28 +22,28 @@ interface Trouble {
 
 const troubles: readonly Trouble[] = [
   {
-    title: 'HA: the leading operator killed (SIGKILL)',
+    title: 'HA: the leading operator is killed (SIGKILL)',
     befall: async ({ cluster }, { metadata }) => {
       cluster.pods.signal(`${OPERATOR.namespace}/${metadata.name}`, 'SIGKILL');
       return undefined;
     },
   },
   {
-    title: 'HA: its pod deleted by force',
+    title: 'HA: the leading operator’s pod is force-deleted',
     befall: async (suite, { metadata }) => {
       await suite.kubectl(['delete', 'pod', '-n', OPERATOR.namespace, metadata.name, '--force', '--grace-period=0']);
       return undefined;
     },
   },
   {
-    title: 'HA: its pod deleted with its grace period, a clean stop',
+    title: 'HA: the leading operator’s pod is deleted gracefully',
     befall: async (suite, { metadata }) => {
       await suite.kubectl(['delete', 'pod', '-n', OPERATOR.namespace, metadata.name, '--wait=false']);
       return undefined;
     },
   },
   {
-    title: 'HA: frozen for 60 s (SIGSTOP)',
+    title: 'HA: the leading operator is frozen for 60 s (SIGSTOP)',
     befall: async ({ cluster }, { metadata }) => {
       const key = `${OPERATOR.namespace}/${metadata.name}` as const;
       const until = Date.now() + FROZEN;
@@ -55,7 +55,7 @@ const troubles: readonly Trouble[] = [
     },
   },
   {
-    title: 'HA: cut off from the API server',
+    title: 'HA: the leading operator cannot reach the API server',
     befall: async ({ cluster }, { spec, status }) => {
       const node = cluster.nodes.find(({ name }) => name === spec.nodeName);
       const partition = [cluster.address, status?.podIP ?? ''] as const;

@@ -29,7 +29,7 @@ export const rolled: Scenario = {
 
 /** One voter goes during the upgrade, another one during the way back. */
 export const upgradedAndBack: Scenario = {
-  title: 'HA: upgraded to another image and rolled back',
+  title: 'HA: the operator is upgraded to another image and rolled back',
   isSeenElsewhere: true,
   play: async (scene) => {
     const { store, raft } = await scene.healthy(5);

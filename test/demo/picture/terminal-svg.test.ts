@@ -11,11 +11,11 @@ test('a line is split where its colour changes', () => {
   ]);
 });
 
-test('an escape sequence that has no picture is refused', () => {
+test('an unsupported escape sequence is rejected', () => {
   expect(() => spansOf('\u001B[5mblinking')).toThrow('5mblinking');
 });
 
-test('a long line is broken, and its colour goes on', () => {
+test('a long line wraps and keeps its colour', () => {
   expect(wrapped(spansOf('ab\u001B[31mcdef'), 3)).toEqual([
     [
       { text: 'ab', style: '' },
@@ -25,7 +25,7 @@ test('a long line is broken, and its colour goes on', () => {
   ]);
 });
 
-test('every line is in the picture, as text and not as markup', () => {
+test('every line is rendered as escaped text', () => {
   const svg = terminalSvg('a <title>', [line(0, 'if a < b && b > c'), line(10, 'done')], /done/);
   expect(svg).toContain('>if a &lt; b &amp;&amp; b &gt; c</text>');
   expect(svg).toContain('>done</text>');
@@ -46,7 +46,7 @@ test('a long wait is shortened, and a burst leaves time to read it', () => {
   expect(lasts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 100)).toBeGreaterThan(lasts(0, 0, 100) + 0.5);
 });
 
-test('a picture without the moment at which it should stand still is refused', () => {
+test('a recording without its still frame is rejected', () => {
   expect(() => terminalSvg('a demo', [line(0, 'failed')], /proven/)).toThrow('proven');
 });
 

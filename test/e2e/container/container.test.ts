@@ -30,7 +30,7 @@ function testImage(found: ContainerRuntimeClient): void {
   beforeAll(() => loadImage(found), imageTimeout);
 
   test(
-    'the image runs the operator as a user that is no root, and says where it comes from',
+    'the image runs the operator as a non-root user, and has source labels',
     async () => {
       const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly version: string };
       const { Config } = await found.container.dockerode.getImage(image).inspect();
@@ -47,7 +47,7 @@ function testImage(found: ContainerRuntimeClient): void {
   );
 
   test(
-    'Node.js takes the compiled bundle of the image, with the flags of the image',
+    'Node.js accepts the image’s compile cache with the image’s flags',
     async () => {
       const output = await outcome(found, ['--help'], { environment: { NODE_DEBUG_NATIVE: 'COMPILE_CACHE' } });
       expect(output).toContain('V8 code cache for ESM file:///operator/operator.mjs was accepted');
@@ -56,7 +56,7 @@ function testImage(found: ContainerRuntimeClient): void {
   );
 
   test(
-    'the image runs as any other user as well, without a word about what that user may not write',
+    'the image runs as an arbitrary user without permission warnings',
     async () => expect(await outcome(found, ['--help'], { user: '1000:1000' })).toBe(helpText()),
     imageTimeout,
   );
@@ -72,7 +72,7 @@ function testOperator(found: ContainerRuntimeClient): void {
   afterAll(() => suite.stop(), 60_000);
 
   test(
-    'a container without rights removes what a scale-down left',
+    'an unprivileged container removes the dead voters of a scale-down',
     () => Scene.play(suite, 'scene-1', ungracefulScaleDown),
     sceneTimeout,
   );

@@ -12,7 +12,7 @@ const adminToken = 'the-admin-token-of-at-least-32-characters';
 
 /** That it may not write says nothing of whether it tries: here the file system would let it. */
 export const leavesNoTrace: Scenario = {
-  title: 'a removal leaves nothing in the file system, and nothing but JSON without tokens in the log',
+  title: 'a removal writes no files, and logs only JSON without tokens',
   isSeenElsewhere: true,
   play: async (scene) => {
     const { suite } = scene;

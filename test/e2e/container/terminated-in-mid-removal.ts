@@ -14,7 +14,7 @@ const lease = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', ...operator
 /** As when a node is drained, with a node of the store that never answers the DELETE that it honours. */
 export const terminatedInMidRemoval: Scenario = {
   title:
-    'SIGTERM in mid-removal: the Lease is given back, and the next container proves the end without a second DELETE',
+    'SIGTERM during a removal: the Lease is released, and the next container verifies the removal without a second DELETE',
   isSeenElsewhere: true,
   play: async (scene) => {
     const { kube } = scene.suite.bed;

@@ -19,7 +19,7 @@ export const cannotJoin = guarded('two new pods cannot join, and are scaled away
   expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
 });
 
-export const turnsOnTls = guarded('a rollout turns on client TLS, by the steps of the guide', async (scene, guard) => {
+export const turnsOnTls = guarded('a rollout enables client TLS as documented', async (scene, guard) => {
   const { namespace, suite } = scene;
   const domain = `arc.${namespace}.svc.cluster.local`;
   const authority = certificate();

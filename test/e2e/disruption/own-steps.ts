@@ -77,7 +77,7 @@ export const lastOfTwo = guarded('two voters refuse evictions, and a planned 2â†
   scene.expectDeletes([{ member: 'arc-1', status: 200 }]);
 });
 
-export const hibernation = guarded('a cluster hibernates and resumes as the guide says', async (scene, guard) => {
+export const hibernation = guarded('a cluster hibernates and resumes as documented', async (scene, guard) => {
   const { suite, namespace } = scene;
   const { store, raft } = await scene.healthy(3, { ...bothGuards, ...enforced }, { leave: 'none' });
   await scaleDownGuard(scene);

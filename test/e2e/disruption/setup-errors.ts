@@ -5,7 +5,7 @@ import { ids } from '../harness/scene.ts';
 import { evictions, guarded } from './guarded.ts';
 
 export const foreignBudget = guarded(
-  'another budget exists before ours, and appears after it',
+  'another PodDisruptionBudget is created before the operator’s, and after it',
   async (scene, guard) => {
     const store = await scene.store(3);
     const selector = await guard.kubectl('get', 'statefulset/arc', '-o=jsonpath={.spec.selector}');

@@ -2,7 +2,7 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
 /** Played alone: the bed has one API server. */
-export const apiServerAway = scenario('error-api-server: the API server is away for a while', async (scene) => {
+export const apiServerAway = scenario('error-api-server: the API server is temporarily unreachable', async (scene) => {
   const { store, raft, operator } = await scene.healthy(5);
   const { controlPlane } = scene.suite.bed;
   const withoutApiServer = async (act: () => Promise<void>) => {

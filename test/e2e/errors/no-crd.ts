@@ -1,7 +1,7 @@
 import { scenario } from '../harness/scenario.ts';
 
 /** Played before anything else: afterwards the bed has the CRD. */
-export const noCrd = scenario('error-crd: the CRD is not installed, then it is', async (scene) => {
+export const noCrd = scenario('error-crd: the CRD is missing, and then installed', async (scene) => {
   const operator = await scene.operator();
   await operator.readyzIs(
     503,

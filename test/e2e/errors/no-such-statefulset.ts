@@ -1,6 +1,6 @@
 import { scenario } from '../harness/scenario.ts';
 
-export const noSuchStatefulSet = scenario('error-statefulset: no such StatefulSet', async (scene) => {
+export const noSuchStatefulSet = scenario('error-statefulset: the StatefulSet does not exist', async (scene) => {
   await scene.operator();
   const raft = await scene.raftCluster();
   await raft.conditionIs('QuorumHealthy', {

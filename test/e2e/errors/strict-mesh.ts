@@ -6,7 +6,7 @@ import { scenario } from '../harness/scenario.ts';
 const port = 8003;
 
 /** On this port of the pod somebody ends each connection as soon as it speaks, as a sidecar does with whoever has no mTLS. */
-export const strictMesh = scenario('error-mesh: a service mesh with strict mTLS', async (scene) => {
+export const strictMesh = scenario('error-mesh: a service mesh enforces strict mTLS', async (scene) => {
   const store = await scene.store(1);
   const sidecar = createServer((socket) => socket.once('data', () => socket.destroy()));
   const address = scene.suite.bed.agent.pods.find(({ key }) => key === `${scene.namespace}/arc-0`)?.address;

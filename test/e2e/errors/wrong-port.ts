@@ -1,6 +1,6 @@
 import { scenario } from '../harness/scenario.ts';
 
-export const wrongPort = scenario('error-port: wrong port', async (scene) => {
+export const wrongPort = scenario('error-port: the admin port is wrong', async (scene) => {
   const store = await scene.store(1);
   await scene.operator();
   const raft = await scene.raftCluster({ admin: { port: 8002 } });

@@ -6,7 +6,7 @@ const suspended = { spec: { suspend: true } };
 
 export const hibernation: readonly Row[] = [
   {
-    what: 'how to hibernate',
+    what: 'a refusal that explains hibernation',
     asks: scale(0),
     answer: 'refused',
     says: 'To hibernate the cluster, first run `kubectl patch',
@@ -57,13 +57,13 @@ export const deletions: readonly Row[] = [
   { what: 'Warn: kubectl delete', given: { mode: 'Warn' }, asks: remove(), answer: 'warned', says: 'count is now 3' },
   { what: 'Off: kubectl delete', given: { mode: 'Off' }, asks: remove(), answer: 'allowed' },
   {
-    what: 'kubectl delete that leaves the pods',
+    what: 'kubectl delete that orphans the pods',
     asks: remove('orphan'),
     answer: 'warned',
     says: 'leaves its pods running. Recreating it with fewer than 3 replicas',
   },
   {
-    what: 'kubectl delete of a set whose volumes go with it',
+    what: 'kubectl delete of a StatefulSet that deletes its PVCs',
     given: { dropsVolumes: true },
     asks: remove(),
     answer: 'warned',
@@ -83,7 +83,17 @@ export const deletions: readonly Row[] = [
     answer: 'warned',
     says: 'too few live voters',
   },
-  { what: 'a request to delete many sets', asks: removeMany, answer: 'warned', says: 'Deleting StatefulSet arc ' },
-  { what: 'kubectl delete of a set without voters', given: { floor: 0, live: 0 }, asks: remove(), answer: 'allowed' },
-  { what: 'kubectl delete of a set without pods', given: { replicas: 0 }, asks: remove(), answer: 'allowed' },
+  {
+    what: 'deleting a collection of StatefulSets',
+    asks: removeMany,
+    answer: 'warned',
+    says: 'Deleting StatefulSet arc ',
+  },
+  {
+    what: 'kubectl delete of a StatefulSet without voters',
+    given: { floor: 0, live: 0 },
+    asks: remove(),
+    answer: 'allowed',
+  },
+  { what: 'kubectl delete of a StatefulSet without pods', given: { replicas: 0 }, asks: remove(), answer: 'allowed' },
 ];

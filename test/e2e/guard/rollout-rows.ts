@@ -43,9 +43,14 @@ export const rollouts: readonly Row[] = [
     asks: withTemplate(4),
     answer: 'refused',
   },
-  { what: 'a template for a set that can go entirely', given: { floor: 0 }, asks: withTemplate(1), answer: 'allowed' },
   {
-    what: 'start up by 2 with a template',
+    what: 'a template for a StatefulSet whose minSafeReplicas is 0',
+    given: { floor: 0 },
+    asks: withTemplate(1),
+    answer: 'allowed',
+  },
+  {
+    what: 'raising ordinals.start by 2 with a template',
     asks: mergePatch({ start: 2, template: true }),
     answer: 'refused',
     says: 'Change only ordinals.start and the replicas first.',

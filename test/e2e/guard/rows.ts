@@ -23,7 +23,7 @@ const ways: readonly Row[] = [
   { what: 'kubectl replace without replicas', asks: replace(undefined), answer: 'refused', says: 'from 5 to 1' },
   { what: 'server-side apply of 2', asks: serverSideApply(2), answer: 'refused', says: 'from 5 to 2' },
   {
-    what: 'server-side apply that gives the field up',
+    what: 'server-side apply that omits replicas',
     asks: serverSideApply(undefined),
     answer: 'refused',
     says: 'to 1',
@@ -31,14 +31,19 @@ const ways: readonly Row[] = [
 ];
 
 const harmless: readonly Row[] = [
-  { what: 'kubectl scale to the floor', asks: scale(3), answer: 'allowed' },
-  { what: 'a merge patch to the floor', asks: mergePatch({ replicas: 3 }), answer: 'allowed' },
+  { what: 'kubectl scale to minSafeReplicas', asks: scale(3), answer: 'allowed' },
+  { what: 'a merge patch to minSafeReplicas', asks: mergePatch({ replicas: 3 }), answer: 'allowed' },
   { what: 'kubectl scale up', asks: scale(7), answer: 'allowed' },
-  { what: 'kubectl scale to the same', asks: scale(5), answer: 'allowed' },
+  { what: 'kubectl scale to the current replicas', asks: scale(5), answer: 'allowed' },
   { what: 'kubectl rollout restart', given: { floor: 5 }, asks: restart, answer: 'allowed' },
   { what: 'a label', given: { status: 'none' }, asks: label, answer: 'allowed' },
   { what: 'scaling up without a status', given: { status: 'none' }, asks: scale(6), answer: 'allowed' },
-  { what: 'a set without voters to 0', given: { floor: 0, live: 0, voters: 3 }, asks: scale(0), answer: 'allowed' },
+  {
+    what: 'scaling a StatefulSet without voters to 0',
+    given: { floor: 0, live: 0, voters: 3 },
+    asks: scale(0),
+    answer: 'allowed',
+  },
 ];
 
 const modes: readonly Row[] = [
@@ -65,7 +70,7 @@ const modes: readonly Row[] = [
     answer: 'warned',
     says: 'is unknown because',
   },
-  { what: 'Warn: to the floor', given: { mode: 'Warn' }, asks: scale(3), answer: 'allowed' },
+  { what: 'Warn: scale to minSafeReplicas', given: { mode: 'Warn' }, asks: scale(3), answer: 'allowed' },
 ];
 
 const statuses: readonly Row[] = [
@@ -76,32 +81,43 @@ const statuses: readonly Row[] = [
     answer: 'refused',
     says: 'has not written a status yet',
   },
-  { what: 'no row', given: { status: 'no row' }, asks: scale(4), answer: 'refused', says: 'no entry for this' },
   {
-    what: 'a floor as high as the set',
+    what: 'no status entry for the StatefulSet',
+    given: { status: 'no row' },
+    asks: scale(4),
+    answer: 'refused',
+    says: 'no entry for this',
+  },
+  {
+    what: 'minSafeReplicas equal to the replicas',
     given: { floor: 5 },
     asks: scale(4),
     answer: 'refused',
     says: 'cannot lose a voter now',
   },
   {
-    what: 'an older spec',
+    what: 'a status for an older spec',
     given: { status: 'of an older spec' },
     asks: scale(4),
     answer: 'refused',
     says: 'latest RaftCluster spec',
   },
   {
-    what: 'fewer pods than there are',
+    what: 'a status for fewer replicas',
     given: { status: 'of fewer pods' },
     asks: scale(4),
     answer: 'refused',
     says: 'latest scale-up',
   },
-  { what: 'more pods than there are', given: { status: 'of more pods' }, asks: scale(3), answer: 'allowed' },
-  { what: 'more pods, below its floor', given: { status: 'of more pods' }, asks: scale(2), answer: 'refused' },
+  { what: 'a status for more replicas', given: { status: 'of more pods' }, asks: scale(3), answer: 'allowed' },
   {
-    what: 'another set',
+    what: 'a status for more replicas, and a request below its minSafeReplicas',
+    given: { status: 'of more pods' },
+    asks: scale(2),
+    answer: 'refused',
+  },
+  {
+    what: 'a status for an earlier StatefulSet',
     given: { status: 'of another set' },
     asks: scale(4),
     answer: 'refused',
@@ -119,62 +135,66 @@ const statuses: readonly Row[] = [
 /** Ordinals 0 to 4, unless `start` says otherwise. */
 const ordinals: readonly Row[] = [
   {
-    what: 'start up by 3',
+    what: 'raising ordinals.start by 3',
     asks: mergePatch({ start: 3 }),
     answer: 'refused',
     says: '5 (ordinals from 0) to 5 (ordinals from 3)',
   },
-  { what: 'start up by 2', asks: mergePatch({ start: 2 }), answer: 'allowed' },
+  { what: 'raising ordinals.start by 2', asks: mergePatch({ start: 2 }), answer: 'allowed' },
   {
-    what: 'start over a protected ordinal',
+    what: 'raising ordinals.start past a protected ordinal',
     given: { protectedOrdinals: [0] },
     asks: mergePatch({ start: 1 }),
     answer: 'refused',
     says: 'protected',
   },
   {
-    what: 'start up while a voter is down',
+    what: 'raising ordinals.start while a voter is down',
     given: { live: 4 },
     asks: mergePatch({ start: 1 }),
     answer: 'refused',
     says: 'every pod is a live voter',
   },
   {
-    what: 'start up of a set without voters',
+    what: 'raising ordinals.start of a StatefulSet without voters',
     given: { floor: 0, live: 0 },
     asks: mergePatch({ start: 9 }),
     answer: 'allowed',
   },
-  { what: 'one off each end', asks: mergePatch({ start: 1, replicas: 3 }), answer: 'allowed' },
-  { what: 'two off one end and one off the other', asks: mergePatch({ start: 2, replicas: 2 }), answer: 'refused' },
+  { what: 'removing one ordinal at each end', asks: mergePatch({ start: 1, replicas: 3 }), answer: 'allowed' },
   {
-    what: 'start down by 2',
+    what: 'removing two ordinals at one end and one at the other',
+    asks: mergePatch({ start: 2, replicas: 2 }),
+    answer: 'refused',
+  },
+  {
+    what: 'lowering ordinals.start by 2',
     given: { start: 2 },
     asks: mergePatch({ start: 0 }),
     answer: 'refused',
     says: 'unless replicas grows by the same number',
   },
   {
-    what: 'start down by 2, with 2 replicas more',
+    what: 'lowering ordinals.start by 2 with 2 more replicas',
     given: { start: 2 },
     asks: mergePatch({ start: 0, replicas: 7 }),
     answer: 'allowed',
   },
   {
-    what: 'start down of a set without voters',
+    what: 'lowering ordinals.start of a StatefulSet without voters',
     given: { start: 2, floor: 0, live: 0 },
     asks: mergePatch({ start: 0 }),
     answer: 'allowed',
   },
   {
-    what: 'start up again, before the operator has seen the first time',
+    what: 'raising ordinals.start again before the operator has observed the first change',
     given: { start: 2, status: 'of other ordinals' },
     asks: mergePatch({ start: 4 }),
     answer: 'refused',
     says: 'latest ordinals.start',
   },
   {
-    what: 'replicas, before the operator has seen the ordinals',
+    what: 'lowering replicas before the operator has observed the new ordinals',
     given: { start: 2, status: 'of other ordinals' },
     asks: mergePatch({ replicas: 4 }),
     answer: 'refused',
@@ -212,7 +232,7 @@ const messages: readonly Row[] = [
     says: 'a cluster of two voters needs both',
   },
   {
-    what: 'how to override',
+    what: 'a refusal that explains the override',
     asks: scale(1),
     answer: 'refused',
     says: `-n guarded --type=merge -p '{"spec":{"scaleDownGuard":"Off"}}'`,
@@ -220,9 +240,9 @@ const messages: readonly Row[] = [
 ];
 
 const outside: readonly Row[] = [
-  { what: 'a set that no RaftCluster names', given: { named: false }, asks: scale(0), answer: 'allowed' },
+  { what: 'a StatefulSet that no RaftCluster lists', given: { named: false }, asks: scale(0), answer: 'allowed' },
   {
-    what: 'not named, without a status',
+    what: 'an unlisted StatefulSet without a status',
     given: { named: false, status: 'none' },
     asks: replace(undefined),
     answer: 'allowed',

@@ -8,7 +8,7 @@ test.each([
   ['as it is', secret],
   ['in JSON', JSON.stringify({ message: secret })],
   ['in Base64', btoa(secret)],
-  ['in Base64 for URLs', Buffer.from(secret).toString('base64url')],
+  ['in URL-safe Base64', Buffer.from(secret).toString('base64url')],
   ['in hexadecimal', Buffer.from(secret).toString('hex')],
   ['in a URL', `https://arc/?q=${encodeURIComponent(secret)}`],
   ['in a form', new URLSearchParams({ q: secret }).toString()],
@@ -20,17 +20,17 @@ test.each([
 const pem = '-----BEGIN PRIVATE KEY-----\nfirst+line/of\nsecond+line/of==\n-----END PRIVATE KEY-----\n';
 
 test.each([
-  ['in a log of JSON that is in JSON again', JSON.stringify(JSON.stringify({ key: pem }))],
-  ['as a Secret holds it', btoa(pem)],
+  ['in doubly encoded JSON', JSON.stringify(JSON.stringify({ key: pem }))],
+  ['in the encoding of a Secret', btoa(pem)],
   ['in part', 'error: bad base64 in "second+line/of=="'],
 ])('finds a private key %s', (_, text) => {
   expect(leaksIn(text, [pem])).not.toEqual([]);
 });
 
-test('takes the frame of a private key for no secret', () => {
+test('does not treat a PEM header as a secret', () => {
   expect(leaksIn('expected: -----BEGIN PRIVATE KEY-----', [pem])).toEqual([]);
 });
 
-test('finds none where none is', () => {
+test('finds nothing in text without a secret', () => {
   expect(leaksIn('canary', [secret])).toEqual([]);
 });

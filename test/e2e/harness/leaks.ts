@@ -22,7 +22,7 @@ function formsOf(secret: string): Readonly<Record<string, string>> {
     'as it is': secret,
     'in JSON': JSON.stringify(secret).slice(1, -1),
     'in Base64': bytes.toString('base64').replace(/=+$/, ''),
-    'in Base64 for URLs': bytes.toString('base64url'),
+    'in URL-safe Base64': bytes.toString('base64url'),
     'in hexadecimal': bytes.toString('hex'),
     'in a URL': encodeURIComponent(secret),
     'in a form': new URLSearchParams({ q: secret }).toString().slice(2),

@@ -6,8 +6,11 @@ import type { Store } from '../harness/store.ts';
 const missing = /StatefulSet arc does not exist\. Create it, or add arc-4 to spec.decommission/;
 const replaced = /StatefulSet arc was recreated\. Waiting for all its pods \(4\) to become live members/;
 
-export const setDeleted = deletedAs('14a: StatefulSet deleted, re-created smaller', 'Background');
-export const setOrphaned = deletedAs('14b: StatefulSet deleted without its pods, re-created smaller', 'Orphan');
+export const setDeleted = deletedAs('14a: the StatefulSet is deleted and recreated with fewer replicas', 'Background');
+export const setOrphaned = deletedAs(
+  '14b: the StatefulSet is deleted, orphans its pods and is recreated with fewer replicas',
+  'Orphan',
+);
 
 /** Pods without their set are not asked any more: the admin token is for pods of the spec's sets only. */
 function deletedAs(title: string, propagationPolicy: 'Background' | 'Orphan') {

@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const errorAfterSuccess = scenario('16: DELETE answers 500 and the voter is gone', async (scene) => {
+export const errorAfterSuccess = scenario('16: DELETE returns 500, but the voter is removed', async (scene) => {
   const { store, raft } = await scene.healthy(5);
   await store.setFaults({ delete: 'error-after-success' });
 

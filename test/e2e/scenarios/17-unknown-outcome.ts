@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const hangs = scenario('17a: DELETE hangs and nothing is done', async (scene) => {
+export const hangs = scenario('17a: DELETE hangs and has no effect', async (scene) => {
   const { store, raft } = await scene.healthy(4, { admin: { removeTimeout: '15s' } });
   await store.setFaults({ delete: 'hang', count: 1 });
 
@@ -23,7 +23,7 @@ export const hangs = scenario('17a: DELETE hangs and nothing is done', async (sc
   await scene.show('removed by the second');
 });
 
-export const hangsAfterSuccess = scenario('17b: DELETE removes and never answers', async (scene) => {
+export const hangsAfterSuccess = scenario('17b: DELETE removes the voter and never returns', async (scene) => {
   const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } });
   await store.setFaults({ delete: 'hang-after-success', count: 1 });
 
@@ -41,18 +41,21 @@ export const hangsAfterSuccess = scenario('17b: DELETE removes and never answers
   await scene.show('removed, and never answered');
 });
 
-export const resetAfterSuccess = scenario('17c: DELETE removes and the connection breaks', async (scene) => {
-  const { store, raft } = await scene.healthy(5);
-  await store.setFaults({ delete: 'reset-after-success' });
+export const resetAfterSuccess = scenario(
+  '17c: DELETE removes the voter, then the connection is reset',
+  async (scene) => {
+    const { store, raft } = await scene.healthy(5);
+    await store.setFaults({ delete: 'reset-after-success' });
 
-  store.ungraceful();
-  await store.scaleTo(3);
-  await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  const reset = { fault: 'reset-after-success', status: undefined };
-  scene.expectDeletes([
-    { member: 'arc-4', ...reset },
-    { member: 'arc-3', ...reset },
-  ]);
-  raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
-  await scene.show('removed, and the answers lost');
-});
+    store.ungraceful();
+    await store.scaleTo(3);
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    const reset = { fault: 'reset-after-success', status: undefined };
+    scene.expectDeletes([
+      { member: 'arc-4', ...reset },
+      { member: 'arc-3', ...reset },
+    ]);
+    raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
+    await scene.show('removed, and the answers lost');
+  },
+);

@@ -77,7 +77,7 @@ export const leaderStepsDown = stepsDown('18c: the leader steps down as the DELE
   removals: ['arc-4 NotRemoved', 'arc-4 Removed'],
 });
 
-export const leaderStepsDownAfter = stepsDown('18d: the leader removes, steps down and answers', {
+export const leaderStepsDownAfter = stepsDown('18d: the leader removes the voter, then steps down before it responds', {
   fault: 'step-down-after',
   status: 200,
   deletes: 1,

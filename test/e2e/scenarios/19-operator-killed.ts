@@ -5,16 +5,19 @@ import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import { removalIn, statusIn } from '../harness/status-writes.ts';
 
-export const killedBeforeFence = killedAt('19a: killed before the record is written', async ({ proxy, meanwhile }) => {
-  const intercepted = proxy.intercept('request', (write) => removalIn(write) !== undefined);
-  await meanwhile();
-  await intercepted;
-  return { deletes: ['arc-4', 'arc-3'], removals: ['arc-4 Removed', 'arc-3 Removed'] };
-});
+export const killedBeforeFence = killedAt(
+  '19a: the operator is killed before it writes the record',
+  async ({ proxy, meanwhile }) => {
+    const intercepted = proxy.intercept('request', (write) => removalIn(write) !== undefined);
+    await meanwhile();
+    await intercepted;
+    return { deletes: ['arc-4', 'arc-3'], removals: ['arc-4 Removed', 'arc-3 Removed'] };
+  },
+);
 
 // Nobody can know that nothing was sent, so the record has to end by proof; then the others get their turn.
 export const killedBeforeSend = killedAt(
-  '19b: killed between the record and the DELETE',
+  '19b: the operator is killed between the record and the DELETE',
   async ({ proxy, meanwhile }) => {
     const intercepted = proxy.intercept('answer', (write) => removalIn(write) !== undefined);
     await meanwhile();
@@ -24,7 +27,7 @@ export const killedBeforeSend = killedAt(
 );
 
 export const killedInFlight = killedAt(
-  '19c: killed while the DELETE is in flight',
+  '19c: the operator is killed while the DELETE is in flight',
   async ({ scene, setFaults, meanwhile }) => {
     await setFaults({ delete: 'hang-after-success', count: 1 });
     await meanwhile();
@@ -34,7 +37,7 @@ export const killedInFlight = killedAt(
 );
 
 export const killedBeforeReport = killedAt(
-  '19d: killed between the answer and the report',
+  '19d: the operator is killed between the response and the status update',
   async ({ proxy, meanwhile }) => {
     const intercepted = proxy.intercept('request', (write) => statusIn(write)?.removals?.length === 1);
     await meanwhile();

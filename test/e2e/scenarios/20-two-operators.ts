@@ -7,16 +7,24 @@ import { scenario } from '../harness/scenario.ts';
 import { removalIn } from '../harness/status-writes.ts';
 
 // Nobody can know that nothing was sent, so the record of the sleeper ends by proof first.
-export const asleepBeforeSend = sleeper('20a: two operators lead, one sleeps between fence and send', 'answer', {
-  deletes: ['arc-3', 'arc-4'],
-  removals: ['arc-4 NotRemoved', 'arc-3 Removed', 'arc-4 Removed'],
-});
+export const asleepBeforeSend = sleeper(
+  '20a: two operators are active, and one is paused between the fence and the DELETE',
+  'answer',
+  {
+    deletes: ['arc-3', 'arc-4'],
+    removals: ['arc-4 NotRemoved', 'arc-3 Removed', 'arc-4 Removed'],
+  },
+);
 
 // What its record is written onto is not the newest state any more.
-export const asleepOverFence = sleeper('20b: two operators lead, one sleeps over its record', 'request', {
-  deletes: ['arc-4', 'arc-3'],
-  removals: ['arc-4 Removed', 'arc-3 Removed'],
-});
+export const asleepOverFence = sleeper(
+  '20b: two operators are active, and one is paused while it writes its record',
+  'request',
+  {
+    deletes: ['arc-4', 'arc-3'],
+    removals: ['arc-4 Removed', 'arc-3 Removed'],
+  },
+);
 
 interface End {
   readonly deletes: readonly string[];

@@ -8,7 +8,7 @@ const right = 'the-token-of-the-store-with-32-characters';
 const rotated = 'its-successor-of-at-least-32-characters';
 
 /** The store has a new token, the operator's Secret only after a while; shorter stories of tokens are under `errors/`. */
-export const tokenRotated = scenario('21a: the token rotated over a scale-down', async (scene) => {
+export const tokenRotated = scenario('21a: the token is rotated during a scale-down', async (scene) => {
   await scene.token('store', right);
   await scene.token('admin', right);
   const admin = { tokenSecretRef: { name: 'admin', key: 'bootstrap-token' } };
@@ -41,7 +41,7 @@ export const tokenRotated = scenario('21a: the token rotated over a scale-down',
   raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
 });
 
-export const tokenNotEverywhere = scenario('21b: a token that has not reached every node yet', async (scene) => {
+export const tokenNotEverywhere = scenario('21b: a new token has not reached every node yet', async (scene) => {
   await scene.token('store', right);
   const admin = { tokenSecretRef: { name: 'store', key: 'bootstrap-token' } };
   const { store, raft } = await scene.healthy(5, { admin }, { tokenSecret: 'store', token: right });

@@ -7,36 +7,39 @@ import type { Scenario } from '../harness/scenario.ts';
 import type { Store } from '../harness/store.ts';
 import { cutOffLeader } from './cut-off-leader.ts';
 
-export const followerLags = scenario('22a: a follower shows what was, over a removal', async (scene) => {
-  const { store, raft } = await scene.healthy(5);
-  await store.leadBy('arc-0');
-  await raft.becomes('arc-0 leading all five', ({ leader, liveVoters }) => leader === 'arc-0' && liveVoters === 5);
-  await store.node('arc-1').setFaults({ view: 'lagging' });
-  scene.timeNothing();
+export const followerLags = scenario(
+  '22a: a follower reports a stale configuration during a removal',
+  async (scene) => {
+    const { store, raft } = await scene.healthy(5);
+    await store.leadBy('arc-0');
+    await raft.becomes('arc-0 leading all five', ({ leader, liveVoters }) => leader === 'arc-0' && liveVoters === 5);
+    await store.node('arc-1').setFaults({ view: 'lagging' });
+    scene.timeNothing();
 
-  store.ungraceful();
-  await store.scaleTo(3);
-  // The leader shows the new configuration; that two of four agree proves nothing, and nothing else is sent.
-  const disagreement =
-    /^arc-0 claims to be the leader, but only 2 of 4 voters .*\(quorum: 3\). Voters that disagree: arc-1\.$/;
-  await raft.conditionIs('QuorumHealthy', { status: 'Unknown', reason: 'ViewsDisagree', message: disagreement });
-  await raft.verdictIs('arc-3', 'Blocked', 'ViewsDisagree', disagreement);
-  await scene.pollsLater(2);
-  expect(raft.status.removal).toMatchObject({ member: 'arc-4' });
-  await scene.show('a follower lags');
-  scene.expectDeletes([{ member: 'arc-4', on: 'arc-0', status: 200 }]);
+    store.ungraceful();
+    await store.scaleTo(3);
+    // The leader shows the new configuration; that two of four agree proves nothing, and nothing else is sent.
+    const disagreement =
+      /^arc-0 claims to be the leader, but only 2 of 4 voters .*\(quorum: 3\). Voters that disagree: arc-1\.$/;
+    await raft.conditionIs('QuorumHealthy', { status: 'Unknown', reason: 'ViewsDisagree', message: disagreement });
+    await raft.verdictIs('arc-3', 'Blocked', 'ViewsDisagree', disagreement);
+    await scene.pollsLater(2);
+    expect(raft.status.removal).toMatchObject({ member: 'arc-4' });
+    await scene.show('a follower lags');
+    scene.expectDeletes([{ member: 'arc-4', on: 'arc-0', status: 200 }]);
 
-  await store.node('arc-1').setFaults({});
-  await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  scene.expectDeletes([
-    { member: 'arc-4', on: 'arc-0', status: 200 },
-    { member: 'arc-3', on: 'arc-0', status: 200 },
-  ]);
-  raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
-});
+    await store.node('arc-1').setFaults({});
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    scene.expectDeletes([
+      { member: 'arc-4', on: 'arc-0', status: 200 },
+      { member: 'arc-3', on: 'arc-0', status: 200 },
+    ]);
+    raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
+  },
+);
 
 export const exLeaderShowsRemoval = scenario(
-  '22b: an ex-leader shows a removal that was never committed',
+  '22b: a former leader reports a removal that was never committed',
   async (scene) => {
     const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } });
     await store.leadBy('arc-0');
@@ -77,7 +80,7 @@ async function shows(store: Store, id: string, voters: readonly string[]): Promi
 }
 
 export const removedRunsOn = {
-  ...scenario('22c: a removed node runs on', async (scene) => {
+  ...scenario('22c: a removed node keeps running', async (scene) => {
     const { store, raft } = await scene.healthy(4);
     await store.leadBy('arc-0');
     await raft.becomes('arc-0 leading all four', ({ leader, liveVoters }) => leader === 'arc-0' && liveVoters === 4);

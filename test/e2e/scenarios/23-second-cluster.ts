@@ -11,31 +11,34 @@ const whoLeads =
   /^(?=.*arc-0 \(term \d+, 1 voter\))(?=.*arc-2 \(term \d+, 4 voters\)).*Stop the pods of the wrong cluster/;
 const real = ['arc-1', 'arc-2', 'arc-3'];
 
-export const secondCluster = scenario('23a: ordinal 0 comes back empty and leads a second cluster', async (scene) => {
-  const { store, raft } = await scene.healthy(5, {}, { storage: 'emptyDir' });
-  await withoutFirst(scene, store, raft);
-  scene.timeOnlyFollowers();
+export const secondCluster = scenario(
+  '23a: ordinal 0 restarts without data and leads a second cluster',
+  async (scene) => {
+    const { store, raft } = await scene.healthy(5, {}, { storage: 'emptyDir' });
+    await withoutFirst(scene, store, raft);
+    scene.timeOnlyFollowers();
 
-  store.ungraceful();
-  await store.scaleTo(4);
-  await raft.verdictIs('arc-4', 'Waiting', 'Settling');
-  scene.suite.bed.agent.release(store.pod('arc-0'));
-  await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'SplitBrain', message: whoLeads });
-  await raft.conditionIs('Ready', { status: 'False', reason: 'SplitBrain' });
-  await raft.expectEvents('SplitBrain');
-  await scene.pollsLater(2);
-  await raft.verdictIs('arc-4', 'Blocked', 'SplitBrain', whoLeads);
-  await scene.show('two clusters');
-  scene.expectDeletes([]);
+    store.ungraceful();
+    await store.scaleTo(4);
+    await raft.verdictIs('arc-4', 'Waiting', 'Settling');
+    scene.suite.bed.agent.release(store.pod('arc-0'));
+    await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'SplitBrain', message: whoLeads });
+    await raft.conditionIs('Ready', { status: 'False', reason: 'SplitBrain' });
+    await raft.expectEvents('SplitBrain');
+    await scene.pollsLater(2);
+    await raft.verdictIs('arc-4', 'Blocked', 'SplitBrain', whoLeads);
+    await scene.show('two clusters');
+    scene.expectDeletes([]);
 
-  await scene.suite.bed.agent.killAndStayDown(store.pod('arc-0'));
-  await raft.settledAs({ voters: real, tolerance: 1 }, store);
-  scene.expectDeletes([{ member: 'arc-4', on: 'arc-2', status: 200 }]);
-  raft.expectRemovals(['arc-4 Removed']);
-});
+    await scene.suite.bed.agent.killAndStayDown(store.pod('arc-0'));
+    await raft.settledAs({ voters: real, tolerance: 1 }, store);
+    scene.expectDeletes([{ member: 'arc-4', on: 'arc-2', status: 200 }]);
+    raft.expectRemovals(['arc-4 Removed']);
+  },
+);
 
 export const onlySecondCluster = scenario(
-  '23b: only the second cluster answers while a removal is in flight',
+  '23b: only the second cluster responds while a removal is in flight',
   async (scene) => {
     const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } }, { storage: 'emptyDir' });
     const { agent } = scene.suite.bed;

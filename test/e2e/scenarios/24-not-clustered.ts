@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const notClusteredPod = scenario('24: pods that answer and say that they are not clustered', async (scene) => {
+export const notClusteredPod = scenario('24: pods report that they are not clustered', async (scene) => {
   const { store, raft } = await scene.healthy(5);
   await store.leadBy('arc-0');
   const alone = await scene.store(1, { name: 'alone', flags: ['--clustered=false'] });

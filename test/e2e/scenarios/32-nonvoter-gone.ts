@@ -6,7 +6,7 @@ import { scenario } from '../harness/scenario.ts';
 const flags = ['--generation=B'];
 const members = [{ statefulSet: 'arc' }, { statefulSet: 'reader' }];
 
-export const nonvoterGone = scenario('32: a nonvoter and a voter are gone for good', async (scene) => {
+export const nonvoterGone = scenario('32: a non-voter and a voter are scaled away', async (scene) => {
   const arc = await scene.store(5, { flags });
   const reader = await scene.store(2, { name: 'reader', role: 'reader', seedSet: 'arc', flags });
   await scene.operator();

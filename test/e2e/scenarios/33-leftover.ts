@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const leftover = scenario('33: the node table never lets go of a removed member', async (scene) => {
+export const leftover = scenario('33: the node table keeps listing a removed member', async (scene) => {
   const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } });
   await store.leadBy('arc-0');
   await store.setFaults({ delete: 'table-failure', member: 'arc-4' });

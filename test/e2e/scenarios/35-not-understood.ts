@@ -2,7 +2,7 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
 export const notUnderstood = scenario(
-  '35a: a configuration that cannot be parsed, and a suffrage that nobody knows',
+  '35a: the configuration cannot be parsed, or has an unknown suffrage',
   async (scene) => {
     const { store, raft } = await scene.healthy(4);
     scene.timeOnlyFollowers();
@@ -23,7 +23,7 @@ export const notUnderstood = scenario(
   },
 );
 
-export const oddId = scenario('35b: a member whose id breaks the text of the configuration', async (scene) => {
+export const oddId = scenario('35b: a member ID breaks the text format of the configuration', async (scene) => {
   const { store, raft } = await scene.healthy(4);
   scene.timeOnlyFollowers();
   await scene.store(1, { name: 'odd', seedSet: 'arc', flags: ['--node-id=odd {0} Address:x'] });

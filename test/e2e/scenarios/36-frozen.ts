@@ -7,7 +7,7 @@ import { scenario } from '../harness/scenario.ts';
 import type { Store } from '../harness/store.ts';
 
 export const frozen = scenario(
-  '36: an in-range pod is frozen, comes back, and is a candidate that no leader takes in',
+  '36: an in-range pod is frozen, resumes, and stays a candidate without a leader',
   async (scene) => {
     const { store, raft } = await scene.healthy(5);
     const { agent } = scene.suite.bed;

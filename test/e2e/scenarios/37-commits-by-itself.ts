@@ -5,7 +5,7 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
 export const commitsByItself = scenario(
-  '37: a removal is answered 500 without quorum, and commits when the cluster comes back',
+  '37: a removal returns 500 without quorum, and commits when quorum is restored',
   async (scene) => {
     const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } });
     const { agent } = scene.suite.bed;

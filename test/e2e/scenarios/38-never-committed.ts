@@ -4,7 +4,7 @@ import { scenario } from '../harness/scenario.ts';
 import { cutOffLeader } from './cut-off-leader.ts';
 
 export const neverCommitted = scenario(
-  '38: the leader shows a removal, loses its leadership, and it was never committed',
+  '38: the leader reports a removal, then loses leadership before it is committed',
   async (scene) => {
     const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } });
     scene.timeOnlyFollowers();

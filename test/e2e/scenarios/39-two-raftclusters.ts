@@ -1,7 +1,7 @@
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const twoRaftClusters = scenario('39: two RaftClusters name one StatefulSet', async (scene) => {
+export const twoRaftClusters = scenario('39: two RaftClusters list the same StatefulSet', async (scene) => {
   const { store, raft } = await scene.healthy(5);
   scene.timeOnlyFollowers();
   // Of equal age to the second, it would still be the younger by its name.

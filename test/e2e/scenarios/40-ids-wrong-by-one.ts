@@ -1,7 +1,7 @@
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const idsWrongByOne = scenario('40: the memberId template is wrong by one', async (scene) => {
+export const idsWrongByOne = scenario('40: the memberId template is off by one', async (scene) => {
   // Pod arc-0 is node arc-1: the member called arc-4 lives in the pod arc-3, which is wanted.
   const store = await scene.store(5, { ids: 'oneBased' });
   const voters = ids(6).slice(1);

@@ -2,7 +2,7 @@ import { ARC_PORTS, hostOf } from '../../testbed/arc-cluster.ts';
 import { scenario } from '../harness/scenario.ts';
 
 export const backButNeverStarts = scenario(
-  '42: scaled up again with the removal in flight, and the pod never starts',
+  '42: the StatefulSet is scaled up during a removal, and the pod never starts',
   async (scene) => {
     const arc = await scene.store(4, { podManagement: 'orderedReady' });
     const seed = `--seeds=${hostOf(scene.namespace, 'arc', 0)}:${ARC_PORTS.coordinator}`;

@@ -3,7 +3,7 @@ import { setInterval } from 'node:timers/promises';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const disturbed = scenario('43: annotations rewritten every 2 s, and one pod hangs', async (scene) => {
+export const disturbed = scenario('43: annotations are rewritten every 2 s while one pod hangs', async (scene) => {
   const { store, raft } = await scene.healthy(7);
   const { agent } = scene.suite.bed;
   await store.leadBy('arc-0');

@@ -3,7 +3,7 @@ import { scenario } from '../harness/scenario.ts';
 
 const twoMinutes = 120_000;
 
-export const wrongClock = scenario('44: the clock of the leader is 2 min ahead, then 2 min behind', async (scene) => {
+export const wrongClock = scenario('44: the leader’s clock is 2 min ahead, then 2 min behind', async (scene) => {
   const { store, raft } = await scene.healthy(5);
   scene.timeOnlyFollowers();
   await store.leadBy('arc-0');

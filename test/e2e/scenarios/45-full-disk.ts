@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const fullDisk = scenario('45: the log of one follower does not move', async (scene) => {
+export const fullDisk = scenario('45: a follower’s log stops advancing', async (scene) => {
   const { store, raft } = await scene.healthy(5);
   await store.leadBy('arc-0');
   await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);

@@ -39,10 +39,10 @@ async function growing(scene: Scene, addsItself: boolean): Promise<void> {
   scene.expectDeletes([]);
 }
 
-export const admitted = scenario('47j: one member becomes more, and the operator adds them', (scene) =>
+export const admitted = scenario('47j: a scale-up from one member, where the operator adds learners', (scene) =>
   growing(scene, false),
 );
 
-export const addingThemselves = scenario('47b: one member becomes more, and they add themselves', (scene) =>
+export const addingThemselves = scenario('47b: a scale-up from one member, where new members add themselves', (scene) =>
   growing(scene, true),
 );

@@ -83,11 +83,11 @@ function whileWriting(scene: Scene): (store: Store, goOn: () => Promise<void>) =
   };
 }
 
-export const downThroughKills = scenario('47q: five members become one, and each step kills the operator', (scene) =>
+export const downThroughKills = scenario('47q: planned 5→1, and the operator is killed at each step', (scene) =>
   throughKills(scene, [5, 1], { spec: { scaling: { removedMembersStayOut: true } } }, whileWriting(scene)),
 );
 
-export const upThroughKills = scenario('47r: one member becomes three, and each step kills the operator', (scene) =>
+export const upThroughKills = scenario('47r: planned 1→3, and the operator is killed at each step', (scene) =>
   throughKills(
     scene,
     [1, 3],
@@ -100,16 +100,19 @@ const reader = { name: 'arc-reader', role: 'reader', seedSet: 'arc' } as const;
 const compactor = { name: 'arc-compactor', role: 'compactor', seedSet: 'arc' } as const;
 
 export const writersThroughKills: Scenario = {
-  ...scenario('47u: 5→2→5 writers beside a reader and a compactor, and each step kills the operator', (scene) => {
-    const members = ['arc', reader.name, compactor.name].map((statefulSet) => ({ statefulSet }));
-    const way = { spec: { members, scaling: { statefulSet: 'arc' } }, beside: [reader, compactor] };
-    return throughKills(scene, [5, 2, 5], way, async (store, goOn) => {
-      store.ungraceful();
-      const tolerance = leastTolerance(scene, store, store.node('arc-0'));
-      await goOn();
-      expect(await tolerance()).toBe(0);
-    });
-  }),
+  ...scenario(
+    '47u: planned 5→2→5 of writers with a reader and a compactor, and the operator is killed at each step',
+    (scene) => {
+      const members = ['arc', reader.name, compactor.name].map((statefulSet) => ({ statefulSet }));
+      const way = { spec: { members, scaling: { statefulSet: 'arc' } }, beside: [reader, compactor] };
+      return throughKills(scene, [5, 2, 5], way, async (store, goOn) => {
+        store.ungraceful();
+        const tolerance = leastTolerance(scene, store, store.node('arc-0'));
+        await goOn();
+        expect(await tolerance()).toBe(0);
+      });
+    },
+  ),
   generation: 'B',
   isSeenElsewhere: true,
 };

@@ -22,7 +22,7 @@ async function down(scene: Scene, { store, raft }: Pick<Healthy, 'store' | 'raft
 
 const gone = (least: number) => ids(5).slice(least).toReversed();
 
-export const leaderLast = scenario('47o: five members become one, and each that goes leads', async (scene) => {
+export const leaderLast = scenario('47o: planned 5→1, where each step removes the leader', async (scene) => {
   const known = { scaling: { removedMembersStayOut: true } };
   const { store, raft } = await scene.healthy(5, known);
   const seen = watched(scene, store);
@@ -38,27 +38,33 @@ const compactor = { name: 'arc-compactor', role: 'compactor', seedSet: 'arc' } a
 const beside = ['arc-reader-0', 'arc-reader-1', 'arc-compactor-0'];
 
 export const writersAlone: Scenario = {
-  ...scenario('47p: 5→2→5 writers beside readers and a compactor, each that goes leads', async (scene) => {
-    const { store, raft } = await scene.healthy(5);
-    await scene.store(1, compactor);
-    const members = ['arc', 'arc-reader', compactor.name].map((statefulSet) => ({ statefulSet }));
-    raft.beside(beside);
-    await raft.apply({ members, scaling: { statefulSet: 'arc' } });
-    await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
-    store.ungraceful();
-    const { length: before } = raft.history;
-    const startedAt = performance.now();
-    await down(scene, { store, raft }, 2);
-    const took = [performance.now() - startedAt];
-    await toSize(scene, 5);
-    await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
-    took.push(performance.now() - startedAt - (took[0] ?? 0));
-    const led = raft.history.slice(before).flatMap(({ object: { status } }) => status?.faultTolerance ?? []);
-    console.log('5→2→5 writers', { seconds: took.map((time) => Math.round(time / 1000)), tolerance: Math.min(...led) });
-    expect(Math.min(...led)).toBe(0);
-    scene.expectDeletes(gone(2).map((member) => ({ member, status: 200 })));
-    raft.expectRemovals(gone(2).map((member) => `${member} Removed`));
-  }),
+  ...scenario(
+    '47p: planned 5→2→5 of writers with readers and a compactor, where each step down removes the leader',
+    async (scene) => {
+      const { store, raft } = await scene.healthy(5);
+      await scene.store(1, compactor);
+      const members = ['arc', 'arc-reader', compactor.name].map((statefulSet) => ({ statefulSet }));
+      raft.beside(beside);
+      await raft.apply({ members, scaling: { statefulSet: 'arc' } });
+      await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
+      store.ungraceful();
+      const { length: before } = raft.history;
+      const startedAt = performance.now();
+      await down(scene, { store, raft }, 2);
+      const took = [performance.now() - startedAt];
+      await toSize(scene, 5);
+      await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
+      took.push(performance.now() - startedAt - (took[0] ?? 0));
+      const led = raft.history.slice(before).flatMap(({ object: { status } }) => status?.faultTolerance ?? []);
+      console.log('5→2→5 writers', {
+        seconds: took.map((time) => Math.round(time / 1000)),
+        tolerance: Math.min(...led),
+      });
+      expect(Math.min(...led)).toBe(0);
+      scene.expectDeletes(gone(2).map((member) => ({ member, status: 200 })));
+      raft.expectRemovals(gone(2).map((member) => `${member} Removed`));
+    },
+  ),
   generation: 'B',
   isSeenElsewhere: true,
 };

@@ -9,7 +9,7 @@ const page = 'docs/guides/scaling.md';
 const leaving = new Set(['arc-4', 'arc-3']);
 
 /** By the page's own commands down, and up by the bounds of its autoscaler alone: nothing here measures a load. */
-export const planned = scenario('47: kubectl scale raft/arc, and an autoscaler', async (scene) => {
+export const planned = scenario('47: kubectl scale and an autoscaler scale the RaftCluster', async (scene) => {
   const { store, raft } = await scene.healthy(5);
   const { suite, namespace } = scene;
   const follow = async (section: string) =>

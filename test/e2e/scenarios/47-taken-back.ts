@@ -11,7 +11,7 @@ import type { StoreOptions } from '../harness/store.ts';
 import { toSize } from './47-vote-first.ts';
 
 export const overruledAndRestored = scenario(
-  '47za: another client scales down, and the user insists',
+  '47za: another client scales down, and the user restores the replicas',
   async (scene) => {
     const { store, raft, user } = await withData(scene, 3, { removal: { delay: '5m' } });
     await toSize(scene, 3);
@@ -63,7 +63,7 @@ export const returnsDuringLastStep = scenario('47ze: the member returns during t
 });
 
 export const failedScaleUp = scenario(
-  '47zf: a failed scale-up is taken back, then the store hibernates',
+  '47zf: a failed scale-up is reverted, then the store hibernates',
   async (scene) => {
     const { store, raft, user } = await withData(scene, 1, enforced, { etcd: { addsItself: false } });
     await guard(scene);

@@ -17,7 +17,7 @@ export async function toSize(scene: Scene, replicas: number): Promise<void> {
 }
 
 export const voteFirst = scenario(
-  '47f: five members become one while a client writes and the guard looks on',
+  '47f: planned 5→1 under the scale-down guard while a client writes',
   async (scene) => {
     const { store, raft } = await scene.healthy(5, { ...enforced, scaling: { removedMembersStayOut: true } });
     await guard(scene);

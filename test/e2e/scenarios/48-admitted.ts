@@ -5,7 +5,7 @@ import { toSize } from './47-vote-first.ts';
 
 /** The whole way by the operator: the old vote goes on proof, and the new member gets a place, and then its vote. */
 export const lostDiskAdmitted = scenario(
-  '48j: wanted pods lose their disks, and no start script adds them again',
+  '48j: desired pods lose their volumes, and the operator adds them as learners',
   async (scene) => {
     await scene.suite.permit('rbac-scaling');
     const tell: Parameters<typeof onDisks>[2] = async ({ store, raft, loseDisks, whole }) => {

@@ -16,17 +16,20 @@ function expectDeletesOf(scene: Scene, expected: readonly string[]): void {
   scene.expectDeletes((isSame ? members : expected).map((member) => ({ member, status: 200 })));
 }
 
-export const lostDiskReplaced = scenario('48: a wanted pod loses its disk, and gets its vote back', async (scene) => {
-  await onDisks(scene, 3, async ({ store, loseDisks, whole }) => {
-    const leader = await store.leader();
-    await loseDisks(leader);
-    await whole();
-    expectDeletesOf(scene, [leader]);
-  });
-});
+export const lostDiskReplaced = scenario(
+  '48: a desired pod loses its volume and becomes a voter again',
+  async (scene) => {
+    await onDisks(scene, 3, async ({ store, loseDisks, whole }) => {
+      const leader = await store.leader();
+      await loseDisks(leader);
+      await whole();
+      expectDeletesOf(scene, [leader]);
+    });
+  },
+);
 
 export const lostDisksReplaced = scenario(
-  '48b: two of five lose their disks, the leader with them, then one again in a rolling restart',
+  '48b: the leader and another of five pods lose their volumes, then one does during a rolling restart',
   async (scene) => {
     await onDisks(scene, 5, async ({ store, loseDisks, whole }) => {
       const leader = await store.leader();
@@ -42,7 +45,7 @@ export const lostDisksReplaced = scenario(
   },
 );
 
-export const lostThreeTimes = scenario('48c: the same pod loses its disk three times', async (scene) => {
+export const lostThreeTimes = scenario('48c: the same pod loses its volume three times', async (scene) => {
   await onDisks(scene, 3, async ({ loseDisks, whole }) => {
     for (let time = 0; time < 3; time++) {
       await loseDisks('arc-1');
@@ -53,7 +56,7 @@ export const lostThreeTimes = scenario('48c: the same pod loses its disk three t
 });
 
 export const lostWhileScaling = scenario(
-  '48d: a pod that stays loses its disk while its set is scaled down, and another one in a planned step',
+  '48d: a remaining pod loses its volume during a scale-down, and another during a planned step',
   async (scene) => {
     await onDisks(scene, 5, async ({ store, raft, loseDisks, whole }) => {
       await store.scaleTo(4);
@@ -80,7 +83,7 @@ function stepIn(write: Write): string | undefined {
 }
 
 export const lostThroughKills = scenario(
-  '48f: the leader loses its disk, and each step of the cure kills the operator',
+  '48f: the leader loses its volume, and the operator is killed at each step of the replacement',
   async (scene) => {
     const proxy = await ApiProxy.start(scene.suite.bed.controlPlane.access);
     try {

@@ -11,7 +11,7 @@ const wrong = 'canary/wrong+token=of-at-least-32?chars&';
 const beside = 'canary/beside+the=token?and&never-read';
 const tokenSecretRef = { name: 'admin', key: 'bootstrap-token' };
 
-export const canary = scenario('canary: what Secrets hold is in no output, whatever goes wrong', async (scene) => {
+export const canary = scenario('canary: no output contains the value of a Secret after any failure', async (scene) => {
   await scene.token('store', admin);
   await scene.token('admin', wrong, { beside });
   const store = await scene.store(3, { tokenSecret: 'store', token: admin });

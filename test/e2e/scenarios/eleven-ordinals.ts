@@ -4,7 +4,7 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import type { Scenario } from '../harness/scenario.ts';
 
-const story = scenario('eleven: 12→9 in one set, ordinals of one and of two digits', async (scene) => {
+const story = scenario('eleven: 12→9 in one StatefulSet, with one-digit and two-digit ordinals', async (scene) => {
   const { store, raft } = await scene.healthy(12);
   await store.leadBy('arc-1');
   await raft.settledAs({ voters: ids(12), tolerance: 5 }, store);

@@ -89,21 +89,24 @@ export const lostDiskFixedPeers = scenario(
 );
 
 /** etcd accepts a second member of the same name if its peer URL differs. */
-export const leftOverMember = scenario('lost disk: the pod has joined beside its old member', async (scene) => {
-  const { store, raft } = await scene.healthy(5, {}, { etcd: { flags: ['--strict-reconfig-check=false'] } });
-  const user = await EtcdUser.withData(scene, store);
-  const { agent } = scene.suite.bed;
-  await store.leadBy('arc-0');
-  await agent.killAndStayDown(store.pod('arc-1'));
-  const id = "$(etcdctl member list | grep ', arc-1, ' | cut -d, -f1)";
-  await user.run(`etcdctl member update "${id}" --peer-urls=http://former.arc:2380`);
-  await user.run('kubectl delete pvc data-arc-1 --wait=false && kubectl delete pod arc-1');
-  agent.release(store.pod('arc-1'));
-  await raft.becomes('the left-over member', ({ members = [] }) =>
-    members.some(({ message }) => /left over.*etcdctl member remove/.test(message)),
-  );
-  await user.followStatus(5);
-  await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
-  await user.expectNoLoss(5);
-  scene.expectDeletes([]);
-});
+export const leftOverMember = scenario(
+  'lost disk: the pod has rejoined while its old member is still listed',
+  async (scene) => {
+    const { store, raft } = await scene.healthy(5, {}, { etcd: { flags: ['--strict-reconfig-check=false'] } });
+    const user = await EtcdUser.withData(scene, store);
+    const { agent } = scene.suite.bed;
+    await store.leadBy('arc-0');
+    await agent.killAndStayDown(store.pod('arc-1'));
+    const id = "$(etcdctl member list | grep ', arc-1, ' | cut -d, -f1)";
+    await user.run(`etcdctl member update "${id}" --peer-urls=http://former.arc:2380`);
+    await user.run('kubectl delete pvc data-arc-1 --wait=false && kubectl delete pod arc-1');
+    agent.release(store.pod('arc-1'));
+    await raft.becomes('the left-over member', ({ members = [] }) =>
+      members.some(({ message }) => /left over.*etcdctl member remove/.test(message)),
+    );
+    await user.followStatus(5);
+    await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
+    await user.expectNoLoss(5);
+    scene.expectDeletes([]);
+  },
+);

@@ -2,7 +2,7 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
 /** The reverse, TLS for clients alone, is `secured`. */
-export const peerTls = scenario('peers with TLS, clients without: 5→3', async (scene) => {
+export const peerTls = scenario('peer TLS: 5→3 with TLS between peers only', async (scene) => {
   const { store, raft } = await scene.healthy(5, {}, { etcd: { peerTls: true } });
   store.ungraceful();
   await store.scaleTo(3);

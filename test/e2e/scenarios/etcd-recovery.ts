@@ -19,7 +19,7 @@ const runbook = 'docs/runbooks/recover-etcd.md';
 const patience = { timeout: 90_000, interval: 250 };
 
 export const twinCluster = scenario(
-  'recovery: empty pods found a twin cluster, which is never healthy',
+  'recovery: empty pods bootstrap a second cluster, which is never reported healthy',
   async (scene) => {
     const { store, raft, operator } = await scene.healthy(3, {}, { etcd: { startup: 'fixedList' } });
     await electUntil(store, 5);

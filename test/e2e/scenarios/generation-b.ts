@@ -13,7 +13,7 @@ export function inGenerationB(): readonly Scenario[] {
   const siblings = [quorumLost, gracefulLeave, leaderGoes, inRangePods, rollingRestart, thereAndBack];
   return [ungracefulScaleDown, ...(playsAll ? siblings : [])].map((scenario) => ({
     ...scenario,
-    title: scenario.title.replace(/^(\d+): (.*)$/, '$1B: $2, beside readers that do not vote'),
+    title: scenario.title.replace(/^(\d+): (.*)$/, '$1B: $2, with two non-voting readers'),
     generation: 'B',
   }));
 }

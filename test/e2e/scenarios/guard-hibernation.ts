@@ -13,7 +13,7 @@ const pastTheDelay = 13_000;
 
 export const hibernation: Scenario = {
   ...scenario(
-    'guard: three StatefulSets of one pod hibernate as the refusal says, and keep their voters',
+    'guard: three single-pod StatefulSets hibernate as the refusal advises, and keep their voters',
     async (scene) => {
       const names = ['arc', 'arc-b', 'arc-c'];
       const first = await scene.store(1, { leave: 'none' });

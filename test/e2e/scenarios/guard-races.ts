@@ -8,30 +8,33 @@ import { ids } from '../harness/scene.ts';
 
 /** A limit that docs/guides/scale-down-guard.md tells of. */
 export const operatorDown: Scenario = {
-  ...scenario('guard: while the operator is down voters fail, and the old floor lets too many go', async (scene) => {
-    const { store, raft, operator } = await scene.healthy(5, enforced);
-    scene.timeNothing();
-    await guard(scene);
-    store.ungraceful();
-    await operator.stop();
-    const { agent } = scene.suite.bed;
-    for (const pod of ['arc-1', 'arc-2']) await agent.killAndStayDown(store.pod(pod));
+  ...scenario(
+    'guard: voters fail while the operator is down, and a stale minSafeReplicas admits an unsafe scale-down',
+    async (scene) => {
+      const { store, raft, operator } = await scene.healthy(5, enforced);
+      scene.timeNothing();
+      await guard(scene);
+      store.ungraceful();
+      await operator.stop();
+      const { agent } = scene.suite.bed;
+      for (const pod of ['arc-1', 'arc-2']) await agent.killAndStayDown(store.pod(pod));
 
-    expect(await scaled(scene, 3)).toBeUndefined();
-    await waitUntil('two pods to go', { timeout: 30_000 }, () => store.running.length === 1);
-    await scene.operator();
-    await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
+      expect(await scaled(scene, 3)).toBeUndefined();
+      await waitUntil('two pods to go', { timeout: 30_000 }, () => store.running.length === 1);
+      await scene.operator();
+      await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
 
-    for (const pod of ['arc-1', 'arc-2']) agent.release(store.pod(pod));
-    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    scene.expectDeletes([{ member: 'arc-4' }, { member: 'arc-3' }]);
-  }),
+      for (const pod of ['arc-1', 'arc-2']) agent.release(store.pod(pod));
+      await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+      scene.expectDeletes([{ member: 'arc-4' }, { member: 'arc-3' }]);
+    },
+  ),
   isSeenElsewhere: true,
 };
 
 /** Another one. The operator sleeps, so that it is certain to see neither before the other. */
 export const sameMoment: Scenario = {
-  ...scenario('guard: two sets are scaled in the same moment, each as far as it may alone', async (scene) => {
+  ...scenario('guard: two StatefulSets are scaled simultaneously, each to its own minSafeReplicas', async (scene) => {
     const members = [{ statefulSet: 'arc' }, { statefulSet: 'arc-b' }];
     const arc = await scene.store(2);
     const other = await scene.store(2, { name: 'arc-b', seedSet: 'arc' });

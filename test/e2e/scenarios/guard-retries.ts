@@ -12,7 +12,7 @@ const patience = { timeout: 90_000, interval: 500 };
 
 /** Argo CD and Flux apply what they are told, again and again. */
 export const appliedAgain: Scenario = {
-  ...scenario('guard: what is applied again and again goes through when voters are back', async (scene) => {
+  ...scenario('guard: a repeatedly applied scale-down is admitted once the voters recover', async (scene) => {
     const { store, raft } = await scene.healthy(5, enforced);
     await guard(scene);
     expect(await scaled(scene, 1)).toContain('The lowest safe replica count is now 3');

@@ -9,12 +9,14 @@ import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 
 export const nineToThree: Scenario = {
-  ...scenario('guard: 9→3 by the commands of its page, killed without leave', (scene) => stepByStep(scene, [9, 5, 3])),
+  ...scenario('guard: 9→3 with the documented commands, without a graceful leave', (scene) =>
+    stepByStep(scene, [9, 5, 3]),
+  ),
   isSeenElsewhere: true,
 };
 
 export const sevenToTwo: Scenario = {
-  ...scenario('guard: 7→2 by the commands of its page, and never to 1', async (scene) => {
+  ...scenario('guard: 7→2 with the documented commands, and 2→1 is refused', async (scene) => {
     await stepByStep(scene, [7, 4, 3, 2]);
     expect(await scaled(scene, 1)).toContain(
       'a cluster of two voters needs both. The lowest safe replica count is now 2',

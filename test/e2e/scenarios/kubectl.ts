@@ -4,7 +4,7 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
 export const byKubectl = scenario(
-  'kubectl: waits for Ready from the first moment on, and asks for a look at once',
+  'kubectl: waits for Ready on a new RaftCluster, and triggers an immediate reconcile',
   async (scene) => {
     const inNamespace = ['-n', scene.namespace];
     const kubectl = async (...args: readonly string[]) => scene.suite.kubectl([...args, ...inNamespace]);

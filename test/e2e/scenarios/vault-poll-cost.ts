@@ -11,7 +11,7 @@ const quiet = 3_000;
 
 /** Counts five polls of an idle cluster. A busy machine may add repeated reads, so the least counts. */
 export const pollCost = scenario(
-  'cost: a poll adds the log entries and audit lines that the page gives',
+  'cost: a poll adds the documented number of log entries and audit lines',
   async (scene) => {
     const store = asVault((await scene.healthy(3)).store);
     await store.stopWriting();

@@ -27,29 +27,32 @@ export const dataSurvives = scenario('data: 3→2→3 in Automatic mode returns 
   scene.expectDeletes([]);
 });
 
-export const plannedWithData = scenario('data: kubectl scale raft waits until the replicas moved', async (scene) => {
-  const { store, raft } = await scene.healthy(4);
-  const data = dataIn(store);
-  await data.writeCollection('Article', 400);
-  await scene.suite.permit('rbac-scaling');
-  scene.onlyPlannedSteps();
-  scene.timeNothing();
-  raft.changedByOthers();
+export const plannedWithData = scenario(
+  'data: kubectl scale raft waits until the shard replicas have moved',
+  async (scene) => {
+    const { store, raft } = await scene.healthy(4);
+    const data = dataIn(store);
+    await data.writeCollection('Article', 400);
+    await scene.suite.permit('rbac-scaling');
+    scene.onlyPlannedSteps();
+    scene.timeNothing();
+    raft.changedByOthers();
 
-  await run(scene, 'kubectl patch raft arc --type merge -p \'{"spec":{"replicas":4}}\'');
-  await run(scene, 'kubectl scale raft/arc --replicas=3');
-  await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /arc-3 holds 1 shard/ });
-  await scene.pollsLater(1);
-  expect((await store.object()).spec.replicas).toBe(4);
+    await run(scene, 'kubectl patch raft arc --type merge -p \'{"spec":{"replicas":4}}\'');
+    await run(scene, 'kubectl scale raft/arc --replicas=3');
+    await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /arc-3 holds 1 shard/ });
+    await scene.pollsLater(1);
+    expect((await store.object()).spec.replicas).toBe(4);
 
-  await data.moveReplicas('arc-3', 'arc-0');
-  await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  await expectAllObjects(data, 400);
-  await run(scene, 'kubectl scale raft/arc --replicas=4');
-  await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);
-  await expectAllObjects(data, 400);
-  scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
-});
+    await data.moveReplicas('arc-3', 'arc-0');
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    await expectAllObjects(data, 400);
+    await run(scene, 'kubectl scale raft/arc --replicas=4');
+    await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);
+    await expectAllObjects(data, 400);
+    scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
+  },
+);
 
 export const acceptedLoss = scenario('data: inactive tenants block until their loss is accepted', async (scene) => {
   const { store, raft, operator } = await scene.healthy(3);

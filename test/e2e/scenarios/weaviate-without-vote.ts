@@ -3,7 +3,7 @@ import { scenario } from '../harness/scenario.ts';
 
 /** As its chart has it by default: of five pods three vote. */
 export const weaviateNonVoters = scenario(
-  '2: non-voters stay members after their pods stop, and are removed',
+  'non-voters: they remain members after their pods stop, until the operator removes them',
   async (scene) => {
     const operator = scene.operator();
     const store = await scene.store(5, { weaviate: { voters: 3 } });

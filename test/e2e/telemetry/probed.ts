@@ -10,7 +10,7 @@ const patience = 1_000;
 /** Played alone: the bed has one API server. */
 export const probed = {
   ...scenario(
-    'probes: a frozen process does not live; without an API server it lives, and is not ready',
+    'probes: a frozen process fails liveness, and one without an API server fails only readiness',
     async (scene) => {
       const { operator } = await scene.healthy(3);
       const { controlPlane } = scene.suite.bed;

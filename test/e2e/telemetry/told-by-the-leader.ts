@@ -16,64 +16,67 @@ const ofClusters = /^raftcluster_(?!watch|admin|events)/;
 /** `told` gets what the leader told after two removals. */
 export function toldByTheLeader(told: (text: string) => void) {
   return {
-    ...scenario('metrics are told by who leads, and end with their RaftCluster', async (scene) => {
-      scene.timeNothing();
-      await scene.token('store', token);
-      const store = await scene.store(5, { tokenSecret: 'store', token });
-      const operators = await Promise.all(['one', 'two'].map((name) => scene.operator({ name, leaderElect: true })));
-      const raft = await scene.raftCluster({ admin: { tokenSecretRef: { name: 'store', key: 'bootstrap-token' } } });
-      await raft.settledAs({ voters: ids(5) }, store);
-      store.ungraceful();
-      await store.scaleTo(3);
-      await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-      scene.expectDeletes([{ member: 'arc-4' }, { member: 'arc-3' }]);
+    ...scenario(
+      'only the leading operator exports a RaftCluster’s metrics, until the RaftCluster is deleted',
+      async (scene) => {
+        scene.timeNothing();
+        await scene.token('store', token);
+        const store = await scene.store(5, { tokenSecret: 'store', token });
+        const operators = await Promise.all(['one', 'two'].map((name) => scene.operator({ name, leaderElect: true })));
+        const raft = await scene.raftCluster({ admin: { tokenSecretRef: { name: 'store', key: 'bootstrap-token' } } });
+        await raft.settledAs({ voters: ids(5) }, store);
+        store.ungraceful();
+        await store.scaleTo(3);
+        await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+        scene.expectDeletes([{ member: 'arc-4' }, { member: 'arc-3' }]);
 
-      const [leader, standby] = await byLeadership(operators);
-      const text = await leader.metrics();
-      told(text);
-      const series = seriesIn(text);
-      const labels = `namespace="${scene.namespace}",name="arc"`;
-      expect(ofOne(series, labels)).toEqual({
-        voters: 3,
-        live_voters: 3,
-        dead_voters: 0,
-        fault_tolerance: 1,
-        oldest_dead_voter_age_seconds: 0,
-        removal_delay_seconds: 10,
-        suspended: 0,
-        'members,verdict="Keep",reason="InRange"': 3,
-        'ready,reason="Healthy"': 1,
-        'removals_total,result="Removed"': 2,
-        'removals_total,result="NotRemoved"': 0,
-      });
-      const removals =
-        'raftcluster_admin_request_duration_seconds_count{store="Arc",operation="remove",result="removed"}';
-      expect(series[removals]).toBe(2);
-      expect(Object.keys(series).filter((name) => name.includes(token) || /arc-\d/.test(name))).toEqual([]);
-      expect(silentIn(text)).toEqual([
-        'raftcluster_removal_blocked',
-        'raftcluster_stalled',
-        'raftcluster_disruption_guarded',
-        'raftcluster_evictions_allowed',
-        'raftcluster_disruption_blocked',
-      ]);
+        const [leader, standby] = await byLeadership(operators);
+        const text = await leader.metrics();
+        told(text);
+        const series = seriesIn(text);
+        const labels = `namespace="${scene.namespace}",name="arc"`;
+        expect(ofOne(series, labels)).toEqual({
+          voters: 3,
+          live_voters: 3,
+          dead_voters: 0,
+          fault_tolerance: 1,
+          oldest_dead_voter_age_seconds: 0,
+          removal_delay_seconds: 10,
+          suspended: 0,
+          'members,verdict="Keep",reason="InRange"': 3,
+          'ready,reason="Healthy"': 1,
+          'removals_total,result="Removed"': 2,
+          'removals_total,result="NotRemoved"': 0,
+        });
+        const removals =
+          'raftcluster_admin_request_duration_seconds_count{store="Arc",operation="remove",result="removed"}';
+        expect(series[removals]).toBe(2);
+        expect(Object.keys(series).filter((name) => name.includes(token) || /arc-\d/.test(name))).toEqual([]);
+        expect(silentIn(text)).toEqual([
+          'raftcluster_removal_blocked',
+          'raftcluster_stalled',
+          'raftcluster_disruption_guarded',
+          'raftcluster_evictions_allowed',
+          'raftcluster_disruption_blocked',
+        ]);
 
-      const standbyText = await standby.metrics();
-      const other = seriesIn(standbyText);
-      expect(other[master]).toBe(0);
-      expect(clusterSeriesIn(standbyText)).toEqual([]);
-      expect(other['raftcluster_watch_staleness_seconds{resource="pods"}']).toBeLessThan(300);
+        const standbyText = await standby.metrics();
+        const other = seriesIn(standbyText);
+        expect(other[master]).toBe(0);
+        expect(clusterSeriesIn(standbyText)).toEqual([]);
+        expect(other['raftcluster_watch_staleness_seconds{resource="pods"}']).toBeLessThan(300);
 
-      await shownOnBoth([leader, standby], scene.namespace, [token, 'bootstrap-token']);
+        await shownOnBoth([leader, standby], scene.namespace, [token, 'bootstrap-token']);
 
-      await raft.delete();
-      await waitUntil(
-        'the series to end',
-        { timeout: 10_000 },
-        async () => clusterSeriesIn(await leader.metrics()).length === 0,
-      );
-      expect(seriesIn(await leader.metrics())[master]).toBe(1);
-    }),
+        await raft.delete();
+        await waitUntil(
+          'the series to end',
+          { timeout: 10_000 },
+          async () => clusterSeriesIn(await leader.metrics()).length === 0,
+        );
+        expect(seriesIn(await leader.metrics())[master]).toBe(1);
+      },
+    ),
     isSeenElsewhere: true,
   };
 }
