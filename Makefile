@@ -1,64 +1,154 @@
-# The front door. Each target does its own set-up and can be run twice; `make help` lists them.
+# Each target does its own setup and can be run repeatedly.
+# `make help` lists the targets marked with ##. `make help ALL=1` also lists those marked with ###.
 
 SYSTEM_PATH := $(PATH)
 export PATH := $(CURDIR)/node_modules/.bin:$(PATH)
-# Jest needs it for ES modules. Double quotes, since one target has it between single ones.
+# Jest needs the flag for ES modules. The quotes are double because e2e-container wraps this in single ones.
 JEST := NODE_OPTIONS="--experimental-vm-modules --disable-warning=ExperimentalWarning" jest $(if $(ONLY),--testPathPatterns "$(ONLY)")
 SOURCES := $(shell find src -name '*.ts') scripts/build.ts package-lock.json
-# What a real cluster loads; OPERATOR_IMAGE names another one.
+# The image that real nodes load. OPERATOR_IMAGE overrides it.
 OPERATOR_ARCHIVE := $(or $(OPERATOR_IMAGE),dist/image.tar)
 
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 .DEFAULT_GOAL := help
-.PHONY: help dashboard picture image release publish e2e-container cluster e2e-cluster demo test test-times test-long check unit e2e e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate contract contract-etcd fixtures-compare simulate soak exhaustive planted golden told conformance bench bench-scale page-picture build plugin bench-plugin generate format install clean needs-node needs-all needs-namespaces
 
-help: ## List the targets.
-	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+.PHONY: help needs-node needs-all needs-namespaces
+help:
+	@awk -F ':.* ###? ' -v marker=' $(if $(ALL),###?,##) ' \
+		'/^##@ / { printf "\n%s\n", substr($$0, 5) } /^[a-z0-9-]+:/ && $$0 ~ marker { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
+	@$(if $(ALL),,printf '\n`make help ALL=1` lists every target.\n')
 
-demo: needs-all install dist/operator.js $(if $(filter real,$(NODE)),$(OPERATOR_ARCHIVE)) ## Run the demo on a real control plane (about 1 minute). STORE=etcd uses etcd, KEEP=1 leaves it running, NODE=real uses two real nodes.
+##@ Try it
+.PHONY: demo cluster picture
+
+demo: needs-all install dist/operator.js $(if $(filter real,$(NODE)),$(OPERATOR_ARCHIVE)) ## Show a scale-down on a real control plane. STORE=etcd uses etcd, KEEP=1 leaves it running, NODE=real uses real nodes.
 	@node test/demo/main.ts
 
-picture: needs-all install dist/operator.js ## Record the demo as docs/pictures/demo.svg.
+cluster: needs-all install $(OPERATOR_ARCHIVE) ### Start a two-node Kubernetes cluster with the operator (Linux, root). KEEP=1 leaves it running.
+	@node test/cluster/main.ts
+
+picture: needs-all install dist/operator.js ### Record the demo as docs/pictures/demo.svg.
 	@node test/demo/picture/main.ts
 
-test: needs-all install ## Run all checks and tests required for a change (about 30 minutes on two cores). STEP=simulation runs matching steps.
-	@node scripts/test.ts '$(STEP)'
+##@ Test a change
+.PHONY: check unit test test-extended test-long test-list test-times
 
-test-times: ## Show the duration of each step of the last `make test`.
-	@cat dist/test-times.txt
-
-check: needs-node install ## Check formatting, lint, import rules, types, unused code and generated files (under 1 minute).
+check: needs-node install ## Check formatting, lint, types, unused code, generated files and the documentation.
 	@node scripts/check.ts
 
-unit: needs-node install ## Run the unit tests (under 1 minute). ONLY=quorum runs matching files.
+unit: needs-node install ## Run the unit tests. ONLY=quorum runs matching files.
 	@$(JEST) --selectProjects unit
 
-e2e: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Run the end-to-end tests. ONLY=… runs matching files.
-	@STORIES=all $(JEST) --selectProjects e2e --runInBand
+test: needs-all install ## Run the core tests, before a commit. STEP=simulation runs the matching steps of this lane and the next.
+	@node scripts/test.ts '$(STEP)'
 
-e2e-container: needs-all install dist/operator.js ## Test the image with production security settings. Needs a container engine, or Linux and root.
+test-extended: needs-all install ## Run the other tests that a merge requires. `.ci/run` runs both lanes.
+	@node scripts/test.ts --extended '$(STEP)'
+
+test-long: needs-all install ## Run the nightly tests: every store and Kubernetes version, real nodes, exhaustive searches. PART=search runs one part.
+	@node scripts/test-long.ts '$(PART)'
+
+test-list: needs-node install ### List the steps and parts of every lane, with their commands.
+	@node scripts/list-lanes.ts
+
+test-times: ### Show the duration of each step in the last run of each lane.
+	@tail -n +1 dist/test*-times.txt
+
+##@ Run one suite
+.PHONY: e2e simulate golden told e2e-container e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate e2e-cluster contract contract-etcd fixtures-compare conformance soak exhaustive planted dashboard
+
+e2e: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Run the end-to-end tests. ONLY=plugin runs matching files. STORE=etcd [VERSION=3.5] runs all scenarios of a store.
+	@$(if $(STORE),node scripts/e2e-stores.ts $(STORE) $(VERSION),$(if $(VERSION),$(error VERSION needs STORE))STORIES=all $(JEST) --selectProjects e2e --runInBand)
+
+simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a crash at every step.
+	@node test/simulation/scenarios/main.ts
+	@node test/simulation/search/random.ts --seeds=$(or $(SEEDS),5000) --from=$(or $(FROM),1)
+	@node test/simulation/search/random.ts --guard --seeds=200
+	@node test/simulation/crash/main.ts
+	@node test/simulation/guarded/main.ts
+
+golden: needs-all install ## Compare simulated events, logs and statuses with golden files. UPDATE_GOLDEN=1 rewrites them.
+	@node test/simulation/golden/main.ts
+
+told: golden ### Same as `make golden`.
+
+e2e-container: needs-all install dist/operator.js ### Test the image with production security settings. Needs a container engine, or Linux and root.
 	@scripts/with-engine.sh sh -c 'node scripts/image/main.ts && $(JEST) --selectProjects container'
 
-e2e-versions: needs-all install dist/operator.js ## Run the core end-to-end tests on every supported Kubernetes version, and the chart with Helm 3. KUBERNETES=1.36 selects one.
+e2e-versions: needs-all install dist/operator.js ### Run the core end-to-end tests on every supported Kubernetes version, and the chart with Helm 3. KUBERNETES=1.36 selects one.
 	@node scripts/e2e-versions.ts $(KUBERNETES)
 
-e2e-etcd: needs-all install dist/operator.js ## Run the end-to-end scenarios with real etcd 3.5, 3.6 and 3.7. ETCD=3.5 selects one.
+e2e-etcd: needs-all install dist/operator.js ### Run the end-to-end scenarios with real etcd 3.5, 3.6 and 3.7. ETCD=3.5 selects one.
 	@node scripts/e2e-stores.ts $(or $(ETCD),3.5 3.6 3.7)
 
-e2e-rqlite: needs-all install dist/operator.js ## Run the end-to-end scenarios with emulated rqlite nodes.
+e2e-rqlite: needs-all install dist/operator.js ### Run the end-to-end scenarios with emulated rqlite nodes.
 	@node scripts/e2e-stores.ts rqlite
 
-e2e-openbao: needs-all install dist/operator.js ## Run the end-to-end scenarios with emulated OpenBao nodes.
+e2e-openbao: needs-all install dist/operator.js ### Run the end-to-end scenarios with emulated OpenBao nodes.
 	@node scripts/e2e-stores.ts openbao
 
-e2e-vault: needs-all install dist/operator.js ## Run the end-to-end scenarios with real Vault from conda-forge. VAULT=2.0.1 selects a version, VAULT_BINARY=PATH your own binary.
+e2e-vault: needs-all install dist/operator.js ### Run the end-to-end scenarios with real Vault from conda-forge. VAULT=2.0.1 selects a version, VAULT_BINARY=PATH your own binary.
 	@node scripts/e2e-stores.ts vault
 
-e2e-weaviate: needs-all install dist/operator.js ## Run the end-to-end scenarios with real Weaviate. The first run builds it, which takes several minutes.
+e2e-weaviate: needs-all install dist/operator.js ### Run the end-to-end scenarios with real Weaviate. The first run builds it, which takes several minutes.
 	@node scripts/e2e-stores.ts weaviate
 
-dashboard: needs-all install dist/operator.js ## Render every dashboard panel from a real Prometheus into dist/dashboard (about 3 minutes).
+e2e-cluster: needs-all install $(OPERATOR_ARCHIVE) ### Run end-to-end and failover scenarios on that cluster. ONLY='^HA' runs matching titles.
+	@node test/cluster/e2e.ts '$(ONLY)'
+
+contract: $(if $(ARC),needs-node,needs-all) install ### Run the Arc admin API contract tests against arcd. ARC=http://…,http://… [TOKEN=…] tests that cluster instead.
+	@node test/stores/arc/contract/contract.check.ts
+
+contract-etcd: needs-all install ### Run the driver contract tests against real etcd. ETCD=3.5 selects a version, ONLY=gateway runs matching tests.
+	@node test/stores/etcd/contract/contract.check.ts $(ETCD) $(ONLY)
+
+fixtures-compare: needs-all install ### Compare the test node with recorded Arc responses. STORE=rqlite or STORE=openbao selects a store, ONLY=quorum runs matching scenarios.
+	@node test/stores/$(or $(STORE),arc)/fixtures/compare.ts '$(ONLY)'
+
+conformance: needs-all install dist/operator.js ### Compare the simulation with a real control plane on the fault-free scenarios. ONLY=6 runs one.
+	@node test/simulation/conformance/main.ts
+
+soak: needs-node install ### Simulate random seeds overnight. Defaults: SEEDS=1000000 FROM=5001.
+	@node test/simulation/search/random.ts --seeds=$(or $(SEEDS),1000000) --from=$(or $(FROM),5001)
+
+exhaustive: needs-node install ### Search exhaustively: small clusters, stale caches, lost watch events, pairs of crashes (about 1 hour).
+	@node test/simulation/exhaustive/main.ts
+	@node test/simulation/exhaustive/min-safe-replicas.ts
+	@node test/simulation/stale/main.ts
+	@node test/simulation/unobserved/main.ts
+	@node test/simulation/crash/main.ts --pairs
+
+planted: needs-node install ### Inject known bugs into the operator, one at a time, and show which search finds each.
+	@node test/simulation/planted/main.ts
+
+dashboard: needs-all install dist/operator.js ### Render every dashboard panel from a real Prometheus into dist/dashboard (about 3 minutes).
 	@node test/dashboard/main.ts
+
+##@ Edit
+.PHONY: format generate page-picture install clean
+
+format: needs-node install ## Format every file.
+	@oxfmt
+
+generate: needs-node install ## Generate the CRD, chart copies and reference pages.
+	@node scripts/generate.ts
+
+page-picture: needs-node install ### Take the status page screenshot for docs/ with Chromium.
+	@node test/page/picture.ts
+
+install: needs-node ### Install the packages, if package-lock.json has changed.
+	@PATH='$(SYSTEM_PATH)' scripts/install.sh
+
+clean: ### Delete dist and node_modules. Test bed binaries stay in the user cache.
+	@rm -rf dist node_modules
+
+##@ Build
+.PHONY: build plugin image release publish
+
+build: needs-node install dist/operator.js ## Bundle the operator into dist/operator.js.
+
+plugin: needs-node install ## Build the kubectl plugin as the self-contained dist/bin/kubectl-raft.
+	@node scripts/build-plugin.ts --executable
 
 image: needs-node install dist/operator.js ## Build the image into the container engine and dist/image.tar. ARCH=arm64 cross-builds.
 	@scripts/with-engine.sh node scripts/image/main.ts $(if $(ARCH),--architecture=$(ARCH)) $(if $(BASE),--base=$(BASE))
@@ -66,86 +156,23 @@ image: needs-node install dist/operator.js ## Build the image into the container
 release: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Build the release artifacts into dist/release. REPOSITORY=… sets the image repository, TAG=v… checks the version.
 	@$(if $(IMAGES),,scripts/with-engine.sh) node scripts/release/main.ts $(if $(REPOSITORY),--repository='$(REPOSITORY)') $(if $(TAG),--tag='$(TAG)') $(if $(IMAGES),--images='$(IMAGES)')
 
-publish: ## Push the image to REPOSITORY and publish dist/release as the GitHub release TAG.
+publish: ### Push the image to REPOSITORY and publish dist/release as the GitHub release TAG.
 	@scripts/release/publish.sh '$(TAG)' '$(REPOSITORY)'
 
-cluster: needs-all install $(OPERATOR_ARCHIVE) ## Start a two-node Kubernetes cluster with the operator (Linux, root). KEEP=1 leaves it running.
-	@node test/cluster/main.ts
+##@ Measure
+.PHONY: bench bench-plugin bench-scale
 
-e2e-cluster: needs-all install $(OPERATOR_ARCHIVE) ## Run end-to-end and failover scenarios on that cluster. ONLY='^HA' runs matching titles.
-	@node test/cluster/e2e.ts '$(ONLY)'
-
-contract: $(if $(ARC),needs-node,needs-all) install ## Run the Arc admin API contract tests against arcd. ARC=http://…,http://… [TOKEN=…] tests that cluster instead.
-	@node test/stores/arc/contract/contract.check.ts
-
-contract-etcd: needs-all install ## Run the driver contract tests against real etcd. ETCD=3.5 selects a version, ONLY=gateway runs matching tests.
-	@node test/stores/etcd/contract/contract.check.ts $(ETCD) $(ONLY)
-
-fixtures-compare: needs-all install ## Compare the test node with recorded Arc responses. STORE=rqlite or STORE=openbao selects a store, ONLY=quorum runs matching scenarios.
-	@node test/stores/$(or $(STORE),arc)/fixtures/compare.ts '$(ONLY)'
-
-simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a crash at every step (about 10 minutes).
-	@node test/simulation/scenarios/main.ts
-	@node test/simulation/search/random.ts --seeds=$(or $(SEEDS),5000) --from=$(or $(FROM),1)
-	@node test/simulation/search/random.ts --guard --seeds=200
-	@node test/simulation/crash/main.ts
-	@node test/simulation/guarded/main.ts
-
-soak: needs-node install ## Simulate random seeds overnight. Defaults: SEEDS=1000000 FROM=5001.
-	@node test/simulation/search/random.ts --seeds=$(or $(SEEDS),1000000) --from=$(or $(FROM),5001)
-
-exhaustive: needs-node install ## Search exhaustively: small clusters, stale caches, lost watch events, pairs of crashes (about 1 hour).
-	@node test/simulation/exhaustive/main.ts
-	@node test/simulation/exhaustive/min-safe-replicas.ts
-	@node test/simulation/stale/main.ts
-	@node test/simulation/unobserved/main.ts
-	@node test/simulation/crash/main.ts --pairs
-
-planted: needs-node install ## Inject known bugs into the operator, one at a time, and show which search finds each.
-	@node test/simulation/planted/main.ts
-
-golden: needs-all install ## Compare simulated events, logs and statuses with golden files. UPDATE_GOLDEN=1 rewrites them.
-	@node test/simulation/golden/main.ts
-
-told: golden
-
-conformance: needs-all install dist/operator.js ## Compare the simulation with a real control plane on the fault-free scenarios. ONLY=6 runs one.
-	@node test/simulation/conformance/main.ts
-
-test-long: needs-all install dist/operator.js ## Run the slow suites: recorded responses, conformance, exhaustive searches, injected bugs, a real cluster. PART=bed, search, exhaustive or planted runs one part (under 100 minutes).
-	@node scripts/test-long.ts '$(PART)'
-
-bench: needs-all install dist/operator.js ## Measure memory, idle requests, the scale-down guard and minSafeReplicas latency (about 12 minutes).
+bench: needs-all install dist/operator.js ## Measure memory, idle requests, the scale-down guard and minSafeReplicas latency.
 	@node bench/footprint.ts
 	@node bench/idle-requests.ts
 	@node bench/guard.ts
 	@node bench/floor-freshness.ts
 
-bench-plugin: needs-all install ## Measure `kubectl raft status`, and `scan` of 50 stores (about 2 minutes).
+bench-plugin: needs-all install ### Measure `kubectl raft status`, and `scan` of 50 stores (about 2 minutes).
 	@node bench/plugin.ts
 
-bench-scale: needs-all needs-namespaces install dist/operator.js ## Compare with a Go operator at 1,000 RaftClusters, over mutual TLS and plain HTTP (about 20 minutes). STORE=etcd-tls or arc-http, SIZE=10000 and WITH=ours or go-lean select a run, ROUNDS=3 gives medians.
+bench-scale: needs-all needs-namespaces install dist/operator.js ### Compare with a Go operator at 1,000 RaftClusters, over mutual TLS and plain HTTP (about 20 minutes). STORE=etcd-tls or arc-http, SIZE=10000 and WITH=ours or go-lean select a run, ROUNDS=3 gives medians.
 	@node bench/scale/main.ts $(or $(ROUNDS),1) $(SIZE)
-
-build: needs-node install dist/operator.js ## Bundle the operator into dist/operator.js.
-
-plugin: needs-node install ## Build the kubectl plugin as the self-contained dist/bin/kubectl-raft.
-	@node scripts/build-plugin.ts --executable
-
-page-picture: needs-node install ## Take the status page screenshot for docs/ with Chromium.
-	@node test/page/picture.ts
-
-generate: needs-node install ## Generate the CRD, chart copies and reference pages.
-	@node scripts/generate.ts
-
-format: needs-node install ## Format every file.
-	@oxfmt
-
-install: needs-node ## Install the packages, if package-lock.json has changed.
-	@PATH='$(SYSTEM_PATH)' scripts/install.sh
-
-clean: ## Delete dist and node_modules. Test bed binaries stay in the user cache.
-	@rm -rf dist node_modules
 
 dist/image.tar: $(SOURCES) Dockerfile | install
 	@$(MAKE) image

@@ -1,23 +1,18 @@
 /**
- * The end-to-end suite's core on every supported version of Kubernetes, and the chart with Helm 3: `make e2e-versions`;
- * `1.36` or `helm-3` for that alone.
+ * `make e2e-versions` runs the core end-to-end tests on every supported Kubernetes version, and the chart tests with Helm 3.
+ * An argument such as `1.36` or `helm-3` selects one.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { realRelease } from '../test/testbed/control-plane/select.ts';
 import { emulatedVersions, supportedVersions } from '../test/testbed/control-plane/versions.ts';
-import { onHelm3 } from './steps/helm-versions.ts';
-import { onKubernetes } from './steps/kubernetes-versions.ts';
+import { onHelm3, onKubernetes } from './lanes/versions.ts';
 import { runSteps } from './steps/run-steps.ts';
 
-const [, , ...asked] = process.argv;
-const wanted = asked.length === 0 ? ['helm-3', ...(await availableVersions())] : asked;
+const [, , ...requested] = process.argv;
+const versions = requested.length === 0 ? ['helm-3', ...(await availableVersions())] : requested;
 
-const folder = mkdtempSync(join(tmpdir(), 'raftcluster-operator-versions-'));
-process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 process.exitCode = await runSteps(
-  wanted.map((version) => (version === 'helm-3' ? onHelm3(folder) : onKubernetes(version, folder))),
+  versions.map((version) => (version === 'helm-3' ? onHelm3 : onKubernetes(version))),
+  { concurrency: { cpuBound: 2, real: 2 } },
 );
 
 /** Versions that are too old to emulate need conda-forge. */

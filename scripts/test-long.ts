@@ -1,15 +1,17 @@
-/**
- * What takes too long for every change: `make test-long`, or one of its parts: `make test-long PART=search`. The real
- * cluster as root only. Its last line is `N passed, N failed`.
- */
-import { parts } from './steps/long.ts';
+/** Runs the long lane (`make test-long`), or one part of it (`PART=search`). The last line is `N passed, N failed`. */
+import { selectParts } from './lanes/long.ts';
+import { allBinaries, bundle } from './lanes/setup.ts';
 import { runSteps } from './steps/run-steps.ts';
 
-const [, , asked = ''] = process.argv;
-const chosen = parts.filter(({ name }) => asked === '' || name === asked);
-if (chosen.length === 0) throw new RangeError(`PART must be one of ${parts.map(({ name }) => name).join(', ')}`);
-
-console.log('What `make test` does not cover:');
-for (const { name, covers } of chosen) console.log(`  ${name.padEnd(12)}${covers}`);
+const parts = selectParts(process.argv[2] ?? '');
+for (const { name, description } of parts) console.log(`${name.padEnd(12)}${description}`);
 console.log('');
-process.exitCode = await runSteps(chosen.flatMap(({ steps }) => steps));
+
+const steps = parts.flatMap((part) => part.steps);
+// A first build must not count against the deadline of a test.
+const setup = steps.some(({ real }) => real) ? [allBinaries, bundle] : [];
+// Each of these steps uses every CPU.
+process.exitCode = await runSteps([...setup, ...steps], {
+  concurrency: { cpuBound: 1, real: 1 },
+  timesFile: 'dist/test-long-times.txt',
+});

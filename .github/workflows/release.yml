@@ -1,4 +1,4 @@
-# A tag such as v0.1.0 becomes a release: what `make release` makes, published by `make publish`.
+# Publishes a tag such as v0.1.0 as a release, once all three test lanes pass.
 name: release
 
 on:
@@ -12,7 +12,10 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
-  # Each on its own architecture, which alone can compile the bundle for it.
+  test-long:
+    uses: ./.github/workflows/test-long.yml
+
+  # Images are built natively, because the compile cache cannot be cross-built.
   image:
     strategy:
       matrix:
@@ -36,7 +39,7 @@ jobs:
           if-no-files-found: error
 
   release:
-    needs: [test, image]
+    needs: [test, test-long, image]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:

@@ -1,4 +1,4 @@
-# What guards a change: `make test`, as on any machine.
+# The two lanes that every change must pass.
 name: test
 
 on:
@@ -25,10 +25,10 @@ jobs:
         with:
           go-version-file: test/testbed/control-plane/go.mod
           cache-dependency-path: '**/go.sum'
-      # The test bed's binaries: ten minutes to build.
+      # The test bed's binaries are slow to build.
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: ~/.cache/raftcluster-operator
           key: testbed-${{ hashFiles('test/testbed/**/go.sum', 'test/testbed/**/*.go') }}
           restore-keys: testbed-
-      - run: make test
+      - run: .ci/run

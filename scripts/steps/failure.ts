@@ -1,21 +1,18 @@
-/** Where a test program begins to say what is wrong: Jest, the project's own checks, Node and Go. */
-const BEGIN = /^\s*(?:●|✗|--- FAIL|FAIL\b|\w*Error\b)/;
-const MOST_PLACES = 4;
+/** The first line of a failure report from Jest, the project's own checks, Node.js or Go. */
+const FAILURE_START = /^\s*(?:●|✗|--- FAIL|FAIL\b|\w*Error\b)/;
+const MAX_EXCERPTS = 4;
 const LINES_EACH = 5;
 
-/** What a failed step says of the reason, in a few lines: whoever sees only the end of a log sees these. */
+/** Short excerpts from the output of a failed step, for the summary at the end of the log. */
 export function reasonIn(output: string): string {
   const lines = output.split('\n').filter((line) => line.trim() !== '');
-  const begins = lines.flatMap((line, index) => (BEGIN.test(line) ? [index] : []));
-  const apart = begins.filter((index, at) => at === 0 || index - (begins[at - 1] ?? 0) >= LINES_EACH);
-  const places = apart.length === 0 ? [Math.max(0, lines.length - LINES_EACH)] : apart.slice(0, MOST_PLACES);
-  return places.map((index) => lines.slice(index, index + LINES_EACH).join('\n')).join('\n');
+  const starts = lines.flatMap((line, index) => (FAILURE_START.test(line) ? [index] : []));
+  const distinct = starts.filter((index, at) => at === 0 || index - (starts[at - 1] ?? 0) >= LINES_EACH);
+  const excerpts = distinct.length === 0 ? [Math.max(0, lines.length - LINES_EACH)] : distinct.slice(0, MAX_EXCERPTS);
+  return excerpts.map((index) => lines.slice(index, index + LINES_EACH).join('\n')).join('\n');
 }
 
-/**
- * Whether a busy machine may be to blame for the failure of a step that waits for real processes. Never where a removal was
- * sent that may not be: whatever plays removals says so with this word.
- */
-export function mayBeTheMachine(output: string): boolean {
-  return !/^\s*UNSAFE: /m.test(output);
+/** Whether a scenario reported a forbidden removal. Machine load never explains one, so such a step is not retried. */
+export function isUnsafe(output: string): boolean {
+  return /^\s*UNSAFE: /m.test(output);
 }

@@ -2,15 +2,12 @@ import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-/** Each the first of its own process group. */
+/** Each child leads its own process group. */
 const running = new Set<ChildProcess>();
 let isInterrupted = false;
 
-/**
- * Who interrupts us means our steps, too: all that they started hears of it, and we end when they have cleaned up; the second
- * time at once.
- */
-export function endsWithUs(child: ChildProcess): void {
+/** Forwards signals to the child's process group, and exits once all children have cleaned up. A second signal kills them. */
+export function forwardSignals(child: ChildProcess): void {
   if (running.size === 0) for (const signal of signals) process.on(signal, interrupt);
   running.add(child);
   child.once('close', () => {
@@ -19,7 +16,7 @@ export function endsWithUs(child: ChildProcess): void {
   });
 }
 
-/** Never, once somebody has interrupted us: what would follow does not. */
+/** Never resolves after an interruption, so that no further step starts. */
 export async function unlessInterrupted(): Promise<void> {
   if (isInterrupted) await new Promise(() => undefined);
 }
@@ -36,6 +33,6 @@ function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   try {
     if (pid !== undefined) process.kill(-pid, signal);
   } catch {
-    // All of them have ended, and what they printed is still being read.
+    // The group has exited, and its output is still being read.
   }
 }

@@ -4,11 +4,11 @@ import type { Readable } from 'node:stream';
 import { styleText } from 'node:util';
 
 import { dyingWithUs } from '../../test/testbed/dying-with-us.ts';
-import { endsWithUs, unlessInterrupted } from './interruption.ts';
-import { duration, measured, processorTime } from './processor-time.ts';
+import { cpuTime, duration, measured } from './cpu-time.ts';
+import { forwardSignals, unlessInterrupted } from './interruption.ts';
 
-/** Milliseconds between two signs of life of a step that takes long. */
-const SIGN_OF_LIFE = 60_000;
+/** Milliseconds between the progress lines of a long step. */
+const PROGRESS_INTERVAL = 60_000;
 
 export interface Step {
   readonly name: string;
@@ -16,70 +16,86 @@ export interface Step {
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   readonly folder?: string;
-  /** Lines of its output that are shown at once; the rest is shown when it fails. */
+  /** Output lines to print immediately. The rest is printed only if the step fails. */
   readonly shown?: RegExp;
-  /** How many tests passed and failed, from its output; default: the step itself is one. */
+  /** Counts the tests in the output. By default the step counts as one test. */
   readonly count?: (output: string) => Count;
-  /** Makes machine-readable output readable, when the step fails. */
+  /** Converts machine-readable output to text, if the step fails. */
   readonly readable?: (output: string) => string;
-  /** It mostly waits, for others and for time to pass: it runs beside steps that compute, and goes first. */
-  readonly waits?: boolean;
-  /** It waits for real processes, although it computes as well: a busy machine may be to blame for its failure, too. */
+  /** The step starts real servers, which miss their timeouts if they are starved of CPU. */
   readonly real?: boolean;
-  /** Names of the steps that must have ended before it begins. */
+  /** Names of the steps that must finish first. */
   readonly after?: readonly string[];
+  /** Why the step cannot run on this machine. It then fails without starting. */
+  readonly unavailable?: string;
 }
 
 export interface Count {
   readonly passed: number;
   readonly failed: number;
   readonly skipped?: number;
+  /** A failure that the step's own output does not show. */
+  readonly error?: string;
 }
 
 export interface Result extends Count {
   readonly name: string;
-  /** Milliseconds from its begin to its end. */
+  /** Wall time in milliseconds. */
   readonly elapsed: number;
-  /** Milliseconds of processor time, its own and that of all that it started. */
-  readonly processor: number;
-  /** All that it printed, if it failed. */
+  /** CPU time in milliseconds, including child processes. */
+  readonly cpu: number;
+  /** The full output, if the step failed. */
   readonly output?: string;
 }
 
-/** Runs a step to its end and prints one line about it, or all that it printed when it failed. */
+/** Runs a step and prints its result, with the full output if it failed. */
 export async function runStep(step: Step): Promise<Result> {
-  const began = performance.now();
-  const alive = setInterval(() => print('dim', '…', step.name, duration(performance.now() - began)), SIGN_OF_LIFE);
-  const { code, output: raw, processor } = await run(step).finally(() => clearInterval(alive));
-  const elapsed = performance.now() - began;
+  const start = performance.now();
+  const progress = setInterval(
+    () => print('dim', '…', step.name, duration(performance.now() - start)),
+    PROGRESS_INTERVAL,
+  );
+  const { code, output: raw, cpu } = await run(step).finally(() => clearInterval(progress));
+  const elapsed = performance.now() - start;
   const counted = countOf(step, code, raw);
   const failed = code === 0 ? counted.failed : Math.max(counted.failed, 1);
-  const output = failed > 0 && step.readable ? step.readable(raw) : raw;
-  if (failed > 0) console.log(output.trimEnd());
-  const [style, mark] = failed > 0 ? (['red', '✗'] as const) : (['green', '✓'] as const);
-  print(style, mark, step.name, `${summary(step, counted)}${duration(elapsed)}`);
-  if (failed > 0) console.log(`  Command: ${[step.command, ...step.args].join(' ')}\n`);
-  return { ...counted, failed, name: step.name, elapsed, processor, ...(failed > 0 && { output }) };
+  const result = { ...counted, failed, name: step.name, elapsed, cpu };
+  if (failed === 0) {
+    print('green', '✓', step.name, `${summary(step, result)}${duration(elapsed)}`);
+    return result;
+  }
+  const output = `${step.readable?.(raw) ?? raw}${counted.error ? `\nError: ${counted.error}` : ''}`;
+  console.log(output.trimEnd());
+  print('red', '✗', step.name, `${summary(step, result)}${duration(elapsed)}`);
+  console.log(`  Command: ${commandLine(step)}\n`);
+  return { ...result, output };
 }
 
-interface End {
+/** The step as a shell command. */
+export function commandLine({ command, args, env = {}, folder }: Step): string {
+  const quote = (word: string): string => (/^[\w./=,:@-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`);
+  const variables = Object.entries(env).map(([name, value]) => `${name}=${quote(value)}`);
+  return [...(folder ? [`cd ${folder} &&`] : []), ...variables, command, ...args.map(quote)].join(' ');
+}
+
+interface Exit {
   readonly code: number;
   readonly output: string;
-  readonly processor: number;
+  readonly cpu: number;
 }
 
-async function run({ command, args, env, folder, shown, waits = false }: Step): Promise<End> {
+async function run({ command, args, env, folder, shown, unavailable }: Step): Promise<Exit> {
   await unlessInterrupted();
-  // Where we are killed nobody hears of it: the kernel ends the step with us, and its command with the step.
-  const own = measured(...dyingWithUs(command, args), waits ? 0 : 5);
-  const child = spawn(...dyingWithUs(...own), {
+  if (unavailable !== undefined) return { code: 1, output: `Error: cannot run here: ${unavailable}`, cpu: 0 };
+  // SIGKILL cannot be forwarded, so the kernel must kill both the measuring shell and the command with their parents.
+  const child = spawn(...dyingWithUs(...measured(...dyingWithUs(command, args))), {
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-    // Some programs take CI for a terminal.
+    // Some programs print colors whenever CI is set.
     env: { ...process.env, ...(process.stdout.isTTY ? {} : { NO_COLOR: '1' }), ...env },
     ...(folder !== undefined && { cwd: folder }),
   });
-  endsWithUs(child);
+  forwardSignals(child);
   const lines: string[] = [];
   const [, stdout, stderr, measurement] = child.stdio as unknown as readonly [null, Readable, Readable, Readable];
   for (const stream of [stdout, stderr]) {
@@ -98,10 +114,10 @@ async function run({ command, args, env, folder, shown, waits = false }: Step): 
     child.once('close', (exit) => resolve(exit ?? 1));
   });
   await unlessInterrupted();
-  return { code, output: lines.join('\n'), processor: processorTime(times) };
+  return { code, output: lines.join('\n'), cpu: cpuTime(times) };
 }
 
-/** A step that ended before it could say how many tests there are is one that failed. */
+/** A step that exited without reporting its tests counts as one failure. */
 function countOf({ count }: Step, code: number, output: string): Count {
   if (count === undefined) return { passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1 };
   try {
@@ -120,5 +136,5 @@ function summary({ count }: Step, { passed, failed, skipped = 0 }: Count): strin
 }
 
 function print(style: 'dim' | 'green' | 'red', mark: string, name: string, rest: string): void {
-  console.log(`  ${styleText(style, mark)} ${name.padEnd(44)} ${rest.padStart(24)}`);
+  console.log(`  ${styleText(style, mark)} ${name.padEnd(56)} ${rest.padStart(24)}`);
 }

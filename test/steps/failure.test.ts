@@ -1,21 +1,12 @@
 import { expect, test } from '@jest/globals';
 
-import { mayBeTheMachine, reasonIn } from '../../scripts/steps/failure.ts';
+import { reasonIn } from '../../scripts/steps/failure.ts';
 
-const failed = (...lines: readonly string[]) =>
-  ['PASS a', '', '  ● 1: 5→3', '', ...lines, '  at x', '  at y'].join('\n');
-
-test('a removal that may not be is never the machine’s fault, whatever else is', () => {
-  expect(mayBeTheMachine(failed('  waited 500 ms for a leader'))).toBe(true);
-  expect(mayBeTheMachine(failed('  1: 5→3', '  UNSAFE: DELETE arc-0 on arc-1: its pod exists'))).toBe(false);
+test('the excerpt starts at the failure and omits empty lines', () => {
+  const output = ['PASS a', '', '  ● 1: 5→3', '', '  waited 500 ms for a leader', '  at x', '  at y'].join('\n');
+  expect(reasonIn(output)).toBe(['  ● 1: 5→3', '  waited 500 ms for a leader', '  at x', '  at y'].join('\n'));
 });
 
-test('the reason is where the failure begins, without empty lines', () => {
-  expect(reasonIn(failed('  waited 500 ms for a leader'))).toBe(
-    ['  ● 1: 5→3', '  waited 500 ms for a leader', '  at x', '  at y'].join('\n'),
-  );
-});
-
-test('without a sign of where it begins, the reason is at the end', () => {
+test('without a failure marker, the excerpt is the end of the output', () => {
   expect(reasonIn(['1', '2', '3', '4', '5', '6', '7'].join('\n'))).toBe(['3', '4', '5', '6', '7'].join('\n'));
 });

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { waitUntil } from '../testbed/wait-until.ts';
 
 const steps = new URL('../../scripts/steps/step.ts', import.meta.url).href;
-/** Two steps, the first of which says as which process it waits; it would take a minute. */
+/** Two steps. The first prints its pid and would run for a minute. */
 const program = `
   import { runStep } from '${steps}';
   const step = { name: 'waits', command: 'sh', args: ['-c', 'echo "pid $$"; exec sleep 60'], shown: /^pid/ };
@@ -17,7 +17,7 @@ test.each([
   ['SIGTERM', 143],
   ['SIGINT', 130],
   ['SIGKILL', null],
-] as const)('%s ends the step that runs, and none begins after it', async (signal, code) => {
+] as const)('%s stops the running step and starts no other', async (signal, code) => {
   const child = spawn(process.execPath, ['--input-type=module', '--eval', program], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { PATH: process.env['PATH'] },
@@ -32,7 +32,7 @@ test.each([
   }
   expect(await exit).toEqual([code, code === null ? signal : null]);
   expect(pids).toHaveLength(1);
-  await waitUntil('the end of the step', { timeout: 5_000 }, () => !isRunning(pids[0] ?? 0));
+  await waitUntil('the step to exit', { timeout: 5_000 }, () => !isRunning(pids[0] ?? 0));
 });
 
 function isRunning(pid: number): boolean {

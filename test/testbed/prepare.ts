@@ -1,6 +1,6 @@
 /**
- * Builds or fetches what the test bed runs, if it is not there yet: `node test/testbed/prepare.ts`. With `weaviate` only that
- * server, which takes some minutes, and which nobody but its own stories wants.
+ * Builds or downloads the test bed's binaries, unless they are cached: `node test/testbed/prepare.ts`. `core` prepares only
+ * what `make test` needs. `weaviate` builds only that server, which takes several minutes.
  */
 import { buildArcd } from './build/arcd.ts';
 import { buildEtcd } from './build/etcd.ts';
@@ -12,16 +12,26 @@ import { buildWeaviate } from './build/weaviate.ts';
 import { buildControlPlane } from './control-plane/build.ts';
 import { selectControlPlane } from './control-plane/select.ts';
 
-if (process.argv[2] === 'weaviate') {
+const [, , selection] = process.argv;
+
+if (selection === 'weaviate') {
   console.log(await buildWeaviate(console.log));
 } else {
-  console.log(await buildControlPlane(console.log));
+  await prepareCore();
+  if (selection !== 'core') await prepareRest();
+}
+
+async function prepareCore(): Promise<void> {
   console.log(await selectControlPlane('oldest', console.log));
   console.log(await buildArcd(console.log));
   console.log(await buildEtcd('3.7', console.log));
-  console.log(await buildEtcdutl(console.log));
   console.log(await buildHelm(console.log));
   console.log(await buildKstatus(console.log));
+}
+
+async function prepareRest(): Promise<void> {
+  console.log(await buildControlPlane(console.log));
+  console.log(await buildEtcdutl(console.log));
   const programs = await prometheusPrograms(console.log);
   console.log(
     'missing' in programs ? `tests with Prometheus will be skipped: ${programs.missing}` : programs.prometheus,

@@ -1,0 +1,71 @@
+/** Finds tests that no lane runs. */
+import { globSync, readFileSync } from 'node:fs';
+import { matchesGlob, resolve } from 'node:path';
+
+import type { Step } from '../steps/step.ts';
+
+/** Entry points under `test/` that are tools or child processes, not tests. */
+const notTests = [
+  'test/cluster/main.ts',
+  'test/demo/picture/main.ts',
+  'test/page/picture.ts',
+  'test/simulation/*/{replay,worker}.ts',
+  'test/testbed/{vault/sidecar,weaviate/pod}.ts',
+];
+
+/** The files that a make target runs. */
+const makeTargets: Readonly<Record<string, string>> = { 'e2e-cluster': 'test/cluster/{e2e,*.scenarios}.ts' };
+
+interface JestProject {
+  readonly displayName: string;
+  readonly testMatch: readonly string[];
+  readonly testPathIgnorePatterns?: readonly string[];
+}
+
+const jestProjects = (JSON.parse(readFileSync('jest.config.json', 'utf8')) as { projects: JestProject[] }).projects;
+
+/**
+ * Every Jest file, check, test program and Go test. The programs are taken from knip's entry points, which are complete:
+ * knip rejects a file that is neither imported nor listed there.
+ */
+export function testFiles(): readonly string[] {
+  const { entry } = JSON.parse(readFileSync('knip.json', 'utf8')) as { entry: string[] };
+  const patterns = [
+    ...entry.filter((pattern) => pattern.startsWith('test/')),
+    '{bench,scripts,src,test}/**/{*.test.ts,*.check.ts,*_test.go}',
+  ];
+  return globSync(patterns, { exclude: notTests }).toSorted();
+}
+
+/** The files that none of the steps runs in full. */
+export function notRunBy(steps: readonly Step[], files: readonly string[]): readonly string[] {
+  return files.filter((file) => !steps.some((step) => runs(step, file)));
+}
+
+function runs({ command, args, folder = '.' }: Step, file: string): boolean {
+  switch (command) {
+    case 'node':
+      return args[0] === file;
+    case 'make':
+      return matchesGlob(file, makeTargets[args[0] ?? ''] ?? '');
+    case 'go':
+      return args[0] === 'test' && args.includes('./...') && matchesGlob(file, `${folder}/**/*_test.go`);
+    case 'jest':
+      return jestRuns(args, file);
+    default:
+      return false;
+  }
+}
+
+function jestRuns(args: readonly string[], file: string): boolean {
+  const option = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);
+  const relative = (pattern: string): string => pattern.replace('<rootDir>/', '');
+  const project = jestProjects.find(({ displayName }) => displayName === option('--selectProjects'));
+  return (
+    project !== undefined &&
+    option('--testNamePattern') === undefined &&
+    project.testMatch.some((pattern) => matchesGlob(file, relative(pattern))) &&
+    !project.testPathIgnorePatterns?.some((pattern) => file.startsWith(relative(pattern))) &&
+    new RegExp(option('--testPathPatterns') ?? '').test(resolve(file))
+  );
+}

@@ -1,0 +1,131 @@
+/** The lane of `make test-long`. The scheduled workflow runs one job for each part, so keep each under 100 minutes. */
+import { supportedVersions } from '../../test/testbed/control-plane/versions.ts';
+import { endToEnd, real, script, suite } from '../steps/commands.ts';
+import { summaryLine } from '../steps/count.ts';
+import type { Step } from '../steps/step.ts';
+import { onHelm3, onKubernetes } from './versions.ts';
+
+export interface Part {
+  readonly name: string;
+  readonly description: string;
+  readonly steps: readonly LongStep[];
+}
+
+interface LongStep extends Step {
+  /** A small case that the extended lane runs, so that a change cannot break the long step unnoticed. */
+  readonly smoke?: Step;
+}
+
+const SIMULATION = 'test/simulation';
+const RANDOM = `${SIMULATION}/search/random.ts`;
+const needsRoot = process.getuid?.() === 0 ? {} : { unavailable: 'real nodes need root' };
+
+const storeParts: readonly Part[] = ['etcd', 'rqlite', 'openbao', 'vault', 'weaviate'].map((name) => ({
+  name,
+  description: `The end-to-end scenarios on every version of ${name}`,
+  steps: [
+    real(
+      suite(
+        `${name}: end-to-end scenarios`,
+        'scripts/e2e-stores.ts',
+        ...(name === 'etcd' ? ['3.5', '3.6', '3.7'] : [name]),
+      ),
+    ),
+  ],
+}));
+
+/** The parts with real servers. `PART=bed` selects all of them. */
+const bedParts: readonly Part[] = [
+  {
+    name: 'scenarios',
+    description: 'Every end-to-end scenario on emulated Arc',
+    steps: [endToEnd('end-to-end tests: all scenarios', 'e2e', { env: { STORIES: 'all' } })],
+  },
+  ...storeParts,
+  {
+    name: 'kubernetes',
+    description: 'Every supported Kubernetes version, and Helm 3',
+    steps: [...supportedVersions.map(onKubernetes), onHelm3],
+  },
+  {
+    name: 'contracts',
+    description: 'The emulators and the simulation, compared with recorded responses and real servers',
+    steps: [
+      real(script('recorded Arc responses', 'test/stores/arc/fixtures/compare.ts')),
+      real(script('recorded rqlite responses', 'test/stores/rqlite/fixtures/compare.ts')),
+      real(script('recorded OpenBao responses', 'test/stores/openbao/fixtures/compare.ts')),
+      real(suite('etcd contract: 3.5', 'test/stores/etcd/contract/contract.check.ts', '3.5')),
+      real(suite('etcd contract: 3.6', 'test/stores/etcd/contract/contract.check.ts', '3.6')),
+      {
+        ...real(suite('conformance of the simulation', `${SIMULATION}/conformance/main.ts`)),
+        smoke: real({ ...suite('conformance', `${SIMULATION}/conformance/main.ts`), env: { ONLY: '2' } }),
+      },
+    ],
+  },
+  {
+    name: 'packaging',
+    description: 'Release artifacts, the etcd demo and the dashboard',
+    steps: [
+      real(script('npm install from the git URL', 'test/release/git-install.check.ts')),
+      real(script('plugin release archive', 'test/release/plugin-archive.check.ts')),
+      real(suite('etcd demo: suggested commands', 'test/demo/keep.check.ts')),
+      real(script('dashboard: every panel has data', 'test/dashboard/main.ts')),
+    ],
+  },
+  {
+    name: 'cluster',
+    description: 'Real nodes with kubelet and containerd (needs root)',
+    steps: [
+      real({ name: 'real nodes: scenarios', command: 'make', args: ['e2e-cluster'], count: summaryLine, ...needsRoot }),
+      real({ ...script('real nodes: clean up when interrupted', 'test/cluster/interrupt.check.ts'), ...needsRoot }),
+    ],
+  },
+];
+
+export const parts: readonly Part[] = [
+  ...bedParts,
+  {
+    name: 'search',
+    description: 'More random seeds, stale caches, lost watch events, and single and double crashes at every step',
+    steps: [
+      suite('random seeds', RANDOM, '--from=501', '--seeds=4500'),
+      suite('random seeds of the day', RANDOM, '--from=today', '--seeds=300'),
+      suite('disruption guard: random seeds', RANDOM, '--guard', '--from=31', '--seeds=200'),
+      suite('scale-down guard: 10,000 random seeds', `${SIMULATION}/guarded/main.ts`, '--seeds=10000'),
+      withSmokeTest('stale caches', [`${SIMULATION}/stale/main.ts`], '--only=3'),
+      withSmokeTest('lost watch events', [`${SIMULATION}/unobserved/main.ts`], '--only=8a'),
+      withSmokeTest('single and double crashes', [`${SIMULATION}/crash/main.ts`, '--pairs'], '--only=2'),
+    ],
+  },
+  {
+    name: 'exhaustive',
+    description: 'Every interleaving in small clusters, and every history for minSafeReplicas',
+    steps: [
+      withSmokeTest('small scopes', [`${SIMULATION}/exhaustive/main.ts`], '3,1,0'),
+      suite('minSafeReplicas', `${SIMULATION}/exhaustive/min-safe-replicas.ts`),
+    ],
+  },
+  {
+    name: 'planted',
+    description: 'The searches find every planted defect',
+    steps: [withSmokeTest('planted defects', [`${SIMULATION}/planted/main.ts`], '--only=clause quorum dropped')],
+  },
+];
+
+export const smokeTests: readonly Step[] = parts.flatMap(({ steps }) =>
+  steps.flatMap(({ smoke }) => (smoke ? { ...smoke, name: `smoke test of the long lane: ${smoke.name}` } : [])),
+);
+
+/** The parts that `PART=` selects. The empty string selects all of them. */
+export function selectParts(name: string): readonly Part[] {
+  if (name === '') return parts;
+  if (name === 'bed') return bedParts;
+  const part = parts.find((each) => each.name === name);
+  if (part === undefined)
+    throw new RangeError(`PART must be bed or one of ${parts.map((each) => each.name).join(', ')}`);
+  return [part];
+}
+
+function withSmokeTest(name: string, program: readonly string[], smallCase: string): LongStep {
+  return { ...suite(name, ...program), smoke: suite(name, ...program, smallCase) };
+}
