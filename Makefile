@@ -79,7 +79,7 @@ e2e-versions: needs-all install dist/operator.js ### Run the core end-to-end tes
 	@node scripts/e2e-versions.ts $(KUBERNETES)
 
 e2e-etcd: needs-all install dist/operator.js ### Run the end-to-end scenarios with real etcd 3.5, 3.6 and 3.7. ETCD=3.5 selects one.
-	@node scripts/e2e-stores.ts $(or $(ETCD),3.5 3.6 3.7)
+	@node scripts/e2e-stores.ts etcd $(ETCD)
 
 e2e-rqlite: needs-all install dist/operator.js ### Run the end-to-end scenarios with emulated rqlite nodes.
 	@node scripts/e2e-stores.ts rqlite

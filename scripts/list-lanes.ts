@@ -5,7 +5,7 @@
 import { parseArgs } from 'node:util';
 
 import { core } from './lanes/core.ts';
-import { notRunBy, testFiles } from './lanes/coverage.ts';
+import { notRunBy, scenarioGroupsNotRunBy, testFiles } from './lanes/coverage.ts';
 import { extended } from './lanes/extended.ts';
 import { parts } from './lanes/long.ts';
 import { commandLine } from './steps/step.ts';
@@ -20,13 +20,11 @@ const lanes = [
 if (values.parts) {
   console.log(JSON.stringify(parts.map(({ name }) => name)));
 } else if (values.check) {
-  const files = testFiles();
-  const missing = notRunBy(
-    lanes.flatMap(({ steps }) => steps),
-    files,
-  );
-  for (const file of missing) console.log(`Error: ${file} is in no lane. Add a step for it in scripts/lanes.`);
-  console.log(`${files.length - missing.length} of ${files.length} test files are in a lane`);
+  const [steps, files] = [lanes.flatMap((lane) => lane.steps), testFiles()];
+  const groups = scenarioGroupsNotRunBy(steps).map((command) => `the scenario group of \`${command}\``);
+  const missing = [...notRunBy(steps, files), ...groups];
+  for (const test of missing) console.log(`Error: ${test} is in no lane. Add a step for it in scripts/lanes.`);
+  if (missing.length === 0) console.log(`All ${files.length} test files and all scenario groups are in a lane`);
   process.exitCode = missing.length === 0 ? 0 : 1;
 } else {
   for (const { command, steps } of lanes) {

@@ -2,6 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { matchesGlob, resolve } from 'node:path';
 
+import { storeNames, stores } from '../../test/e2e/stores.ts';
 import type { Step } from '../steps/step.ts';
 
 /** Entry points under `test/` that are tools or child processes, not tests. */
@@ -40,6 +41,16 @@ export function testFiles(): readonly string[] {
 /** The files that none of the steps runs in full. */
 export function notRunBy(steps: readonly Step[], files: readonly string[]): readonly string[] {
   return files.filter((file) => !steps.some((step) => runs(step, file)));
+}
+
+/** The groups of end-to-end scenarios that a plain run of `e2e.test.ts` leaves out, and that none of the steps enables. */
+export function scenarioGroupsNotRunBy(steps: readonly Step[]): readonly string[] {
+  const runsAll = steps.some((step) => step.env?.['STORIES'] === 'all' && runs(step, 'test/e2e/e2e.test.ts'));
+  const missingStores = storeNames
+    .filter((name) => stores[name].server !== 'emulated' || stores[name].scenarios.full !== undefined)
+    // Without a version, the script runs every version.
+    .filter((name) => !steps.some(({ args }) => args.join(' ') === `scripts/e2e-stores.ts ${name}`));
+  return [...(runsAll ? [] : ['make e2e']), ...missingStores.map((name) => `make e2e STORE=${name}`)];
 }
 
 function runs({ command, args, folder = '.' }: Step, file: string): boolean {

@@ -1,4 +1,5 @@
 /** The lane of `make test-long`. The scheduled workflow runs one job for each part, so keep each under 100 minutes. */
+import { storeNames, stores } from '../../test/e2e/stores.ts';
 import { supportedVersions } from '../../test/testbed/control-plane/versions.ts';
 import { endToEnd, real, script, suite } from '../steps/commands.ts';
 import { summaryLine } from '../steps/count.ts';
@@ -20,27 +21,19 @@ const SIMULATION = 'test/simulation';
 const RANDOM = `${SIMULATION}/search/random.ts`;
 const needsRoot = process.getuid?.() === 0 ? {} : { unavailable: 'real nodes need root' };
 
-const storeParts: readonly Part[] = ['etcd', 'rqlite', 'openbao', 'vault', 'weaviate'].map((name) => ({
+/** Arc is the default store. Its scenarios run as in `make e2e`, which also checks the operator's use of its permissions. */
+const storeParts: readonly Part[] = storeNames.map((name) => ({
   name,
-  description: `The end-to-end scenarios on every version of ${name}`,
+  description: `All end-to-end scenarios on ${[name, stores[name].versions.join(', ') || '(emulated)'].join(' ')}`,
   steps: [
-    real(
-      suite(
-        `${name}: end-to-end scenarios`,
-        'scripts/e2e-stores.ts',
-        ...(name === 'etcd' ? ['3.5', '3.6', '3.7'] : [name]),
-      ),
-    ),
+    name === 'arc'
+      ? endToEnd('end-to-end tests: all scenarios', 'e2e', { env: { STORIES: 'all' } })
+      : real(suite(`${name}: end-to-end scenarios`, 'scripts/e2e-stores.ts', name)),
   ],
 }));
 
 /** The parts with real servers. `PART=bed` selects all of them. */
 const bedParts: readonly Part[] = [
-  {
-    name: 'scenarios',
-    description: 'Every end-to-end scenario on emulated Arc',
-    steps: [endToEnd('end-to-end tests: all scenarios', 'e2e', { env: { STORIES: 'all' } })],
-  },
   ...storeParts,
   {
     name: 'kubernetes',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { core } from '../../scripts/lanes/core.ts';
-import { notRunBy, testFiles } from '../../scripts/lanes/coverage.ts';
+import { notRunBy, scenarioGroupsNotRunBy, testFiles } from '../../scripts/lanes/coverage.ts';
 import { extended } from '../../scripts/lanes/extended.ts';
 import { parts, selectParts } from '../../scripts/lanes/long.ts';
 import { selectSteps } from '../../scripts/lanes/select-steps.ts';
@@ -39,6 +39,12 @@ describe('the check that every test is in a lane', () => {
     const others = all.filter(({ name }) => !new RegExp(step).test(name));
     expect(notRunBy(all, [file])).toEqual([]);
     expect(notRunBy(others, testFiles())).toContain(file);
+  });
+
+  test('reports scenario groups that no step enables', () => {
+    const others = all.filter(({ name }) => !/^(vault|rqlite): |all scenarios$/.test(name));
+    expect(scenarioGroupsNotRunBy(all)).toEqual([]);
+    expect(scenarioGroupsNotRunBy(others)).toEqual(['make e2e', 'make e2e STORE=rqlite', 'make e2e STORE=vault']);
   });
 
   test('reports new files in places where no step looks', () => {

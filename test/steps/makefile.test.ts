@@ -28,7 +28,7 @@ const commands = {
   'e2e STORE=vault VERSION=2.0.1': 'scripts/e2e-stores.ts vault 2.0.1',
   'e2e-cluster': 'test/cluster/e2e.ts',
   'e2e-container': '--selectProjects container',
-  'e2e-etcd ETCD=3.5': ' 3.5',
+  'e2e-etcd ETCD=3.5': 'scripts/e2e-stores.ts etcd 3.5',
   'e2e-openbao': 'scripts/e2e-stores.ts openbao',
   'e2e-rqlite': 'scripts/e2e-stores.ts rqlite',
   'e2e-vault': 'scripts/e2e-stores.ts vault',
