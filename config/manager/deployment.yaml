@@ -87,7 +87,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # The memory limit is enough for 10,000 RaftClusters (docs/performance.md). There is no CPU limit: throttling
+          # For many RaftClusters, see the sizing advice in docs/performance.md. There is no CPU limit: throttling
           # slows startup, and can make uncached reads expire before the operator acts on them.
           resources:
             requests:

@@ -30,8 +30,8 @@ const sources: Readonly<Record<StoreType, { readonly read: string; readonly diff
   Weaviate: {
     read: '1.25.0 to 1.39.0 (chart default: 1.38.2)',
     differences:
-      'From 1.33.16, 1.34.14, 1.35.7 and 1.36.0, a removal reassigns shards, so the operator [checks for data](weaviate.md) ' +
-      'first. From 1.35.20, 1.36.14 and 1.37.3, removal needs the password.',
+      'In newer versions, a removal [reassigns shards](weaviate.md#scaling-down), so the operator checks for data first, ' +
+      'and [needs the password](weaviate.md#authentication).',
   },
 };
 

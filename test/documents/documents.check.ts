@@ -108,8 +108,8 @@ async function byKubectl(reader: Reader): Promise<void> {
   );
   await reader.follow('docs/guides/status-page.md');
   await reader.follow('docs/troubleshooting.md');
+  await reader.follow('docs/guides/disruption-guard.md', 'Lift every guard');
   await reader.follow(INSTALLATION, 'Uninstall', 0);
-  await reader.follow(INSTALLATION, 'Uninstall', 1);
 }
 
 /** After each step of the quickstart, the status shows what the page says it does. */
@@ -143,14 +143,14 @@ async function readmeAndQuickstart(reader: Reader): Promise<void> {
   const last = bed.agent.pods.find(({ key }) => key === `${ETCD}/etcd-4`);
   assert.ok(last, 'etcd-4 runs');
   assert.equal((await new EtcdNode(last.address).voters()).length, 5);
-  await reader.follow(INSTALLATION, 'Uninstall', 2);
+  await reader.follow(INSTALLATION, 'Uninstall', 1);
 }
 
 async function byHelm(reader: Reader): Promise<void> {
   const operator = new Installation(bed, SYSTEM);
   await Promise.all([reader.follow(INSTALLATION, 'With Helm'), operator.identify()]);
   await operator.rolledOut();
-  await reader.follow(INSTALLATION, 'Uninstall', 2);
+  await reader.follow(INSTALLATION, 'Uninstall', 1);
 }
 
 async function inOneNamespace(reader: Reader): Promise<void> {

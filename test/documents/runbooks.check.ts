@@ -108,16 +108,15 @@ async function followDisruptionGuard(reader: Reader): Promise<void> {
   );
   await waitUntil('a refused eviction', patience, isRefused);
   await reader.follow('docs/runbooks/disruption-blocked.md');
-  // For one RaftCluster, then for all.
-  for (const block of [0, 1]) {
-    await reader.follow(GUARD, 'Lift the guard', block);
+  for (const section of ['Lift the guard', 'Lift every guard']) {
+    await reader.follow(GUARD, section, 0);
     await kubectl('wait', '-n', NAMESPACE, 'raft/arc', '--for=condition=DisruptionGuarded=False', '--timeout=60s');
     await waitUntil('an allowed eviction', patience, async () => !(await isRefused()));
     await reader.follow('docs/runbooks/guard-inactive.md');
     await reader.follow(GUARD, 'Restore the guard');
     await waitUntil('a refused eviction', patience, isRefused);
   }
-  await reader.follow(GUARD, 'Lift the guard', 2);
+  await reader.follow(GUARD, 'Lift the guard', 1);
   await reader.follow(GUARD, 'A budget without the guard');
 }
 

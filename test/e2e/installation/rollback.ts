@@ -43,7 +43,7 @@ export async function rollBack(bed: Bed, place: HelmPlace, releasedCrds: string)
   expect(await bed.kubectl(['apply', '-n', specimens, '-f', '-'], { input })).toMatchObject({ code: 0 });
   const specs = await reconciledSpecs(bed);
 
-  await followPage(bed, page, '1. Lift the disruption guard', (script) => script);
+  await followPage(bed, 'docs/guides/disruption-guard.md', 'Lift every guard', (script) => script);
   await followPage(bed, page, '2. Set Weaviate RaftClusters to Observe', (script) => script);
   const observed = specs.map((spec) =>
     spec.store.type === 'Weaviate' ? { ...spec, removal: { ...spec.removal, mode: 'Observe' } } : spec,
