@@ -20,7 +20,7 @@ export interface Pin {
 }
 
 /** Before anything happens: what the API server's caches of these kinds, and with them all watches, will not see in time. */
-export function pin({ world }: Stage, { kinds, revision, until }: Pin): void {
+export function pin({ world }: Stage, { kinds, revision, until }: Pin): undefined {
   const { server } = world.kubernetes;
   const caches = kinds.map((kind) => server.cache(kind));
   for (const cache of caches) cache.hold(revision);

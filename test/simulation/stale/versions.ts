@@ -9,7 +9,7 @@ interface Version {
 
 /** Notes what the caches of an undisturbed run showed one after the other, and when each DELETE was sent. */
 export class Versions {
-  readonly deletes: number[] = [];
+  readonly #deletes: number[] = [];
   readonly #versions: Version[] = [];
   readonly #watched = new Set<string>();
 
@@ -17,7 +17,7 @@ export class Versions {
     const { objects } = world.kubernetes;
     world.network.tap({
       sending: ({ method, origin }) => {
-        if (method === 'DELETE' && origin.startsWith('http:')) this.deletes.push(world.now);
+        if (method === 'DELETE' && origin.startsWith('http:')) this.#deletes.push(world.now);
       },
       // A cache that is older than the first watch is one that no watch begins with.
       answered: ({ isStream, path }) => {
@@ -37,7 +37,7 @@ export class Versions {
 
   /** Every subset of the caches at every earlier version, for every DELETE. */
   get pins(): readonly Pin[] {
-    return this.deletes.flatMap((until) =>
+    return this.#deletes.flatMap((until) =>
       subsets.flatMap((kinds) => {
         const earlier = this.#versions.filter(({ kind, at }) => kinds.includes(kind) && at < until);
         const revisions = [...new Set(earlier.map(({ revision }) => revision))];

@@ -1,77 +1,47 @@
 /**
- * `node test/simulation/unobserved/main.ts [--only=V6] [--seed=1]`: for each pair of changes of which the later one cancels
- * the earlier (scaled down and up, a pod created and gone, a set deleted and re-created), plays the story again and lets the
- * operators see the later one only. Nothing wrong may be sent, and the end must be the same.
- * `--only=V6 --gap=statefulsets/arc@3..4.skipped` plays one run, as a picture; `--gap=none` the undisturbed one.
+ * `node test/simulation/unobserved/main.ts [--only=V6] [--seed=1]`: reruns a scenario for each pair of changes in which the
+ * second undoes the first (scaled down and up, a pod created and deleted, a StatefulSet recreated), and hides the first
+ * from the operator. Nothing unsafe may be sent, and the final state must be the same.
+ * `--only=V6 --gap=statefulsets/arc@3..4.skipped` draws one run, and `--gap=none` the baseline.
  */
-import { parseArgs } from 'node:util';
+import { scenarios } from '../scenarios/all.ts';
+import { runSearch } from '../variations/search.ts';
+import { stories } from '../variations/stories.ts';
+import { type Gap, gapsIn, open, ways } from './gaps.ts';
+import { Marks } from './marks.ts';
 
-import { Pool } from '../variations/pool.ts';
-import { show } from '../variations/show.ts';
-import { Tally } from '../variations/tally.ts';
-import { type Gap, ways } from './gaps.ts';
-import { playUnobserved, type UnobservedReport, unobservedScenarios, type UnobservedTask } from './play-unobserved.ts';
+/**
+ * Left out: 19, which repeats one scenario; 29a to 29c, which withhold events themselves; 7, 26, 29f, 40c, 47b, 47d and 48,
+ * where users wait for the operator to report the hidden change, or where both changes matter (a `decommission` entry
+ * removed and added again); and 23d, 47k, 47s, 47t, 47v and most of 47z, where the operator makes the second change only
+ * after it has seen the first.
+ */
+const leftOut = /^(7|19[a-l]|23d|26|29[a-cf]|40c|47[bdkstv]|47z[abdef]|48)$/;
 
-const { values } = parseArgs({
-  options: { only: { type: 'string' }, seed: { type: 'string', default: '1' }, gap: { type: 'string' } },
+await runSearch<Gap>(import.meta.url, {
+  program: 'test/simulation/unobserved/main.ts',
+  option: 'gap',
+  separator: ' without ',
+  scenarios: [...stories, ...scenarios.filter(({ number }) => !leftOut.test(number))],
+  discover: ({ world }) => {
+    const marks = new Marks(world.kubernetes.objects);
+    let firstWatch = Number.POSITIVE_INFINITY;
+    world.network.tap({
+      sending: ({ isStream }) => {
+        if (isStream) firstWatch = Math.min(firstWatch, world.now);
+      },
+    });
+    return () => gapsIn(marks.all, firstWatch);
+  },
+  inject: (stage, gap) => {
+    const withheld = open(stage, new Marks(stage.world.kubernetes.objects), gap);
+    return () => withheld() > 0;
+  },
+  print: ({ object, from, to, way }) => `${object}@${from}..${to}.${way}`,
+  parse: (text) => {
+    const [, object, from, to, name] = /^(.+)@(\d+)\.\.(\d+)\.([a-z]+)$/.exec(text) ?? [];
+    const way = ways.find((each) => each === name);
+    if (object === undefined || way === undefined) throw new RangeError(`no gap: ${text}`);
+    return { object, from: Number(from), to: Number(to), way };
+  },
 });
-const seed = Number(values.seed);
-const rows = (values.only ?? '').split(',');
-const chosen = unobservedScenarios.filter(({ number }) => values.only === undefined || rows.includes(number));
-if (values.gap === undefined) await search();
-else await replay(parseGap(values.gap));
-
-async function search(): Promise<void> {
-  const pool = new Pool<UnobservedTask, UnobservedReport>(new URL('worker.ts', import.meta.url));
-  const tally = new Tally();
-  const replays: UnobservedTask[] = [];
-  await pool.run(
-    chosen.map(({ number }): UnobservedTask => ({ number, seed })),
-    (task, answer) => {
-      tally.count(
-        `scenario ${task.number}`,
-        'error' in answer ? [answer.error] : answer.report.failures,
-        commandOf(task),
-      );
-      if ('error' in answer) return;
-      for (const gap of answer.report.gaps) replays.push({ ...task, gap, expected: answer.report.ending });
-    },
-  );
-  const told = new Set(replays.map(({ number }) => number)).size;
-  console.log(`${chosen.length} stories, ${told} of them with changes that cancel others`);
-  await pool.run(replays, (task, answer) => {
-    const gap = task.gap ? printGap(task.gap) : '';
-    tally.count(
-      `scenario ${task.number} without ${gap}`,
-      'error' in answer ? [answer.error] : answer.report.failures,
-      commandOf(task),
-    );
-  });
-  console.log(`${replays.length / ways.length} pairs, ${replays.length} replays (${tally.seconds} s)`);
-  await pool.end();
-  tally.end();
-}
-
-async function replay(gap: Gap | undefined): Promise<void> {
-  for (const { number } of chosen) {
-    const undisturbed = await playUnobserved({ number, seed });
-    show(gap === undefined ? undisturbed : await playUnobserved({ number, seed, gap, expected: undisturbed.ending }));
-  }
-}
-
-function commandOf({ number, gap }: UnobservedTask): string {
-  const what = gap === undefined ? 'none' : printGap(gap);
-  return `node test/simulation/unobserved/main.ts --only=${number} --seed=${seed} --gap=${what}`;
-}
-
-function printGap({ object, from, to, way }: Gap): string {
-  return `${object}@${from}..${to}.${way}`;
-}
-
-function parseGap(text: string): Gap | undefined {
-  if (text === 'none') return undefined;
-  const [, object, from, to, name] = /^(.+)@(\d+)\.\.(\d+)\.([a-z]+)$/.exec(text) ?? [];
-  const way = ways.find((each) => each === name);
-  if (object === undefined || way === undefined) throw new RangeError(`no gap: ${text}`);
-  return { object, from: Number(from), to: Number(to), way };
-}
