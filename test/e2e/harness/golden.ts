@@ -31,7 +31,7 @@ export class Golden {
   /** The first folder that has snapshots of the scenario is used. */
   constructor(title: string, [folder, ...others]: readonly [string, ...string[]]) {
     this.#id = goldenId(title);
-    const name = keptWhole.has(this.#id) ? 'whole.txt' : 'summaries.txt';
+    const name = goldenFileOf(this.#id);
     const snapshotsIn = (file: string) => readSnapshots(file).filter(({ id }) => id === this.#id);
     const files = [folder, ...others].map((path) => join(path, name));
     this.#file = files.find((file) => snapshotsIn(file).length > 0) ?? join(folder, name);
@@ -67,6 +67,10 @@ function goldenId(title: string): string {
   const id = /^([\w-]+): /.exec(title)?.[1];
   if (id === undefined) throw new Error(`"${title}" takes snapshots, so it must start with an ID, such as "17a: "`);
   return id;
+}
+
+export function goldenFileOf(id: string): string {
+  return keptWhole.has(id) ? 'whole.txt' : 'summaries.txt';
 }
 
 function renderSnapshot(id: string, { table, description }: Output): string {

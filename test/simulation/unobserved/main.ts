@@ -2,7 +2,7 @@
  * `node test/simulation/unobserved/main.ts [--only=V6] [--seed=1]`: reruns a scenario for each pair of changes in which the
  * second undoes the first (scaled down and up, a pod created and deleted, a StatefulSet recreated), and hides the first
  * from the operator. Nothing unsafe may be sent, and the final state must be the same.
- * `--only=V6 --gap=statefulsets/arc@3..4.skipped` draws one run, and `--gap=none` the baseline.
+ * `--only=V6 --gap=statefulsets/arc@2..3.skipped` draws one run, and `--gap=none` the baseline.
  */
 import { scenarios } from '../scenarios/all.ts';
 import { runSearch } from '../variations/search.ts';
