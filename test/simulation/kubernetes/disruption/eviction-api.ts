@@ -53,10 +53,12 @@ export class EvictionApi {
     this.#attempt(eviction, () => {
       const pod = this.#objects.get('pods', eviction.namespace, eviction.name);
       if (pod === undefined) throw Refusal.notFound('pods', eviction.name);
-      if (pod.status.phase !== 'Running' || isTerminating(pod)) return this.#grant(eviction, pod);
+      if (isTerminating(pod)) return this.#grant(eviction, pod);
+      if (pod.status.phase !== 'Running') return this.#grantUnchanged(eviction, pod);
       const [budget, another] = this.#objects.list('poddisruptionbudgets').filter((each) => selects(each, pod));
       if (another) throw new Refusal('InternalError', 'the pod has more than one PodDisruptionBudget');
-      if (budget === undefined || (!isReady(pod) && sparesUnready(budget))) return this.#grant(eviction, pod);
+      if (budget === undefined) return this.#grant(eviction, pod);
+      if (!isReady(pod) && sparesUnready(budget)) return this.#grantUnchanged(eviction, pod);
       this.#charge(eviction, pod, budget, retries.steps);
     });
   }
@@ -85,13 +87,28 @@ export class EvictionApi {
   }
 
   #grant(eviction: Eviction, pod: PodObject): void {
-    const { actor, uid, done } = eviction;
+    this.#announce(eviction, pod);
+    this.#after(this.latency(), eviction, () => this.#delete(eviction));
+  }
+
+  /**
+   * A pod that is not charged because it is not Ready is deleted only at the resourceVersion that was read. It cannot become
+   * Ready and count toward the budget in between, so reading and deleting are one step here.
+   */
+  #grantUnchanged(eviction: Eviction, pod: PodObject): void {
+    this.#announce(eviction, pod);
+    this.#delete(eviction);
+  }
+
+  #announce({ actor, uid }: Eviction, pod: PodObject): void {
     if ((uid ?? pod.metadata.uid) === pod.metadata.uid) for (const listener of this.#listeners) listener(pod, actor);
-    this.#after(this.latency(), eviction, () => {
-      this.#objects.delete('pods', eviction, actor, uid === undefined ? {} : { uid });
-      this.#count('eviction: granted');
-      done?.(undefined);
-    });
+  }
+
+  #delete(eviction: Eviction): void {
+    const { actor, uid, done } = eviction;
+    this.#objects.delete('pods', eviction, actor, uid === undefined ? {} : { uid });
+    this.#count('eviction: granted');
+    done?.(undefined);
   }
 
   #budget({ namespace = '', name }: BudgetObject['metadata']): BudgetObject {
