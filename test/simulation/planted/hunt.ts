@@ -35,6 +35,8 @@ export async function hunt(defect: Defect, { limit, by }: HuntOptions): Promise<
     const chosen = searchesFor(defect).filter((search: Search) => by === undefined || search.name === by);
     for (const search of chosen) {
       const finding = await runSearch(search, copy.folder, signal);
+      // A defect that names something which no longer exists crashes the operator, and so proves nothing about the search.
+      if (finding?.what.includes(' is not defined') === true) return caught(undefined, finding.what);
       if (finding) return caught({ ...finding, search: search.name });
       if (signal.aborted) break;
     }

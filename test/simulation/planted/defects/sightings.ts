@@ -65,7 +65,7 @@ export const sightingDefects: readonly Defect[] = [
       {
         file: clauses,
         find: '  const until = absenceTimer.since + delay;',
-        replace: `  const seen = \`\${absenceKey} \${absenceTimer.since}\`;
+        replace: `  const seen = \`\${target.absenceKey} \${absenceTimer.since}\`;
   const seenAt = wallTimes.get(seen) ?? now.wall;
   wallTimes.set(seen, seenAt);
   const until = now.monotonic + seenAt + delay - now.wall;`,
