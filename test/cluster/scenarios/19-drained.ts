@@ -37,5 +37,5 @@ export const drained = scenario(TITLE, async (scene) => {
     { member: 'arc-3', status: 200 },
   ]);
   raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
-  await scene.show('the other operator went on');
+  await scene.show('the other operator continued');
 });

@@ -27,6 +27,6 @@ export const podKilled = scenario(
     scene.expectDeletes([{ member: 'arc-4' }, { member: 'arc-3', status: 200 }]);
     raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
     await rolledOut(suite.cluster);
-    await scene.show('the other operator went on');
+    await scene.show('the other operator continued');
   },
 );

@@ -15,7 +15,7 @@ export const errorAfterSuccess = scenario('16: DELETE returns 500, but the voter
     { member: 'arc-3', status: 500 },
   ]);
   raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
-  await scene.show('removed, whatever was answered');
+  await scene.show('removed despite the error');
   for (const { evidence } of raft.status.removals ?? [])
     expect(evidence).toMatch(/absent from the configuration committed by leader arc-\d/);
 });

@@ -20,7 +20,7 @@ export const hangs = scenario('17a: DELETE hangs and has no effect', async (scen
   ]);
   raft.expectRemovals(['arc-3 NotRemoved', 'arc-3 Removed']);
   expect(raft.status.removals?.[0]?.answer).toMatch(/unknown/);
-  await scene.show('removed by the second');
+  await scene.show('removed by the second DELETE');
 });
 
 export const hangsAfterSuccess = scenario('17b: DELETE removes the voter and never returns', async (scene) => {
@@ -38,7 +38,7 @@ export const hangsAfterSuccess = scenario('17b: DELETE removes the voter and nev
   // Proven from the configuration, long before the request is given up.
   const [first] = raft.status.removals ?? [];
   expect(Date.parse(first?.finishedAt ?? '') - Date.parse(first?.startedAt ?? '')).toBeLessThan(10_000);
-  await scene.show('removed, and never answered');
+  await scene.show('removed without a response');
 });
 
 export const resetAfterSuccess = scenario(
@@ -56,6 +56,6 @@ export const resetAfterSuccess = scenario(
       { member: 'arc-3', ...reset },
     ]);
     raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
-    await scene.show('removed, and the answers lost');
+    await scene.show('removed, and the responses were lost');
   },
 );

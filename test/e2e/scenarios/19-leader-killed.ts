@@ -31,7 +31,7 @@ export const leaderKilled = scenario('19e: the leader of two operator replicas i
     { member: 'arc-3', status: 200 },
   ]);
   raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed']);
-  await scene.show('the other operator went on');
+  await scene.show('the other operator continued');
   expect(operators.filter(({ over }) => over)).toHaveLength(1);
 });
 

@@ -80,7 +80,7 @@ function killedAt(title: string, until: (stage: Stage) => Promise<End>) {
       await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
       scene.expectDeletes(end.deletes.map((member) => ({ member })));
       raft.expectRemovals(end.removals);
-      await scene.show('the second operator went on');
+      await scene.show('the second operator continued');
     } finally {
       proxy.close();
     }

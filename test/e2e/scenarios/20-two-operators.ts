@@ -64,7 +64,7 @@ function sleeper(title: string, withholds: 'request' | 'answer', { deletes, remo
       await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
       scene.expectDeletes(deletes.map((member) => ({ member })));
       raft.expectRemovals(removals);
-      await scene.show('the sleeper has woken and changed nothing');
+      await scene.show('the paused operator resumed and changed nothing');
     } finally {
       for (const proxy of proxies) proxy.close();
     }

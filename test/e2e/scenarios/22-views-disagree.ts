@@ -97,7 +97,7 @@ export const removedRunsOn = {
     await raft.conditionIs('Ready', missing);
     await scene.pollsLater(2);
     expect(raft.status).toMatchObject({ voters: 3, liveVoters: 3, leader: 'arc-0' });
-    await scene.show('a pod that is no member');
+    await scene.show('a pod that is not a member');
     scene.expectDeletes([]);
 
     // In generation B a node joins when it starts, and never again.

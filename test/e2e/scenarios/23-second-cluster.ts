@@ -59,7 +59,7 @@ export const onlySecondCluster = scenario(
     await raft.verdictIs('arc-4', 'Removing', 'RemovalUnconfirmed', /cannot be verified yet/);
     await scene.pollsLater(2);
     expect(raft.status).toMatchObject({ removal: { member: 'arc-4' } });
-    await scene.show('only the second cluster answers');
+    await scene.show('only the second cluster responds');
     raft.expectRemovals([]);
 
     for (const id of real) await store.node(id).setFaults({});

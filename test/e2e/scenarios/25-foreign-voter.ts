@@ -23,7 +23,7 @@ export const foreignVoter = scenario(
     await raft.settledAs({ voters: [...ids(3), 'other-0'], tolerance: 0 }, store);
     await scene.pollsLater(2);
     await raft.verdictIs('other-0', 'Unmanaged', 'Unmanaged', unmanaged);
-    await scene.show('a dead voter of another set');
+    await scene.show('a dead voter of another StatefulSet');
     scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
     raft.expectRemovals(['arc-3 Removed']);
   },

@@ -22,7 +22,7 @@ export const decommission = scenario(
       /^Pod is desired by StatefulSet arc \(ordinals 0 to 2\)\. Its spec.decomm/,
     );
     await scene.pollsLater(2);
-    await scene.show('both are wanted');
+    await scene.show('both are desired');
     scene.expectDeletes([]);
 
     store.ungraceful();

@@ -33,5 +33,5 @@ export const oddId = scenario('35b: a member ID breaks the text format of the co
   await scene.pollsLater(3);
   await raft.verdictIs('arc-3', 'Blocked', 'StoreAnswerInvalid');
   scene.expectDeletes([]);
-  await scene.show('nothing is known for sure');
+  await scene.show('the configuration is unverified');
 });

@@ -31,7 +31,7 @@ export const planned = scenario('47: kubectl scale and an autoscaler scale the R
     { member: 'arc-4', status: 200 },
     { member: 'arc-3', status: 200 },
   ]);
-  await scene.show('the size is reached');
+  await scene.show('the desired replicas are reached');
 
   const autoscaler = blocksOf(page).find(({ text }) => text.includes('kind: HorizontalPodAutoscaler'))?.text ?? '';
   expect(autoscaler).toContain('minReplicas: 3');

@@ -14,7 +14,7 @@ export const byKubectl = scenario(
     const store = await scene.store(3);
     const raft = await scene.raftCluster({ admin: { pollInterval: '1h' } });
     await expect(isReady('1s')).rejects.toThrow(/timed out waiting for the condition/);
-    await scene.show('nobody has looked yet');
+    await scene.show('not yet reconciled');
     await scene.operator();
     expect(await isReady('60s')).toBe('raftcluster.raftcluster.dev/arc condition met\n');
 
