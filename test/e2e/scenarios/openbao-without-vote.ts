@@ -5,7 +5,7 @@ const token = 'canary-0123456789-0123456789';
 
 /** What no other store does: a removed node that starts on its old data is Ready, has no vote, and says nothing of it. */
 export const openBaoNonVoter = scenario(
-  'a pod comes back after its removal, Ready and without a vote',
+  'a removed member’s pod restarts, and is Ready but not a voter',
   async (scene) => {
     await scene.token('root', token);
     const operator = scene.operator();

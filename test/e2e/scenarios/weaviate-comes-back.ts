@@ -7,7 +7,7 @@ const user = { username: 'q3ZkXv0aTn7LrB2e', password: 'J8mWc5yUo1HsD4fK' };
 
 /** Who was removed is a voter again as soon as its pod is back, on its old data. */
 export const weaviateRejoins = scenario(
-  'a pod comes back after its removal, with the chart’s Secret',
+  'a removed member’s pod restarts and rejoins, with the chart’s Secret',
   async (scene) => {
     const { kube } = scene.suite.bed;
     const pair = Buffer.from(`${user.username}:${user.password}`).toString('base64');
