@@ -1,6 +1,6 @@
 /**
  * Builds or downloads the test bed's binaries, unless they are cached: `node test/testbed/prepare.ts`. `core` prepares only
- * what `make test` needs. `weaviate` builds only that server, which takes several minutes.
+ * what `make test` needs.
  */
 import { buildArcd } from './build/arcd.ts';
 import { buildEtcd } from './build/etcd.ts';
@@ -8,18 +8,11 @@ import { buildEtcdutl } from './build/etcdutl.ts';
 import { buildHelm } from './build/helm.ts';
 import { buildKstatus } from './build/kstatus.ts';
 import { prometheusPrograms } from './build/prometheus.ts';
-import { buildWeaviate } from './build/weaviate.ts';
 import { buildControlPlane } from './control-plane/build.ts';
 import { selectControlPlane } from './control-plane/select.ts';
 
-const [, , selection] = process.argv;
-
-if (selection === 'weaviate') {
-  console.log(await buildWeaviate(console.log));
-} else {
-  await prepareCore();
-  if (selection !== 'core') await prepareRest();
-}
+await prepareCore();
+if (process.argv[2] !== 'core') await prepareRest();
 
 async function prepareCore(): Promise<void> {
   console.log(await selectControlPlane('oldest', console.log));
