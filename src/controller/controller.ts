@@ -6,18 +6,18 @@ import type { Clock } from '../ports/clock.ts';
 import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
 import { Debouncer } from './queue/debouncer.ts';
 import { MinSafeScheduler } from './queue/min-safe-scheduler.ts';
-import { setsOf, turnOf } from './observe/caches.ts';
-import type { Caches } from './observe/caches.ts';
-import type { Memories } from './memories.ts';
-import type { CachedCluster, CachedPod, CachedSet } from './observe/projections.ts';
+import { setsOf, turnOf } from './cache/caches.ts';
+import type { Caches } from './cache/caches.ts';
+import type { Memories } from './cache/memory-store.ts';
+import type { CachedCluster, CachedPod, CachedSet } from './cache/projections.ts';
 import type { Reconciler } from './reconciler.ts';
-import type { PassLogs } from './pass-logs.ts';
-import { keyOf } from './resource.ts';
+import type { PassLogs } from './report/reconcile-logs.ts';
+import { keyOf } from './cache/resource.ts';
 import type { StatusStore } from './report/status-store.ts';
-import { StartOver } from './start-over.ts';
+import { StartOver } from './cache/changes.ts';
 import { queueLabels } from './queue/work-queue.ts';
 import type { WorkQueue } from './queue/work-queue.ts';
-import { usesBudgets } from './budgets/budget-facts.ts';
+import { usesBudgets } from './budgets/budget.ts';
 import type { BudgetScope } from './budgets/budget-watch.ts';
 
 /** RaftClusters looked at side by side: passes wait most of the time, those over clusters that hang for seconds. */

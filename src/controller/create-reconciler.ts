@@ -1,5 +1,5 @@
 import type { KubeClient } from '../kube/kube-client.ts';
-import type { BudgetSource } from './budgets/budget-facts.ts';
+import type { BudgetSource } from './budgets/budget.ts';
 import { BudgetWriter } from './execute/budget-writer.ts';
 import { Evictor } from './execute/evictor.ts';
 import { Executor } from './execute/executor.ts';

@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import { observe, type Query } from '../../src/cli/inspect/observe.ts';
 import { Tunnels } from '../../src/cli/inspect/tunnels.ts';
-import { projectSet } from '../../src/controller/observe/projections.ts';
+import { projectSet } from '../../src/controller/cache/projections.ts';
 import { statefulSet } from '../controller/fakes/objects.ts';
 import { ManualClock } from '../kube/manual-clock.ts';
 

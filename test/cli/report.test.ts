@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { raftClusterSpec, raftClusterStatus } from '../../src/api/raftcluster.ts';
 import { snapshotOf } from '../../src/cli/kube/snapshot.ts';
 import { reportFromRaftCluster } from '../../src/cli/report/from-raft-cluster.ts';
-import { projectPod, projectSet } from '../../src/controller/observe/projections.ts';
+import { projectPod, projectSet } from '../../src/controller/cache/projections.ts';
 
 const time = '2027-01-31T12:00:00Z';
 

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
-import { projectPod } from '../../src/controller/observe/projections.ts';
-import { StartOver } from '../../src/controller/start-over.ts';
+import { projectPod } from '../../src/controller/cache/projections.ts';
+import { StartOver } from '../../src/controller/cache/changes.ts';
 import { KubeError } from '../../src/kube/kube-error.ts';
 import { pod, raftCluster, statefulSet } from './fakes/objects.ts';
 import { debounce, running } from './fakes/running.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { limits } from '../../src/api/limits.ts';
-import { projectSet } from '../../src/controller/observe/projections.ts';
+import { projectSet } from '../../src/controller/cache/projections.ts';
 import { statefulSet } from './fakes/objects.ts';
 import { debounce, running } from './fakes/running.ts';
 import { World } from './fakes/world.ts';

@@ -1,4 +1,4 @@
-import { raftClusters } from '../../controller/resource.ts';
+import { raftClusters } from '../../controller/cache/resource.ts';
 import type { ObjectKey } from '../../kube/kube-client.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { events, leases, pods, statefulSets } from '../../kube/resource.ts';

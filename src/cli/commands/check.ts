@@ -1,4 +1,4 @@
-import { raftClusters } from '../../controller/resource.ts';
+import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { checkCrd } from '../check/crd.ts';
 import { checkOperator, findOperators } from '../check/deployment.ts';

@@ -1,5 +1,5 @@
-import { projectSet } from '../../controller/observe/projections.ts';
-import { raftClusters } from '../../controller/resource.ts';
+import { projectSet } from '../../controller/cache/projections.ts';
+import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { formatTime } from '../../ports/wall-time.ts';

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 
-import { specOf } from '../../controller/observe/pod-template.ts';
+import { specOf } from '../../controller/cache/pod-template.ts';
 import type { ContainerSpec } from '../../stores/container-spec.ts';
 import { at, listAt, textAt } from '../kube/fields.ts';
 

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
 
-import type { CachedPod } from '../../controller/observe/projections.ts';
+import type { CachedPod } from '../../controller/cache/projections.ts';
 import type { Clock } from '../../ports/clock.ts';
 
 /** Milliseconds. */

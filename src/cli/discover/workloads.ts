@@ -1,7 +1,7 @@
 import { stores, storeTypes } from '../../api/stores.ts';
 import type { StoreType } from '../../api/stores.ts';
-import { projectSet } from '../../controller/observe/projections.ts';
-import type { CachedSet } from '../../controller/observe/projections.ts';
+import { projectSet } from '../../controller/cache/projections.ts';
+import type { CachedSet } from '../../controller/cache/projections.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { Failure } from '../failure.ts';
 import { at } from '../kube/fields.ts';

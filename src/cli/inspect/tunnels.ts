@@ -1,4 +1,4 @@
-import type { CachedPod } from '../../controller/observe/projections.ts';
+import type { CachedPod } from '../../controller/cache/projections.ts';
 import { Failure, messageOf } from '../failure.ts';
 import { Forbidden } from '../kube/api.ts';
 import type { Forward, Tunnel } from '../kube/port-forward.ts';

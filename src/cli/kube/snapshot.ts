@@ -1,5 +1,5 @@
-import { projectPod } from '../../controller/observe/projections.ts';
-import type { CachedPod, CachedSet } from '../../controller/observe/projections.ts';
+import { projectPod } from '../../controller/cache/projections.ts';
+import type { CachedPod, CachedSet } from '../../controller/cache/projections.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { pods } from '../../kube/resource.ts';

@@ -14,7 +14,7 @@ import { AdminAccess, isForEachPod } from './admin-access.ts';
 import { readCredentials } from './credentials.ts';
 import type { Credentials } from './credentials.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
-import type { CachedCluster } from '../observe/projections.ts';
+import type { CachedCluster } from '../cache/projections.ts';
 import { KubernetesLogin } from './kubernetes-login.ts';
 import { ServiceAccountTokens } from './service-account-tokens.ts';
 import type { TokenClient } from './service-account-tokens.ts';

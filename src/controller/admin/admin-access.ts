@@ -5,14 +5,13 @@ import type { Store } from '../../api/stores.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { Facts } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { HttpClient, HttpRequest } from '../../ports/http.ts';
 import type { AdminNode, StoreDriver } from '../../stores/driver.ts';
+import type { CachedPod } from '../cache/projections.ts';
 import type { Credentials } from './credentials.ts';
-import type { CachedPod } from '../observe/projections.ts';
 import type { KubernetesLogin } from './kubernetes-login.ts';
-import { podClient } from './pod-client.ts';
 import { Sessions } from './sessions.ts';
 import type { AdminClients } from './tls-clients.ts';
-import { TokenExpiry } from './token-expiry.ts';
 
 /** A pod that has an address. */
 export type AddressedPod = CachedPod & { readonly ip: string };
@@ -173,4 +172,52 @@ function nameOf(pod: AddressedPod, { scheme, serverName = '' }: RaftClusterSpec[
   const { name, subdomain, namespace } = pod;
   if (isForEachPod(serverName)) return serverName.replaceAll('{pod}', name);
   return scheme === 'HTTPS' || subdomain === null ? undefined : `${name}.${subdomain}.${namespace}.svc:${port}`;
+}
+
+/**
+ * `client` for the pod with this UID: a connection or TLS session is never reused for another pod at the same address.
+ * `host` is sent as the Host header. With TLS, the server certificate must contain it.
+ */
+function podClient(client: HttpClient, uid: string, host: string | undefined): HttpClient {
+  const addressed = (request: HttpRequest): HttpRequest => ({
+    ...request,
+    peer: uid,
+    ...(host !== undefined && { headers: { ...request.headers, host } }),
+  });
+  return {
+    ...client,
+    send: (request) => client.send(addressed(request)),
+    sendNow: async (request, mayStillSend) => client.sendNow(addressed(request), mayStillSend),
+    stream: async (request) => client.stream(addressed(request)),
+    close: async () => client.close(),
+  };
+}
+
+/** Milliseconds by which two renewals may disagree on the same expiry: leases are whole seconds, and responses take time. */
+const tolerance = 5000;
+
+/** Notices that a static token has reached its maximum TTL: renewals no longer move its expiry. */
+class TokenExpiry {
+  readonly token: string;
+  readonly #clock: Clock;
+  /** The first renewal that gave the current expiry. `at` and `expiry` are monotonic. */
+  #first: { readonly at: number; readonly expiry: number; readonly wallExpiry: number } | undefined;
+  #isFinal = false;
+
+  constructor(token: string, clock: Clock) {
+    this.token = token;
+    this.#clock = clock;
+  }
+
+  /** Wall time in milliseconds. Undefined while renewals extend the token. */
+  get expiresAt(): number | undefined {
+    return this.#isFinal ? this.#first?.wallExpiry : undefined;
+  }
+
+  readonly renewed = (ttl: number): void => {
+    const { monotonic, wall } = this.#clock.now();
+    if (!this.#first || Math.abs(monotonic + ttl - this.#first.expiry) > tolerance)
+      this.#first = { at: monotonic, expiry: monotonic + ttl, wallExpiry: wall + ttl };
+    this.#isFinal = monotonic - this.#first.at > 2 * tolerance;
+  };
 }

@@ -8,7 +8,6 @@ import type { AdminNode, Failure, LoginApi } from '../../stores/driver.ts';
 import { failed } from '../../stores/read-failure.ts';
 import { audienceOf } from './service-account-tokens.ts';
 import type { ServiceAccountTokens, TokenSubject } from './service-account-tokens.ts';
-import { StoreToken } from './store-token.ts';
 
 /** Milliseconds between two logins: doubling, up to `longestLoginPause`. */
 const shortestPause = 1000;
@@ -24,7 +23,7 @@ const notReplicated = failed(
   'The pod does not accept the token that the active node issued. It may be cut off or removed, or have standby reads disabled',
 );
 
-export interface KubernetesLoginOptions {
+interface KubernetesLoginOptions {
   readonly api: LoginApi;
   readonly tokens: ServiceAccountTokens;
   readonly clock: Clock;
@@ -208,4 +207,26 @@ function isUnauthorized({ result }: Reading): boolean {
 
 function isRefused({ result }: Reading): boolean {
   return result.kind === 'failed' && (result.failure === 'unauthorized' || result.failure === 'forbidden');
+}
+
+/** A token that a store issued at a login, and its lease. Times are monotonic milliseconds. */
+class StoreToken {
+  readonly value: string;
+  readonly #ttl: number;
+  #expiresAt: number;
+
+  constructor(value: string, ttl: number, requestedAt: number) {
+    this.value = value;
+    this.#ttl = ttl;
+    this.#expiresAt = requestedAt + ttl;
+  }
+
+  /** Renewals shorten as the token nears its maximum TTL. The last third is the time to retry a login that fails. */
+  isExpiring(now: number): boolean {
+    return this.#expiresAt - now <= this.#ttl / 3;
+  }
+
+  renewed(ttl: number, now: number): void {
+    this.#expiresAt = now + ttl;
+  }
 }

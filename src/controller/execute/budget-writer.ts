@@ -7,15 +7,14 @@ import { podDisruptionBudgets, pods as podResource } from '../../kube/resource.t
 import { isSameBudget } from '../../membership/model/budget.ts';
 import type { Budget, BudgetChange, Reservation } from '../../membership/model/budget.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { BudgetSource } from '../budgets/budget-facts.ts';
-import { budgetObject, projectBudget } from '../budgets/budget-object.ts';
-import { describeRefusal } from '../budgets/permission.ts';
-import type { Memories } from '../memories.ts';
-import type { CachedCluster } from '../observe/projections.ts';
-import type { PassLogs } from '../pass-logs.ts';
-import { keyOf, raftClusters } from '../resource.ts';
-import { StartOver } from '../start-over.ts';
-import { admissionTimeout, finishesSoon } from './background.ts';
+import { budgetObject, describeRefusal, projectBudget } from '../budgets/budget.ts';
+import type { BudgetSource } from '../budgets/budget.ts';
+import type { Memories } from '../cache/memory-store.ts';
+import type { CachedCluster } from '../cache/projections.ts';
+import type { PassLogs } from '../report/reconcile-logs.ts';
+import { keyOf, raftClusters } from '../cache/resource.ts';
+import { StartOver } from '../cache/changes.ts';
+import { admissionTimeout, finishesSoon } from './execution.ts';
 
 /** Reads pass no admission. Milliseconds. */
 const readTimeout = 5000;

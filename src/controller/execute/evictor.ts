@@ -3,10 +3,10 @@ import { KubeError } from '../../kube/kube-error.ts';
 import type { EvictPod } from '../../membership/model/action.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { describeRefusal } from '../budgets/permission.ts';
-import type { Memories } from '../memories.ts';
-import { keyOf } from '../resource.ts';
-import { admissionTimeout, finishesSoon } from './background.ts';
+import { describeRefusal } from '../budgets/budget.ts';
+import type { Memories } from '../cache/memory-store.ts';
+import { keyOf } from '../cache/resource.ts';
+import { admissionTimeout, finishesSoon } from './execution.ts';
 import type { Execution } from './execution.ts';
 
 /** Milliseconds until the next attempt: after another eviction took the budget first, and after any other failure. */

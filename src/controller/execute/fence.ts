@@ -6,11 +6,11 @@ import { KubeError } from '../../kube/kube-error.ts';
 import { fenceWindow } from '../../membership/state/record.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
-import { projectCluster } from '../observe/projections.ts';
-import type { CachedCluster } from '../observe/projections.ts';
-import { raftClusters } from '../resource.ts';
+import { projectCluster } from '../cache/projections.ts';
+import type { CachedCluster } from '../cache/projections.ts';
+import { raftClusters } from '../cache/resource.ts';
 import type { ReportableCluster, StatusStore } from '../report/status-store.ts';
-import { StartOver } from '../start-over.ts';
+import { StartOver } from '../cache/changes.ts';
 
 /** Milliseconds for the write of a record, and for the read after a conflict. */
 const recordTimeout = 1000;

@@ -1,6 +1,6 @@
 import type { TransferLeadership } from '../../membership/model/action.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { Memories } from '../memories.ts';
+import type { Memories } from '../cache/memory-store.ts';
 import type { StoreExecution } from './execution.ts';
 
 /** Longer than an election takes, in milliseconds. */

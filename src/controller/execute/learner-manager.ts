@@ -1,7 +1,7 @@
 import type { AddLearner, PromoteLearner } from '../../membership/model/action.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { Memories } from '../memories.ts';
-import type { CachedCluster } from '../observe/projections.ts';
+import type { Memories } from '../cache/memory-store.ts';
+import type { CachedCluster } from '../cache/projections.ts';
 import type { StoreExecution } from './execution.ts';
 
 /** A store that has not responded after this many milliseconds has given up itself. */

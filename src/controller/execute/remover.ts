@@ -1,17 +1,16 @@
+import type { RemoveMember } from '../../membership/model/action.ts';
 import type { RemovalAnswer } from '../../membership/model/evidence.ts';
+import type { RemovalRecord } from '../../membership/model/records.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccessCache } from '../admin/admin-access-cache.ts';
-import type { Fence } from './fence.ts';
-import type { Memories } from '../memories.ts';
-import type { PassLogs } from '../pass-logs.ts';
-import { describeResponse } from './removal-response.ts';
-import { keyOf } from '../resource.ts';
+import type { Memories } from '../cache/memory-store.ts';
+import { keyOf } from '../cache/resource.ts';
+import type { PassLogs } from '../report/reconcile-logs.ts';
 import type { ReportableCluster } from '../report/status-store.ts';
-import { UnsentRecords } from './unsent-records.ts';
-import type { RemoveMember } from '../../membership/model/action.ts';
 import type { StoreExecution } from './execution.ts';
+import type { Fence } from './fence.ts';
 
-export interface RemoverOptions {
+interface RemoverOptions {
   readonly fence: Fence;
   readonly memories: Memories;
   readonly accesses: AdminAccessCache;
@@ -105,4 +104,75 @@ export class Remover {
     if (response.kind === 'unsupported') access.learn(action.leader.podUid, 'unsupported');
     again(key);
   }
+}
+
+/** The response to a removal, as the status and the log show it. */
+function describeResponse(response: RemovalAnswer): string {
+  switch (response.kind) {
+    case 'removed':
+      return 'removed';
+    case 'absent':
+      return 'member not found';
+    case 'notClustered':
+      return 'the node is not part of a cluster';
+    case 'notLeader':
+      return 'the node is no longer the leader';
+    case 'unauthorized':
+      return 'the credentials were rejected';
+    case 'forbidden':
+      return 'the credentials lack permission to remove members';
+    case 'unsupported':
+      return 'this version of the store has no endpoint to remove members';
+    case 'rejected':
+      return `rejected: ${response.message}`;
+    case 'unknown':
+      return `outcome unknown: ${response.message}`;
+    case 'notSent':
+      return response.why === 'tooLate'
+        ? 'not sent: the confirming reads expired, or this replica lost its Lease'
+        : 'not sent: no idle connection to the leader was open';
+  }
+}
+
+/** What tells a record from every other: two operators that believe they lead may begin in one millisecond. */
+type RecordMark = Pick<RemovalRecord, 'holder' | 'startedAt'>;
+
+/** More records than that are never in doubt at once: a status holds one. */
+const most = 16;
+
+/**
+ * The records of this process that are known never to have led to a request: should one stand in a status, it is taken
+ * out again. It may come to stand there late, when the write of it timed out.
+ */
+export class UnsentRecords {
+  /** The records, by RaftCluster; bound to its UID. */
+  readonly #known = new Map<string, { readonly uid: string; readonly records: Set<string> }>();
+
+  add(key: string, uid: string, record: RecordMark): void {
+    const known = this.#of(key, uid) ?? new Set<string>();
+    const [oldest] = known.size === most ? known : [];
+    if (oldest !== undefined) known.delete(oldest);
+    this.#known.set(key, { uid, records: known.add(textOf(record)) });
+  }
+
+  has(key: string, uid: string, record: RecordMark): boolean {
+    return this.#of(key, uid)?.has(textOf(record)) ?? false;
+  }
+
+  delete(key: string, uid: string, record: RecordMark): void {
+    this.#of(key, uid)?.delete(textOf(record));
+  }
+
+  forget(key: string): void {
+    this.#known.delete(key);
+  }
+
+  #of(key: string, uid: string): Set<string> | undefined {
+    const known = this.#known.get(key);
+    return known?.uid === uid ? known.records : undefined;
+  }
+}
+
+function textOf({ holder, startedAt }: RecordMark): string {
+  return `${startedAt} ${holder}`;
 }

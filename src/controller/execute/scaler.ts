@@ -2,10 +2,10 @@ import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { persistentVolumeClaims, statefulSets } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { Memories } from '../memories.ts';
+import type { Memories } from '../cache/memory-store.ts';
 import type { FreshLook } from '../observe/observer.ts';
-import type { CachedCluster } from '../observe/projections.ts';
-import { StartOver } from '../start-over.ts';
+import type { CachedCluster } from '../cache/projections.ts';
+import { StartOver } from '../cache/changes.ts';
 import type { OldClaims, Action, Replicas, Scale } from '../../membership/model/action.ts';
 import type { Execution } from './execution.ts';
 

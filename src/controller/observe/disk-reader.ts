@@ -1,14 +1,15 @@
+import { limits } from '../../api/limits.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
+import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { persistentVolumeClaims, persistentVolumes, pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { DisksOfInterest } from '../../membership/assess/disks.ts';
 import type { DiskFacts, Facts, PodDisk, UnknownDisk, Volume } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { field } from '../../kube/kube-object.ts';
-import { claimsOf, podDisk, storageOf } from './pod-disk.ts';
-import type { BoundClaim } from './pod-disk.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import { isStoreContainer } from '../cache/pod-template.ts';
 
 /** Milliseconds for one read: three follow each other, and the fence allows 3 s for everything. */
 const timeout = 800;
@@ -135,4 +136,148 @@ async function cached<T>(cache: Map<string, T>, key: string, read: () => Promise
 function inWords({ code, message }: KubeError): string {
   if (code !== 'forbidden') return message;
   return `the operator lacks permission to read volumes: apply config/rbac-disks, or set rbac.readVolumes in the chart (${message})`;
+}
+
+/** A PersistentVolumeClaim and the volume that it is bound to. */
+interface BoundClaim {
+  readonly claim: KubeObject;
+  readonly volume: KubeObject;
+}
+
+/** Volumes that hold no data of a member, or go with the pod. */
+const passing = new Set(['configMap', 'downwardAPI', 'emptyDir', 'image', 'projected', 'secret']);
+
+/** The claims that a pod names; unknown where it keeps data in another way. */
+function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): readonly string[] | UnknownDisk {
+  const spec = field(object, 'spec');
+  const volumes = listIn(field(spec, 'volumes')).filter((volume) => !isOnlyRead(field(volume, 'name'), spec));
+  const claims = volumes.flatMap((volume) => {
+    const name = String(field(volume, 'name'));
+    if (field(volume, 'ephemeral') !== undefined) return `${pod}-${name}`;
+    const claim = field(field(volume, 'persistentVolumeClaim'), 'claimName');
+    return typeof claim === 'string' ? claim : [];
+  });
+  const other = volumes.flatMap((volume) => Object.keys(volume).filter((key) => key !== 'name' && !known.has(key)))[0];
+  if (other !== undefined)
+    return {
+      unknown: `pod ${pod} may write to a volume of type ${other}, which the operator cannot identify`,
+      isLasting,
+    };
+  return claims.length > 0 ? claims : { unknown: `pod ${pod} has no PersistentVolume`, isLasting };
+}
+
+const isLasting = true;
+
+/** Whether containers mount it, and none may write to it: such a volume holds no data of a member. */
+function isOnlyRead(volume: unknown, spec: unknown): boolean {
+  const containers = [...listIn(field(spec, 'containers')), ...listIn(field(spec, 'initContainers'))];
+  const mounts = containers
+    .flatMap((container) => listIn(field(container, 'volumeMounts')))
+    .filter((mount) => field(mount, 'name') === volume);
+  return mounts.length > 0 && mounts.every((mount) => field(mount, 'readOnly') === true);
+}
+
+const known = new Set([...passing, 'ephemeral', 'persistentVolumeClaim']);
+
+/** What a pod has for a disk, by its claims and their volumes as they were just read, at wall time `wall`. */
+function podDisk(pod: KubeObject, bound: readonly BoundClaim[], wall: number): PodDisk | UnknownDisk {
+  // Before that something may still be filling it, such as a restore in an init container.
+  if (runsOf(pod).length === 0) return { unknown: `pod ${pod.metadata.name} has not started yet` };
+  const volumes = bound.map(({ volume: { metadata, ...object } }) => ({
+    name: metadata.name,
+    uid: metadata.uid,
+    storage: storageOf(field(object, 'spec')) ?? '',
+  }));
+  const odd = volumes.find(({ storage }) => storage === '' || storage.length > limits.text);
+  if (odd) return { unknown: `the backing storage of PersistentVolume ${odd.name} cannot be identified`, isLasting };
+  if (volumes.length > limits.volumes) return { unknown: `pod ${pod.metadata.name} has too many volumes`, isLasting };
+  return { podUid: pod.metadata.uid, volumes, doubt: bound.flatMap((each) => doubtOf(pod, each, wall) ?? [])[0] };
+}
+
+/** Where the data lies, whatever the volume is called: an administrator may make a volume anew for storage that was kept. */
+function storageOf(spec: unknown): string | undefined {
+  const [driver, volumeHandle] = ['driver', 'volumeHandle'].map((name) => field(field(spec, 'csi'), name));
+  if (typeof driver === 'string' && typeof volumeHandle === 'string') return `${driver} ${volumeHandle}`;
+  const path = field(field(spec, 'local') ?? field(spec, 'hostPath'), 'path');
+  return typeof path === 'string' ? [...nodesIn(spec), path].join(' ') : undefined;
+}
+
+/** The same path on another node is another disk. */
+function nodesIn(spec: unknown): readonly string[] {
+  const terms = listIn(field(field(field(spec, 'nodeAffinity'), 'required'), 'nodeSelectorTerms'));
+  const values = terms
+    .flatMap((term) => listIn(field(term, 'matchExpressions')))
+    .flatMap((expression) => listIn(field(expression, 'values')));
+  return [...new Set(values.map(String))].toSorted();
+}
+
+/** Velero puts it on all that it restores, and may fill a volume from within the pod. */
+const restoredBy = 'velero.io/restore-name';
+
+/** Of a container that ends soon each time: its back-off, at most, and its run. Milliseconds. */
+const longestRound = 360_000;
+
+/**
+ * Why a claim may have data; undefined: it was made without, and no member can have lived on it for long, since every
+ * container that may run the store has exited about as often as one that never comes up. A clock of ours that is slow is corrected by
+ * the newest time of the pod.
+ */
+function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): string | undefined {
+  const spec = field(claim, 'spec');
+  const sources = [field(spec, 'dataSource'), field(spec, 'dataSourceRef'), claim.metadata.labels?.[restoredBy]];
+  if (sources.some((source) => source !== undefined))
+    return `PersistentVolumeClaim ${claim.metadata.name} was created from a snapshot, clone or backup`;
+  const isItsOwn = field(field(field(volume, 'spec'), 'claimRef'), 'uid') === claim.metadata.uid;
+  const madeAt = timeIn(claim.metadata, 'creationTimestamp') ?? Infinity;
+  // Of an administrator, say: somebody may have kept or moved the data on it.
+  if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < madeAt)
+    return `PersistentVolume ${volume.metadata.name} existed before its PVC`;
+  const restarts = storeContainersOf(pod).map((container) => Number(field(container, 'restartCount') ?? 0));
+  const times = runsOf(pod).flatMap((run) => [timeIn(run, 'startedAt') ?? [], timeIn(run, 'finishedAt') ?? []].flat());
+  const newest = Math.max(wall, timeIn(pod.metadata, 'creationTimestamp') ?? Infinity, ...times);
+  const isSeen = newest - madeAt <= (Math.min(...restarts) + 1) * longestRound;
+  return isSeen ? undefined : 'it was in use while the operator was not watching';
+}
+
+/**
+ * The statuses of the containers that may run the store. A sidecar is left out only if it cannot write to a PVC, or if
+ * another container that can is recognised as the store.
+ */
+function storeContainersOf(pod: KubeObject): readonly object[] {
+  const spec = field(pod, 'spec');
+  const onClaims = new Set(
+    listIn(field(spec, 'volumes'))
+      .filter((volume) => (field(volume, 'persistentVolumeClaim') ?? field(volume, 'ephemeral')) !== undefined)
+      .map((volume) => field(volume, 'name')),
+  );
+  const writers = listIn(field(spec, 'containers')).filter((container) =>
+    listIn(field(container, 'volumeMounts')).some(
+      (mount) => onClaims.has(field(mount, 'name')) && field(mount, 'readOnly') !== true,
+    ),
+  );
+  const recognised = writers.filter(isStoreContainer);
+  const names = new Set((recognised.length > 0 ? recognised : writers).map((container) => field(container, 'name')));
+  const statuses = containersOf(pod).filter((status) => names.has(field(status, 'name')));
+  return statuses.length > 0 ? statuses : containersOf(pod);
+}
+
+function containersOf(pod: KubeObject): readonly object[] {
+  return listIn(field(field(pod, 'status'), 'containerStatuses'));
+}
+
+/** The present and the last run of each container, as far as there are any. */
+function runsOf(pod: KubeObject): readonly unknown[] {
+  return containersOf(pod)
+    .flatMap((container) => [field(container, 'state'), field(container, 'lastState')])
+    .flatMap((state) => [field(state, 'running'), field(state, 'terminated')])
+    .filter((run) => run !== undefined && run !== null);
+}
+
+function timeIn(value: unknown, name: string): number | undefined {
+  const time = field(value, name);
+  return typeof time === 'string' ? parseTime(time) : undefined;
+}
+
+function listIn(value: unknown): readonly object[] {
+  return Array.isArray(value) ? (value as readonly object[]) : [];
 }

@@ -6,8 +6,8 @@ import { exceededReplicaLimit } from '../../membership/model/replica-limit.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/assess/absences.ts';
-import type { Caches } from './caches.ts';
-import type { CachedCluster } from './projections.ts';
+import type { Caches } from '../cache/caches.ts';
+import type { CachedCluster } from '../cache/projections.ts';
 import { asNamed } from '../../membership/model/names.ts';
 import type { Named } from '../../membership/model/names.ts';
 

@@ -24,20 +24,18 @@ import { settingsOf } from '../../membership/model/settings.ts';
 import { setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
-import { Asker } from './asker.ts';
-import type { Caches } from './caches.ts';
+import { Asker } from './poller.ts';
+import type { Caches } from '../cache/caches.ts';
 import { DiskReader } from './disk-reader.ts';
 import { factsOf, isReadable } from './facts.ts';
 import type { ReadableCluster } from './facts.ts';
-import { HashReader } from './hash-reader.ts';
-import { readPlacement } from './placement-reader.ts';
-import { projectCluster, projectPod, projectSet } from './projections.ts';
-import type { CachedCluster } from './projections.ts';
-import { readPvcs } from './pvc-reader.ts';
-import { raftClusters } from '../resource.ts';
-import { StartOver } from '../start-over.ts';
+import { HashReader, readPlacement, readPvcs } from './data-reader.ts';
+import { projectCluster, projectPod, projectSet } from '../cache/projections.ts';
+import type { CachedCluster } from '../cache/projections.ts';
+import { raftClusters } from '../cache/resource.ts';
+import { StartOver } from '../cache/changes.ts';
 import { isCalm } from '../../membership/state/calm.ts';
-import { usesBudgets, type BudgetSource } from '../budgets/budget-facts.ts';
+import { usesBudgets, type BudgetSource } from '../budgets/budget.ts';
 
 export interface CachedLook {
   readonly observation: CachedObservation;

@@ -2,7 +2,7 @@ import { pollIntervalOf } from '../../membership/model/settings.ts';
 import type { Memory, Upcoming } from '../../membership/state/memory.ts';
 import type { Random } from '../../ports/random.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
-import type { CachedCluster } from '../observe/projections.ts';
+import type { CachedCluster } from '../cache/projections.ts';
 
 /** Suspended, with no removal left to verify: the store is not polled. */
 export function isResting({ spec, status }: ReadableCluster): boolean {

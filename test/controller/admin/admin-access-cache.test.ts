@@ -4,7 +4,7 @@ import { perStore } from '../../../src/api/stores.ts';
 import { AdminAccessCache } from '../../../src/controller/admin/admin-access-cache.ts';
 import { isReadable } from '../../../src/controller/observe/facts.ts';
 import type { ReadableCluster } from '../../../src/controller/observe/facts.ts';
-import { projectCluster, projectPod } from '../../../src/controller/observe/projections.ts';
+import { projectCluster, projectPod } from '../../../src/controller/cache/projections.ts';
 import { isAddressed } from '../../../src/controller/admin/admin-access.ts';
 import type { AddressedPod } from '../../../src/controller/admin/admin-access.ts';
 import { TlsClients } from '../../../src/controller/admin/tls-clients.ts';

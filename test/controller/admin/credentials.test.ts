@@ -5,7 +5,7 @@ import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { KubeErrorCode } from '../../../src/kube/kube-error.ts';
 import { FakeKube } from '../fakes/fake-kube.ts';
 import { namespace, raftCluster, secret } from '../fakes/objects.ts';
-import { projectCluster } from '../../../src/controller/observe/projections.ts';
+import { projectCluster } from '../../../src/controller/cache/projections.ts';
 
 function adminOf(admin: object, type: string) {
   const { spec } = projectCluster(raftCluster({ spec: { admin, store: { type } } }));

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 
-import { budgetObject } from '../../../src/controller/budgets/budget-object.ts';
+import { budgetObject } from '../../../src/controller/budgets/budget.ts';
 import { BudgetWatch } from '../../../src/controller/budgets/budget-watch.ts';
 import type { BudgetScope } from '../../../src/controller/budgets/budget-watch.ts';
-import { projectCluster, projectPod } from '../../../src/controller/observe/projections.ts';
+import { projectCluster, projectPod } from '../../../src/controller/cache/projections.ts';
 import { createHttpClient } from '../../../src/http/client.ts';
 import { KubeClient } from '../../../src/kube/kube-client.ts';
 import { createClock } from '../../../src/ports/real-clock.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { PolicyProbe } from '../../../src/controller/budgets/policy-probe.ts';
+import { PolicyProbe } from '../../../src/controller/budgets/budget-watch.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { Resource } from '../../../src/kube/resource.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';

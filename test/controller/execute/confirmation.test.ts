@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { StartOver } from '../../../src/controller/start-over.ts';
+import { StartOver } from '../../../src/controller/cache/changes.ts';
 import { pod, raftCluster, statefulSet } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { StartOver } from '../../../src/controller/start-over.ts';
+import { StartOver } from '../../../src/controller/cache/changes.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import { namespace, pod } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';

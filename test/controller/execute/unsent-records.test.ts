@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { UnsentRecords } from '../../../src/controller/execute/unsent-records.ts';
+import { UnsentRecords } from '../../../src/controller/execute/remover.ts';
 
 const record = (startedAt: string, holder = 'me') => ({ holder, startedAt });
 

@@ -1,8 +1,6 @@
-import { knownBudgets } from '../../../src/controller/budgets/budget-facts.ts';
-import type { BudgetSource } from '../../../src/controller/budgets/budget-facts.ts';
-import { projectBudget } from '../../../src/controller/budgets/budget-object.ts';
-import type { CachedBudget } from '../../../src/controller/budgets/budget-object.ts';
-import type { CachedCluster, CachedPod } from '../../../src/controller/observe/projections.ts';
+import { knownBudgets, projectBudget } from '../../../src/controller/budgets/budget.ts';
+import type { BudgetSource, CachedBudget } from '../../../src/controller/budgets/budget.ts';
+import type { CachedCluster, CachedPod } from '../../../src/controller/cache/projections.ts';
 import type { BudgetFacts } from '../../../src/membership/model/budget.ts';
 import type { FakeKube } from './fake-kube.ts';
 

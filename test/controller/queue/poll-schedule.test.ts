@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { projectCluster } from '../../../src/controller/observe/projections.ts';
+import { projectCluster } from '../../../src/controller/cache/projections.ts';
 import { PollSchedule } from '../../../src/controller/queue/poll-schedule.ts';
 import { Seeded } from '../../simulation/engine/seeded.ts';
 import { raftCluster } from '../fakes/objects.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { unwrittenStatus } from '../../../src/api/raftcluster.ts';
-import { raftClusters } from '../../../src/controller/resource.ts';
-import { projectCluster } from '../../../src/controller/observe/projections.ts';
+import { raftClusters } from '../../../src/controller/cache/resource.ts';
+import { projectCluster } from '../../../src/controller/cache/projections.ts';
 import { events, pods, secrets, statefulSets } from '../../../src/kube/resource.ts';
 import { StatusWriter } from '../../../src/kube/status-writer.ts';
 import { arc, Harness } from './harness.ts';

@@ -82,7 +82,7 @@ export const admissions: readonly Defect[] = [
     why: 'it is taken back at once, and given again, until no removal is left for this hour',
     edits: [
       {
-        file: 'src/controller/memories.ts',
+        file: 'src/controller/cache/memory-store.ts',
         find: 'absenceTimers: afterPodEvent(memory.absenceTimers, { name: pod })',
         replace: 'absenceTimers: memory.absenceTimers',
       },

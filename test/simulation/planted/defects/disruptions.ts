@@ -66,7 +66,7 @@ const budgetDefects = [
     replace: 'own ? closed(',
   }),
   defect('gives up a slow write', 'an admission webhook may take 30 s', '55b', {
-    file: 'src/controller/execute/background.ts',
+    file: 'src/controller/execute/execution.ts',
     find: 'admissionTimeout = 35_000',
     replace: 'admissionTimeout = 1000',
   }),
@@ -91,7 +91,7 @@ const budgetDefects = [
     replace: 'false',
   }),
   defect('budget has no owner', 'it would outlive the RaftCluster', '53d', {
-    file: 'src/controller/budgets/budget-object.ts',
+    file: 'src/controller/budgets/budget.ts',
     find: 'ownerReferences: [{',
     replace: 'owners: [{',
   }),
@@ -124,7 +124,7 @@ const stepDefects = [
     replace: 'await this.#tighten(cluster, reservation, 3);',
   }),
   defect('reservation ignores granted evictions', 'currentHealthy shows an eviction only later', '51i', {
-    file: 'src/controller/budgets/budget-object.ts',
+    file: 'src/controller/budgets/budget.ts',
     find: " - Object.keys(field(status, 'disruptedPods') ?? {}).length",
     replace: '',
   }),

@@ -88,7 +88,7 @@ export const factDefects: readonly Defect[] = [
     why: 'a pod that only looks like one of the set gets no token',
     edits: [
       {
-        file: 'src/controller/observe/asker.ts',
+        file: 'src/controller/observe/poller.ts',
         find: 'if (set) pods.push(...this.#caches.podsOf(set).filter(isAddressed));',
         replace:
           "pods.push(...[0, 1, 2, 3, 4, 5, 6].flatMap((ordinal) => [statefulSet, 'other'].flatMap((name) => this.#caches.pod(namespace, `${name}-${ordinal}`) ?? [])).filter(isAddressed));",

@@ -40,7 +40,7 @@ export const lostDisks: readonly Defect[] = [
     why: 'one that was there before its claim was kept by somebody, with the data on it',
     edits: [
       {
-        file: 'src/controller/observe/pod-disk.ts',
+        file: 'src/controller/observe/disk-reader.ts',
         find: "if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < madeAt)",
         replace: 'if (!isItsOwn)',
       },

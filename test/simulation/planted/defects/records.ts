@@ -94,7 +94,7 @@ export const recordDefects: readonly Defect[] = [
     why: 'one of the same name may have sent something a moment ago',
     edits: [
       {
-        file: 'src/controller/memories.ts',
+        file: 'src/controller/cache/memory-store.ts',
         find: 'return isNew ? longest : Math.max(longest - age, 0);',
         replace: 'return isNew ? 0 : Math.max(0, -longest - age);',
       },

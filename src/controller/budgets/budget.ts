@@ -1,0 +1,145 @@
+import { isDeepStrictEqual } from 'node:util';
+
+import { budgetNameOf, disruptionGuardKey } from '../../api/disruption-guard.ts';
+import { group, kind, version } from '../../api/raftcluster.ts';
+import type { Writable } from '../../kube/kube-client.ts';
+import type { KubeError } from '../../kube/kube-error.ts';
+import { field } from '../../kube/kube-object.ts';
+import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.ts';
+import type { Budget, BudgetFacts, KnownBudgets, OwnBudget } from '../../membership/model/budget.ts';
+import { matchesSelector, podNameLabel, unpackLabels } from '../cache/labels.ts';
+import type { CachedCluster, CachedPod } from '../cache/projections.ts';
+
+/** What is kept of any PodDisruptionBudget. */
+export interface CachedBudget extends Identified {
+  /** UID of the RaftCluster that controls it. */
+  readonly ownerUid: string | undefined;
+  readonly selector: unknown;
+  readonly expectedPods: number;
+  readonly desiredHealthy: number;
+  /** Its `unhealthyPodEvictionPolicy` is AlwaysAllow. */
+  readonly evictsUnready: boolean;
+  /** Selects no pod unless the spec has the form that the operator writes, so an edited budget is replaced. */
+  readonly budget: OwnBudget;
+}
+
+/** A selector cannot name UIDs. They tell a verified pod from a later one with its name. */
+const podUidsAnnotation = 'raftcluster.dev/pod-uids';
+
+export function projectBudget(object: KubeObject): CachedBudget {
+  const { name, namespace = '', uid, resourceVersion, generation, ownerReferences = [] } = object.metadata;
+  const status = field(object, 'status');
+  const count = (key: string): number => Number(field(status, key) ?? 0);
+  // An eviction that was granted shows in disruptedPods first, and in currentHealthy only later.
+  const healthy = count('currentHealthy') - Object.keys(field(status, 'disruptedPods') ?? {}).length;
+  return {
+    name,
+    namespace,
+    uid,
+    resourceVersion,
+    ownerUid: ownerReferences.find((owner) => owner.controller === true && owner.kind === kind)?.uid,
+    selector: field(field(object, 'spec'), 'selector'),
+    expectedPods: count('expectedPods'),
+    desiredHealthy: count('desiredHealthy'),
+    evictsUnready: field(field(object, 'spec'), 'unhealthyPodEvictionPolicy') === 'AlwaysAllow',
+    budget: { ...budgetIn(object), healthy: count('observedGeneration') === generation ? healthy : undefined },
+  };
+}
+
+/** The object for `budget`. With `existing`, it replaces that version only, and keeps the metadata that others added. */
+export function budgetObject(owner: Identified, budget: Budget, existing?: ObjectMeta): Writable {
+  const { namespace, name, uid } = owner;
+  const uids = [...budget.pods].map((pod) => pod.join('=')).toSorted();
+  return {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: {
+      ownerReferences: [{ apiVersion: `${group}/${version}`, kind, name, uid, controller: true }],
+      ...existing,
+      namespace,
+      name: budgetNameOf(name),
+      labels: { ...existing?.labels, [disruptionGuardKey]: 'enabled' },
+      annotations: { ...existing?.annotations, [podUidsAnnotation]: uids.join(',') },
+    },
+    spec: specOf(budget),
+  };
+}
+
+function specOf({ pods, minAvailable, labels }: Budget) {
+  const pairs = labels.split(',').map((label) => label.split('='));
+  return {
+    minAvailable,
+    selector: {
+      ...(labels !== '' && { matchLabels: Object.fromEntries(pairs.map(([key = '', value]) => [key, value])) }),
+      matchExpressions: [{ key: podNameLabel, operator: 'In', values: [...pods.keys()].toSorted() }],
+    },
+    // A pod that is not Ready may still be a voter that quorum needs.
+    unhealthyPodEvictionPolicy: 'IfHealthyBudget',
+  };
+}
+
+function budgetIn(object: KubeObject): Budget {
+  const entries = object.metadata.annotations?.[podUidsAnnotation]?.split(',') ?? [];
+  const pods = new Map(entries.map((entry) => entry.split('=')).map(([name = '', uid = '']) => [name, uid]));
+  const spec = field(object, 'spec');
+  const labels = Object.entries(field(field(spec, 'selector'), 'matchLabels') ?? {}).map((label) => label.join('='));
+  const budget = { pods, minAvailable: Number(field(spec, 'minAvailable')), labels: labels.toSorted().join(',') };
+  // Other fields may be defaulted by a later Kubernetes version, or set by a cluster-wide policy.
+  const isOwnForm =
+    field(spec, 'minAvailable') === budget.minAvailable &&
+    isDeepStrictEqual(field(spec, 'selector'), specOf(budget).selector);
+  return isOwnForm ? budget : { pods: new Map(), minAvailable: 0, labels: '' };
+}
+
+/** Where observations get their PodDisruptionBudgets from. */
+export interface BudgetSource {
+  /** Undefined while they have not been read. */
+  factsOf(cluster: CachedCluster, pods: readonly CachedPod[]): BudgetFacts | undefined;
+  /** Takes a version that is newer than the watch has delivered. */
+  put(budget: CachedBudget): void;
+}
+
+/** Whether the RaftCluster asks for a budget, or may still have one. */
+export function usesBudgets({ spec, status }: CachedCluster): boolean {
+  const isAsked = !('invalid' in spec) && spec.disruptionGuard?.evictions === true;
+  return isAsked || (!('invalid' in status) && status.disruptionGuard !== undefined);
+}
+
+/** Sorts the budgets of a namespace into the RaftCluster's own and those that are in its way. */
+export function knownBudgets(
+  cluster: CachedCluster,
+  pods: readonly CachedPod[],
+  budgets: readonly CachedBudget[],
+): KnownBudgets {
+  const ownName = budgetNameOf(cluster.name);
+  const own = budgets.find(({ name, ownerUid }) => name === ownName && ownerUid === cluster.uid);
+  const labelled = pods.map(({ name, labels }) => ({ name, labels: unpackLabels(name, labels) }));
+  const others = budgets
+    .filter((budget) => budget !== own)
+    .map(({ name, selector, expectedPods, desiredHealthy }) => {
+      const selected = labelled.filter(({ labels }) => matchesSelector(selector, labels));
+      return { name, pods: selected.map((pod) => pod.name), expectedPods, desiredHealthy };
+    })
+    .filter((other) => other.name === ownName || other.pods.length > 0)
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const podLabels = labelled.map(({ labels }) => [...labels].map((label) => label.join('=')));
+  const problem = own?.evictsUnready === true ? evictsUnready(ownName) : undefined;
+  return { kind: 'known', own: own?.budget, others, podLabels, problem };
+}
+
+/** The operator does not write the field back, because a cluster-wide policy may set it on every write. */
+function evictsUnready(name: string): string {
+  return (
+    `PodDisruptionBudget ${name} has unhealthyPodEvictionPolicy AlwaysAllow, so a voter that is not Ready can be ` +
+    'evicted even if quorum needs it. Set IfHealthyBudget, and exempt the budget from any policy that changes it.'
+  );
+}
+
+/** Why a request of the disruption guard failed. For a missing permission, also how to grant it. */
+export function describeRefusal(what: string, chartValue: 'evictions' | 'rollouts', { message }: KubeError): string {
+  if (!/cannot \w+ resource/.test(message)) return `The operator cannot ${what}: ${message.replace(/\.$/, '')}.`;
+  return (
+    `The operator lacks permission to ${what}: apply config/rbac-disruption, or set disruptionGuard.${chartValue} ` +
+    'to true in the chart.'
+  );
+}

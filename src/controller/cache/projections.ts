@@ -1,0 +1,225 @@
+import { decodeRaftCluster } from '../../api/decode.ts';
+import type { DecodedRaftCluster } from '../../api/decode.ts';
+import { sharedText } from '../../api/shared-text.ts';
+import { field } from '../../kube/kube-object.ts';
+import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.ts';
+import type { PodFacts, Release, SetFacts } from '../../membership/model/observation.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import { packLabels, selectorText } from './labels.ts';
+import { startupIn } from './pod-template.ts';
+
+/** What is kept of each watched object: what decisions need, and no more. */
+
+export interface CachedCluster extends Identified, DecodedRaftCluster {}
+
+export interface CachedSet extends Identified, SetFacts {}
+
+export interface CachedPod extends Identified, PodFacts {
+  /** The StatefulSet that controls it, by name. */
+  readonly ownerName: string | null;
+  /** The headless Service under which DNS knows the pod, by name. */
+  readonly subdomain: string | null;
+  readonly ready: boolean;
+  /** See `packLabels`. */
+  readonly labels: string;
+}
+
+/** `before`: an earlier state of it on the same server, if one is known. */
+export function projectCluster(object: KubeObject, before?: CachedCluster): CachedCluster {
+  const decoded = decodeRaftCluster(object, before);
+  const { name, namespace, uid, resourceVersion } = decoded.metadata;
+  return { name, namespace, uid, resourceVersion, ...decoded };
+}
+
+export function projectSet(object: KubeObject): CachedSet {
+  const { name, namespace = '', uid, resourceVersion, generation = 0, deletionTimestamp } = object.metadata;
+  const spec = field(object, 'spec');
+  const status = field(object, 'status');
+  const strategy = field(spec, 'updateStrategy');
+  // The API server defaults an absent `replicas` to 1 when it stores the set.
+  const replicas = numberOr(field(spec, 'replicas'), 1);
+  const startup = startupIn(field(field(spec, 'template'), 'spec'));
+  const strategyType = field(strategy, 'type');
+  const release = releaseIn(object.metadata);
+  return {
+    name,
+    namespace,
+    uid,
+    resourceVersion,
+    generation,
+    observedGeneration: numberOr(field(status, 'observedGeneration'), 0),
+    deleting: deletionTimestamp !== undefined,
+    replicas,
+    start: numberOr(field(field(spec, 'ordinals'), 'start'), 0),
+    statusReplicas: numberOr(field(status, 'replicas'), 0),
+    rolling: downAtOnce(strategy, replicas),
+    ...((strategyType === 'OnDelete' || strategyType === 'Recreate') && { strategy: strategyType }),
+    ...(strategyType === 'RollingUpdate' &&
+      field(strategy, 'rollingUpdate') === undefined && { isUnpartitioned: true }),
+    ...(field(spec, 'podManagementPolicy') === 'Parallel' && { isParallel: true }),
+    ...(numberOr(field(spec, 'minReadySeconds'), 0) > 0 && {
+      available: numberOr(field(status, 'availableReplicas'), 0),
+    }),
+    partition: numberOr(field(field(strategy, 'rollingUpdate'), 'partition'), 0),
+    revision: textOr(field(status, 'updateRevision'), undefined),
+    claims: claimsIn(field(spec, 'volumeClaimTemplates')),
+    ...(field(field(spec, 'persistentVolumeClaimRetentionPolicy'), 'whenScaled') === 'Delete' && {
+      deletesClaims: true,
+    }),
+    selector: selectorText(field(spec, 'selector')),
+    ...(startup && { startup }),
+    ...(release && { release }),
+  };
+}
+
+export function projectPod(object: KubeObject): CachedPod {
+  const {
+    name,
+    namespace = '',
+    uid,
+    resourceVersion,
+    deletionTimestamp,
+    labels,
+    ownerReferences = [],
+  } = object.metadata;
+  const owner = ownerReferences.find(({ controller, kind }) => controller === true && kind === 'StatefulSet');
+  // A pod that has ended keeps its IP in the status, while the address may already belong to another pod.
+  const ip = hasEnded(field(object, 'status')) ? null : field(field(object, 'status'), 'podIP');
+  const stopped = stoppedContainers(object);
+  const subdomain = field(field(object, 'spec'), 'subdomain');
+  return {
+    name,
+    namespace,
+    uid,
+    resourceVersion,
+    ownerUid: sharedOr(owner?.uid, null),
+    ownerName: sharedOr(owner?.name, null),
+    terminating: deletionTimestamp !== undefined,
+    ip: textOr(ip, null),
+    subdomain: sharedOr(subdomain, null),
+    revision: sharedOr(labels?.['controller-revision-hash'], undefined),
+    labels: packLabels(labels),
+    ready: isReady(field(field(object, 'status'), 'conditions')),
+    ...(endsSoon(field(object, 'status')) && { endsSoon: true }),
+    ...(stopped && { stopped }),
+  };
+}
+
+function sharedOr<T>(value: unknown, otherwise: T): string | T {
+  return typeof value === 'string' && value !== '' ? sharedText(value) : otherwise;
+}
+
+/**
+ * As the StatefulSet controller reads `maxUnavailable` (`getStatefulSetMaxUnavailable`): a percentage is of `replicas`,
+ * rounded down, and at least one pod may always go. `Recreate` takes all pods together, `OnDelete` none.
+ */
+function downAtOnce(strategy: unknown, replicas: number): number {
+  const type = field(strategy, 'type');
+  if (type === 'Recreate') return replicas;
+  if (type === 'OnDelete') return 0;
+  const most = field(field(strategy, 'rollingUpdate'), 'maxUnavailable') ?? 1;
+  const percentage = typeof most === 'string' ? /^(\d+)%$/.exec(most)?.[1] : undefined;
+  const pods = percentage === undefined ? numberOr(most, replicas) : Math.floor((Number(percentage) * replicas) / 100);
+  return Math.max(pods, 1);
+}
+
+function claimsIn(templates: unknown): readonly string[] {
+  if (!Array.isArray(templates)) return [];
+  return templates
+    .map((template) => field(field(template, 'metadata'), 'name'))
+    .filter((name) => typeof name === 'string');
+}
+
+function isReady(conditions: unknown): boolean {
+  return (
+    Array.isArray(conditions) &&
+    conditions.some((it) => field(it, 'type') === 'Ready' && field(it, 'status') === 'True')
+  );
+}
+
+function textOr<T>(value: unknown, otherwise: T): string | T {
+  return typeof value === 'string' && value !== '' ? value : otherwise;
+}
+
+function numberOr(value: unknown, otherwise: number): number {
+  return typeof value === 'number' ? value : otherwise;
+}
+
+/**
+ * The kubelet resets its restart backoff after a run this long. A start script that hangs until a probe kills it runs for
+ * minutes. Milliseconds.
+ */
+const shortRun = 600_000;
+/** The kubelet starts a container again at once: a single early end is nothing yet. */
+const fewestRestarts = 2;
+
+/** Whether a container of the pod has been started again and again, and its last run was over soon. */
+function endsSoon(podStatus: unknown): boolean {
+  return ['containerStatuses', 'initContainerStatuses'].some((name) => listIn(podStatus, name).some(endedSoon));
+}
+
+/** Whether the pod is Failed or Succeeded, and so will not run again. */
+function hasEnded(podStatus: unknown): boolean {
+  const phase = field(podStatus, 'phase');
+  return phase === 'Failed' || phase === 'Succeeded';
+}
+
+/** See `PodFacts.stopped`. A container without a reported state may be running. */
+function stoppedContainers(pod: unknown): PodFacts['stopped'] {
+  const status = field(pod, 'status');
+  const statuses = listIn(status, 'containerStatuses');
+  if (statuses.length === 0) return field(status, 'phase') === 'Pending' || hasEnded(status) ? 'all' : undefined;
+  const stopped = statuses
+    .filter((container) => ['waiting', 'terminated'].some((state) => field(field(container, 'state'), state)))
+    .map((container) => field(container, 'name'));
+  if (stopped.length === 0) return undefined;
+  if (stopped.length === statuses.length) return 'all';
+  return listIn(field(pod, 'spec'), 'containers')
+    .filter((container) => stopped.includes(field(container, 'name')))
+    .flatMap((container) => listIn(container, 'ports').map((port) => Number(field(port, 'containerPort'))));
+}
+
+function listIn(value: unknown, name: string): readonly unknown[] {
+  const list = field(value, name);
+  return Array.isArray(list) ? list : [];
+}
+
+function endedSoon(container: unknown): boolean {
+  const restarts = field(container, 'restartCount');
+  if (typeof restarts !== 'number' || restarts < fewestRestarts) return false;
+  const last = field(field(container, 'lastState'), 'terminated');
+  const [start, end] = [timeIn(last, 'startedAt'), timeIn(last, 'finishedAt')];
+  return start !== undefined && end !== undefined && end - start <= shortRun;
+}
+
+function timeIn(state: unknown, name: string): number | undefined {
+  const time = field(state, name);
+  return typeof time === 'string' ? parseTime(time) : undefined;
+}
+
+/** This operator, as its requests name it. */
+const ourselves = 'raftcluster-operator';
+/** What autoscalers write through: of all that is done by the scale subresource theirs alone is done again. */
+const autoscalers = 'kube-controller-manager';
+/** Of kubectl's commands a pipeline repeats only these; the others are a person's, once. */
+const repeated: ReadonlySet<string> = new Set(['kubectl-client-side-apply', 'kubectl-replace']);
+
+/**
+ * The last write of a StatefulSet by a tool that writes it again and again, as far as its managed fields tell: of the one
+ * that gave it the size that it has, or else of whoever wrote last.
+ */
+function releaseIn({ managedFields }: ObjectMeta): Release | undefined {
+  if (!Array.isArray(managedFields)) return undefined;
+  const releases = managedFields.flatMap(releaseOf).toSorted((a, b) => (a.at < b.at ? 1 : -1));
+  return releases.find(({ isOfSize }) => isOfSize) ?? releases[0];
+}
+
+function releaseOf(entry: unknown): Release | [] {
+  const [manager, at, operation] = ['manager', 'time', 'operation'].map((name) => field(entry, name));
+  if (typeof manager !== 'string' || typeof at !== 'string' || manager === ourselves) return [];
+  const subresource = field(entry, 'subresource') ?? '';
+  if (subresource !== '' && (subresource !== 'scale' || manager !== autoscalers)) return [];
+  if (operation !== 'Apply' && /^kubectl(?:-|$)/.test(manager) && !repeated.has(manager)) return [];
+  const isOfSize = field(field(field(entry, 'fieldsV1'), 'f:spec'), 'f:replicas') !== undefined;
+  return { manager, at, isOfSize };
+}

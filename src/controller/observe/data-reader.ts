@@ -1,0 +1,126 @@
+import type { KubeClient } from '../../kube/kube-client.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import { persistentVolumeClaims } from '../../kube/resource.ts';
+import { needsPlacement } from '../../membership/checks/data-checks.ts';
+import type { DataComparison, DataPlacement } from '../../membership/model/evidence.ts';
+import type { Facts } from '../../membership/model/observation.ts';
+import type { PvcFacts } from '../../membership/model/rejoin.ts';
+import type { Settings } from '../../membership/model/settings.ts';
+import { isFollowed } from '../../membership/views/cluster-state.ts';
+import { isComparisonDue } from '../../membership/views/data-check.ts';
+import { judge } from '../../membership/views/judgement.ts';
+import type { Judgement } from '../../membership/views/judgement.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import type { AddressedPod, AdminAccess } from '../admin/admin-access.ts';
+
+/** etcd commits nothing to disk while it hashes. A repeat waits this many times as long as the last attempt took. */
+const pauseFactor = 10;
+
+interface HashQuery {
+  readonly facts: Facts;
+  readonly settings: Settings;
+  readonly access: AdminAccess;
+  readonly pods: readonly AddressedPod[];
+  readonly judgement: Judgement;
+}
+
+interface Attempt {
+  /** The term, and the live voters with their pods, the leader first. */
+  readonly key: string;
+  readonly comparison: DataComparison;
+  /** Monotonic milliseconds. */
+  readonly reusedUntil: number;
+}
+
+/** Compares the data of the live voters with the leader's, when the core calls for it. */
+export class HashReader {
+  readonly #clock: Pick<Clock, 'now'>;
+  readonly #attempts = new WeakMap<AdminAccess, Attempt>();
+
+  constructor(clock: Pick<Clock, 'now'>) {
+    this.#clock = clock;
+  }
+
+  async read({ facts, settings, judgement, access, pods }: HashQuery, signal: AbortSignal): Promise<DataComparison> {
+    const { compareData } = access.driver;
+    const startedAt = this.#clock.now().monotonic;
+    const { leader, views, liveVoters } = judgement;
+    const isDue = leader && isFollowed(judgement, leader) && isComparisonDue(facts, settings, judgement);
+    if (!compareData || !isDue) return { kind: 'skipped' };
+    const voters = pods.flatMap((pod) => {
+      const id = views.find(({ podUid }) => podUid === pod.uid)?.view.memberId;
+      return id !== undefined && liveVoters.includes(id) ? { id, pod } : [];
+    });
+    const reference = voters.find(({ pod }) => pod.uid === leader.podUid);
+    if (!reference) return { kind: 'skipped' };
+    const others = voters.filter((voter) => voter !== reference);
+    const key = [leader.view.term, ...[reference, ...others].map(({ id, pod }) => `${id}/${pod.uid}`)].join();
+    const last = this.#attempts.get(access);
+    if (last?.key === key && startedAt < last.reusedUntil) return last.comparison;
+
+    const nodes = others.map(({ pod }) => access.readNode(pod, signal));
+    const matches = nodes.length > 0 ? await compareData(access.readNode(reference.pod, signal), nodes) : [];
+    const differing = others.filter((_, index) => matches[index]?.kind === 'different').map(({ id }) => id);
+    const comparison: DataComparison =
+      differing.length > 0
+        ? { kind: 'different', reference: reference.id, members: differing }
+        : (matches.find((match) => match.kind === 'failed') ?? { kind: 'same', members: voters.map(({ id }) => id) });
+    const endedAt = this.#clock.now().monotonic;
+    this.#attempts.set(access, { key, comparison, reusedUntil: endedAt + pauseFactor * (endedAt - startedAt) });
+    return comparison;
+  }
+}
+
+/** Milliseconds for all requests together; the fence allows 3 s for the whole observation. */
+const placementTimeout = 1500;
+
+interface PlacementQuery {
+  readonly facts: Facts;
+  readonly settings: Settings;
+  readonly access: AdminAccess;
+  readonly pods: readonly AddressedPod[];
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+}
+
+/** Reads from the leader which members hold shards. Never cached. Undefined if no check needs it, or there is no leader. */
+export async function readPlacement(query: PlacementQuery): Promise<DataPlacement | undefined> {
+  const { facts, settings, access, pods, clock } = query;
+  const { readPlacement: read, traits } = access.driver;
+  const judgement = judge(facts, settings, clock.now().monotonic);
+  const leader = pods.find(({ uid }) => uid === judgement.leader?.podUid);
+  if (!read || !leader || !needsPlacement({ facts, settings, judgement, traits })) return undefined;
+  const deadline = new AbortController();
+  const timer = clock.after(placementTimeout, () => deadline.abort());
+  const signal = AbortSignal.any([query.signal, deadline.signal]);
+  const placement = await read(access.readNode(leader, signal), access.restApiNode(leader, signal));
+  timer.cancel();
+  if (placement.kind === 'known' || !deadline.signal.aborted) return placement;
+  const cause = `the leader did not report it within ${placementTimeout / 1000} s; check that spec.admin.restApi.port is reachable`;
+  return { kind: 'unknown', cause };
+}
+
+/** Milliseconds for each read. They run in parallel, within the 3 s of the fence. */
+const timeout = 800;
+
+/** Reads when these PVCs were created. PVCs are not watched. A failed read is a fact, not an error. */
+export async function readPvcs(
+  client: Pick<KubeClient, 'get'>,
+  namespace: string,
+  names: readonly string[],
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, PvcFacts>> {
+  const read = async (name: string): Promise<PvcFacts> => {
+    try {
+      const { metadata } = await client.get(persistentVolumeClaims, { namespace, name }, { timeout, signal });
+      const createdAt = parseTime(metadata.creationTimestamp ?? '');
+      if (createdAt === undefined) return 'unreadable';
+      return { createdAt, ...(metadata.deletionTimestamp !== undefined && { isDeleting: true }) };
+    } catch (error) {
+      if (!(error instanceof KubeError)) throw error;
+      return error.code === 'notFound' ? 'absent' : 'unreadable';
+    }
+  };
+  return new Map(await Promise.all(names.map(async (name) => [name, await read(name)] as const)));
+}

@@ -1,0 +1,181 @@
+import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
+import { nameOf } from '../../membership/model/names.ts';
+import { matchByAddress } from '../../membership/model/peer-address.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
+import type { Settings } from '../../membership/model/settings.ts';
+import type { Memory } from '../../membership/state/memory.ts';
+import { roundNeeds } from '../../membership/state/round.ts';
+import type { Weighed } from '../../membership/state/round.ts';
+import { expectedName } from '../../membership/views/answers.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { isAddressed } from '../admin/admin-access.ts';
+import type { AddressedPod, AdminAccess } from '../admin/admin-access.ts';
+import type { Caches } from '../cache/caches.ts';
+import { factsOf, usableSettings } from './facts.ts';
+import type { ReadableCluster } from './facts.ts';
+import { adminRound } from './poll-members.ts';
+
+/** Whose pods are asked, and by what. */
+interface Question {
+  readonly cluster: ReadableCluster;
+  readonly access: AdminAccess;
+  readonly memory: Memory;
+  readonly signal: AbortSignal;
+}
+
+interface Round {
+  readonly readings: readonly Reading[];
+  /** Who claimed to lead when the answers were weighed last. */
+  readonly claim: Weighed['claim'];
+}
+
+interface Manner {
+  /** Nothing is expected to be new. */
+  readonly isCalm: boolean;
+  /** Also read the leader's signs of life. */
+  readonly closely: boolean;
+}
+
+/** Milliseconds for one request to the leader; the fence allows 3 s for everything. */
+const leaderTimeout = 1500;
+
+/** Asks the pods of a RaftCluster what they say of themselves and of the credentials. */
+export class Asker {
+  readonly #caches: Caches;
+  readonly #clock: Clock;
+  readonly #isBusy: () => boolean;
+
+  /** `isBusy`: many others wait to be asked. */
+  constructor(caches: Caches, clock: Clock, isBusy: () => boolean) {
+    this.#caches = caches;
+    this.#clock = clock;
+    this.#isBusy = isBusy;
+  }
+
+  /** The token goes only to pods that a StatefulSet of the spec, as it is now, controls. */
+  podsToAsk({ namespace, spec }: ReadableCluster): readonly AddressedPod[] {
+    const pods: AddressedPod[] = [];
+    for (const { statefulSet } of spec.members) {
+      const set = this.#caches.set(namespace, statefulSet);
+      if (set) pods.push(...this.#caches.podsOf(set).filter(isAddressed));
+    }
+    return pods;
+  }
+
+  /** One round; `isCalm`: nothing is expected to be new. Whether the credentials may remove has time until the next one while many wait, or until a removal. */
+  async ask(question: Question, isCalm: boolean): Promise<readonly Reading[]> {
+    // Once a pod is gone, a sign of life will decide.
+    const round = await this.#round(question, { isCalm, closely: question.memory.absenceTimers.size > 0 });
+    if (!this.#isBusy()) await this.#probe(question, round);
+    return round.readings;
+  }
+
+  /**
+   * One round, then the leader once more: it may have lost leadership meanwhile, and the connection for removals is open then.
+   * Only that read includes the signs of life, so it is repeated for any pod that turns out to lead instead.
+   */
+  async askBeforeRemoval(question: Question): Promise<readonly Reading[]> {
+    const round = await this.#round(question, { isCalm: false, closely: false });
+    await this.#probe(question, round);
+    const readings = [...round.readings];
+    const reread = new Set<string>();
+    for (;;) {
+      const leader = this.#claimedLeader(question, this.#weigh(question, readings, false));
+      if (!leader || reread.has(leader.uid)) return readings;
+      reread.add(leader.uid);
+      readings.push(await this.#reread(question, leader, readings));
+    }
+  }
+
+  async #reread(
+    { cluster, access, signal }: Question,
+    leader: AddressedPod,
+    before: readonly Reading[],
+  ): Promise<Reading> {
+    const askedAt = this.#clock.now().monotonic;
+    // A slow leader gets the time it needs, so that it is reported as slow and not as unreachable.
+    const usual = before.findLast(({ pod }) => pod === leader.name);
+    const timeout = Math.max(leaderTimeout, usual ? 1.5 * (usual.answeredAt - usual.askedAt) : 0);
+    const secondHttp = access.readNode(leader, signal).http;
+    const read = await access.driver.read({ ...access.removeNode(leader, signal), secondHttp, timeout }, true);
+    const result = matchByAddress(read, leader.name, settingsOf(cluster.namespace, cluster.spec));
+    return { pod: leader.name, podUid: leader.uid, askedAt, answeredAt: this.#clock.now().monotonic, result };
+  }
+
+  #round(question: Question, manner: Manner): Promise<Round> {
+    const { cluster, access, signal } = question;
+    if ('invalid' in usableSettings(this.#caches, cluster)) return Promise.resolve({ readings: [], claim: undefined });
+    return access.withLogin(this.podsToAsk(cluster), signal, () => this.#read(question, manner));
+  }
+
+  async #read(question: Question, { isCalm, closely }: Manner): Promise<Round> {
+    const { cluster, access, signal } = question;
+    const settings = settingsOf(cluster.namespace, cluster.spec);
+    const pods = this.podsToAsk(cluster);
+    let claim: Round['claim'];
+    const readings = await adminRound({
+      clock: this.#clock,
+      signal,
+      pods,
+      first: whomFirst(pods, cluster, settings),
+      leaderIn: (result) => leaderIn(result, pods, settings),
+      isCalm,
+      headStart: access.driver.traits.headStart,
+      ask: (pod, late) =>
+        access.missing === undefined
+          ? access.driver
+              .read(access.readNode(pod, late), closely)
+              .then((read) => matchByAddress(read, pod.name, settings))
+          : Promise.resolve({ kind: 'failed', failure: 'unauthorized', message: access.missing }),
+      needs: (answers) => {
+        const needs = this.#weigh(question, answers, isCalm);
+        claim = needs.claim;
+        return needs;
+      },
+    });
+    return { readings, claim };
+  }
+
+  #weigh({ cluster, access, memory }: Question, readings: readonly Reading[], isCalm: boolean): Weighed {
+    const facts = factsOf(this.#caches, cluster, readings, access.mayRemove, isCalm);
+    return roundNeeds(facts, settingsOf(cluster.namespace, cluster.spec), memory, this.#clock.now().monotonic);
+  }
+
+  /** Asks the claimed leader whether the credentials may remove, unless it has said so. */
+  async #probe(question: Question, round: Round): Promise<void> {
+    const { access, signal } = question;
+    const leader = this.#claimedLeader(question, round);
+    if (!leader || !access.isOpenQuestion(leader.uid)) return;
+    const { kind } = await access.driver.mayRemove({ ...access.readNode(leader, signal), timeout: leaderTimeout });
+    access.learn(leader.uid, kind === 'unauthorized' ? 'unknown' : kind);
+  }
+
+  /** The pod that claimed to lead, if it is still the one that was asked. */
+  #claimedLeader({ cluster }: Question, { claim }: Pick<Round, 'claim'>): AddressedPod | undefined {
+    const pod = claim && this.#caches.pod(cluster.namespace, claim.pod);
+    return pod && pod.uid === claim.podUid && isAddressed(pod) ? pod : undefined;
+  }
+}
+
+/** The pod that led last by what the status tells; where that is none of these, one that may know who leads. */
+function whomFirst(
+  pods: readonly AddressedPod[],
+  { status: { leader, leaderPodUid } }: ReadableCluster,
+  settings: Settings,
+): string | undefined {
+  const last = pods.find(({ uid }) => uid === leaderPodUid)?.name ?? podOf(leader, pods, settings);
+  return last ?? pods.find(({ ready, terminating }) => ready && !terminating)?.name;
+}
+
+/** The pod that leads by what another one says. */
+function leaderIn(result: ReadResult, pods: readonly AddressedPod[], settings: Settings): string | undefined {
+  if (result.kind !== 'view' || result.view.role === 'Leader') return undefined;
+  const { leaderId, leaderName, configuration } = result.view;
+  return podOf(leaderId === null ? undefined : (leaderName ?? nameOf(leaderId, configuration)), pods, settings);
+}
+
+/** Whose member has this name. */
+function podOf(member: string | undefined, pods: readonly AddressedPod[], settings: Settings): string | undefined {
+  if (member === undefined) return undefined;
+  return pods.find(({ name }) => expectedName(name, settings) === member)?.name;
+}

@@ -1,0 +1,54 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { raisedStatus } from '../../membership/status/raise-min-safe-replicas.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { Caches } from '../cache/caches.ts';
+import { isReadable } from '../observe/facts.ts';
+import type { Observer } from '../observe/observer.ts';
+import { reportTimeout } from './status-store.ts';
+import type { StatusStore } from './status-store.ts';
+
+interface Ports {
+  readonly caches: Pick<Caches, 'cluster'>;
+  readonly isLeading: () => boolean;
+  readonly observer: Pick<Observer, 'unasked'>;
+  readonly statuses: Pick<StatusStore, 'amend'>;
+  readonly clock: Clock;
+}
+
+export interface Occasion {
+  readonly signal: AbortSignal;
+  /** A pass is about to find out what became of everybody: that alone is not worth a write before. */
+  readonly isPassNear: boolean;
+}
+
+/**
+ * Raises the published floors, beside whatever pass is under way, to what Kubernetes alone shows. `doubted` are pods of
+ * which nobody knows yet what became of their voter. Answers whether all that is known is told. Throws `KubeError`: `conflict`
+ * when the status was just written.
+ */
+export async function raiseFloors(
+  { caches, isLeading, observer, statuses, clock }: Ports,
+  key: string,
+  doubted: ReadonlySet<string>,
+  { signal, isPassNear }: Occasion,
+): Promise<boolean> {
+  const [namespace = '', name = ''] = key.split('/');
+  const cluster = caches.cluster(namespace, name);
+  if (!cluster || !isReadable(cluster) || cluster.spec.suspend || !isLeading()) return true;
+  const facts = observer.unasked(cluster);
+  const { settings, deleting } = facts.cluster;
+  if ('invalid' in settings || deleting) return true;
+  const status = raisedStatus(facts, settings, doubted, clock.now());
+  if (!status) return true;
+  if (isPassNear && isSafe(cluster.status, status)) return false;
+  await statuses.amend(cluster, status, { timeout: reportTimeout, signal });
+  return true;
+}
+
+/** Whether no floor is too low. */
+function isSafe(
+  { statefulSets: published = [] }: RaftClusterStatus,
+  { statefulSets = [] }: RaftClusterStatus,
+): boolean {
+  return statefulSets.every((row, index) => row.minSafeReplicas === published[index]?.minSafeReplicas);
+}

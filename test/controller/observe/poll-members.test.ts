@@ -1,0 +1,214 @@
+import { expect, test } from '@jest/globals';
+
+import { adminRound } from '../../../src/controller/observe/poll-members.ts';
+import type { Reading, ReadResult } from '../../../src/membership/model/evidence.ts';
+import type { RoundNeeds } from '../../../src/membership/state/round.ts';
+import { ManualClock } from '../../kube/manual-clock.ts';
+
+const answered: ReadResult = { kind: 'notClustered', message: '' };
+const enough: RoundNeeds = { again: [], patience: 250 };
+const notEnough: RoundNeeds = { again: [], patience: undefined };
+
+function round(
+  names: readonly string[],
+  script: Readonly<Record<string, number | 'hangs'>>,
+  needs: (readings: readonly Reading[]) => RoundNeeds,
+  first?: string,
+  isCalm = false,
+  leaderIn: () => string | undefined = () => undefined,
+) {
+  const clock = new ManualClock();
+  const stop = new AbortController();
+  const asked: string[] = [];
+  const givenUp: string[] = [];
+  const start = clock.now().monotonic;
+  const state = { took: Number.NaN };
+  const ended = adminRound({
+    clock,
+    signal: stop.signal,
+    pods: names.map((name) => ({ name, uid: `uid-${name}` })),
+    first,
+    isCalm,
+    leaderIn,
+    needs,
+    ask: async ({ name }, signal) => {
+      asked.push(name);
+      signal.addEventListener('abort', () => givenUp.push(name));
+      const latency = script[name] ?? 0;
+      if (latency === 'hangs') return new Promise(() => {});
+      await clock.sleep(latency);
+      return answered;
+    },
+  }).then((readings) => {
+    state.took = clock.now().monotonic - start;
+    return readings.map(({ pod }) => pod);
+  });
+  return { clock, stop, asked, givenUp, ended, state };
+}
+
+test('asks every pod once, at the same time, and ends when all have answered', async () => {
+  const { clock, asked, ended, state } = round(['a', 'b', 'c'], { a: 30, b: 10, c: 20 }, () => notEnough);
+  await clock.advance(100);
+  expect(await ended).toEqual(['b', 'c', 'a']);
+  expect(asked).toEqual(['a', 'b', 'c']);
+  expect(state.took).toBe(30);
+});
+
+test('asks the pod that led last before the others, which then need no second question', async () => {
+  const { clock, asked, ended, state } = round(['a', 'b', 'c'], { a: 10, b: 30, c: 5 }, () => notEnough, 'b');
+  await clock.advance(29);
+  expect(asked).toEqual(['b']);
+  await clock.advance(100);
+  expect(await ended).toEqual(['b', 'c', 'a']);
+  expect(state.took).toBe(40);
+});
+
+test('where nobody knows who leads it asks one pod, then whom that names, and then the others', async () => {
+  const { clock, asked, ended } = round(
+    ['a', 'b', 'c'],
+    { a: 10, b: 10 },
+    () => notEnough,
+    'a',
+    false,
+    () => 'b',
+  );
+  await clock.advance(9);
+  expect(asked).toEqual(['a']);
+  await clock.advance(10);
+  expect(asked).toEqual(['a', 'b']);
+  await clock.advance(100);
+  expect(await ended).toEqual(['a', 'b', 'c']);
+});
+
+test('a leader that is only named holds up the others for 100 ms at most', async () => {
+  const { clock, ended, state } = round(
+    ['a', 'b', 'c'],
+    { b: 'hangs' },
+    () => enough,
+    'a',
+    false,
+    () => 'b',
+  );
+  await clock.advance(1000);
+  expect(await ended).toEqual(['a', 'c']);
+  expect(state.took).toBeLessThanOrEqual(100 + 20 + 250);
+});
+
+test.each(['b', 'x'])(
+  'waits 100 ms at most for %s, which led last and does not answer or is no more',
+  async (first) => {
+    const { clock, asked, state, ended } = round(['a', 'b'], { a: 10, b: 'hangs' }, () => enough, first);
+    await clock.advance(1000);
+    expect(asked.toSorted()).toEqual(['a', 'b']);
+    expect(await ended).toEqual(['a']);
+    expect(state.took).toBeLessThanOrEqual(100 + 10 + 20 + 250);
+  },
+);
+
+test('weighs answers together that come within 20 ms of each other', async () => {
+  const weighed: number[] = [];
+  const count = (readings: readonly Reading[]): RoundNeeds => {
+    weighed.push(readings.length);
+    return notEnough;
+  };
+  const { clock, ended } = round(['a', 'b', 'c', 'd', 'e'], { a: 1, b: 2, c: 3, d: 4, e: 50 }, count);
+  await clock.advance(100);
+  await ended;
+  expect(weighed).toEqual([4, 5]);
+});
+
+test('while all is well all answers are weighed at once, and a leader that is slow has a second', async () => {
+  const weighed: number[] = [];
+  const count = (readings: readonly Reading[]): RoundNeeds => {
+    weighed.push(readings.length);
+    return notEnough;
+  };
+  const { clock, asked, ended } = round(['a', 'b', 'c'], { a: 900, b: 1, c: 200 }, count, 'a', true);
+  await clock.advance(899);
+  expect(asked).toEqual(['a']);
+  await clock.advance(1000);
+  expect(await ended).toEqual(['a', 'b', 'c']);
+  expect(weighed).toEqual([3]);
+});
+
+test('while all is well somebody who hangs is noticed all the same', async () => {
+  const { clock, ended, state } = round(['a', 'b', 'c'], { a: 1, b: 1, c: 'hangs' }, () => enough, 'a', true);
+  await clock.advance(2000);
+  expect(await ended).toEqual(['a', 'b']);
+  expect(state.took).toBe(1 + 250 + 250);
+});
+
+test('once it knows enough it waits 250 ms for the others, and gives up who still hangs', async () => {
+  const { clock, givenUp, ended, state } = round(['a', 'b', 'c'], { a: 10, b: 'hangs', c: 200 }, () => enough);
+  await clock.advance(1000);
+  expect(await ended).toEqual(['a', 'c']);
+  expect(state.took).toBe(10 + 20 + 250);
+  expect(givenUp).toContain('b');
+});
+
+test('as long as it does not know enough it waits for everybody', async () => {
+  const { clock, ended, state } = round(['a', 'b'], { a: 10, b: 4000 }, () => notEnough);
+  await clock.advance(5000);
+  expect(await ended).toEqual(['a', 'b']);
+  expect(state.took).toBe(4000);
+});
+
+test('asks again whom it needs again: at once the second time, after a pause from then on', async () => {
+  const again = (readings: readonly Reading[]): RoundNeeds => ({
+    again: readings.length < 4 ? ['a'] : [],
+    patience: undefined,
+  });
+  const { clock, asked, ended, state } = round(['a'], {}, again);
+  await clock.advance(1000);
+  expect(await ended).toEqual(['a', 'a', 'a', 'a']);
+  expect(asked).toHaveLength(4);
+  expect(state.took).toBe(50);
+});
+
+test('asks nobody again who has yet to answer, and nobody who is not of the round', async () => {
+  const { clock, asked, ended } = round(['a', 'b'], { a: 0, b: 50 }, () => ({ again: ['b', 'x'], patience: 250 }));
+  await clock.advance(1000);
+  await ended;
+  expect(asked.filter((name) => name === 'a')).toHaveLength(1);
+  expect(asked).not.toContain('x');
+});
+
+test('ends at once when it is stopped, with what it has', async () => {
+  const { clock, stop, ended, givenUp } = round(['a', 'b'], { a: 5, b: 'hangs' }, () => notEnough);
+  await clock.advance(10);
+  stop.abort();
+  expect(await ended).toEqual(['a']);
+  expect(givenUp).toContain('b');
+});
+
+test('asks nobody when it is stopped before it begins, or has nobody to ask', async () => {
+  const signal = AbortSignal.abort();
+  const options = {
+    clock: new ManualClock(),
+    needs: () => enough,
+    ask: async () => Promise.reject(new Error('asked')),
+  };
+  expect(await adminRound({ ...options, signal, pods: [{ name: 'a', uid: 'a' }] })).toEqual([]);
+  expect(await adminRound({ ...options, signal: new AbortController().signal, pods: [] })).toEqual([]);
+});
+
+test('a defect in what it calls ends it with that error', async () => {
+  const needs = (): never => {
+    throw new TypeError('a defect');
+  };
+  const { clock, ended } = round(['a'], {}, needs);
+  const failed = expect(ended).rejects.toThrow('a defect');
+  await clock.advance(1);
+  await failed;
+});
+
+test('what an answer refutes ends no round: it waits again as long as it takes', async () => {
+  const needs = (readings: readonly Reading[]): RoundNeeds => ({
+    again: [],
+    patience: readings.length === 1 ? 1000 : undefined,
+  });
+  const { clock, ended, state } = round(['a', 'b', 'c'], { a: 10, b: 500, c: 4000 }, needs);
+  await clock.advance(5000);
+  expect(await ended).toEqual(['a', 'b', 'c']);
+  expect(state.took).toBe(4000);
+});
