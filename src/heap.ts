@@ -27,12 +27,12 @@ const saveMoreTime = ['--no-optimize-for-size', '--heap-growing-percent=40', '--
 export function fitHeap(clock: Clock, clusters: () => number | undefined, setFlag = setFlagsFromString): void {
   always.forEach((flag) => setFlag(flag));
   let flags: readonly string[] = [];
-  const look = (): void => {
+  const adjust = (): void => {
     const count = clusters() ?? veryMany;
-    const wanted = count > veryMany ? saveMoreTime : count > many ? saveTime : saveMemory;
-    if (wanted !== flags) wanted.forEach((flag) => setFlag(flag));
-    flags = wanted;
-    clock.after(period, look);
+    const desired = count > veryMany ? saveMoreTime : count > many ? saveTime : saveMemory;
+    if (desired !== flags) desired.forEach((flag) => setFlag(flag));
+    flags = desired;
+    clock.after(period, adjust);
   };
-  look();
+  adjust();
 }

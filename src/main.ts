@@ -21,9 +21,9 @@ import { metricsServer } from './telemetry/metrics-server.ts';
 import { processSamples } from './telemetry/process-samples.ts';
 
 /** A stop that takes longer is ended by force, before Kubernetes does. Milliseconds. */
-const longestStop = 9000;
+const stopTimeout = 9000;
 /** How long `--check` waits for what is not there yet. Milliseconds. */
-const longestCheck = 20_000;
+const checkTimeout = 20_000;
 
 async function main(): Promise<void> {
   const options = readOptions(process.argv.slice(2), process.env);
@@ -36,7 +36,7 @@ async function main(): Promise<void> {
     process.once(name, () => {
       log.info({ signal: name }, 'Stopping');
       stop.abort();
-      clock.after(longestStop, () => process.exit(1));
+      clock.after(stopTimeout, () => process.exit(1));
     });
   }
   const connection = {
@@ -105,12 +105,12 @@ async function pageServer(
 }
 
 async function check(operator: Operator): Promise<void> {
-  const patience = new AbortController();
+  const deadline = new AbortController();
   // Unlike the clock's, this timer keeps the process alive.
-  setTimeout(() => patience.abort(), longestCheck);
-  const lacking = await operator.check(patience.signal);
-  process.stdout.write(`${lacking.join('\n') || 'Check passed: the API server, CRD and permissions are in place.'}\n`);
-  process.exit(lacking.length === 0 ? 0 : 1);
+  setTimeout(() => deadline.abort(), checkTimeout);
+  const problems = await operator.check(deadline.signal);
+  process.stdout.write(`${problems.join('\n') || 'Check passed: the API server, CRD and permissions are in place.'}\n`);
+  process.exit(problems.length === 0 ? 0 : 1);
 }
 
 function leaseNamespace(

@@ -4,9 +4,9 @@ import type { CachedCluster } from './controller/cache/projections.ts';
 import { clusterSamples, RemovalCounts } from './controller/report/cluster-metrics.ts';
 import { Caches } from './controller/cache/caches.ts';
 import { Controller } from './controller/controller.ts';
-import { Memories } from './controller/cache/memory-store.ts';
+import { MemoryStore } from './controller/cache/memory-store.ts';
 import { measuredDriver } from './controller/admin/measured-driver.ts';
-import { PassLogs } from './controller/report/reconcile-logs.ts';
+import { ReconcileLogs } from './controller/report/reconcile-logs.ts';
 import { Observer } from './controller/observe/observer.ts';
 import { raftClusters } from './controller/cache/resource.ts';
 import { removalAction } from './controller/report/status-events.ts';
@@ -47,7 +47,7 @@ export interface OperatorOptions {
 }
 
 /** So many RaftClusters in line are many. */
-const many = 100;
+const busyDepth = 100;
 const leaseName = 'raftcluster-operator';
 /** Milliseconds for the last events on the way out. */
 const flushTimeout = 2000;
@@ -58,7 +58,7 @@ export class Operator {
   readonly #watches: Watches;
   readonly #budgets: BudgetWatch;
   readonly #caches: Caches;
-  readonly #memories: Memories;
+  readonly #memories: MemoryStore;
   readonly #counts = new RemovalCounts();
   readonly #clients: TlsClients;
   readonly #recorder: EventRecorder;
@@ -70,7 +70,7 @@ export class Operator {
     this.#options = options;
     const watches = new Watches({ client, clock, random, log, namespace });
     const caches = new Caches(watches.clusters.store, watches.sets.store, watches.pods.store);
-    const memories = new Memories(clock);
+    const memories = new MemoryStore(clock);
     const elector = new LeaseElector({
       client,
       clock,
@@ -80,13 +80,13 @@ export class Operator {
       name: leaseName,
       host: options.host,
       times: options.leaseTimes,
-      onStartedLeading: () => this.#controller.all(),
-      onStoppedLeading: () => this.#controller.all(),
+      onStartedLeading: () => this.#controller.enqueueAll(),
+      onStoppedLeading: () => this.#controller.enqueueAll(),
     });
     const holder = elector.identity;
     const isLeading = (): boolean => this.isLeading();
-    const logs = new PassLogs(log, holder);
-    const queue = new WorkQueue(clock, random, metrics, (key) => memories.isAnybodyGone(key));
+    const logs = new ReconcileLogs(log, holder);
+    const queue = new WorkQueue(clock, random, metrics, (key) => memories.hasAbsenceTimers(key));
     const recorder = new EventRecorder({
       client,
       clock,
@@ -95,7 +95,7 @@ export class Operator {
       controller: 'raftcluster.dev/operator',
       instance: holder,
       foremost: removalAction,
-      isBusy: () => queue.depth > many,
+      isBusy: () => queue.depth > busyDepth,
     });
     const clients = new TlsClients(options.createHttpClient);
     const measured = perStore((type) => measuredDriver(type, drivers[type], clock, metrics));
@@ -116,11 +116,11 @@ export class Operator {
       caches,
       memories,
       accesses,
-      observer: new Observer({ caches, client, clock, budgets, isBusy: () => queue.depth > many }),
+      observer: new Observer({ caches, client, clock, budgets, isBusy: () => queue.depth > busyDepth }),
       statuses,
       budgets,
       stopping,
-      again: (key) => queue.add(key),
+      requeue: (key) => queue.add(key),
       clock,
       random,
       logs,
@@ -149,7 +149,7 @@ export class Operator {
 
   /** How many RaftClusters there are; undefined: the caches are not complete yet. */
   size(): number | undefined {
-    return this.#watches.areComplete ? this.#watches.clusters.store.size : undefined;
+    return this.#watches.hasSynced ? this.#watches.clusters.store.size : undefined;
   }
 
   /** Every RaftCluster as it is cached, on a standby, too. */
@@ -163,7 +163,7 @@ export class Operator {
 
   /** The state of a StatefulSet pod in the watch cache, for the status page. */
   podState(namespace: string, name: string): PodState {
-    if (!this.#watches.areComplete) return 'unknown';
+    if (!this.#watches.hasSynced) return 'unknown';
     const pod = this.#caches.pod(namespace, name);
     if (pod === undefined) return 'gone';
     return pod.terminating ? 'terminating' : 'present';
@@ -180,7 +180,7 @@ export class Operator {
       ...clusterSamples(
         () => (this.isLeading() ? this.#caches.clusters() : []),
         (cluster) => ({
-          memory: this.#memories.known(cluster),
+          memory: this.#memories.get(cluster),
           removals: this.#counts.of(cluster),
           now: clock.now().monotonic,
         }),
@@ -190,13 +190,13 @@ export class Operator {
 
   /** Looks until everything is there that it needs, or the signal aborts; answers what is not. Acts on nothing. */
   async check(signal: AbortSignal): Promise<readonly string[]> {
-    const looking = new AbortController();
-    const watching = this.#watches.run(this.#controller, looking.signal);
+    const checking = new AbortController();
+    const watching = this.#watches.run(this.#controller, checking.signal);
     await Promise.race([this.#watches.synced(), aborted(signal)]);
-    const lacking = this.unready();
-    looking.abort();
+    const problems = this.unready();
+    checking.abort();
     await watching;
-    return lacking;
+    return problems;
   }
 
   /** Runs until it is being stopped; resolves when everything has come to rest. */

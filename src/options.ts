@@ -22,8 +22,8 @@ const address = z
   );
 
 /** An address, or `0`, as in controller-runtime. */
-function nowhereOr(somewhere: typeof address) {
-  return z.union([z.literal(['', '0']), somewhere], { error: 'must be [HOST]:PORT, such as :8080, or 0' });
+function disabledOr(enabled: typeof address) {
+  return z.union([z.literal(['', '0']), enabled], { error: 'must be [HOST]:PORT, such as :8080, or 0' });
 }
 
 /** Milliseconds. */
@@ -42,7 +42,7 @@ const bytes = z
   .refine((amount) => amount >= 2 ** 20, 'must be at least 1Mi. Add a unit, as in 512Mi');
 
 /** As Go reads it, which other operators are written in, and as YAML does. */
-const yesOrNo = z
+const boolean = z
   .string()
   .toLowerCase()
   .pipe(z.enum(['true', 't', '1', 'yes', 'on', 'false', 'f', '0', 'no', 'off'], { error: 'must be true or false' }))
@@ -55,10 +55,10 @@ const logLevel = z
   .pipe(z.enum(['debug', 'info', 'warn', 'error']));
 
 /** Characters of the host that an identity keeps, so that with a UUID it fits where identities are written. */
-const longestHost = 200;
+const maxHostLength = 200;
 
 /** By how much a pause may be longer than the retry period. */
-const longestJitter = 1.2;
+const maxJitter = 1.2;
 
 /** Every flag: how it is given, what it means, and what it is without being given. */
 const flags = {
@@ -75,7 +75,7 @@ const flags = {
   'leader-elect': {
     argument: 'true|false',
     help: 'Use a Lease to elect one active replica (default: true)',
-    schema: yesOrNo.default(true),
+    schema: boolean.default(true),
   },
   'leader-elect-namespace': {
     argument: 'NAME',
@@ -105,12 +105,12 @@ const flags = {
   'metrics-address': {
     argument: '[HOST]:PORT|0',
     help: 'Address for /metrics, or 0 to disable (default: :8080)',
-    schema: nowhereOr(address).default(':8080'),
+    schema: disabledOr(address).default(':8080'),
   },
   'ui-address': {
     argument: '[HOST]:PORT|0',
     help: 'Address for the unauthenticated status page, or 0 to disable (default: 0)',
-    schema: nowhereOr(address).default('0'),
+    schema: disabledOr(address).default('0'),
   },
   'memory-limit': {
     argument: 'QUANTITY',
@@ -190,7 +190,7 @@ export function readOptions(
     memoryLimit: checked['memory-limit'],
     logLevel: checked['log-level'],
     check: given['check'] === true,
-    host: (env['POD_NAME'] || env['HOSTNAME'] || 'raftcluster-operator').slice(0, longestHost),
+    host: (env['POD_NAME'] || env['HOSTNAME'] || 'raftcluster-operator').slice(0, maxHostLength),
   };
 }
 
@@ -206,7 +206,7 @@ function leaseTimesOf(flag: Flags): LeaseTimes {
   const retryPeriod = flag['leader-elect-retry-period'];
   if (leaseDuration <= renewDeadline)
     throw new Error('--leader-elect-lease-duration: must be longer than --leader-elect-renew-deadline');
-  if (retryPeriod <= 0 || renewDeadline <= retryPeriod * longestJitter)
+  if (retryPeriod <= 0 || renewDeadline <= retryPeriod * maxJitter)
     throw new Error(
       '--leader-elect-renew-deadline: must be longer than 1.2 times --leader-elect-retry-period, which must not be 0',
     );

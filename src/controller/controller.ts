@@ -6,15 +6,15 @@ import type { Clock } from '../ports/clock.ts';
 import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
 import { Debouncer } from './queue/debouncer.ts';
 import { MinSafeScheduler } from './queue/min-safe-scheduler.ts';
-import { setsOf, turnOf } from './cache/caches.ts';
+import { changeOf, setsOf } from './cache/caches.ts';
 import type { Caches } from './cache/caches.ts';
-import type { Memories } from './cache/memory-store.ts';
+import type { MemoryStore } from './cache/memory-store.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './cache/projections.ts';
 import type { Reconciler } from './reconciler.ts';
-import type { PassLogs } from './report/reconcile-logs.ts';
+import type { ReconcileLogs } from './report/reconcile-logs.ts';
 import { keyOf } from './cache/resource.ts';
 import type { StatusStore } from './report/status-store.ts';
-import { StartOver } from './cache/changes.ts';
+import { StaleReadError } from './cache/changes.ts';
 import { queueLabels } from './queue/work-queue.ts';
 import type { WorkQueue } from './queue/work-queue.ts';
 import { usesBudgets } from './budgets/budget.ts';
@@ -26,25 +26,25 @@ const workers = 64;
  * A pass that takes longer hangs: everything in it has a timeout, and even one that confirms a removal with the longest
  * ones allowed takes a few minutes. Milliseconds.
  */
-const longestPass = 10 * 60_000;
+const maxReconcileTime = 10 * 60_000;
 const labels = { controller: 'raftcluster' } as const;
 
 export interface ControllerOptions {
   readonly queue: WorkQueue;
-  readonly reconciler: Pick<Reconciler, 'reconcile' | 'raise' | 'sight'>;
+  readonly reconciler: Pick<Reconciler, 'reconcile' | 'raiseMinSafeReplicas' | 'startAbsenceTimers'>;
   readonly caches: Caches;
-  readonly memories: Memories;
-  readonly statuses: Pick<StatusStore, 'isWriting' | 'isWritingFloors'>;
+  readonly memories: MemoryStore;
+  readonly statuses: Pick<StatusStore, 'isWriting' | 'isWritingStatefulSets'>;
   readonly clock: Clock;
-  readonly logs: PassLogs;
+  readonly logs: ReconcileLogs;
   readonly metrics: Metrics;
 }
 
-interface Waking {
+interface EnqueueOptions {
   /** Whether more events are likely to follow. */
   readonly isDebounced?: boolean;
   /** Whether somebody may be gone since. */
-  readonly isNews?: boolean;
+  readonly mayCauseAbsence?: boolean;
   /** Keys of RaftClusters, beside those that the sets concern. */
   readonly others?: readonly string[];
 }
@@ -58,7 +58,7 @@ export class Controller {
   /** Keys whose pass is under way, and has been concerned by no event since it began. */
   readonly #undisturbed = new Set<string>();
   /** Until the caches are complete, a pod that no watch has delivered yet would be taken for one that is gone. */
-  #isComplete = false;
+  #isSynced = false;
 
   constructor(options: ControllerOptions) {
     const { queue, reconciler, clock } = options;
@@ -67,9 +67,9 @@ export class Controller {
     this.#debouncer = new Debouncer(clock, queue);
     this.#minSafe = new MinSafeScheduler({
       clock,
-      raise: async (key, doubted, signal) =>
-        reconciler.raise(key, doubted, { signal, isPassNear: queue.isImminent(key) }),
-      onFailure: (key, error) => this.#complain(key, 'Updating minSafeReplicas', error),
+      raise: async (key, suspectPods, signal) =>
+        reconciler.raiseMinSafeReplicas(key, suspectPods, { signal, isReconcileImminent: queue.isImminent(key) }),
+      onFailure: (key, error) => this.#logFailure(key, 'Updating minSafeReplicas', error),
     });
   }
 
@@ -79,15 +79,15 @@ export class Controller {
     signal.addEventListener('abort', close, { once: true });
     if (signal.aborted) close();
     this.#minSafe.start(signal);
-    this.#isComplete = true;
-    this.all();
-    await Promise.all(Array.from({ length: workers }, async () => this.#work(signal)));
+    this.#isSynced = true;
+    this.enqueueAll();
+    await Promise.all(Array.from({ length: workers }, async () => this.#runWorker(signal)));
   }
 
   /** What hangs, for people; empty: nothing. */
   hung(): readonly string[] {
-    const hung = this.#queue.ages().filter((age) => age > longestPass).length;
-    return hung === 0 ? [] : [`${hung} reconciles have been running for more than ${longestPass / 1000}s`];
+    const hung = this.#queue.ages().filter((age) => age > maxReconcileTime).length;
+    return hung === 0 ? [] : [`${hung} reconciles have been running for more than ${maxReconcileTime / 1000}s`];
   }
 
   samples(): Sampled {
@@ -104,97 +104,108 @@ export class Controller {
   }
 
   /** After a change of leadership, or once the caches are complete: everything is looked at. */
-  all(): void {
-    for (const cluster of this.#options.caches.clusters()) this.#want(keyOf(cluster));
+  enqueueAll(): void {
+    for (const cluster of this.#options.caches.clusters()) this.#enqueue(keyOf(cluster));
   }
 
   /** A RaftCluster's own status writes bring nothing new; its wishes may concern others that name the same StatefulSet. */
   onCluster(event: StoreEvent<CachedCluster>): void {
-    const { before, after } = turnOf(event);
+    const { before, after } = changeOf(event);
     this.#options.caches.indexCluster(event);
     // Another status may have been written over floors that were raised.
-    if (!this.#hasFreshFloors(event.object)) this.#minSafe.notify(keyOf(event.object));
-    if (before && after && isSameWish(before, after) && (isSameRecord(before, after) || this.#isOwn(after))) return;
+    if (!this.#hasCurrentMinSafeReplicas(event.object)) this.#minSafe.notify(keyOf(event.object));
+    if (
+      before &&
+      after &&
+      isSameIntent(before, after) &&
+      (isSameRemovalRecord(before, after) || this.#isOwnWrite(after))
+    )
+      return;
     const sets = [before, after].flatMap((cluster) => (cluster ? setsOf(cluster) : []));
-    this.#wake(event.object.namespace, sets, { others: [keyOf(event.object)] });
+    this.#enqueueForSets(event.object.namespace, sets, { others: [keyOf(event.object)] });
   }
 
   onSet(event: StoreEvent<CachedSet>): void {
-    const { before, after } = turnOf(event);
+    const { before, after } = changeOf(event);
     this.#options.memories.onSet(event);
-    const isNews = !before || !after || !isSameRange(before, after);
-    this.#wake(event.object.namespace, [event.object.name], { isDebounced: true, isNews });
+    const mayCauseAbsence = !before || !after || !isSameRange(before, after);
+    this.#enqueueForSets(event.object.namespace, [event.object.name], { isDebounced: true, mayCauseAbsence });
   }
 
   onPod(event: StoreEvent<CachedPod>): void {
-    const { before, after } = turnOf(event);
+    const { before, after } = changeOf(event);
     this.#options.caches.indexPod(event);
     this.#options.memories.onPod(event);
-    if (!this.#isComplete || (before && after && isSamePod(before, after))) return;
+    if (!this.#isSynced || (before && after && isSamePod(before, after))) return;
     const owners = [...new Set([before?.ownerName, after?.ownerName])].filter((name) => typeof name === 'string');
-    this.#wake(event.object.namespace, owners, { isDebounced: true, isNews: !after });
-    if (before && !isStillThere(before, after)) this.#ring(event.object.namespace, owners, before.name);
+    this.#enqueueForSets(event.object.namespace, owners, { isDebounced: true, mayCauseAbsence: !after });
+    if (before && !mayBeSameProcess(before, after)) this.#notifyMinSafe(event.object.namespace, owners, before.name);
   }
 
   /** A PodDisruptionBudget has changed, or what is known about them. */
   onBudgets({ namespace, uid }: BudgetScope): void {
     for (const cluster of this.#options.caches.clusters(namespace))
-      if (usesBudgets(cluster) && (uid === undefined || uid === cluster.uid)) this.#want(keyOf(cluster), true, false);
+      if (usesBudgets(cluster) && (uid === undefined || uid === cluster.uid))
+        this.#enqueue(keyOf(cluster), true, false);
   }
 
   /** The pass that writes it goes on by itself, also when the write fails. */
-  #isOwn({ status, ...cluster }: CachedCluster): boolean {
+  #isOwnWrite({ status, ...cluster }: CachedCluster): boolean {
     return !('invalid' in status) && this.#options.statuses.isWriting({ ...cluster, status });
   }
 
   /** Its floors are those that a pass writes just now, which knew all that the caches know. */
-  #hasFreshFloors(cluster: CachedCluster): boolean {
-    return this.#undisturbed.has(keyOf(cluster)) && this.#options.statuses.isWritingFloors(cluster);
+  #hasCurrentMinSafeReplicas(cluster: CachedCluster): boolean {
+    return this.#undisturbed.has(keyOf(cluster)) && this.#options.statuses.isWritingStatefulSets(cluster);
   }
 
   /** Each once: a key that is added twice may be taken in between, and is worked on twice then. */
-  #wake(namespace: string, sets: readonly string[], { isDebounced = false, isNews = true, others = [] }: Waking): void {
+  #enqueueForSets(
+    namespace: string,
+    sets: readonly string[],
+    { isDebounced = false, mayCauseAbsence = true, others = [] }: EnqueueOptions,
+  ): void {
     // All are looked at when the caches are complete.
-    if (!this.#isComplete) return;
+    if (!this.#isSynced) return;
     const { caches } = this.#options;
     const keys = new Set(others);
     for (const set of sets) for (const cluster of caches.clustersOf(namespace, set)) keys.add(keyOf(cluster));
-    for (const key of keys) this.#want(key, isDebounced, isNews);
-    this.#ring(namespace, sets);
+    for (const key of keys) this.#enqueue(key, isDebounced, mayCauseAbsence);
+    this.#notifyMinSafe(namespace, sets);
   }
 
   /** Who is gone is looked at at once: its silence counts from the next answer on. */
-  #want(key: string, isDebounced = false, isNews = true): void {
-    const isGone = this.#isComplete && isNews && this.#options.reconciler.sight(key);
+  #enqueue(key: string, isDebounced = false, mayCauseAbsence = true): void {
+    const hasNewAbsence = this.#isSynced && mayCauseAbsence && this.#options.reconciler.startAbsenceTimers(key);
     this.#undisturbed.delete(key);
     if (isDebounced) this.#debouncer.add(key);
-    if (isGone || !isDebounced) this.#queue.add(key);
+    if (hasNewAbsence || !isDebounced) this.#queue.add(key);
   }
 
-  #ring(namespace: string, sets: readonly string[], pod?: string): void {
+  #notifyMinSafe(namespace: string, sets: readonly string[], pod?: string): void {
     for (const set of sets)
       for (const cluster of this.#options.caches.clustersOf(namespace, set)) this.#minSafe.notify(keyOf(cluster), pod);
   }
 
-  async #work(signal: AbortSignal): Promise<void> {
+  async #runWorker(signal: AbortSignal): Promise<void> {
     const { reconciler, clock, metrics, logs } = this.#options;
     for (let key = await this.#queue.take(); key !== undefined; key = await this.#queue.take()) {
       const start = clock.now().monotonic;
       this.#debouncer.forget(key);
       this.#undisturbed.add(key);
       logs.begin(key);
-      const ended = (result: 'success' | 'requeue' | 'requeue_after' | 'error'): void =>
+      const countResult = (result: 'success' | 'requeue' | 'requeue_after' | 'error'): void =>
         metrics.count('controller_runtime_reconcile_total', { ...labels, result });
       try {
         const { wakeAt } = await reconciler.reconcile(key, signal);
         this.#queue.done(key, wakeAt);
-        this.#minSafe.concluded(key, start);
-        if (wakeAt === Infinity) ended('success');
-        else ended(wakeAt > clock.now().monotonic ? 'requeue_after' : 'requeue');
+        this.#minSafe.reconciled(key, start);
+        if (wakeAt === Infinity) countResult('success');
+        else countResult(wakeAt > clock.now().monotonic ? 'requeue_after' : 'requeue');
       } catch (error) {
-        ended(error instanceof StartOver ? 'requeue' : 'error');
-        if (!(error instanceof StartOver)) metrics.count('controller_runtime_reconcile_errors_total', labels);
-        if (!signal.aborted) this.#complain(key, 'Reconcile', error);
+        countResult(error instanceof StaleReadError ? 'requeue' : 'error');
+        if (!(error instanceof StaleReadError)) metrics.count('controller_runtime_reconcile_errors_total', labels);
+        if (!signal.aborted) this.#logFailure(key, 'Reconcile', error);
         this.#queue.failed(key, this.#longestBackoff(key));
       }
       this.#undisturbed.delete(key);
@@ -211,10 +222,10 @@ export class Controller {
   }
 
   /** `what` failed, or has to start over: it is tried again. */
-  #complain(key: string, what: string, error: unknown): void {
+  #logFailure(key: string, what: string, error: unknown): void {
     const { logs, metrics } = this.#options;
     const log = logs.of(key);
-    if (error instanceof StartOver) {
+    if (error instanceof StaleReadError) {
       log.debug({}, `${what} restarted: ${error.message}`);
     } else if (error instanceof KubeError) {
       const level = error.code === 'conflict' || error.code === 'notFound' ? 'debug' : 'warn';
@@ -227,7 +238,7 @@ export class Controller {
 }
 
 /** Whether an update changes nothing that people want. */
-function isSameWish(before: CachedCluster, after: CachedCluster): boolean {
+function isSameIntent(before: CachedCluster, after: CachedCluster): boolean {
   return (
     before.metadata.generation === after.metadata.generation &&
     before.metadata.deletionTimestamp === after.metadata.deletionTimestamp &&
@@ -236,7 +247,7 @@ function isSameWish(before: CachedCluster, after: CachedCluster): boolean {
 }
 
 /** What another replica does to the record changes what a pass would do. */
-function isSameRecord(before: CachedCluster, after: CachedCluster): boolean {
+function isSameRemovalRecord(before: CachedCluster, after: CachedCluster): boolean {
   return recordOf(before) === recordOf(after);
 }
 
@@ -265,6 +276,6 @@ function isSamePod(before: CachedPod, after: CachedPod): boolean {
 }
 
 /** Whether the process in the pod may be the one that was a live voter. */
-function isStillThere(before: CachedPod, after: CachedPod | undefined): boolean {
+function mayBeSameProcess(before: CachedPod, after: CachedPod | undefined): boolean {
   return after?.uid === before.uid && (after.ready || !before.ready);
 }

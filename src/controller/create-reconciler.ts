@@ -12,22 +12,22 @@ import { Reconciler } from './reconciler.ts';
 import type { ReconcilerOptions } from './reconciler.ts';
 import type { StatusStore } from './report/status-store.ts';
 
-interface Parts extends Omit<ReconcilerOptions, 'remover' | 'executor' | 'budgetWriter' | 'evictor'> {
+interface Dependencies extends Omit<ReconcilerOptions, 'remover' | 'executor' | 'budgetWriter' | 'evictor'> {
   readonly client: Pick<KubeClient, 'get' | 'create' | 'update' | 'delete' | 'updateScale' | 'evict'>;
   readonly statuses: StatusStore;
   readonly budgets: BudgetSource;
   readonly stopping: AbortSignal;
   /** Queues another reconcile of a key. */
-  readonly again: (key: string) => void;
+  readonly requeue: (key: string) => void;
 }
 
 /** A reconciler with the executor and the handler of every action. */
-export function createReconciler(parts: Parts): Reconciler {
-  const { client, statuses, caches, memories, clock, logs, isLeading, stopping } = parts;
+export function createReconciler(dependencies: Dependencies): Reconciler {
+  const { client, statuses, caches, memories, clock, logs, isLeading, stopping } = dependencies;
   const fence = new Fence({ client, statuses, clock, mayAct: () => isLeading() && !stopping.aborted });
-  const remover = new Remover({ ...parts, fence });
-  const budgetWriter = new BudgetWriter(parts);
-  const evictor = new Evictor(parts);
+  const remover = new Remover({ ...dependencies, fence });
+  const budgetWriter = new BudgetWriter(dependencies);
+  const evictor = new Evictor(dependencies);
   const executor = new Executor({
     fence,
     caches,
@@ -36,8 +36,8 @@ export function createReconciler(parts: Parts): Reconciler {
     budgetWriter,
     learners: new LearnerManager(memories, clock),
     leadership: new LeadershipTransferrer(memories, clock),
-    scaler: new Scaler(parts),
+    scaler: new Scaler(dependencies),
     evictor,
   });
-  return new Reconciler({ ...parts, remover, executor, budgetWriter, evictor });
+  return new Reconciler({ ...dependencies, remover, executor, budgetWriter, evictor });
 }

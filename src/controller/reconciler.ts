@@ -15,18 +15,18 @@ import type { AdminAccessCache } from './admin/admin-access-cache.ts';
 import type { Caches } from './cache/caches.ts';
 import { isReadable } from './observe/facts.ts';
 import type { ReadableCluster } from './observe/facts.ts';
-import type { Memories } from './cache/memory-store.ts';
+import type { MemoryStore } from './cache/memory-store.ts';
 import type { Observer } from './observe/observer.ts';
-import type { PassLogs } from './report/reconcile-logs.ts';
+import type { ReconcileLogs } from './report/reconcile-logs.ts';
 import type { CachedCluster } from './cache/projections.ts';
 import type { Remover } from './execute/remover.ts';
 import { reportTimeout, writeReport } from './report/status-store.ts';
 import type { ReportableCluster, StatusStore } from './report/status-store.ts';
-import { raiseFloors } from './report/min-safe-replicas.ts';
-import type { Occasion } from './report/min-safe-replicas.ts';
+import { raiseMinSafeReplicas } from './report/min-safe-replicas.ts';
+import type { RaiseOptions } from './report/min-safe-replicas.ts';
 import { keyOf } from './cache/resource.ts';
-import { StartOver } from './cache/changes.ts';
-import { isDue, isResting, PollSchedule } from './queue/poll-schedule.ts';
+import { StaleReadError } from './cache/changes.ts';
+import { isDue, isFullySuspended, PollSchedule } from './queue/poll-schedule.ts';
 import { Semaphore } from './queue/semaphore.ts';
 import { fenceWindow } from '../membership/state/record.ts';
 import { intentOf } from '../membership/model/action.ts';
@@ -39,13 +39,13 @@ import type { BudgetChange } from '../membership/model/budget.ts';
 import { closing, closingOnChange } from '../membership/plan/disruption/tighten.ts';
 
 /** When a key wants to be looked at again, monotonic milliseconds; Infinity: when something happens. */
-export interface Next {
+export interface ReconcileResult {
   readonly wakeAt: number;
 }
 
-const whenSomethingHappens: Next = { wakeAt: Infinity };
+const noRequeue: ReconcileResult = { wakeAt: Infinity };
 /** Until a removal that was handed over is looked at, answered or not. Milliseconds. */
-const firstLook = 50;
+const verifyAfter = 50;
 /** Until a budget that could not be tightened is tried again. Milliseconds. */
 const tightenRetry = 1000;
 /** Concurrent confirmations. With many more on one busy CPU, most miss the fence and start over. */
@@ -54,7 +54,7 @@ const maxConfirmations = 16;
 export interface ReconcilerOptions {
   readonly client: Pick<KubeClient, 'get'>;
   readonly caches: Caches;
-  readonly memories: Memories;
+  readonly memories: MemoryStore;
   readonly accesses: AdminAccessCache;
   readonly observer: Observer;
   readonly statuses: Pick<StatusStore, 'write' | 'amend' | 'forget'>;
@@ -64,7 +64,7 @@ export interface ReconcilerOptions {
   readonly evictor: Pick<Evictor, 'review'>;
   readonly clock: Clock;
   readonly random: Random;
-  readonly logs: PassLogs;
+  readonly logs: ReconcileLogs;
   /** The identity that records name. */
   readonly holder: string;
   readonly isLeading: () => boolean;
@@ -81,8 +81,8 @@ export class Reconciler {
     this.#confirmations = new Semaphore(options.clock, maxConfirmations, fenceWindow);
   }
 
-  /** Throws `KubeError` for all that a later try may mend, `StartOver` when the facts have changed under way. */
-  async reconcile(key: string, signal: AbortSignal): Promise<Next> {
+  /** Throws `KubeError` for all that a later try may mend, `StaleReadError` when the facts have changed under way. */
+  async reconcile(key: string, signal: AbortSignal): Promise<ReconcileResult> {
     const { caches, remover, clock, isLeading, logs } = this.#options;
     const [namespace = '', name = ''] = key.split('/');
     const cluster = caches.cluster(namespace, name);
@@ -90,15 +90,15 @@ export class Reconciler {
     const { status, metadata } = cluster;
     if ('invalid' in status) {
       logs.of(key).error({}, `Skipping reconcile because the status is invalid: ${status.invalid}`);
-      return whenSomethingHappens;
+      return noRequeue;
     }
-    if (metadata.deletionTimestamp !== undefined) return whenSomethingHappens;
+    if (metadata.deletionTimestamp !== undefined) return noRequeue;
     const reportable = { ...cluster, status };
     // Whoever leads: a record that never led to a request only holds up the next leader.
-    if (await remover.takeBack(reportable)) return { wakeAt: clock.now().monotonic };
-    if (!isLeading()) return this.#stand(cluster);
-    if (isReadable(cluster) && !isResting(cluster)) return this.#pass(key, cluster, signal);
-    const decision = decide(this.#options.observer.unasked(cluster), ...this.#knowledge(cluster));
+    if (await remover.withdrawUnsent(reportable)) return { wakeAt: clock.now().monotonic };
+    if (!isLeading()) return this.#reconcileOnStandby(cluster);
+    if (isReadable(cluster) && !isFullySuspended(cluster)) return this.#reconcileAsLeader(key, cluster, signal);
+    const decision = decide(this.#options.observer.withoutPoll(cluster), ...this.#inputs(cluster));
     return this.#report(reportable, this.#remember(cluster, decision), signal);
   }
 
@@ -107,65 +107,65 @@ export class Reconciler {
    * pass is that the event asks for. For a RaftCluster that is suspended they begin when it goes on. Answers whether any
    * began.
    */
-  sight(key: string): boolean {
+  startAbsenceTimers(key: string): boolean {
     const { caches, memories } = this.#options;
     const [namespace = '', name = ''] = key.split('/');
     const cluster = caches.cluster(namespace, name);
-    if (!cluster || !isReadable(cluster) || isResting(cluster)) return false;
-    const context = this.#unasked(cluster, mayBeAbsent);
-    return context !== undefined && memories.sight(cluster, context.memory.absenceTimers);
+    if (!cluster || !isReadable(cluster) || isFullySuspended(cluster)) return false;
+    const context = this.#cachedContext(cluster, mayBeAbsent);
+    return context !== undefined && memories.startAbsenceTimers(cluster, context.memory.absenceTimers);
   }
 
-  /** Raises the published floors, beside whatever pass is under way: see `raiseFloors`. */
-  async raise(key: string, doubted: ReadonlySet<string>, when: Occasion): Promise<boolean> {
-    return raiseFloors(this.#options, key, doubted, when);
+  /** Raises the published floors, beside whatever pass is under way: see `raiseMinSafeReplicas`. */
+  async raiseMinSafeReplicas(key: string, suspectPods: ReadonlySet<string>, options: RaiseOptions): Promise<boolean> {
+    return raiseMinSafeReplicas(this.#options, key, suspectPods, options);
   }
 
-  #forget(key: string, namespace: string, name: string): Next {
+  #forget(key: string, namespace: string, name: string): ReconcileResult {
     const { memories, accesses, statuses, remover } = this.#options;
     memories.forget(namespace, name);
     accesses.forget(key);
     statuses.forget(key);
     remover.forget(key);
-    return whenSomethingHappens;
+    return noRequeue;
   }
 
   /** A standby keeps the absence timers, so that a takeover does not begin them anew. */
-  #stand(cluster: CachedCluster): Next {
-    const context = this.#unasked(cluster);
+  #reconcileOnStandby(cluster: CachedCluster): ReconcileResult {
+    const context = this.#cachedContext(cluster);
     if (context) this.#remember(cluster, context);
-    return whenSomethingHappens;
+    return noRequeue;
   }
 
   /** What the caches alone show; undefined where the spec cannot be used, or they show nothing `ofInterest`. */
-  #unasked(cluster: CachedCluster, ofInterest?: typeof mayBeAbsent): Context | undefined {
-    const observation = this.#options.observer.unasked(cluster);
+  #cachedContext(cluster: CachedCluster, ofInterest?: typeof mayBeAbsent): Context | undefined {
+    const observation = this.#options.observer.withoutPoll(cluster);
     const { settings } = observation.cluster;
     if ('invalid' in settings) return undefined;
-    const knowledge = this.#knowledge(cluster);
-    return ofInterest?.(observation, settings) === false ? undefined : contextOf(observation, settings, ...knowledge);
+    const inputs = this.#inputs(cluster);
+    return ofInterest?.(observation, settings) === false ? undefined : contextOf(observation, settings, ...inputs);
   }
 
-  async #pass(key: string, before: ReadableCluster, signal: AbortSignal): Promise<Next> {
+  async #reconcileAsLeader(key: string, before: ReadableCluster, signal: AbortSignal): Promise<ReconcileResult> {
     const { accesses, observer } = this.#options;
-    await this.#close(before, closingOnChange);
-    const access = await this.#orClose(before, accesses.of(key, before, signal));
-    const [memory, { monotonic: now }] = this.#knowledge(before);
+    await this.#closeBudget(before, closingOnChange);
+    const access = await this.#closeBudgetOnError(before, accesses.of(key, before, signal));
+    const [memory, { monotonic: now }] = this.#inputs(before);
     const { upcoming } = memory;
     if (upcoming && isDue(upcoming, before, memory, now)) {
       // Once: if nothing comes of it, the next pass finds out from the caches what to tell people.
       this.#remember(before, { memory: { ...memory, upcoming: undefined } });
       return this.#confirmations.run(async () => this.#confirm(key, before, access, upcoming.intent, signal));
     }
-    const look = await this.#orClose(before, observer.cached(before, access, memory, signal));
-    if (this.#isOver(signal)) return whenSomethingHappens;
-    const { observation, cluster } = look;
-    this.#learn(key, observation);
-    const knowledge = this.#knowledge(cluster);
-    const decision = this.#remember(cluster, decide(observation, ...knowledge));
+    const observed = await this.#closeBudgetOnError(before, observer.cached(before, access, memory, signal));
+    if (this.#mustStop(signal)) return noRequeue;
+    const { observation, cluster } = observed;
+    this.#reviewCredentials(key, observation);
+    const inputs = this.#inputs(cluster);
+    const decision = this.#remember(cluster, decide(observation, ...inputs));
     const { action, budgetChange } = decision;
     if (!action) return this.#report(cluster, decision, signal);
-    if (budgetChange) await this.#tighten(cluster, budgetChange);
+    if (budgetChange) await this.#tightenBudget(cluster, budgetChange);
     return this.#confirmations.run(async () => this.#confirm(key, cluster, access, intentOf(action), signal));
   }
 
@@ -176,88 +176,88 @@ export class Reconciler {
     access: AdminAccess,
     intent: Intent,
     signal: AbortSignal,
-  ): Promise<Next> {
+  ): Promise<ReconcileResult> {
     const { observer, remover, executor, clock } = this.#options;
-    const [memory] = this.#knowledge(cluster);
+    const [memory] = this.#inputs(cluster);
     // The previous removal is over, but its request may still occupy the connection that is needed now.
-    remover.giveUp(key);
-    const look = await observer.fresh(cluster, access, memory, intent.pod, signal);
-    if (this.#isOver(signal)) return whenSomethingHappens;
-    this.#learn(key, look.observation);
-    if (await remover.takeBack(look.cluster)) return { wakeAt: clock.now().monotonic };
-    const decision = this.#remember(cluster, decide(look.observation, ...this.#knowledge(cluster)));
+    remover.abortRequest(key);
+    const observed = await observer.fresh(cluster, access, memory, intent.pod, signal);
+    if (this.#mustStop(signal)) return noRequeue;
+    this.#reviewCredentials(key, observed.observation);
+    if (await remover.withdrawUnsent(observed.cluster)) return { wakeAt: clock.now().monotonic };
+    const decision = this.#remember(cluster, decide(observed.observation, ...this.#inputs(cluster)));
     const { action, status } = decision;
-    if (!action) return this.#report(look.cluster, decision, signal);
+    if (!action) return this.#report(observed.cluster, decision, signal);
     const { key: confirmed } = intentOf(action);
     if (confirmed !== intent.key) {
-      await this.#report(look.cluster, decision, signal);
-      throw new StartOver(`RaftCluster ${key}: uncached reads call for ${confirmed}, not ${intent.key}`);
+      await this.#report(observed.cluster, decision, signal);
+      throw new StaleReadError(`RaftCluster ${key}: uncached reads call for ${confirmed}, not ${intent.key}`);
     }
-    await executor.execute(action, status, look, access, signal);
+    await executor.execute(action, status, observed, access, signal);
     // Every other action has written the status with its record.
-    if (action.kind === 'TransferLeadership') await this.#report(look.cluster, decision, signal);
-    return { wakeAt: clock.now().monotonic + firstLook };
+    if (action.kind === 'TransferLeadership') await this.#report(observed.cluster, decision, signal);
+    return { wakeAt: clock.now().monotonic + verifyAfter };
   }
 
   /** While the store cannot be observed, no voter is known to be live. */
-  async #orClose<T>(cluster: CachedCluster, step: Promise<T>): Promise<T> {
+  async #closeBudgetOnError<T>(cluster: CachedCluster, step: Promise<T>): Promise<T> {
     return step.catch(async (error: unknown) => {
-      if (this.#options.isLeading()) await this.#close(cluster, closing);
+      if (this.#options.isLeading()) await this.#closeBudget(cluster, closing);
       throw error;
     });
   }
 
-  async #close(cluster: CachedCluster, rule: typeof closingOnChange): Promise<void> {
-    const change = usesBudgets(cluster) && rule(this.#options.observer.unasked(cluster));
-    if (change) await this.#tighten(cluster, change);
+  async #closeBudget(cluster: CachedCluster, rule: typeof closingOnChange): Promise<void> {
+    const change = usesBudgets(cluster) && rule(this.#options.observer.withoutPoll(cluster));
+    if (change) await this.#tightenBudget(cluster, change);
   }
 
   /** Returns whether the change is stored. */
-  async #tighten(cluster: CachedCluster, change: BudgetChange): Promise<boolean> {
-    const [{ refusedBudget }, now] = this.#knowledge(cluster);
+  async #tightenBudget(cluster: CachedCluster, change: BudgetChange): Promise<boolean> {
+    const [{ refusedBudget }, now] = this.#inputs(cluster);
     const isPaused = refusedBudget !== undefined && now.monotonic < refusedBudget.until;
     return !isPaused && this.#options.budgetWriter.tighten(cluster, change);
   }
 
-  #learn(key: string, { readings, mayRemove, placement }: Observation): void {
+  #reviewCredentials(key: string, { readings, mayRemove, placement }: Observation): void {
     const { accesses } = this.#options;
-    accesses.learn(key, readings);
+    accesses.recordReadings(key, readings);
     const isKeyRejected = placement?.kind === 'unknown' && placement.isUnauthorized === true;
-    if (mayRemove === 'forbidden' || isKeyRejected) accesses.doubt(key);
+    if (mayRemove === 'forbidden' || isKeyRejected) accesses.markSuspect(key);
   }
 
-  async #report(cluster: ReportableCluster, decision: Decision, signal: AbortSignal): Promise<Next> {
+  async #report(cluster: ReportableCluster, decision: Decision, signal: AbortSignal): Promise<ReconcileResult> {
     const { clock } = this.#options;
     const { status, statusOnceWritten = status, budgetChange, wakeAt } = decision;
-    const isBehind = budgetChange !== undefined && !(await this.#tighten(cluster, budgetChange));
+    const isBehind = budgetChange !== undefined && !(await this.#tightenBudget(cluster, budgetChange));
     await writeReport(this.#options, cluster, isBehind ? status : statusOnceWritten, {
       timeout: reportTimeout,
       signal,
     });
-    return this.#wake(cluster, isBehind ? Math.min(wakeAt, clock.now().monotonic + tightenRetry) : wakeAt);
+    return this.#schedule(cluster, isBehind ? Math.min(wakeAt, clock.now().monotonic + tightenRetry) : wakeAt);
   }
 
-  #wake(cluster: CachedCluster, wakeAt: number): Next {
+  #schedule(cluster: CachedCluster, wakeAt: number): ReconcileResult {
     const { accesses, caches, clock, random } = this.#options;
     const next = this.#polls.next(cluster, { now: clock.now().monotonic, wakeAt, random, clusters: caches.size });
     // Who waits for nothing but an event is not asked anyway.
     return { wakeAt: next === Infinity ? next : Math.min(next, accesses.retryAt(keyOf(cluster))) };
   }
 
-  #isOver(signal: AbortSignal): boolean {
+  #mustStop(signal: AbortSignal): boolean {
     return signal.aborted || !this.#options.isLeading();
   }
 
   /** What a decision needs besides the observation; to be used in the same turn, since events revise the memory. */
-  #knowledge(cluster: CachedCluster): [Memory, Moment, Environment] {
+  #inputs(cluster: CachedCluster): [Memory, Moment, Environment] {
     const { memories, accesses, clock, holder } = this.#options;
     const traits = accesses.traitsOf(cluster);
-    return [memories.of(cluster, traits.longestAct), clock.now(), { traits, holder }];
+    return [memories.getOrCreate(cluster, traits.longestAct), clock.now(), { traits, holder }];
   }
 
-  #remember<T extends { readonly memory: Memory }>(cluster: CachedCluster, conclusion: T): T {
-    this.#options.memories.put(cluster, conclusion.memory);
-    this.#options.evictor.review(conclusion.memory);
-    return conclusion;
+  #remember<T extends { readonly memory: Memory }>(cluster: CachedCluster, result: T): T {
+    this.#options.memories.put(cluster, result.memory);
+    this.#options.evictor.review(result.memory);
+    return result;
   }
 }

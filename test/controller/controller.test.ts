@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { projectPod } from '../../src/controller/cache/projections.ts';
-import { StartOver } from '../../src/controller/cache/changes.ts';
+import { StaleReadError } from '../../src/controller/cache/changes.ts';
 import { KubeError } from '../../src/kube/kube-error.ts';
 import { pod, raftCluster, statefulSet } from './fakes/objects.ts';
 import { debounce, running } from './fakes/running.ts';
@@ -169,7 +169,7 @@ test('a pass that starts over waits its turn, and is counted as no error', async
   const world = World.healthy();
   let overtaken = 3;
   const { next, clock } = running(world, async () => {
-    if (overtaken-- > 0) throw new StartOver('the set has changed');
+    if (overtaken-- > 0) throw new StaleReadError('the set has changed');
     return Infinity;
   });
   expect(await next()).toEqual(['store/arc']);
@@ -264,7 +264,7 @@ test('the settling delay begins with the event that tells of the change, however
   await clock.advance(10_000);
   await world.pass();
   const [cluster] = world.caches.clusters();
-  const absenceTimers = cluster && world.memories.of(cluster, 0).absenceTimers;
+  const absenceTimers = cluster && world.memories.getOrCreate(cluster, 0).absenceTimers;
   expect([...(absenceTimers ?? [])].map(([place, { since }]) => [place, since])).toEqual([['place:arc/4', goneAt]]);
 });
 
@@ -274,7 +274,7 @@ test('a pod that no watch has delivered yet is not taken for one that is gone', 
   world.apply(statefulSet({ replicas: 3, generation: 2 }));
   world.delete('pods', 'arc-4');
   const [cluster] = world.caches.clusters();
-  expect(cluster && world.memories.of(cluster, 0).absenceTimers.size).toBe(0);
+  expect(cluster && world.memories.getOrCreate(cluster, 0).absenceTimers.size).toBe(0);
 });
 
 test('an event ends a sighting before any pass', async () => {
@@ -282,7 +282,7 @@ test('an event ends a sighting before any pass', async () => {
   await world.settleAt(4);
   const [cluster] = world.caches.clusters();
   if (!cluster) throw new Error('no cluster');
-  expect(world.memories.of(cluster, 0).absenceTimers.size).toBe(1);
+  expect(world.memories.getOrCreate(cluster, 0).absenceTimers.size).toBe(1);
   world.apply(statefulSet({ replicas: 5, generation: 3 }));
-  expect(world.memories.of(cluster, 0).absenceTimers.size).toBe(0);
+  expect(world.memories.getOrCreate(cluster, 0).absenceTimers.size).toBe(0);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { StartOver } from '../../src/controller/cache/changes.ts';
+import { StaleReadError } from '../../src/controller/cache/changes.ts';
 import type { KubeObject } from '../../src/kube/kube-object.ts';
 import { namespace } from './fakes/objects.ts';
 import { World } from './fakes/world.ts';
@@ -84,7 +84,7 @@ describe('a RaftCluster that somebody writes to while its members are asked', ()
       metadata: { ...metadata, annotations: { 'raftcluster.dev/requestedAt': 'now' } },
     }));
     // The write puts the new annotation into the cache, so its watch event will be dropped as old.
-    await expect(world.pass()).rejects.toBeInstanceOf(StartOver);
+    await expect(world.pass()).rejects.toBeInstanceOf(StaleReadError);
     expect(world.status().leader).toBe('arc-0');
     await world.pass();
     expect(world.status().lastHandledReconcileAt).toBe('now');

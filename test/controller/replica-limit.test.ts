@@ -50,9 +50,9 @@ test('the largest StatefulSet reaches neither guard nor planned scaling, and all
   const guarded = World.healthy({ disruptionGuard: { evictions: true } });
   for (const each of [world, guarded]) {
     each.apply(statefulSet({ replicas: largest, generation: 2 }));
-    const occasion = { signal: each.stopping.signal, isPassNear: false };
-    expect(each.reconciler.sight('store/arc')).toBe(false);
-    expect(await each.reconciler.raise('store/arc', new Set(), occasion)).toBe(true);
+    const occasion = { signal: each.stopping.signal, isReconcileImminent: false };
+    expect(each.reconciler.startAbsenceTimers('store/arc')).toBe(false);
+    expect(await each.reconciler.raiseMinSafeReplicas('store/arc', new Set(), occasion)).toBe(true);
     await each.pass();
     expect(readyIn(each)?.message).toContain(`has ${largest} replicas`);
     expect(each.status().statefulSets).toMatchObject([{ replicas: 5, minSafeReplicas: 5 }]);

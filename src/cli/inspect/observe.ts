@@ -1,6 +1,6 @@
 import { limits } from '../../api/limits.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
-import { AdminAccess, isForEachPod } from '../../controller/admin/admin-access.ts';
+import { AdminAccess, isPerPodName } from '../../controller/admin/admin-access.ts';
 import type { Credentials } from '../../controller/admin/credentials.ts';
 import { Caches } from '../../controller/cache/caches.ts';
 import type { ReadableCluster } from '../../controller/observe/facts.ts';
@@ -93,7 +93,7 @@ export async function observe(query: Query): Promise<Observed> {
 
 function tlsOf({ spec, credentials: { ca, client } }: Query) {
   const { scheme, serverName } = spec.admin;
-  const isShared = serverName !== undefined && !isForEachPod(serverName);
+  const isShared = serverName !== undefined && !isPerPodName(serverName);
   return scheme === 'HTTPS'
     ? { ...(ca !== undefined && { ca }), ...client, ...(isShared && { serverName }) }
     : undefined;

@@ -10,7 +10,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Drivers } from '../../stores/drivers.ts';
 import { certificateEnd } from '../../ports/certificate-end.ts';
-import { AdminAccess, isForEachPod } from './admin-access.ts';
+import { AdminAccess, isPerPodName } from './admin-access.ts';
 import { readCredentials } from './credentials.ts';
 import type { Credentials } from './credentials.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
@@ -29,11 +29,11 @@ interface Entry {
   /** Monotonic milliseconds. */
   readonly readAt: number;
   /** Not read again before, monotonic milliseconds. */
-  readonly againAt: number;
+  readonly retryAt: number;
   /** Read again then in any case: a client certificate is about to end. Monotonic milliseconds. */
   readonly renewAt: number;
   /** What the Secrets hold was refused, or they are missing. */
-  doubtful: boolean;
+  isSuspect: boolean;
   /** How often they were read in a row without a cure. */
   reads: number;
 }
@@ -88,7 +88,7 @@ export class AdminAccessCache {
     const isSame = known?.uid === uid && known.generation === generation && known.requested === requested;
     const same = isSame ? known : undefined;
     const now = this.#clock.now().monotonic;
-    if (same && now < (same.doubtful ? same.againAt : dueAt(same))) return same.access;
+    if (same && now < (same.isSuspect ? same.retryAt : dueAt(same))) return same.access;
     const credentials = await readCredentials(this.#client, namespace, spec.admin, signal);
     const reads = (same?.reads ?? 0) + 1;
     const longest = longestLockout({ pollInterval: parseDuration(spec.admin.pollInterval) });
@@ -97,16 +97,16 @@ export class AdminAccessCache {
     const login = this.#loginOf(cluster, before?.login);
     if (!same) login?.session.resetBackoff();
     const access = this.#accessOf(key, spec, credentials, login?.session, before?.access);
-    const doubtful = credentials.kind === 'missing';
+    const isSuspect = credentials.kind === 'missing';
     this.#entries.set(key, {
       uid,
       generation,
       requested,
       access,
       login,
-      doubtful,
+      isSuspect,
       readAt: now,
-      againAt: now + pause,
+      retryAt: now + pause,
       renewAt: this.#renewalOf(credentials),
       reads,
     });
@@ -119,20 +119,21 @@ export class AdminAccessCache {
   }
 
   /** Takes note of a round: after a refusal the Secrets may hold something new, and a view shows that they serve. */
-  learn(key: string, readings: readonly Reading[]): void {
-    if (readings.some(({ result }) => result.kind === 'failed' && refusals.has(result.failure))) this.doubt(key);
-    else if (readings.some(({ result }) => result.kind === 'view')) this.#trust(key);
+  recordReadings(key: string, readings: readonly Reading[]): void {
+    if (readings.some(({ result }) => result.kind === 'failed' && credentialFailures.has(result.failure)))
+      this.markSuspect(key);
+    else if (readings.some(({ result }) => result.kind === 'view')) this.#resetBackoff(key);
   }
 
   /** When a pass would read Secrets again that were no help, monotonic milliseconds; Infinity: they serve. */
   retryAt(key: string): number {
     const entry = this.#entries.get(key);
-    return entry?.doubtful === true ? Math.max(entry.againAt, this.#clock.now().monotonic + shortestPause) : Infinity;
+    return entry?.isSuspect === true ? Math.max(entry.retryAt, this.#clock.now().monotonic + shortestPause) : Infinity;
   }
 
-  doubt(key: string): void {
+  markSuspect(key: string): void {
     const entry = this.#entries.get(key);
-    if (entry) entry.doubtful = true;
+    if (entry) entry.isSuspect = true;
   }
 
   forget(key: string): void {
@@ -140,9 +141,9 @@ export class AdminAccessCache {
     this.#clients.release(key);
   }
 
-  #trust(key: string): void {
+  #resetBackoff(key: string): void {
     const entry = this.#entries.get(key);
-    if (entry && !entry.doubtful) entry.reads = 0;
+    if (entry && !entry.isSuspect) entry.reads = 0;
   }
 
   /**
@@ -186,7 +187,7 @@ export class AdminAccessCache {
     const tls = {
       ...(ca !== undefined && { ca }),
       ...client,
-      ...(serverName !== undefined && !isForEachPod(serverName) && { serverName }),
+      ...(serverName !== undefined && !isPerPodName(serverName) && { serverName }),
     };
     const clients = this.#clients.use(key, scheme === 'HTTPS' ? tls : undefined);
     const driver = this.#drivers[store.type];
@@ -209,4 +210,4 @@ function dueAt({ access, readAt, renewAt }: Entry): number {
 }
 
 /** What other Secrets could cure: a token, a CA. */
-const refusals: ReadonlySet<string> = new Set(['unauthorized', 'forbidden', 'tls']);
+const credentialFailures: ReadonlySet<string> = new Set(['unauthorized', 'forbidden', 'tls']);

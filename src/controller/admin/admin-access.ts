@@ -21,7 +21,7 @@ export function isAddressed(pod: CachedPod): pod is AddressedPod {
 }
 
 /** Whether each pod has a certificate for a name of its own. */
-export function isForEachPod(serverName: string): boolean {
+export function isPerPodName(serverName: string): boolean {
   return serverName.includes('{pod}');
 }
 
@@ -40,7 +40,7 @@ interface AdminAccessOptions {
   readonly before?: AdminAccess | undefined;
 }
 
-interface Way {
+interface Transport {
   readonly http: AdminNode['http'];
   readonly timeout: string;
   readonly signal: AbortSignal;
@@ -93,7 +93,7 @@ export class AdminAccess {
   }
 
   /** Whether this leader has yet to say so. That its version cannot remove at all does not change while it runs. */
-  isOpenQuestion(podUid: string): boolean {
+  needsPermissionProbe(podUid: string): boolean {
     const known = this.#permission;
     if (known?.podUid !== podUid) return true;
     if (known.kind === 'unknown') return this.#clock.now().monotonic >= known.at + pauseAfterUnknown;
@@ -101,7 +101,7 @@ export class AdminAccess {
   }
 
   /** Takes note of what a pod said. */
-  learn(podUid: string, kind: Facts['mayRemove']): void {
+  recordPermission(podUid: string, kind: Facts['mayRemove']): void {
     this.#permission = { podUid, kind, at: this.#clock.now().monotonic };
     if (kind === 'forbidden') this.#login?.reject();
   }
@@ -141,16 +141,16 @@ export class AdminAccess {
     return { ...endpoint, ...(token !== undefined && { token }) };
   }
 
-  #node(pod: AddressedPod, way: Way): AdminNode {
+  #node(pod: AddressedPod, transport: Transport): AdminNode {
     return {
-      ...this.#endpoint(pod, this.#admin.port, way),
+      ...this.#endpoint(pod, this.#admin.port, transport),
       ...(this.#expiry && { token: this.#expiry.token, onRenewal: this.#expiry.renewed }),
       ...this.#login?.credentials,
       ...(this.#sessions && { session: this.#sessions.of(pod) }),
     };
   }
 
-  #endpoint(pod: AddressedPod, port: number, { http, timeout, signal }: Way): AdminNode {
+  #endpoint(pod: AddressedPod, port: number, { http, timeout, signal }: Transport): AdminNode {
     const { ip } = pod;
     const { scheme } = this.#admin;
     const host = nameOf(pod, this.#admin, port);
@@ -170,7 +170,7 @@ export class AdminAccess {
  */
 function nameOf(pod: AddressedPod, { scheme, serverName = '' }: RaftClusterSpec['admin'], port: number) {
   const { name, subdomain, namespace } = pod;
-  if (isForEachPod(serverName)) return serverName.replaceAll('{pod}', name);
+  if (isPerPodName(serverName)) return serverName.replaceAll('{pod}', name);
   return scheme === 'HTTPS' || subdomain === null ? undefined : `${name}.${subdomain}.${namespace}.svc:${port}`;
 }
 

@@ -139,14 +139,14 @@ export class KubernetesLogin {
       done.abort();
     }
     const failure = failures.find((each) => each.failure === 'unauthorized') ?? failures[0] ?? noActiveNode;
-    if (!signal.aborted) this.#warnOf(failure);
+    if (!signal.aborted) this.#warnAbout(failure);
     this.#failure = failure;
     // Looking for the active node costs neither a TokenRequest nor a log entry.
     if (issued) this.#backOff(startedAt, true);
   }
 
   /** The status reports a failed login only once the old token is rejected, which may be minutes later. */
-  #warnOf({ message }: Failure): void {
+  #warnAbout({ message }: Failure): void {
     if (!this.#token || this.#isRejected || message === this.#failure?.message) return;
     const { log, namespace, raftCluster } = this.#options;
     log.warn({ raftCluster: `${namespace}/${raftCluster}` }, `Cannot replace the expiring store token: ${message}`);

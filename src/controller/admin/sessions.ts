@@ -48,14 +48,14 @@ export class Sessions {
     let refused: string | undefined;
     let since = now();
     let dueAt = since;
-    const isToRenew = (): boolean => now() >= dueAt || since <= this.#renewUntil;
+    const needsRenewal = (): boolean => now() >= dueAt || since <= this.#renewUntil;
     return {
       ...this.#user,
       get token() {
         return token;
       },
       get isDue() {
-        return isToRenew();
+        return needsRenewal();
       },
       keep: (given) => {
         refused = given === undefined ? token : undefined;

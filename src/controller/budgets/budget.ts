@@ -101,8 +101,8 @@ export interface BudgetSource {
 
 /** Whether the RaftCluster asks for a budget, or may still have one. */
 export function usesBudgets({ spec, status }: CachedCluster): boolean {
-  const isAsked = !('invalid' in spec) && spec.disruptionGuard?.evictions === true;
-  return isAsked || (!('invalid' in status) && status.disruptionGuard !== undefined);
+  const isEnabled = !('invalid' in spec) && spec.disruptionGuard?.evictions === true;
+  return isEnabled || (!('invalid' in status) && status.disruptionGuard !== undefined);
 }
 
 /** Sorts the budgets of a namespace into the RaftCluster's own and those that are in its way. */

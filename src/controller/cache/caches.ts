@@ -11,9 +11,9 @@ export class Caches {
   readonly #sets: Store<CachedSet>;
   readonly #pods: Store<CachedPod>;
   /** Names of pods by the UID of the StatefulSet that controls them. */
-  readonly #owned = new NameIndex();
+  readonly #podsByOwner = new NameIndex();
   /** Names of RaftClusters by `namespace/name` of the StatefulSets whose facts they need. */
-  readonly #concerned = new NameIndex();
+  readonly #clustersBySet = new NameIndex();
 
   constructor(clusters: Store<CachedCluster>, sets: Store<CachedSet>, pods: Store<CachedPod>) {
     this.#clusters = clusters;
@@ -36,7 +36,7 @@ export class Caches {
 
   /** The RaftClusters that need facts of a StatefulSet, whether it exists or not. */
   clustersOf(namespace: string, set: string): readonly CachedCluster[] {
-    return this.#concerned
+    return this.#clustersBySet
       .at(`${namespace}/${set}`)
       .map((name) => this.#clusters.get(namespace, name))
       .filter((cluster) => cluster !== undefined);
@@ -51,7 +51,7 @@ export class Caches {
   }
 
   podsOf({ namespace, uid }: CachedSet): readonly CachedPod[] {
-    return this.#owned
+    return this.#podsByOwner
       .at(uid)
       .map((name) => this.#pods.get(namespace, name))
       .filter((pod) => pod !== undefined);
@@ -60,20 +60,20 @@ export class Caches {
   /** To be told of every event of a RaftCluster. */
   indexCluster(event: StoreEvent<CachedCluster>): void {
     const { name } = event.object;
-    const { before, after } = turnOf(event);
+    const { before, after } = changeOf(event);
     // Only the sets of decommissioned members are known by the status.
     if (after && after.spec === before?.spec && ('invalid' in after.spec || after.spec.decommission.length === 0))
       return;
-    for (const key of before ? setKeysOf(before) : []) this.#concerned.remove(key, name);
-    for (const key of after ? setKeysOf(after) : []) this.#concerned.add(key, name);
+    for (const key of before ? setKeysOf(before) : []) this.#clustersBySet.remove(key, name);
+    for (const key of after ? setKeysOf(after) : []) this.#clustersBySet.add(key, name);
   }
 
   /** To be told of every event of a pod. */
   indexPod(event: StoreEvent<CachedPod>): void {
     const { name } = event.object;
-    const { before, after } = turnOf(event);
-    if (before?.ownerUid) this.#owned.remove(before.ownerUid, name);
-    if (after?.ownerUid) this.#owned.add(after.ownerUid, name);
+    const { before, after } = changeOf(event);
+    if (before?.ownerUid) this.#podsByOwner.remove(before.ownerUid, name);
+    if (after?.ownerUid) this.#podsByOwner.add(after.ownerUid, name);
   }
 }
 
@@ -88,7 +88,7 @@ function setKeysOf(cluster: CachedCluster): readonly string[] {
 }
 
 /** What was there before an event, and what is there after it. */
-export function turnOf<T>(event: StoreEvent<T>): { readonly before: T | undefined; readonly after: T | undefined } {
+export function changeOf<T>(event: StoreEvent<T>): { readonly before: T | undefined; readonly after: T | undefined } {
   switch (event.type) {
     case 'added':
       return { before: undefined, after: event.object };

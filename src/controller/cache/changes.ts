@@ -2,6 +2,6 @@
  * Thrown by a pass when what it rests on has changed meanwhile: nothing was sent and nothing has failed, the facts are
  * gathered anew.
  */
-export class StartOver extends Error {
-  override readonly name = 'StartOver';
+export class StaleReadError extends Error {
+  override readonly name = 'StaleReadError';
 }

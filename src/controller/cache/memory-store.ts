@@ -6,7 +6,7 @@ import { afterPodEvent, afterSetEvent } from '../../membership/state/absence-tim
 import type { AbsenceTimers } from '../../membership/state/absence-timers.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import { turnOf } from './caches.ts';
+import { changeOf } from './caches.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 import type { Flight } from '../../membership/state/record-life.ts';
 
@@ -15,42 +15,46 @@ import type { Flight } from '../../membership/state/record-life.ts';
  * is lost between two passes however many events come between them: whoever puts a memory must have read it in the
  * same turn.
  */
-export class Memories {
+export class MemoryStore {
   readonly #clock: Clock;
   /** By namespace, then by name: an event concerns one namespace only. */
-  readonly #known = new Map<string, Map<string, Memory>>();
+  readonly #byNamespace = new Map<string, Map<string, Memory>>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
   /** `longestAct`: how long a removal that a predecessor of a new RaftCluster sent may still take effect, milliseconds. */
-  of(cluster: CachedCluster, longestAct: number): Memory {
+  getOrCreate(cluster: CachedCluster, longestAct: number): Memory {
     const known = this.#find(cluster);
     if (known) return known;
-    const fresh = newMemory(cluster.uid, this.#clock.now().monotonic, this.#quiet(cluster, fenceWindow + longestAct));
+    const fresh = newMemory(
+      cluster.uid,
+      this.#clock.now().monotonic,
+      this.#quietPeriod(cluster, fenceWindow + longestAct),
+    );
     this.put(cluster, fresh);
     return fresh;
   }
 
   /** What is remembered already; looking adds nothing. */
-  known(cluster: CachedCluster): Memory | undefined {
+  get(cluster: CachedCluster): Memory | undefined {
     return this.#find(cluster);
   }
 
   /** Whether anybody of the RaftCluster `namespace/name` is sighted to be gone. */
-  isAnybodyGone(key: string): boolean {
+  hasAbsenceTimers(key: string): boolean {
     const [namespace = '', name = ''] = key.split('/');
-    return (this.#known.get(namespace)?.get(name)?.absenceTimers.size ?? 0) > 0;
+    return (this.#byNamespace.get(namespace)?.get(name)?.absenceTimers.size ?? 0) > 0;
   }
 
   put({ namespace, name }: CachedCluster, memory: Memory): void {
-    const names = this.#known.get(namespace) ?? new Map<string, Memory>();
-    this.#known.set(namespace, names.set(name, memory));
+    const names = this.#byNamespace.get(namespace) ?? new Map<string, Memory>();
+    this.#byNamespace.set(namespace, names.set(name, memory));
   }
 
   /** Begins absence timers that are new, and ends none. Answers whether there are any. */
-  sight(cluster: CachedCluster, absenceTimers: AbsenceTimers): boolean {
+  startAbsenceTimers(cluster: CachedCluster, absenceTimers: AbsenceTimers): boolean {
     const memory = this.#find(cluster);
     if (!memory || [...absenceTimers].every(([key, { since }]) => memory.absenceTimers.get(key)?.since === since))
       return false;
@@ -59,51 +63,54 @@ export class Memories {
   }
 
   /** A removal of this process is on its way. */
-  fly(cluster: CachedCluster, flight: Flight): void {
+  startRemoval(cluster: CachedCluster, flight: Flight): void {
     const memory = this.#find(cluster);
     if (memory) this.put(cluster, { ...memory, flight });
   }
 
   /** Revises what is known of the removal in flight, if it still is that of this very RaftCluster. */
-  revise(cluster: CachedCluster, startedAt: string, change: Partial<Flight>): void {
+  updateRemoval(cluster: CachedCluster, startedAt: string, change: Partial<Flight>): void {
     const memory = this.#find(cluster);
     if (memory?.flight?.startedAt === startedAt)
       this.put(cluster, { ...memory, flight: { ...memory.flight, ...change } });
   }
 
   /** The API server refused a step towards the wanted size. */
-  refuseStep(cluster: CachedCluster, refusedStep: NonNullable<Memory['refusedStep']>): void {
+  recordRefusedStep(cluster: CachedCluster, refusedStep: NonNullable<Memory['refusedStep']>): void {
     const memory = this.#find(cluster);
     if (memory) this.put(cluster, { ...memory, refusedStep });
   }
 
   /** A leader was asked to hand over. */
-  askHandOver(cluster: CachedCluster, handOver: NonNullable<Memory['handOver']>): void {
+  recordTransfer(cluster: CachedCluster, handOver: NonNullable<Memory['handOver']>): void {
     const memory = this.#find(cluster);
     if (memory) this.put(cluster, { ...memory, handOver });
   }
 
   /** How the API server responded to a request of the disruption guard. */
-  note(cluster: CachedCluster, refusals: Pick<Memory, 'isWritingBudget' | 'refusedBudget' | 'refusedEviction'>): void {
+  recordGuardWrite(
+    cluster: CachedCluster,
+    refusals: Pick<Memory, 'isWritingBudget' | 'refusedBudget' | 'refusedEviction'>,
+  ): void {
     const memory = this.#find(cluster);
     if (memory) this.put(cluster, { ...memory, ...refusals });
   }
 
   /** A new pod was to get its place, or its vote: how long it was gone before says nothing any more. */
-  admit(cluster: CachedCluster, pod: string, admission: NonNullable<Memory['admission']>): void {
+  recordLearnerChange(cluster: CachedCluster, pod: string, admission: NonNullable<Memory['admission']>): void {
     const memory = this.#find(cluster);
     if (memory)
       this.put(cluster, { ...memory, admission, absenceTimers: afterPodEvent(memory.absenceTimers, { name: pod }) });
   }
 
   forget(namespace: string, name: string): void {
-    const names = this.#known.get(namespace);
-    if (names?.delete(name) && names.size === 0) this.#known.delete(namespace);
+    const names = this.#byNamespace.get(namespace);
+    if (names?.delete(name) && names.size === 0) this.#byNamespace.delete(namespace);
   }
 
   onSet(event: StoreEvent<CachedSet>): void {
     const { namespace, name } = event.object;
-    const { before, after } = turnOf(event);
+    const { before, after } = changeOf(event);
     this.#endAbsenceTimers(namespace, (absenceTimers) => afterSetEvent(absenceTimers, name, before, after));
   }
 
@@ -114,7 +121,7 @@ export class Memories {
   }
 
   #endAbsenceTimers(namespace: string, end: (absenceTimers: AbsenceTimers) => AbsenceTimers): void {
-    const names = this.#known.get(namespace);
+    const names = this.#byNamespace.get(namespace);
     for (const [name, memory] of names ?? []) {
       if (memory.absenceTimers.size === 0) continue;
       const absenceTimers = end(memory.absenceTimers);
@@ -123,12 +130,12 @@ export class Memories {
   }
 
   #find({ namespace, name, uid }: CachedCluster): Memory | undefined {
-    const known = this.#known.get(namespace)?.get(name);
+    const known = this.#byNamespace.get(namespace)?.get(name);
     return known?.uid === uid ? known : undefined;
   }
 
   /** A RaftCluster that has no status, or is younger than that, may have had a predecessor whose removal still acts. */
-  #quiet({ status, metadata }: CachedCluster, longest: number): number {
+  #quietPeriod({ status, metadata }: CachedCluster, longest: number): number {
     const isNew = 'invalid' in status || status.observedGeneration === undefined;
     const created = parseTime(metadata.creationTimestamp) ?? 0;
     const age = Math.max(this.#clock.now().wall - created, 0);

@@ -52,7 +52,7 @@ export function projectSet(object: KubeObject): CachedSet {
     replicas,
     start: numberOr(field(field(spec, 'ordinals'), 'start'), 0),
     statusReplicas: numberOr(field(status, 'replicas'), 0),
-    rolling: downAtOnce(strategy, replicas),
+    rolling: maxUnavailableOf(strategy, replicas),
     ...((strategyType === 'OnDelete' || strategyType === 'Recreate') && { strategy: strategyType }),
     ...(strategyType === 'RollingUpdate' &&
       field(strategy, 'rollingUpdate') === undefined && { isUnpartitioned: true }),
@@ -62,7 +62,7 @@ export function projectSet(object: KubeObject): CachedSet {
     }),
     partition: numberOr(field(field(strategy, 'rollingUpdate'), 'partition'), 0),
     revision: textOr(field(status, 'updateRevision'), undefined),
-    claims: claimsIn(field(spec, 'volumeClaimTemplates')),
+    claims: claimTemplateNames(field(spec, 'volumeClaimTemplates')),
     ...(field(field(spec, 'persistentVolumeClaimRetentionPolicy'), 'whenScaled') === 'Delete' && {
       deletesClaims: true,
     }),
@@ -100,7 +100,7 @@ export function projectPod(object: KubeObject): CachedPod {
     revision: sharedOr(labels?.['controller-revision-hash'], undefined),
     labels: packLabels(labels),
     ready: isReady(field(field(object, 'status'), 'conditions')),
-    ...(endsSoon(field(object, 'status')) && { endsSoon: true }),
+    ...(isCrashLooping(field(object, 'status')) && { endsSoon: true }),
     ...(stopped && { stopped }),
   };
 }
@@ -113,7 +113,7 @@ function sharedOr<T>(value: unknown, otherwise: T): string | T {
  * As the StatefulSet controller reads `maxUnavailable` (`getStatefulSetMaxUnavailable`): a percentage is of `replicas`,
  * rounded down, and at least one pod may always go. `Recreate` takes all pods together, `OnDelete` none.
  */
-function downAtOnce(strategy: unknown, replicas: number): number {
+function maxUnavailableOf(strategy: unknown, replicas: number): number {
   const type = field(strategy, 'type');
   if (type === 'Recreate') return replicas;
   if (type === 'OnDelete') return 0;
@@ -123,7 +123,7 @@ function downAtOnce(strategy: unknown, replicas: number): number {
   return Math.max(pods, 1);
 }
 
-function claimsIn(templates: unknown): readonly string[] {
+function claimTemplateNames(templates: unknown): readonly string[] {
   if (!Array.isArray(templates)) return [];
   return templates
     .map((template) => field(field(template, 'metadata'), 'name'))
@@ -151,11 +151,13 @@ function numberOr(value: unknown, otherwise: number): number {
  */
 const shortRun = 600_000;
 /** The kubelet starts a container again at once: a single early end is nothing yet. */
-const fewestRestarts = 2;
+const minRestarts = 2;
 
 /** Whether a container of the pod has been started again and again, and its last run was over soon. */
-function endsSoon(podStatus: unknown): boolean {
-  return ['containerStatuses', 'initContainerStatuses'].some((name) => listIn(podStatus, name).some(endedSoon));
+function isCrashLooping(podStatus: unknown): boolean {
+  return ['containerStatuses', 'initContainerStatuses'].some((name) =>
+    listIn(podStatus, name).some(isContainerCrashLooping),
+  );
 }
 
 /** Whether the pod is Failed or Succeeded, and so will not run again. */
@@ -184,9 +186,9 @@ function listIn(value: unknown, name: string): readonly unknown[] {
   return Array.isArray(list) ? list : [];
 }
 
-function endedSoon(container: unknown): boolean {
+function isContainerCrashLooping(container: unknown): boolean {
   const restarts = field(container, 'restartCount');
-  if (typeof restarts !== 'number' || restarts < fewestRestarts) return false;
+  if (typeof restarts !== 'number' || restarts < minRestarts) return false;
   const last = field(field(container, 'lastState'), 'terminated');
   const [start, end] = [timeIn(last, 'startedAt'), timeIn(last, 'finishedAt')];
   return start !== undefined && end !== undefined && end - start <= shortRun;
@@ -198,11 +200,11 @@ function timeIn(state: unknown, name: string): number | undefined {
 }
 
 /** This operator, as its requests name it. */
-const ourselves = 'raftcluster-operator';
+const ownManager = 'raftcluster-operator';
 /** What autoscalers write through: of all that is done by the scale subresource theirs alone is done again. */
-const autoscalers = 'kube-controller-manager';
+const autoscalerManager = 'kube-controller-manager';
 /** Of kubectl's commands a pipeline repeats only these; the others are a person's, once. */
-const repeated: ReadonlySet<string> = new Set(['kubectl-client-side-apply', 'kubectl-replace']);
+const pipelineManagers: ReadonlySet<string> = new Set(['kubectl-client-side-apply', 'kubectl-replace']);
 
 /**
  * The last write of a StatefulSet by a tool that writes it again and again, as far as its managed fields tell: of the one
@@ -216,10 +218,10 @@ function releaseIn({ managedFields }: ObjectMeta): Release | undefined {
 
 function releaseOf(entry: unknown): Release | [] {
   const [manager, at, operation] = ['manager', 'time', 'operation'].map((name) => field(entry, name));
-  if (typeof manager !== 'string' || typeof at !== 'string' || manager === ourselves) return [];
+  if (typeof manager !== 'string' || typeof at !== 'string' || manager === ownManager) return [];
   const subresource = field(entry, 'subresource') ?? '';
-  if (subresource !== '' && (subresource !== 'scale' || manager !== autoscalers)) return [];
-  if (operation !== 'Apply' && /^kubectl(?:-|$)/.test(manager) && !repeated.has(manager)) return [];
+  if (subresource !== '' && (subresource !== 'scale' || manager !== autoscalerManager)) return [];
+  if (operation !== 'Apply' && /^kubectl(?:-|$)/.test(manager) && !pipelineManagers.has(manager)) return [];
   const isOfSize = field(field(field(entry, 'fieldsV1'), 'f:spec'), 'f:replicas') !== undefined;
   return { manager, at, isOfSize };
 }

@@ -57,7 +57,7 @@ export class Watches {
   }
 
   /** Whether the caches hold everything. */
-  get areComplete(): boolean {
+  get hasSynced(): boolean {
     return [this.clusters, this.sets, this.pods].every(({ state }) => state.synced);
   }
 
@@ -99,7 +99,7 @@ export class Watches {
       project,
       onEvent,
       onSynced: () => {
-        if (this.areComplete) this.#synced.resolve();
+        if (this.hasSynced) this.#synced.resolve();
       },
       onTrouble: (trouble) => {
         if (trouble) log.warn({ resource: resource.plural, code: trouble.code }, describe(resource.plural, trouble));

@@ -9,11 +9,11 @@ import type { Budget, BudgetChange, Reservation } from '../../membership/model/b
 import type { Clock } from '../../ports/clock.ts';
 import { budgetObject, describeRefusal, projectBudget } from '../budgets/budget.ts';
 import type { BudgetSource } from '../budgets/budget.ts';
-import type { Memories } from '../cache/memory-store.ts';
+import type { MemoryStore } from '../cache/memory-store.ts';
 import type { CachedCluster } from '../cache/projections.ts';
-import type { PassLogs } from '../report/reconcile-logs.ts';
+import type { ReconcileLogs } from '../report/reconcile-logs.ts';
 import { keyOf, raftClusters } from '../cache/resource.ts';
-import { StartOver } from '../cache/changes.ts';
+import { StaleReadError } from '../cache/changes.ts';
 import { admissionTimeout, finishesSoon } from './execution.ts';
 
 /** Reads pass no admission. Milliseconds. */
@@ -26,12 +26,12 @@ const tightenAttempts = 3;
 export interface BudgetWriterOptions {
   readonly client: Pick<KubeClient, 'get' | 'create' | 'update' | 'delete'>;
   readonly budgets: Pick<BudgetSource, 'put'>;
-  readonly memories: Memories;
+  readonly memories: MemoryStore;
   readonly clock: Clock;
-  readonly logs: PassLogs;
+  readonly logs: ReconcileLogs;
   readonly stopping: AbortSignal;
   /** Queues another reconcile of a key. */
-  readonly again: (key: string) => void;
+  readonly requeue: (key: string) => void;
 }
 
 /**
@@ -47,40 +47,40 @@ export class BudgetWriter {
 
   /** Returns whether the change is stored. A failure must not hold up the status or the removal of a dead voter. */
   async tighten(cluster: CachedCluster, change: BudgetChange): Promise<boolean> {
-    return this.#alone(cluster, async () => this.#tighten(cluster, change, tightenAttempts)).catch(() => false);
+    return this.#exclusively(cluster, async () => this.#tighten(cluster, change, tightenAttempts)).catch(() => false);
   }
 
-  /** Throws `StartOver` or `KubeError` if the write has failed by the time that it returns. */
+  /** Throws `StaleReadError` or `KubeError` if the write has failed by the time that it returns. */
   async update(cluster: CachedCluster, change: BudgetChange, isFenceOpen: () => boolean): Promise<void> {
-    await this.#alone(cluster, async () => {
+    await this.#exclusively(cluster, async () => {
       const existing = await this.#read(cluster, change);
-      if (!isFenceOpen()) throw startOver(cluster, 'was not updated because the confirming reads expired');
+      if (!isFenceOpen()) throw staleBudget(cluster, 'was not updated because the confirming reads expired');
       await this.#write(cluster, change, existing);
     });
   }
 
   /**
    * An eviction writes the status of the same object. It is therefore either in the version that is read here, or makes this
-   * write fail, or is judged by the raised budget. Throws `StartOver` or `KubeError` if the step may not be taken. After a slow
+   * write fail, or is judged by the raised budget. Throws `StaleReadError` or `KubeError` if the step may not be taken. After a slow
    * write, a later reconcile finds the reservation in place.
    */
   async reserve(cluster: CachedCluster, reservation: Reservation): Promise<void> {
-    const isReserved = await this.#alone(cluster, async () => {
+    const isReserved = await this.#exclusively(cluster, async () => {
       const existing = await this.#read(cluster, reservation);
       const healthy = (existing && projectBudget(existing).budget.healthy) ?? 0;
-      if (healthy < reservation.healthy) throw startOver(cluster, 'cannot afford the step any more');
+      if (healthy < reservation.healthy) throw staleBudget(cluster, 'cannot afford the step any more');
       if (!isSameBudget(reservation.from, reservation.to)) await this.#write(cluster, reservation, existing);
     });
-    if (!isReserved) throw startOver(cluster, 'is still being written');
+    if (!isReserved) throw staleBudget(cluster, 'is still being written');
   }
 
   /** Starts `write` unless another is in flight, and returns whether it has ended. */
-  async #alone(cluster: CachedCluster, write: () => Promise<void>): Promise<boolean> {
-    const { memories, clock, again } = this.#options;
-    if (memories.known(cluster)?.isWritingBudget === true) return false;
-    memories.note(cluster, { isWritingBudget: true });
-    const request = write().finally(() => memories.note(cluster, { isWritingBudget: false }));
-    return finishesSoon(request, clock, () => again(keyOf(cluster)));
+  async #exclusively(cluster: CachedCluster, write: () => Promise<void>): Promise<boolean> {
+    const { memories, clock, requeue } = this.#options;
+    if (memories.get(cluster)?.isWritingBudget === true) return false;
+    memories.recordGuardWrite(cluster, { isWritingBudget: true });
+    const request = write().finally(() => memories.recordGuardWrite(cluster, { isWritingBudget: false }));
+    return finishesSoon(request, clock, () => requeue(keyOf(cluster)));
   }
 
   async #tighten(cluster: CachedCluster, change: BudgetChange, attempts: number): Promise<void> {
@@ -97,10 +97,10 @@ export class BudgetWriter {
   async #expectUnchanged(cluster: CachedCluster): Promise<void> {
     const { client, stopping: signal } = this.#options;
     const { metadata } = await client.get(raftClusters, cluster, { timeout: readTimeout, signal });
-    if (metadata.resourceVersion !== cluster.resourceVersion) throw startOver(cluster, 'may no longer be desired');
+    if (metadata.resourceVersion !== cluster.resourceVersion) throw staleBudget(cluster, 'may no longer be desired');
   }
 
-  /** Throws `StartOver` unless the budget is the RaftCluster's own, and says what the decision assumed. */
+  /** Throws `StaleReadError` unless the budget is the RaftCluster's own, and says what the decision assumed. */
   async #read(cluster: CachedCluster, { from, quorum }: BudgetChange): Promise<KubeObject | undefined> {
     const { client, budgets, stopping: signal } = this.#options;
     const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name) };
@@ -110,7 +110,7 @@ export class BudgetWriter {
     const found = object && projectBudget(object);
     if (found) budgets.put(found);
     if ((found && found.ownerUid !== cluster.uid) || !isSameBudget(found?.budget, from))
-      throw startOver(cluster, 'has changed since it was read');
+      throw staleBudget(cluster, 'has changed since it was read');
     if (quorum) await this.#expectRunning(cluster, quorum, object);
     return object;
   }
@@ -129,7 +129,7 @@ export class BudgetWriter {
         { timeout: readTimeout, signal },
       );
       if (metadata.uid !== uid || metadata.deletionTimestamp !== undefined || field(disrupted, name) !== undefined)
-        throw startOver(cluster, `keeps its pods, because ${name} is being replaced`);
+        throw staleBudget(cluster, `keeps its pods, because ${name} is being replaced`);
     };
     await Promise.all([...pods].map(expectRunning));
   }
@@ -142,7 +142,7 @@ export class BudgetWriter {
     // Without a pause, the budget would be replaced as fast as the API server allows.
     if (!isSameBudget(stored?.budget, change.to))
       this.#fail(cluster, new KubeError('invalid', 'an admission webhook changes its selector or minAvailable'));
-    memories.note(cluster, { refusedBudget: undefined });
+    memories.recordGuardWrite(cluster, { refusedBudget: undefined });
     const { to } = change;
     const name = `PodDisruptionBudget ${budgetNameOf(cluster.name)}`;
     const text = to
@@ -170,7 +170,7 @@ export class BudgetWriter {
     if (code === 'conflict') throw error;
     const message = describeRefusal('write its PodDisruptionBudget', 'evictions', error);
     const pause = code === 'forbidden' || code === 'invalid' ? retryAfter.refusal : retryAfter.error;
-    memories.note(cluster, { refusedBudget: { message, until: clock.now().monotonic + pause } });
+    memories.recordGuardWrite(cluster, { refusedBudget: { message, until: clock.now().monotonic + pause } });
     logs.of(keyOf(cluster)).warn({ code }, `Writing the budget failed, will retry: ${error.message}`);
     throw error;
   }
@@ -180,6 +180,6 @@ function hasCode(error: unknown, code: KubeError['code']): error is KubeError {
   return error instanceof KubeError && error.code === code;
 }
 
-function startOver({ namespace, name }: CachedCluster, why: string): StartOver {
-  return new StartOver(`PodDisruptionBudget ${namespace}/${budgetNameOf(name)} ${why}`);
+function staleBudget({ namespace, name }: CachedCluster, why: string): StaleReadError {
+  return new StaleReadError(`PodDisruptionBudget ${namespace}/${budgetNameOf(name)} ${why}`);
 }

@@ -4,7 +4,7 @@ import type { EvictPod } from '../../membership/model/action.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { describeRefusal } from '../budgets/budget.ts';
-import type { Memories } from '../cache/memory-store.ts';
+import type { MemoryStore } from '../cache/memory-store.ts';
 import { keyOf } from '../cache/resource.ts';
 import { admissionTimeout, finishesSoon } from './execution.ts';
 import type { Execution } from './execution.ts';
@@ -14,11 +14,11 @@ const retryAfter = { budgetTaken: 1000, failure: 10_000 };
 
 interface EvictorOptions {
   readonly client: Pick<KubeClient, 'evict'>;
-  readonly memories: Memories;
+  readonly memories: MemoryStore;
   readonly clock: Clock;
   readonly stopping: AbortSignal;
   /** Queues another reconcile of a key. */
-  readonly again: (key: string) => void;
+  readonly requeue: (key: string) => void;
 }
 
 /** Replaces a pod for a rolling update. The Eviction API makes it compete with node drains for the same budget. */
@@ -33,8 +33,8 @@ export class Evictor {
 
   /** A slow eviction continues in the background. It is still checked against the budget and the pod's UID. */
   async evict(execution: Execution<EvictPod>): Promise<void> {
-    const { clock, again } = this.#options;
-    await finishesSoon(this.#send(execution), clock, () => again(keyOf(execution.cluster)));
+    const { clock, requeue } = this.#options;
+    await finishesSoon(this.#send(execution), clock, () => requeue(keyOf(execution.cluster)));
   }
 
   /** Cancels the eviction of a released pod once a decision no longer releases it, as when quorum has returned. */
@@ -48,14 +48,16 @@ export class Evictor {
     const { client, memories, clock, stopping } = this.#options;
     const cancel = new AbortController();
     const signal = AbortSignal.any([stopping, cancel.signal]);
-    if (release) this.#released.set(cluster.uid, { key: memories.known(cluster)?.releaseTimer?.key, cancel });
-    memories.note(cluster, { refusedEviction: { message: 'Its eviction is in progress.', until: Infinity } });
+    if (release) this.#released.set(cluster.uid, { key: memories.get(cluster)?.releaseTimer?.key, cancel });
+    memories.recordGuardWrite(cluster, {
+      refusedEviction: { message: 'Its eviction is in progress.', until: Infinity },
+    });
     try {
       await client.evict(
         { namespace: cluster.namespace, name: pod, uid: podUid },
         { timeout: admissionTimeout, signal },
       );
-      memories.note(cluster, { refusedEviction: undefined });
+      memories.recordGuardWrite(cluster, { refusedEviction: undefined });
       log.info({ pod }, `Evicted pod ${pod} for a rolling update${release ? ` (release check ${release})` : ''}`);
     } catch (thrown) {
       const error = KubeError.from(thrown, `Evicting pod ${pod}`);
@@ -64,7 +66,7 @@ export class Evictor {
         ? 'The budget refused the last attempt.'
         : describeRefusal('evict the pod', 'rollouts', error);
       const until = clock.now().monotonic + (isTaken ? retryAfter.budgetTaken : retryAfter.failure);
-      memories.note(cluster, { refusedEviction: { message, until } });
+      memories.recordGuardWrite(cluster, { refusedEviction: { message, until } });
       log[isTaken ? 'debug' : 'warn']({ pod, code: error.code }, `Pod ${pod} was not evicted: ${error.message}`);
     } finally {
       this.#released.delete(cluster.uid);

@@ -25,7 +25,7 @@ export interface StoreExecution<A extends Action> extends Execution<A> {
 /** Admission webhooks may take 30 s, and the API server ends a write after 34 s. Milliseconds. */
 export const admissionTimeout = 35_000;
 /** How long a reconcile waits for such a write. Short, because a removal or the status may be waiting. Milliseconds. */
-const patience = 1000;
+const foregroundWait = 1000;
 
 /**
  * Whether `request` succeeded within a second. Throws if it failed by then. Otherwise it continues in the background, and
@@ -33,7 +33,7 @@ const patience = 1000;
  */
 export async function finishesSoon(request: Promise<void>, clock: Clock, onLate: () => void): Promise<boolean> {
   const late = Promise.withResolvers<boolean>();
-  const timer = clock.after(patience, () => {
+  const timer = clock.after(foregroundWait, () => {
     late.resolve(false);
     void request.then(onLate, onLate);
   });

@@ -4,11 +4,11 @@ import type { Confirmed } from '../../membership/model/action.ts';
 import { isAddressed } from '../admin/admin-access.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
 import type { Caches } from '../cache/caches.ts';
-import type { FreshLook } from '../observe/observer.ts';
-import type { PassLogs } from '../report/reconcile-logs.ts';
+import type { FreshState } from '../observe/observer.ts';
+import type { ReconcileLogs } from '../report/reconcile-logs.ts';
 import type { ReportableCluster } from '../report/status-store.ts';
 import { keyOf } from '../cache/resource.ts';
-import { StartOver } from '../cache/changes.ts';
+import { StaleReadError } from '../cache/changes.ts';
 import type { Fence } from './fence.ts';
 import type { LeadershipTransferrer } from './leadership-transferrer.ts';
 import type { LearnerManager } from './learner-manager.ts';
@@ -20,7 +20,7 @@ import type { Evictor } from './evictor.ts';
 export interface ExecutorOptions {
   readonly fence: Fence;
   readonly caches: Pick<Caches, 'pod'>;
-  readonly logs: PassLogs;
+  readonly logs: ReconcileLogs;
   readonly remover: Remover;
   readonly learners: LearnerManager;
   readonly leadership: LeadershipTransferrer;
@@ -38,23 +38,23 @@ export class Executor {
   }
 
   /**
-   * `look` holds the uncached reads that confirmed `action`, and `status` was decided with it. Throws `StartOver` or
+   * `observed` holds the uncached reads that confirmed `action`, and `status` was decided with it. Throws `StaleReadError` or
    * `KubeError` when nothing was sent and the facts must be read again.
    */
   async execute(
     action: Confirmed,
     status: RaftClusterStatus,
-    look: FreshLook,
+    observed: FreshState,
     access: AdminAccess,
     signal: AbortSignal,
   ): Promise<void> {
     const { fence, caches, logs, remover, learners, leadership, scaler, budgetWriter, evictor } = this.#options;
-    if (!(await scaler.preflight(look, action))) return;
-    if (action.reservation) await budgetWriter.reserve(look.cluster, action.reservation);
-    const cluster = await this.#record(action, status, look);
+    if (!(await scaler.preflight(observed, action))) return;
+    if (action.reservation) await budgetWriter.reserve(observed.cluster, action.reservation);
+    const cluster = await this.#record(action, status, observed);
     const log = logs.of(keyOf(cluster));
     if (!fence.isOpen(action)) return this.#abandon(action, cluster, 'the confirming reads expired');
-    if (action.kind === 'Scale') return scaler.scale({ action, cluster, log }, look);
+    if (action.kind === 'Scale') return scaler.scale({ action, cluster, log }, observed);
     if (action.kind === 'UpdateBudget') return budgetWriter.update(cluster, action, () => fence.isOpen(action));
     if (action.kind === 'EvictPod') return evictor.evict({ action, cluster, log });
 
@@ -73,19 +73,19 @@ export class Executor {
     }
   }
 
-  async #record(action: Confirmed, status: RaftClusterStatus, { cluster }: FreshLook): Promise<ReportableCluster> {
+  async #record(action: Confirmed, status: RaftClusterStatus, { cluster }: FreshState): Promise<ReportableCluster> {
     const { fence, remover } = this.#options;
     if (action.kind === 'TransferLeadership') return cluster;
     // A write that fails may still have happened, or happen later.
     if (action.kind === 'RemoveMember') remover.markUnsent(cluster, action);
-    return fence.begin(cluster, action, withRecord(status, action));
+    return fence.writeRecord(cluster, action, withRecord(status, action));
   }
 
   /** Nothing was sent, so the record must not delay the next attempt. */
   async #abandon(action: Confirmed, cluster: ReportableCluster, why: string): Promise<never> {
     const { remover, learners } = this.#options;
     if (action.kind === 'AddLearner' || action.kind === 'PromoteLearner') learners.settle(cluster, action, true);
-    await remover.takeBack(cluster);
-    throw new StartOver(`RaftCluster ${keyOf(cluster)}: no request was sent because ${why}`);
+    await remover.withdrawUnsent(cluster);
+    throw new StaleReadError(`RaftCluster ${keyOf(cluster)}: no request was sent because ${why}`);
   }
 }

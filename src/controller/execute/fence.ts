@@ -10,14 +10,14 @@ import { projectCluster } from '../cache/projections.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 import { raftClusters } from '../cache/resource.ts';
 import type { ReportableCluster, StatusStore } from '../report/status-store.ts';
-import { StartOver } from '../cache/changes.ts';
+import { StaleReadError } from '../cache/changes.ts';
 
 /** Milliseconds for the write of a record, and for the read after a conflict. */
 const recordTimeout = 1000;
 
 export interface FenceOptions {
   readonly client: Pick<KubeClient, 'get'>;
-  readonly statuses: Pick<StatusStore, 'write' | 'learn'>;
+  readonly statuses: Pick<StatusStore, 'write' | 'updateCache'>;
   readonly clock: Clock;
   /** Whether this process leads and is not being stopped. */
   readonly mayAct: () => boolean;
@@ -45,21 +45,21 @@ export class Fence {
 
   /**
    * Writes the record onto the state that was read; again if only things changed that do not matter. Answers the
-   * RaftCluster with the record in it. Throws `StartOver`, or `KubeError`: after some of its codes the record may have been
+   * RaftCluster with the record in it. Throws `StaleReadError`, or `KubeError`: after some of its codes the record may have been
    * written.
    */
-  async begin(cluster: ReadableCluster, order: Fenced, status: RaftClusterStatus): Promise<ReportableCluster> {
+  async writeRecord(cluster: ReadableCluster, action: Fenced, status: RaftClusterStatus): Promise<ReportableCluster> {
     const { statuses, clock } = this.#options;
     const { namespace, name } = cluster;
-    let onto: ReportableCluster = cluster;
-    while (clock.now().monotonic - order.firstReadAt < fenceWindow - recordTimeout) {
+    let base: ReportableCluster = cluster;
+    while (clock.now().monotonic - action.firstReadAt < fenceWindow - recordTimeout) {
       try {
-        return withRecord(await statuses.write(onto, status, { timeout: recordTimeout }), status);
+        return expectRecordStored(await statuses.write(base, status, { timeout: recordTimeout }), status);
       } catch (error) {
-        if (isGone(error)) throw new StartOver(`RaftCluster ${namespace}/${name} is gone`);
+        if (isNotFound(error)) throw new StaleReadError(`RaftCluster ${namespace}/${name} is gone`);
         if (!(error instanceof KubeError) || error.code !== 'conflict') throw error;
       }
-      onto = await this.#readAgain(cluster);
+      base = await this.#readAgain(cluster);
     }
     throw new KubeError(
       'timeout',
@@ -68,7 +68,7 @@ export class Fence {
   }
 
   /** Takes the record out of the status again (`NotSent`: no entry). */
-  async takeBack(cluster: ReportableCluster): Promise<void> {
+  async withdrawRecord(cluster: ReportableCluster): Promise<void> {
     const { removal: _, ...status } = cluster.status;
     await this.#options.statuses.write(cluster, status, { timeout: recordTimeout });
   }
@@ -79,19 +79,19 @@ export class Fence {
     const now = projectCluster(object);
     if (isSameFence(cluster, now)) return now;
     // The watch may be late.
-    this.#options.statuses.learn(now);
-    throw new StartOver(`RaftCluster ${namespace}/${name} has changed since it was read`);
+    this.#options.statuses.updateCache(now);
+    throw new StaleReadError(`RaftCluster ${namespace}/${name} has changed since it was read`);
   }
 }
 
-function isGone(error: unknown): boolean {
+function isNotFound(error: unknown): boolean {
   return error instanceof KubeError && error.code === 'notFound';
 }
 
 /** A CRD that is older than this operator may drop the field, and with it the fence. */
-function withRecord(written: ReportableCluster, decided: RaftClusterStatus): ReportableCluster {
+function expectRecordStored(written: ReportableCluster, decided: RaftClusterStatus): ReportableCluster {
   const lost = (['removal', 'scaling'] as const).find(
-    (record) => !isDeepStrictEqual(fencing(written.status)[record], fencing(decided)[record]),
+    (record) => !isDeepStrictEqual(fencedFields(written.status)[record], fencedFields(decided)[record]),
   );
   if (lost === undefined) return written;
   const { namespace, name } = written;
@@ -102,7 +102,7 @@ function withRecord(written: ReportableCluster, decided: RaftClusterStatus): Rep
 }
 
 /** The records without the fields that the fence does not depend on, so that removals continue under the previous CRD. */
-function fencing({ removal, scaling }: RaftClusterStatus) {
+function fencedFields({ removal, scaling }: RaftClusterStatus) {
   return {
     removal: removal && { ...removal, receiverUid: undefined, pod: undefined, dataExpiresAt: undefined },
     scaling,
@@ -116,12 +116,12 @@ function isSameFence(before: ReadableCluster, now: CachedCluster): now is Report
     before.uid === now.uid &&
     before.metadata.generation === now.metadata.generation &&
     before.metadata.deletionTimestamp === now.metadata.deletionTimestamp &&
-    isDeepStrictEqual(groundsIn(before.status), groundsIn(now.status))
+    isDeepStrictEqual(decisionInputsOf(before.status), decisionInputsOf(now.status))
   );
 }
 
 /** The cache may have been late for long: another replica may know a later leader, or other sets, by now. */
-function groundsIn({ statefulSets = [], ...status }: RaftClusterStatus): readonly unknown[] {
+function decisionInputsOf({ statefulSets = [], ...status }: RaftClusterStatus): readonly unknown[] {
   const { removal, removals, pendingRemovals, scaling, leftovers, decommissioned, term, leaderPodUid, disks } = status;
   const sets = statefulSets.map(({ name, uid, confirmedMemberId }) => [name, uid, confirmedMemberId]);
   return [removal, removals, pendingRemovals, scaling, leftovers, decommissioned, term, leaderPodUid, disks, sets];

@@ -1,6 +1,6 @@
 import type { TransferLeadership } from '../../membership/model/action.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { Memories } from '../cache/memory-store.ts';
+import type { MemoryStore } from '../cache/memory-store.ts';
 import type { StoreExecution } from './execution.ts';
 
 /** Longer than an election takes, in milliseconds. */
@@ -8,10 +8,10 @@ const transferTimeout = 3000;
 
 /** Transfers leadership away from the member whose pod stops next. */
 export class LeadershipTransferrer {
-  readonly #memories: Memories;
+  readonly #memories: MemoryStore;
   readonly #clock: Clock;
 
-  constructor(memories: Memories, clock: Clock) {
+  constructor(memories: MemoryStore, clock: Clock) {
     this.#memories = memories;
     this.#clock = clock;
   }
@@ -22,7 +22,7 @@ export class LeadershipTransferrer {
     const { to } = action;
     const node = { ...access.removeNode(leader, signal), timeout: transferTimeout };
     const response = await access.driver.handOver?.(node, to, mayStillSend);
-    if (response?.kind !== 'notSent') this.#memories.askHandOver(cluster, { from, at: this.#clock.now().monotonic });
+    if (response?.kind !== 'notSent') this.#memories.recordTransfer(cluster, { from, at: this.#clock.now().monotonic });
     const outcome =
       response?.kind === 'done'
         ? `Transferred leadership from ${from} to ${to}`

@@ -1,6 +1,6 @@
 import type { AddLearner, PromoteLearner } from '../../membership/model/action.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { Memories } from '../cache/memory-store.ts';
+import type { MemoryStore } from '../cache/memory-store.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 import type { StoreExecution } from './execution.ts';
 
@@ -14,10 +14,10 @@ const loggedAs = { AddLearner: 'announcement', PromoteLearner: 'promotion' } as 
 
 /** Adds and promotes learners, with one request for each record. */
 export class LearnerManager {
-  readonly #memories: Memories;
+  readonly #memories: MemoryStore;
   readonly #clock: Clock;
 
-  constructor(memories: Memories, clock: Clock) {
+  constructor(memories: MemoryStore, clock: Clock) {
     this.#memories = memories;
     this.#clock = clock;
   }
@@ -42,11 +42,11 @@ export class LearnerManager {
       to,
       until: this.#clock.now().monotonic + retryAfter,
     };
-    this.#memories.refuseStep(cluster, { ...refusal, isLasting: false });
+    this.#memories.recordRefusedStep(cluster, { ...refusal, isLasting: false });
   }
 
   /** Remembers whether the recorded request is over, or else until when it may still take effect. */
   settle(cluster: CachedCluster, { pod, record }: AddLearner | PromoteLearner, isOver: boolean, until = 0): void {
-    this.#memories.admit(cluster, pod, { startedAt: String(record.admission?.startedAt), until, isOver });
+    this.#memories.recordLearnerChange(cluster, pod, { startedAt: String(record.admission?.startedAt), until, isOver });
   }
 }

@@ -3,21 +3,21 @@ import type { RemovalAnswer } from '../../membership/model/evidence.ts';
 import type { RemovalRecord } from '../../membership/model/records.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccessCache } from '../admin/admin-access-cache.ts';
-import type { Memories } from '../cache/memory-store.ts';
+import type { MemoryStore } from '../cache/memory-store.ts';
 import { keyOf } from '../cache/resource.ts';
-import type { PassLogs } from '../report/reconcile-logs.ts';
+import type { ReconcileLogs } from '../report/reconcile-logs.ts';
 import type { ReportableCluster } from '../report/status-store.ts';
 import type { StoreExecution } from './execution.ts';
 import type { Fence } from './fence.ts';
 
 interface RemoverOptions {
   readonly fence: Fence;
-  readonly memories: Memories;
+  readonly memories: MemoryStore;
   readonly accesses: AdminAccessCache;
   readonly clock: Clock;
-  readonly logs: PassLogs;
+  readonly logs: ReconcileLogs;
   /** Asks for another pass over the key, at once. */
-  readonly again: (key: string) => void;
+  readonly requeue: (key: string) => void;
 }
 
 /** Sends a removal once, and records the response when it arrives. */
@@ -25,7 +25,7 @@ export class Remover {
   readonly #options: RemoverOptions;
   readonly #unsent = new UnsentRecords();
   /** Requests without a response, by RaftCluster. */
-  readonly #underWay = new Map<string, AbortController>();
+  readonly #inFlight = new Map<string, AbortController>();
 
   constructor(options: RemoverOptions) {
     this.#options = options;
@@ -44,17 +44,17 @@ export class Remover {
     const key = keyOf(cluster);
     const giveUp = new AbortController();
     this.#unsent.delete(key, cluster.uid, action.record);
-    this.#underWay.set(key, giveUp);
+    this.#inFlight.set(key, giveUp);
     const now = clock.now().monotonic;
     const flight = { member, startedAt, seenAt: now, sentAt: now, answer: 'none', isOver: false, proof: undefined };
-    memories.fly(cluster, flight);
+    memories.startRemoval(cluster, flight);
     log.info(
       { member, startedAt, phase, attempt, asked: action.leader.pod, grounds: action.grounds },
       'Sending removal request',
     );
     const mayStillSend = (): boolean => {
       if (!execution.mayStillSend()) return false;
-      memories.revise(cluster, startedAt, { sentAt: clock.now().monotonic });
+      memories.updateRemoval(cluster, startedAt, { sentAt: clock.now().monotonic });
       return true;
     };
     void access.driver
@@ -63,11 +63,11 @@ export class Remover {
   }
 
   /** Takes a record of ours out of the status that never led to a request. Answers whether there was one. */
-  async takeBack(cluster: ReportableCluster): Promise<boolean> {
+  async withdrawUnsent(cluster: ReportableCluster): Promise<boolean> {
     const { removal } = cluster.status;
     const key = keyOf(cluster);
     if (!removal || !this.#unsent.has(key, cluster.uid, removal)) return false;
-    await this.#options.fence.takeBack(cluster);
+    await this.#options.fence.withdrawRecord(cluster);
     this.#unsent.delete(key, cluster.uid, removal);
     const { member, startedAt } = removal;
     this.#options.logs.of(key).warn({ member, startedAt }, 'Deleted the removal record because no request was sent');
@@ -75,12 +75,12 @@ export class Remover {
   }
 
   /** No removal is in flight any more: a request that still waits for its answer only holds up the next. */
-  giveUp(key: string): void {
-    this.#underWay.get(key)?.abort();
+  abortRequest(key: string): void {
+    this.#inFlight.get(key)?.abort();
   }
 
   forget(key: string): void {
-    this.giveUp(key);
+    this.abortRequest(key);
     this.#unsent.forget(key);
   }
 
@@ -90,19 +90,19 @@ export class Remover {
     response: RemovalAnswer,
     signal: AbortSignal,
   ): void {
-    const { memories, accesses, again } = this.#options;
+    const { memories, accesses, requeue } = this.#options;
     const key = keyOf(cluster);
     const { member, startedAt } = action.record;
     const text = describeResponse(response);
     const level = response.kind === 'rejected' ? 'error' : 'info';
     log[level]({ member, startedAt, answer: response.kind }, `Removal response: ${text}`);
-    this.#underWay.delete(key);
-    const isGivenUp = response.kind === 'unknown' && signal.aborted;
-    if (!isGivenUp) memories.revise(cluster, startedAt, { answer: text, isOver: response.kind !== 'unknown' });
+    this.#inFlight.delete(key);
+    const isAborted = response.kind === 'unknown' && signal.aborted;
+    if (!isAborted) memories.updateRemoval(cluster, startedAt, { answer: text, isOver: response.kind !== 'unknown' });
     if (response.kind === 'notSent') this.#unsent.add(key, cluster.uid, action.record);
-    if (response.kind === 'unauthorized' || response.kind === 'forbidden') accesses.doubt(key);
-    if (response.kind === 'unsupported') access.learn(action.leader.podUid, 'unsupported');
-    again(key);
+    if (response.kind === 'unauthorized' || response.kind === 'forbidden') accesses.markSuspect(key);
+    if (response.kind === 'unsupported') access.recordPermission(action.leader.podUid, 'unsupported');
+    requeue(key);
   }
 }
 
@@ -135,10 +135,10 @@ function describeResponse(response: RemovalAnswer): string {
 }
 
 /** What tells a record from every other: two operators that believe they lead may begin in one millisecond. */
-type RecordMark = Pick<RemovalRecord, 'holder' | 'startedAt'>;
+type RecordId = Pick<RemovalRecord, 'holder' | 'startedAt'>;
 
 /** More records than that are never in doubt at once: a status holds one. */
-const most = 16;
+const maxUnsent = 16;
 
 /**
  * The records of this process that are known never to have led to a request: should one stand in a status, it is taken
@@ -148,19 +148,19 @@ export class UnsentRecords {
   /** The records, by RaftCluster; bound to its UID. */
   readonly #known = new Map<string, { readonly uid: string; readonly records: Set<string> }>();
 
-  add(key: string, uid: string, record: RecordMark): void {
+  add(key: string, uid: string, record: RecordId): void {
     const known = this.#of(key, uid) ?? new Set<string>();
-    const [oldest] = known.size === most ? known : [];
+    const [oldest] = known.size === maxUnsent ? known : [];
     if (oldest !== undefined) known.delete(oldest);
-    this.#known.set(key, { uid, records: known.add(textOf(record)) });
+    this.#known.set(key, { uid, records: known.add(idOf(record)) });
   }
 
-  has(key: string, uid: string, record: RecordMark): boolean {
-    return this.#of(key, uid)?.has(textOf(record)) ?? false;
+  has(key: string, uid: string, record: RecordId): boolean {
+    return this.#of(key, uid)?.has(idOf(record)) ?? false;
   }
 
-  delete(key: string, uid: string, record: RecordMark): void {
-    this.#of(key, uid)?.delete(textOf(record));
+  delete(key: string, uid: string, record: RecordId): void {
+    this.#of(key, uid)?.delete(idOf(record));
   }
 
   forget(key: string): void {
@@ -173,6 +173,6 @@ export class UnsentRecords {
   }
 }
 
-function textOf({ holder, startedAt }: RecordMark): string {
+function idOf({ holder, startedAt }: RecordId): string {
   return `${startedAt} ${holder}`;
 }

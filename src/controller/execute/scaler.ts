@@ -2,24 +2,24 @@ import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { persistentVolumeClaims, statefulSets } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { Memories } from '../cache/memory-store.ts';
-import type { FreshLook } from '../observe/observer.ts';
+import type { MemoryStore } from '../cache/memory-store.ts';
+import type { FreshState } from '../observe/observer.ts';
 import type { CachedCluster } from '../cache/projections.ts';
-import { StartOver } from '../cache/changes.ts';
+import { StaleReadError } from '../cache/changes.ts';
 import type { OldClaims, Action, Replicas, Scale } from '../../membership/model/action.ts';
 import type { Execution } from './execution.ts';
 
 /** Milliseconds for the request: it takes effect at once or, since it names the state it is about, never. */
 const scaleTimeout = 1000;
 /** A refusal stands for so long before the step is tried again: somebody may have given the permission. Milliseconds. */
-const refusalLasts = 10_000;
+const retryAfter = 10_000;
 
 /** A verdict of the scale-down guard (config/guard). When its policy cannot be evaluated, the denial has only the name. */
 const guardVerdict = /'raftcluster-scale-down-enforce'.* risks the quorum of /s;
 
 export interface ScalerOptions {
   readonly client: Pick<KubeClient, 'get' | 'updateScale'>;
-  readonly memories: Memories;
+  readonly memories: MemoryStore;
   readonly clock: Clock;
 }
 
@@ -35,56 +35,56 @@ export class Scaler {
    * Whether the scaling step that `action` is, or is part of, can be taken. Changes nothing, and remembers a refusal for the
    * next status. A refusal by the guard does not count: the guard counts a member until it has been removed.
    */
-  async preflight(look: FreshLook, action: Action): Promise<boolean> {
+  async preflight(observed: FreshState, action: Action): Promise<boolean> {
     const step = action.kind === 'Scale' ? action : 'preflight' in action && action.preflight;
     if (!step) return true;
-    const { cluster } = look;
+    const { cluster } = observed;
     const refusal =
-      (step.oldData && (await this.#obstacleIn(cluster.namespace, step.oldData))) ??
-      (action.kind === 'Scale' ? undefined : await this.#update(look, step, true));
+      (step.oldData && (await this.#oldPvcProblem(cluster.namespace, step.oldData))) ??
+      (action.kind === 'Scale' ? undefined : await this.#update(observed, step, true));
     if (refusal === undefined || guardVerdict.test(refusal)) return true;
     this.#refuse(cluster, step.to, refusal);
     return false;
   }
 
-  /** Throws `StartOver` or `KubeError` when the facts must be read again. Remembers a refusal for the next status. */
-  async scale({ action, cluster, log }: Execution<Scale>, look: FreshLook): Promise<void> {
+  /** Throws `StaleReadError` or `KubeError` when the facts must be read again. Remembers a refusal for the next status. */
+  async scale({ action, cluster, log }: Execution<Scale>, observed: FreshState): Promise<void> {
     const { set, from, to } = action;
-    const refusal = await this.#update(look, action);
+    const refusal = await this.#update(observed, action);
     if (refusal === undefined)
       return log.info({ statefulSet: set, from, to }, `StatefulSet ${set} scaled from ${from} to ${to}`);
     log.warn({ statefulSet: set, from, to }, `StatefulSet ${set} was not scaled: ${refusal}`);
     this.#refuse(cluster, to, refusal);
   }
 
-  /** Answers why it was refused. Throws `StartOver` when the set has changed since it was read. */
+  /** Answers why it was refused. Throws `StaleReadError` when the set has changed since it was read. */
   async #update(
-    { cluster: { namespace }, versions }: FreshLook,
+    { cluster: { namespace }, versions }: FreshState,
     { set: name, to: replicas }: Replicas,
     isTrial = false,
   ): Promise<string | undefined> {
     const changed = `StatefulSet ${namespace}/${name} has changed since it was read`;
     const resourceVersion = versions.get(name);
-    if (resourceVersion === undefined) throw new StartOver(changed);
+    if (resourceVersion === undefined) throw new StaleReadError(changed);
     try {
       const scale = { namespace, name, resourceVersion, replicas };
       await this.#options.client.updateScale(statefulSets, scale, { timeout: scaleTimeout, isTrial });
       return undefined;
     } catch (error) {
       if (!(error instanceof KubeError)) throw error;
-      if (error.code === 'conflict') throw new StartOver(changed);
+      if (error.code === 'conflict') throw new StaleReadError(changed);
       if (error.code !== 'forbidden' && error.code !== 'invalid') throw error;
-      return inWords(error);
+      return explainRefusal(error);
     }
   }
 
   /** Why the new pod could not start, or why nobody knows. */
-  async #obstacleIn(namespace: string, { claims, message }: OldClaims): Promise<string | undefined> {
+  async #oldPvcProblem(namespace: string, { claims, message }: OldClaims): Promise<string | undefined> {
     try {
       const found = await Promise.all(claims.map(async (claim) => this.#exists(namespace, claim)));
       return found.includes(true) ? message : undefined;
     } catch (error) {
-      if (error instanceof KubeError && error.code === 'forbidden') return inWords(error);
+      if (error instanceof KubeError && error.code === 'forbidden') return explainRefusal(error);
       throw error;
     }
   }
@@ -101,12 +101,12 @@ export class Scaler {
 
   #refuse(cluster: CachedCluster, to: number, message: string): void {
     const { memories, clock } = this.#options;
-    memories.refuseStep(cluster, { message, to, until: clock.now().monotonic + refusalLasts });
+    memories.recordRefusedStep(cluster, { message, to, until: clock.now().monotonic + retryAfter });
   }
 }
 
 /** A policy says what it wants itself; a permission that is missing is ours to name. */
-function inWords({ message }: KubeError): string {
+function explainRefusal({ message }: KubeError): string {
   if (!/cannot (get|update) resource/.test(message)) return message;
   return `The operator lacks permission for planned scaling: install config/rbac-scaling, or set rbac.scaleStatefulSets in the chart (${message}).`;
 }

@@ -43,24 +43,24 @@ export class DiskReader {
   }
 
   /** Not for confirming an action: the result for the same pods and volumes may be a second old. */
-  async readRecent(scope: Scope, wanted: DisksOfInterest, signal: AbortSignal): Promise<DiskFacts | undefined> {
-    if (wanted.pods.length === 0) return undefined;
+  async readRecent(scope: Scope, interest: DisksOfInterest, signal: AbortSignal): Promise<DiskFacts | undefined> {
+    if (interest.pods.length === 0) return undefined;
     const now = this.#clock.now().monotonic;
     const before = this.#recent.get(scope.cacheKey);
     const recent = before && now < before.until ? before : emptyCache(now + reusedFor);
     this.#recent.set(scope.cacheKey, recent);
-    return this.#read(scope, wanted, recent, signal);
+    return this.#read(scope, interest, recent, signal);
   }
 
   /** Never throws: what cannot be read is unknown. Undefined if there is nothing to read. */
-  async read(namespace: string, wanted: DisksOfInterest, signal: AbortSignal): Promise<DiskFacts | undefined> {
-    if (wanted.pods.length === 0) return undefined;
-    return this.#read({ namespace, pods: new Map() }, wanted, emptyCache(0), signal);
+  async read(namespace: string, interest: DisksOfInterest, signal: AbortSignal): Promise<DiskFacts | undefined> {
+    if (interest.pods.length === 0) return undefined;
+    return this.#read({ namespace, pods: new Map() }, interest, emptyCache(0), signal);
   }
 
   async #read(
     scope: Omit<Scope, 'cacheKey'>,
-    wanted: DisksOfInterest,
+    interest: DisksOfInterest,
     recent: Recent,
     signal: AbortSignal,
   ): Promise<DiskFacts> {
@@ -71,8 +71,8 @@ export class DiskReader {
     const uidIfGone = async (volume: Volume) =>
       (await cached(recent.gone, volume.uid, () => this.#isGone(volume, signal))) ? volume.uid : [];
     const [disks, gone] = await Promise.all([
-      Promise.all(wanted.pods.map(diskOf)),
-      Promise.all(wanted.volumes.map(uidIfGone)),
+      Promise.all(interest.pods.map(diskOf)),
+      Promise.all(interest.volumes.map(uidIfGone)),
     ]);
     return { pods: new Map(disks), gone: new Set(gone.flat()) };
   }
@@ -83,8 +83,8 @@ export class DiskReader {
       const claims = claimsOf(pod);
       if ('unknown' in claims) return claims;
       const bound = await Promise.all(claims.map(async (claim) => this.#bound(namespace, claim, signal)));
-      const loose = claims.find((_, index) => bound[index] === undefined);
-      if (loose !== undefined) return { unknown: `PersistentVolumeClaim ${loose} is not bound` };
+      const unbound = claims.find((_, index) => bound[index] === undefined);
+      if (unbound !== undefined) return { unknown: `PersistentVolumeClaim ${unbound} is not bound` };
       return podDisk(
         pod,
         bound.filter((each) => each !== undefined),
@@ -92,7 +92,7 @@ export class DiskReader {
       );
     } catch (error) {
       if (!(error instanceof KubeError)) throw error;
-      return { unknown: inWords(error), isLasting: error.code === 'forbidden' };
+      return { unknown: explainFailure(error), isLasting: error.code === 'forbidden' };
     }
   }
 
@@ -133,7 +133,7 @@ async function cached<T>(cache: Map<string, T>, key: string, read: () => Promise
   return result;
 }
 
-function inWords({ code, message }: KubeError): string {
+function explainFailure({ code, message }: KubeError): string {
   if (code !== 'forbidden') return message;
   return `the operator lacks permission to read volumes: apply config/rbac-disks, or set rbac.readVolumes in the chart (${message})`;
 }
@@ -145,7 +145,7 @@ interface BoundClaim {
 }
 
 /** Volumes that hold no data of a member, or go with the pod. */
-const passing = new Set(['configMap', 'downwardAPI', 'emptyDir', 'image', 'projected', 'secret']);
+const transientVolumes = new Set(['configMap', 'downwardAPI', 'emptyDir', 'image', 'projected', 'secret']);
 
 /** The claims that a pod names; unknown where it keeps data in another way. */
 function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): readonly string[] | UnknownDisk {
@@ -157,7 +157,9 @@ function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): readonly 
     const claim = field(field(volume, 'persistentVolumeClaim'), 'claimName');
     return typeof claim === 'string' ? claim : [];
   });
-  const other = volumes.flatMap((volume) => Object.keys(volume).filter((key) => key !== 'name' && !known.has(key)))[0];
+  const other = volumes.flatMap((volume) =>
+    Object.keys(volume).filter((key) => key !== 'name' && !knownVolumes.has(key)),
+  )[0];
   if (other !== undefined)
     return {
       unknown: `pod ${pod} may write to a volume of type ${other}, which the operator cannot identify`,
@@ -177,7 +179,7 @@ function isOnlyRead(volume: unknown, spec: unknown): boolean {
   return mounts.length > 0 && mounts.every((mount) => field(mount, 'readOnly') === true);
 }
 
-const known = new Set([...passing, 'ephemeral', 'persistentVolumeClaim']);
+const knownVolumes = new Set([...transientVolumes, 'ephemeral', 'persistentVolumeClaim']);
 
 /** What a pod has for a disk, by its claims and their volumes as they were just read, at wall time `wall`. */
 function podDisk(pod: KubeObject, bound: readonly BoundClaim[], wall: number): PodDisk | UnknownDisk {
@@ -188,8 +190,9 @@ function podDisk(pod: KubeObject, bound: readonly BoundClaim[], wall: number): P
     uid: metadata.uid,
     storage: storageOf(field(object, 'spec')) ?? '',
   }));
-  const odd = volumes.find(({ storage }) => storage === '' || storage.length > limits.text);
-  if (odd) return { unknown: `the backing storage of PersistentVolume ${odd.name} cannot be identified`, isLasting };
+  const unidentified = volumes.find(({ storage }) => storage === '' || storage.length > limits.text);
+  if (unidentified)
+    return { unknown: `the backing storage of PersistentVolume ${unidentified.name} cannot be identified`, isLasting };
   if (volumes.length > limits.volumes) return { unknown: `pod ${pod.metadata.name} has too many volumes`, isLasting };
   return { podUid: pod.metadata.uid, volumes, doubt: bound.flatMap((each) => doubtOf(pod, each, wall) ?? [])[0] };
 }
@@ -215,7 +218,7 @@ function nodesIn(spec: unknown): readonly string[] {
 const restoredBy = 'velero.io/restore-name';
 
 /** Of a container that ends soon each time: its back-off, at most, and its run. Milliseconds. */
-const longestRound = 360_000;
+const maxCrashCycle = 360_000;
 
 /**
  * Why a claim may have data; undefined: it was made without, and no member can have lived on it for long, since every
@@ -228,14 +231,14 @@ function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): 
   if (sources.some((source) => source !== undefined))
     return `PersistentVolumeClaim ${claim.metadata.name} was created from a snapshot, clone or backup`;
   const isItsOwn = field(field(field(volume, 'spec'), 'claimRef'), 'uid') === claim.metadata.uid;
-  const madeAt = timeIn(claim.metadata, 'creationTimestamp') ?? Infinity;
+  const createdAt = timeIn(claim.metadata, 'creationTimestamp') ?? Infinity;
   // Of an administrator, say: somebody may have kept or moved the data on it.
-  if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < madeAt)
+  if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < createdAt)
     return `PersistentVolume ${volume.metadata.name} existed before its PVC`;
   const restarts = storeContainersOf(pod).map((container) => Number(field(container, 'restartCount') ?? 0));
   const times = runsOf(pod).flatMap((run) => [timeIn(run, 'startedAt') ?? [], timeIn(run, 'finishedAt') ?? []].flat());
   const newest = Math.max(wall, timeIn(pod.metadata, 'creationTimestamp') ?? Infinity, ...times);
-  const isSeen = newest - madeAt <= (Math.min(...restarts) + 1) * longestRound;
+  const isSeen = newest - createdAt <= (Math.min(...restarts) + 1) * maxCrashCycle;
   return isSeen ? undefined : 'it was in use while the operator was not watching';
 }
 

@@ -24,7 +24,7 @@ import { settingsOf } from '../../membership/model/settings.ts';
 import { setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
-import { Asker } from './poller.ts';
+import { StorePoller } from './poller.ts';
 import type { Caches } from '../cache/caches.ts';
 import { DiskReader } from './disk-reader.ts';
 import { factsOf, isReadable } from './facts.ts';
@@ -33,17 +33,17 @@ import { HashReader, readPlacement, readPvcs } from './data-reader.ts';
 import { projectCluster, projectPod, projectSet } from '../cache/projections.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 import { raftClusters } from '../cache/resource.ts';
-import { StartOver } from '../cache/changes.ts';
+import { StaleReadError } from '../cache/changes.ts';
 import { isCalm } from '../../membership/state/calm.ts';
 import { usesBudgets, type BudgetSource } from '../budgets/budget.ts';
 
-export interface CachedLook {
+export interface CachedState {
   readonly observation: CachedObservation;
   /** As it is known after the round: its status may have been amended meanwhile. */
   readonly cluster: ReadableCluster;
 }
 
-export interface FreshLook {
+export interface FreshState {
   readonly observation: FreshObservation;
   /** As it was read, with the resourceVersion that a record must be written with. */
   readonly cluster: ReadableCluster;
@@ -74,7 +74,7 @@ export class Observer {
   readonly #clock: Clock;
   readonly #disks: DiskReader;
   readonly #hashes: HashReader;
-  readonly #asker: Asker;
+  readonly #poller: StorePoller;
   readonly #budgets: BudgetSource | undefined;
 
   constructor({ caches, client, clock, isBusy, budgets }: ObserverOptions) {
@@ -84,11 +84,11 @@ export class Observer {
     this.#clock = clock;
     this.#disks = new DiskReader(client, clock);
     this.#hashes = new HashReader(clock);
-    this.#asker = new Asker(caches, clock, isBusy);
+    this.#poller = new StorePoller(caches, clock, isBusy);
   }
 
   /** Of the caches alone: nobody is asked. */
-  unasked(cluster: CachedCluster): CachedObservation {
+  withoutPoll(cluster: CachedCluster): CachedObservation {
     return { freshness: 'cached', ...this.#withBudgets(cluster, factsOf(this.#caches, cluster, [], 'unknown')) };
   }
 
@@ -97,17 +97,17 @@ export class Observer {
     access: AdminAccess,
     memory: Memory,
     signal: AbortSignal,
-  ): Promise<CachedLook> {
+  ): Promise<CachedState> {
     const { status, metadata } = cluster;
-    const wish = { status, generation: metadata.generation, requestedAt: requestedAt(metadata.annotations) };
-    const calm = isCalm(wish, memory, this.#asker.podsToAsk(cluster));
-    const question = { cluster, access, memory, signal };
-    const first = await this.#asker.ask(question, calm);
+    const current = { status, generation: metadata.generation, requestedAt: requestedAt(metadata.annotations) };
+    const calm = isCalm(current, memory, this.#poller.podsToQuery(cluster));
+    const request = { cluster, access, memory, signal };
+    const first = await this.#poller.poll(request, calm);
     const askedAt = this.#clock.now().monotonic;
     const history = await this.#readHistory(cluster, access, first, signal);
     const isStale = history.comparison !== undefined && this.#clock.now().monotonic - askedAt > longestComparison;
-    const readings = isStale ? await this.#asker.ask(question, calm) : first;
-    const disks = seesDisks(cluster) ? await this.#readDisks(cluster, readings, signal, access) : undefined;
+    const readings = isStale ? await this.#poller.poll(request, calm) : first;
+    const disks = detectsLostDisks(cluster) ? await this.#readDisks(cluster, readings, signal, access) : undefined;
     const placement = hasShards(access) ? await this.#readPlacement(cluster, access, readings, signal) : undefined;
     const now = this.#amended(cluster);
     const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access.mayRemove, calm));
@@ -124,33 +124,33 @@ export class Observer {
 
   /**
    * An admin round first, then uncached reads of the sets, and of the pod that has to be gone. Without one, of the RaftCluster,
-   * too; before a removal its record is written onto it as it is known here, which fails if it has changed. Throws `StartOver`
+   * too; before a removal its record is written onto it as it is known here, which fails if it has changed. Throws `StaleReadError`
    * when the watches have not delivered yet what the API server says.
    */
   async fresh(
     cluster: ReadableCluster,
     access: AdminAccess,
     memory: Memory,
-    gone: string | undefined,
+    absentPod: string | undefined,
     signal: AbortSignal,
-  ): Promise<FreshLook> {
+  ): Promise<FreshState> {
     const { namespace, name } = cluster;
     const firstReadAt = this.#clock.now().monotonic;
-    const readings = await this.#asker.askBeforeRemoval({ cluster, access, memory, signal });
+    const readings = await this.#poller.pollToConfirm({ cluster, access, memory, signal });
     const names = [...setsOfInterest(settingsOf(namespace, cluster.spec), cluster.status)];
     const [history, disks, placement, object, pod, ...sets] = await Promise.all([
       this.#readHistory(cluster, access, readings, signal),
-      seesDisks(cluster) ? this.#readDisks(cluster, readings, signal) : undefined,
+      detectsLostDisks(cluster) ? this.#readDisks(cluster, readings, signal) : undefined,
       hasShards(access) ? this.#readPlacement(cluster, access, readings, signal) : undefined,
-      gone === undefined ? this.#get(raftClusters, namespace, name, signal) : undefined,
-      gone === undefined ? undefined : this.#get(podResource, namespace, gone, signal),
+      absentPod === undefined ? this.#get(raftClusters, namespace, name, signal) : undefined,
+      absentPod === undefined ? undefined : this.#get(podResource, namespace, absentPod, signal),
       ...names.map(async (set) => this.#get(statefulSets, namespace, set, signal)),
     ]);
-    const now = gone === undefined ? sameWish(cluster, object) : this.#amended(cluster);
+    const now = absentPod === undefined ? sameWish(cluster, object) : this.#amended(cluster);
     const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access.mayRemove));
     const fresh = new Map(names.map((set, index) => [set, this.#sameSet(namespace, set, sets[index])]));
     const pods = new Map<string, PodFacts | 'absent'>(facts.pods);
-    if (gone !== undefined) pods.set(gone, pod ? projectPod(pod) : 'absent');
+    if (absentPod !== undefined) pods.set(absentPod, pod ? projectPod(pod) : 'absent');
     const versions = new Map(sets.flatMap((set) => (set ? [[set.metadata.name, set.metadata.resourceVersion]] : [])));
     const observation = {
       ...facts,
@@ -197,7 +197,7 @@ export class Observer {
     ]);
     const pvcs = names.size > 0 ? { pvcs: await readPvcs(this.#client, namespace, [...names], signal) } : {};
     if (isSettled || !comparesData) return { ...pvcs, ...skipped };
-    const query = { facts: { ...seen, ...pvcs }, settings, judgement, access, pods: this.#asker.podsToAsk(cluster) };
+    const query = { facts: { ...seen, ...pvcs }, settings, judgement, access, pods: this.#poller.podsToQuery(cluster) };
     return { ...pvcs, comparison: await this.#hashes.read(query, signal) };
   }
 
@@ -224,7 +224,7 @@ export class Observer {
   ): Promise<DataPlacement | undefined> {
     const settings = settingsOf(cluster.namespace, cluster.spec);
     const facts = factsOf(this.#caches, cluster, readings, 'unknown');
-    const pods = this.#asker.podsToAsk(cluster);
+    const pods = this.#poller.podsToQuery(cluster);
     return readPlacement({ facts, settings, access, pods, clock: this.#clock, signal });
   }
 
@@ -267,7 +267,7 @@ export class Observer {
     const read = object && projectSet(object);
     const known = this.#caches.set(namespace, name);
     if (read?.uid !== known?.uid || read?.generation !== known?.generation)
-      throw behind(`StatefulSet ${namespace}/${name}`);
+      throw staleCache(`StatefulSet ${namespace}/${name}`);
     return read ?? 'absent';
   }
 }
@@ -277,7 +277,7 @@ function hasShards({ driver }: AdminAccess): boolean {
 }
 
 /** Whether lost disks are to be noticed. */
-function seesDisks({ namespace, spec }: ReadableCluster): boolean {
+function detectsLostDisks({ namespace, spec }: ReadableCluster): boolean {
   return settingsOf(namespace, spec).removesLostDisks;
 }
 
@@ -288,9 +288,9 @@ function sameWish(cluster: ReadableCluster, object: KubeObject | undefined): Rea
   const now = object && projectCluster(object);
   const same = now?.uid === cluster.uid && now.metadata.generation === cluster.metadata.generation;
   if (now && same && isReadable(now)) return now;
-  throw behind(`RaftCluster ${cluster.namespace}/${cluster.name}`);
+  throw staleCache(`RaftCluster ${cluster.namespace}/${cluster.name}`);
 }
 
-function behind(what: string): StartOver {
-  return new StartOver(`${what} has changed and the cache has not caught up yet`);
+function staleCache(what: string): StaleReadError {
+  return new StaleReadError(`${what} has changed and the cache has not caught up yet`);
 }

@@ -13,12 +13,12 @@ const longPause = 60;
  */
 const paces = { calm: { headStart: 1000, together: 250 }, usual: { headStart: 100, together: 20 } } as const;
 
-interface RoundPod {
+interface PolledPod {
   readonly name: string;
   readonly uid: string;
 }
 
-export interface RoundOptions<Pod extends RoundPod> {
+export interface PollOptions<Pod extends PolledPod> {
   readonly clock: Clock;
   readonly pods: readonly Pod[];
   /** The pod that led last, or one that may know: what the others say can be judged only once the leader has answered. */
@@ -28,7 +28,7 @@ export interface RoundOptions<Pod extends RoundPod> {
   /** The least time that the others wait for `first`, in milliseconds. */
   readonly headStart?: number | undefined;
   /** Asks one pod; ends by itself within the request timeout, or early when the signal aborts. */
-  readonly ask: (pod: Pod, signal: AbortSignal) => Promise<ReadResult>;
+  readonly query: (pod: Pod, signal: AbortSignal) => Promise<ReadResult>;
   /** The name of the pod that leads by what another one says. */
   readonly leaderIn?: (result: ReadResult) => string | undefined;
   /** Which pods to ask once more, and how long to wait for the others, after the answers so far. */
@@ -42,29 +42,29 @@ export interface RoundOptions<Pod extends RoundPod> {
  * those again whose first answer cannot be judged, until all have answered or enough is known. Who has not answered by
  * then is unknown.
  */
-export async function adminRound<Pod extends RoundPod>(options: RoundOptions<Pod>): Promise<readonly Reading[]> {
+export async function pollMembers<Pod extends PolledPod>(options: PollOptions<Pod>): Promise<readonly Reading[]> {
   if (options.pods.length === 0 || options.signal.aborted) return [];
-  return new Round(options).run();
+  return new Poll(options).run();
 }
 
-class Round<Pod extends RoundPod> {
-  readonly #options: RoundOptions<Pod>;
+class Poll<Pod extends PolledPod> {
+  readonly #options: PollOptions<Pod>;
   readonly #pods: ReadonlyMap<string, Pod>;
   readonly #readings: Reading[] = [];
   /** Names of the pods that have yet to answer. */
-  readonly #asking = new Set<string>();
-  readonly #times = new Map<string, number>();
+  readonly #pending = new Set<string>();
+  readonly #attempts = new Map<string, number>();
   readonly #ended = Promise.withResolvers<void>();
-  readonly #late = new AbortController();
+  readonly #abandon = new AbortController();
   /** Until the others are asked. */
-  #waiting: Timer | undefined;
+  #headStartTimer: Timer | undefined;
   /** Until the answers so far are weighed. */
-  #weighing: Timer | undefined;
+  #evaluationTimer: Timer | undefined;
   /** When the round ends whoever still hangs. */
-  #end: { readonly at: number; readonly timer: Timer } | undefined;
+  #deadline: { readonly at: number; readonly timer: Timer } | undefined;
   readonly #pace: { readonly headStart: number; readonly together: number };
 
-  constructor(options: RoundOptions<Pod>) {
+  constructor(options: PollOptions<Pod>) {
     this.#pace = options.isCalm === true ? paces.calm : paces.usual;
     this.#options = options;
     this.#pods = new Map(options.pods.map((pod) => [pod.name, pod]));
@@ -73,24 +73,24 @@ class Round<Pod extends RoundPod> {
   async run(): Promise<readonly Reading[]> {
     const { signal, first } = this.#options;
     const watch = new AbortWatch(signal, () => this.#ended.resolve());
-    if (!this.#startAlone(first)) this.#startOthers();
+    if (!this.#startFirst(first)) this.#startOthers();
     try {
       await this.#ended.promise;
       return this.#readings;
     } finally {
       watch.end();
-      for (const timer of [this.#end?.timer, this.#waiting, this.#weighing]) timer?.cancel();
+      for (const timer of [this.#deadline?.timer, this.#headStartTimer, this.#evaluationTimer]) timer?.cancel();
       // Who still hangs is given up, so that the next round does not wait behind this one's request.
-      if (this.#asking.size > 0) this.#late.abort();
+      if (this.#pending.size > 0) this.#abandon.abort();
     }
   }
 
   /** Asks one that has not been asked before the others; false: there is none. */
-  #startAlone(name = ''): boolean {
+  #startFirst(name = ''): boolean {
     const pod = this.#pods.get(name);
-    if (!pod || this.#times.has(name)) return false;
-    this.#waiting?.cancel();
-    this.#waiting = this.#options.clock.after(Math.max(this.#pace.headStart, this.#options.headStart ?? 0), () =>
+    if (!pod || this.#attempts.has(name)) return false;
+    this.#headStartTimer?.cancel();
+    this.#headStartTimer = this.#options.clock.after(Math.max(this.#pace.headStart, this.#options.headStart ?? 0), () =>
       this.#startOthers(),
     );
     this.#start(pod);
@@ -98,66 +98,67 @@ class Round<Pod extends RoundPod> {
   }
 
   #startOthers(): void {
-    this.#waiting?.cancel();
-    this.#waiting = undefined;
-    for (const pod of this.#pods.values()) if (!this.#times.has(pod.name)) this.#start(pod);
+    this.#headStartTimer?.cancel();
+    this.#headStartTimer = undefined;
+    for (const pod of this.#pods.values()) if (!this.#attempts.has(pod.name)) this.#start(pod);
   }
 
   #start(pod: Pod): void {
-    this.#asking.add(pod.name);
-    this.#ask(pod).catch((error: unknown) => this.#ended.reject(error));
+    this.#pending.add(pod.name);
+    this.#query(pod).catch((error: unknown) => this.#ended.reject(error));
   }
 
-  async #ask(pod: Pod): Promise<void> {
-    const { clock, ask } = this.#options;
-    const { signal } = this.#late;
-    const times = (this.#times.get(pod.name) ?? 0) + 1;
-    this.#times.set(pod.name, times);
-    if (times > 2) await clock.sleep(times > 10 ? longPause : pause, signal).catch(() => {});
+  async #query(pod: Pod): Promise<void> {
+    const { clock, query } = this.#options;
+    const { signal } = this.#abandon;
+    const attempts = (this.#attempts.get(pod.name) ?? 0) + 1;
+    this.#attempts.set(pod.name, attempts);
+    if (attempts > 2) await clock.sleep(attempts > 10 ? longPause : pause, signal).catch(() => {});
     if (signal.aborted) return;
     const askedAt = clock.now().monotonic;
-    const result = await ask(pod, signal);
+    const result = await query(pod, signal);
     if (signal.aborted) return;
-    this.#asking.delete(pod.name);
+    this.#pending.delete(pod.name);
     this.#readings.push({ pod: pod.name, podUid: pod.uid, askedAt, answeredAt: clock.now().monotonic, result });
-    const isFirst = this.#waiting !== undefined;
-    if (isFirst && this.#startAlone(this.#options.leaderIn?.(result))) return;
+    const isFirst = this.#headStartTimer !== undefined;
+    if (isFirst && this.#startFirst(this.#options.leaderIn?.(result))) return;
     if (isFirst) this.#startOthers();
-    if (this.#asking.size === 0) this.#goOn();
-    else this.#weighing ??= clock.after(this.#pace.together, () => this.#goOnLater());
+    if (this.#pending.size === 0) this.#evaluate();
+    else this.#evaluationTimer ??= clock.after(this.#pace.together, () => this.#evaluateFromTimer());
   }
 
-  #goOnLater(): void {
+  #evaluateFromTimer(): void {
     try {
-      this.#goOn();
+      this.#evaluate();
     } catch (error) {
       this.#ended.reject(error);
     }
   }
 
-  #goOn(): void {
-    this.#weighing?.cancel();
-    this.#weighing = undefined;
+  #evaluate(): void {
+    this.#evaluationTimer?.cancel();
+    this.#evaluationTimer = undefined;
     const { again, patience } = this.#options.needs(this.#readings);
     for (const name of again) {
       const pod = this.#pods.get(name);
-      if (pod && !this.#asking.has(name)) this.#start(pod);
+      if (pod && !this.#pending.has(name)) this.#start(pod);
     }
-    if (this.#asking.size === 0 || (patience !== undefined && !this.#isAwaiting(again))) this.#ended.resolve();
-    else this.#endIn(patience);
+    if (this.#pending.size === 0 || (patience !== undefined && !this.#isAwaiting(again))) this.#ended.resolve();
+    else this.#setDeadline(patience);
   }
 
   /** Whether an open request can still add anything: its pod has not responded yet, or has to respond again. */
   #isAwaiting(again: readonly string[]): boolean {
-    return this.#asking.values().some((name) => this.#times.get(name) === 1 || again.includes(name));
+    return this.#pending.values().some((name) => this.#attempts.get(name) === 1 || again.includes(name));
   }
 
   /** The earliest end counts, as long as every answer since says that there is one. */
-  #endIn(patience: number | undefined): void {
+  #setDeadline(patience: number | undefined): void {
     const { clock } = this.#options;
     const at = patience === undefined ? Infinity : clock.now().monotonic + patience;
-    if (patience !== undefined && this.#end !== undefined && this.#end.at <= at) return;
-    this.#end?.timer.cancel();
-    this.#end = patience === undefined ? undefined : { at, timer: clock.after(patience, () => this.#ended.resolve()) };
+    if (patience !== undefined && this.#deadline !== undefined && this.#deadline.at <= at) return;
+    this.#deadline?.timer.cancel();
+    this.#deadline =
+      patience === undefined ? undefined : { at, timer: clock.after(patience, () => this.#ended.resolve()) };
   }
 }

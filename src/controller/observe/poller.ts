@@ -13,10 +13,10 @@ import type { AddressedPod, AdminAccess } from '../admin/admin-access.ts';
 import type { Caches } from '../cache/caches.ts';
 import { factsOf, usableSettings } from './facts.ts';
 import type { ReadableCluster } from './facts.ts';
-import { adminRound } from './poll-members.ts';
+import { pollMembers } from './poll-members.ts';
 
 /** Whose pods are asked, and by what. */
-interface Question {
+interface PollRequest {
   readonly cluster: ReadableCluster;
   readonly access: AdminAccess;
   readonly memory: Memory;
@@ -29,7 +29,7 @@ interface Round {
   readonly claim: Weighed['claim'];
 }
 
-interface Manner {
+interface PollMode {
   /** Nothing is expected to be new. */
   readonly isCalm: boolean;
   /** Also read the leader's signs of life. */
@@ -40,7 +40,7 @@ interface Manner {
 const leaderTimeout = 1500;
 
 /** Asks the pods of a RaftCluster what they say of themselves and of the credentials. */
-export class Asker {
+export class StorePoller {
   readonly #caches: Caches;
   readonly #clock: Clock;
   readonly #isBusy: () => boolean;
@@ -53,7 +53,7 @@ export class Asker {
   }
 
   /** The token goes only to pods that a StatefulSet of the spec, as it is now, controls. */
-  podsToAsk({ namespace, spec }: ReadableCluster): readonly AddressedPod[] {
+  podsToQuery({ namespace, spec }: ReadableCluster): readonly AddressedPod[] {
     const pods: AddressedPod[] = [];
     for (const { statefulSet } of spec.members) {
       const set = this.#caches.set(namespace, statefulSet);
@@ -63,10 +63,10 @@ export class Asker {
   }
 
   /** One round; `isCalm`: nothing is expected to be new. Whether the credentials may remove has time until the next one while many wait, or until a removal. */
-  async ask(question: Question, isCalm: boolean): Promise<readonly Reading[]> {
+  async poll(request: PollRequest, isCalm: boolean): Promise<readonly Reading[]> {
     // Once a pod is gone, a sign of life will decide.
-    const round = await this.#round(question, { isCalm, closely: question.memory.absenceTimers.size > 0 });
-    if (!this.#isBusy()) await this.#probe(question, round);
+    const round = await this.#round(request, { isCalm, closely: request.memory.absenceTimers.size > 0 });
+    if (!this.#isBusy()) await this.#probePermission(request, round);
     return round.readings;
   }
 
@@ -74,21 +74,21 @@ export class Asker {
    * One round, then the leader once more: it may have lost leadership meanwhile, and the connection for removals is open then.
    * Only that read includes the signs of life, so it is repeated for any pod that turns out to lead instead.
    */
-  async askBeforeRemoval(question: Question): Promise<readonly Reading[]> {
-    const round = await this.#round(question, { isCalm: false, closely: false });
-    await this.#probe(question, round);
+  async pollToConfirm(request: PollRequest): Promise<readonly Reading[]> {
+    const round = await this.#round(request, { isCalm: false, closely: false });
+    await this.#probePermission(request, round);
     const readings = [...round.readings];
     const reread = new Set<string>();
     for (;;) {
-      const leader = this.#claimedLeader(question, this.#weigh(question, readings, false));
+      const leader = this.#claimedLeader(request, this.#evaluate(request, readings, false));
       if (!leader || reread.has(leader.uid)) return readings;
       reread.add(leader.uid);
-      readings.push(await this.#reread(question, leader, readings));
+      readings.push(await this.#reread(request, leader, readings));
     }
   }
 
   async #reread(
-    { cluster, access, signal }: Question,
+    { cluster, access, signal }: PollRequest,
     leader: AddressedPod,
     before: readonly Reading[],
   ): Promise<Reading> {
@@ -102,33 +102,33 @@ export class Asker {
     return { pod: leader.name, podUid: leader.uid, askedAt, answeredAt: this.#clock.now().monotonic, result };
   }
 
-  #round(question: Question, manner: Manner): Promise<Round> {
-    const { cluster, access, signal } = question;
+  #round(request: PollRequest, mode: PollMode): Promise<Round> {
+    const { cluster, access, signal } = request;
     if ('invalid' in usableSettings(this.#caches, cluster)) return Promise.resolve({ readings: [], claim: undefined });
-    return access.withLogin(this.podsToAsk(cluster), signal, () => this.#read(question, manner));
+    return access.withLogin(this.podsToQuery(cluster), signal, () => this.#read(request, mode));
   }
 
-  async #read(question: Question, { isCalm, closely }: Manner): Promise<Round> {
-    const { cluster, access, signal } = question;
+  async #read(request: PollRequest, { isCalm, closely }: PollMode): Promise<Round> {
+    const { cluster, access, signal } = request;
     const settings = settingsOf(cluster.namespace, cluster.spec);
-    const pods = this.podsToAsk(cluster);
+    const pods = this.podsToQuery(cluster);
     let claim: Round['claim'];
-    const readings = await adminRound({
+    const readings = await pollMembers({
       clock: this.#clock,
       signal,
       pods,
-      first: whomFirst(pods, cluster, settings),
+      first: firstPodToQuery(pods, cluster, settings),
       leaderIn: (result) => leaderIn(result, pods, settings),
       isCalm,
       headStart: access.driver.traits.headStart,
-      ask: (pod, late) =>
+      query: (pod, abandoned) =>
         access.missing === undefined
           ? access.driver
-              .read(access.readNode(pod, late), closely)
+              .read(access.readNode(pod, abandoned), closely)
               .then((read) => matchByAddress(read, pod.name, settings))
           : Promise.resolve({ kind: 'failed', failure: 'unauthorized', message: access.missing }),
-      needs: (answers) => {
-        const needs = this.#weigh(question, answers, isCalm);
+      needs: (responses) => {
+        const needs = this.#evaluate(request, responses, isCalm);
         claim = needs.claim;
         return needs;
       },
@@ -136,29 +136,29 @@ export class Asker {
     return { readings, claim };
   }
 
-  #weigh({ cluster, access, memory }: Question, readings: readonly Reading[], isCalm: boolean): Weighed {
+  #evaluate({ cluster, access, memory }: PollRequest, readings: readonly Reading[], isCalm: boolean): Weighed {
     const facts = factsOf(this.#caches, cluster, readings, access.mayRemove, isCalm);
     return roundNeeds(facts, settingsOf(cluster.namespace, cluster.spec), memory, this.#clock.now().monotonic);
   }
 
   /** Asks the claimed leader whether the credentials may remove, unless it has said so. */
-  async #probe(question: Question, round: Round): Promise<void> {
-    const { access, signal } = question;
-    const leader = this.#claimedLeader(question, round);
-    if (!leader || !access.isOpenQuestion(leader.uid)) return;
+  async #probePermission(request: PollRequest, round: Round): Promise<void> {
+    const { access, signal } = request;
+    const leader = this.#claimedLeader(request, round);
+    if (!leader || !access.needsPermissionProbe(leader.uid)) return;
     const { kind } = await access.driver.mayRemove({ ...access.readNode(leader, signal), timeout: leaderTimeout });
-    access.learn(leader.uid, kind === 'unauthorized' ? 'unknown' : kind);
+    access.recordPermission(leader.uid, kind === 'unauthorized' ? 'unknown' : kind);
   }
 
   /** The pod that claimed to lead, if it is still the one that was asked. */
-  #claimedLeader({ cluster }: Question, { claim }: Pick<Round, 'claim'>): AddressedPod | undefined {
+  #claimedLeader({ cluster }: PollRequest, { claim }: Pick<Round, 'claim'>): AddressedPod | undefined {
     const pod = claim && this.#caches.pod(cluster.namespace, claim.pod);
     return pod && pod.uid === claim.podUid && isAddressed(pod) ? pod : undefined;
   }
 }
 
 /** The pod that led last by what the status tells; where that is none of these, one that may know who leads. */
-function whomFirst(
+function firstPodToQuery(
   pods: readonly AddressedPod[],
   { status: { leader, leaderPodUid } }: ReadableCluster,
   settings: Settings,

@@ -9,16 +9,16 @@ interface Entry {
   timer: Timer | undefined;
   failures: number;
   /** Pods whose voter may be gone and that no reconcile has queried since, with the monotonic time of the event. */
-  readonly doubted: Map<string, number>;
+  readonly suspectPods: Map<string, number>;
 }
 
 export interface MinSafeSchedulerOptions {
   readonly clock: Clock;
   /**
-   * Raises the published `minSafeReplicas` to what Kubernetes shows. `doubted` holds pod names. Returns false if a part of
+   * Raises the published `minSafeReplicas` to what Kubernetes shows. `suspectPods` holds pod names. Returns false if a part of
    * the update was left to a reconcile.
    */
-  readonly raise: (key: string, doubted: ReadonlySet<string>, signal: AbortSignal) => Promise<boolean>;
+  readonly raise: (key: string, suspectPods: ReadonlySet<string>, signal: AbortSignal) => Promise<boolean>;
   /** Called with the error of an attempt, which is then retried. */
   readonly onFailure: (key: string, error: unknown) => void;
 }
@@ -46,16 +46,16 @@ export class MinSafeScheduler {
   /** The RaftCluster has changed. If `pod` is given, its voter may be gone. */
   notify(key: string, pod?: string): void {
     if (this.#signal.aborted) return;
-    const entry = this.#entries.get(key) ?? { timer: undefined, failures: 0, doubted: new Map<string, number>() };
+    const entry = this.#entries.get(key) ?? { timer: undefined, failures: 0, suspectPods: new Map<string, number>() };
     this.#entries.set(key, entry);
-    if (pod !== undefined) entry.doubted.set(pod, this.#options.clock.now().monotonic);
+    if (pod !== undefined) entry.suspectPods.set(pod, this.#options.clock.now().monotonic);
     this.#setTimer(key, entry);
   }
 
   /** A reconcile that began at `since` has finished, so earlier events are in the status. */
-  concluded(key: string, since: number): void {
-    const doubted = this.#entries.get(key)?.doubted ?? new Map<string, number>();
-    for (const [pod, at] of doubted) if (at <= since) doubted.delete(pod);
+  reconciled(key: string, since: number): void {
+    const suspectPods = this.#entries.get(key)?.suspectPods ?? new Map<string, number>();
+    for (const [pod, at] of suspectPods) if (at <= since) suspectPods.delete(pod);
     this.#forgetIdle(key);
   }
 
@@ -71,10 +71,10 @@ export class MinSafeScheduler {
 
   async #attempt(key: string, entry: Entry): Promise<void> {
     try {
-      const isAll = await this.#options.raise(key, new Set(entry.doubted.keys()), this.#signal);
+      const isComplete = await this.#options.raise(key, new Set(entry.suspectPods.keys()), this.#signal);
       entry.failures = 0;
       entry.timer = undefined;
-      if (isAll || this.#signal.aborted) this.#forgetIdle(key);
+      if (isComplete || this.#signal.aborted) this.#forgetIdle(key);
       else this.#setTimer(key, entry);
     } catch (error) {
       if (this.#signal.aborted) return;
@@ -87,6 +87,6 @@ export class MinSafeScheduler {
 
   #forgetIdle(key: string): void {
     const entry = this.#entries.get(key);
-    if (entry && entry.timer === undefined && entry.doubted.size === 0) this.#entries.delete(key);
+    if (entry && entry.timer === undefined && entry.suspectPods.size === 0) this.#entries.delete(key);
   }
 }

@@ -5,7 +5,7 @@ import type { ReadableCluster } from '../observe/facts.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 
 /** Suspended, with no removal left to verify: the store is not polled. */
-export function isResting({ spec, status }: ReadableCluster): boolean {
+export function isFullySuspended({ spec, status }: ReadableCluster): boolean {
   return spec.suspend && !status.removal;
 }
 

@@ -19,7 +19,7 @@ export class Semaphore {
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
     let isHeld = true;
     const release = (): void => {
-      if (isHeld) this.#passOn();
+      if (isHeld) this.#release();
       isHeld = false;
     };
     const timer = this.#clock.after(this.#maxHold, release);
@@ -31,7 +31,7 @@ export class Semaphore {
     }
   }
 
-  #passOn(): void {
+  #release(): void {
     const next = this.#waiting.shift();
     if (next) next();
     else this.#free++;

@@ -10,11 +10,11 @@ const longestBackoff = 60_000;
 const maxUrgentInRow = 3;
 
 /**
- * So many keys are worked on side by side, not counting those that take longer than `quick` milliseconds: where the processor is
+ * So many keys are worked on side by side, not counting those that take longer than `recentFor` milliseconds: where the processor is
  * what everybody waits for, more at once are no quicker, and take more memory for longer.
  */
-const maxQuick = 16;
-const quick = 250;
+const maxRecent = 16;
+const recentFor = 250;
 
 /** Within how long a turn comes that is near, and is over if nobody hangs. Milliseconds. */
 const [soon, brief] = [5000, 250];
@@ -35,17 +35,17 @@ export class WorkQueue {
   /** Keys in line and keys being worked on, each with the moment since when it is. */
   readonly #urgent = new Map<string, number>();
   readonly #waiting = new Map<string, number>();
-  readonly #working = new Map<string, number>();
+  readonly #processing = new Map<string, number>();
   /** Of those being worked on the ones that began a moment ago, each until it no longer is one. */
-  readonly #quick = new Map<string, Timer>();
+  readonly #recent = new Map<string, Timer>();
   /** Of these the ones that were urgent. */
-  readonly #ahead = new Set<string>();
+  readonly #recentUrgent = new Set<string>();
   /** Wanted once more while being worked on. */
-  readonly #again = new Set<string>();
+  readonly #dirty = new Set<string>();
   readonly #timers = new Map<string, Timer>();
   readonly #failures = new Map<string, number>();
   readonly #workers: ((key: string | undefined) => void)[] = [];
-  #inRow = 0;
+  #urgentInRow = 0;
   #closed = false;
 
   constructor(clock: Clock, random: Random, metrics: Metrics, isUrgent: (key: string) => boolean = () => false) {
@@ -59,8 +59,8 @@ export class WorkQueue {
   add(key: string): void {
     if (this.#closed || this.#urgent.has(key)) return;
     const since = this.#waiting.get(key);
-    if (since !== undefined) return this.#moveUp(key, since);
-    if (this.#working.has(key)) this.#again.add(key);
+    if (since !== undefined) return this.#prioritize(key, since);
+    if (this.#processing.has(key)) this.#dirty.add(key);
     else this.#enqueue(key);
   }
 
@@ -99,15 +99,15 @@ export class WorkQueue {
 
   /** Whether its turn is near, or began a moment ago. */
   isImminent(key: string): boolean {
-    const inLineSince = this.#urgent.get(key) ?? this.#waiting.get(key) ?? -Infinity;
-    const since = this.#working.get(key) ?? -Infinity;
-    return this.#now() < Math.max(inLineSince + soon, since + brief);
+    const queuedAt = this.#urgent.get(key) ?? this.#waiting.get(key) ?? -Infinity;
+    const since = this.#processing.get(key) ?? -Infinity;
+    return this.#now() < Math.max(queuedAt + soon, since + brief);
   }
 
   /** How long each key has been worked on that still is, milliseconds. */
   ages(): readonly number[] {
     const now = this.#now();
-    return Array.from(this.#working.values(), (since) => now - since);
+    return Array.from(this.#processing.values(), (since) => now - since);
   }
 
   /** Hands out nothing more. */
@@ -121,13 +121,13 @@ export class WorkQueue {
   }
 
   #release(key: string, wakeAt: number): void {
-    const since = this.#working.get(key);
-    this.#working.delete(key);
-    this.#makeRoom(key);
+    const since = this.#processing.get(key);
+    this.#processing.delete(key);
+    this.#freeSlot(key);
     if (since !== undefined) this.#metrics.time('workqueue_work_duration_seconds', queueLabels, this.#now() - since);
-    const isWanted = this.#again.delete(key);
+    const isDirty = this.#dirty.delete(key);
     if (this.#closed) return;
-    if (isWanted) this.#enqueue(key);
+    if (isDirty) this.#enqueue(key);
     else this.#wait(key, wakeAt);
   }
 
@@ -149,38 +149,38 @@ export class WorkQueue {
     this.#timers.set(key, timer);
   }
 
-  #moveUp(key: string, since: number): void {
+  #prioritize(key: string, since: number): void {
     if (!this.#isUrgent(key)) return;
     this.#waiting.delete(key);
     this.#urgent.set(key, since);
   }
 
   #dispatch(): void {
-    while (this.#workers.length > 0 && this.#quick.size < maxQuick) {
-      const line = this.#nextQueue();
-      if (!line) return;
-      this.#dispatchFrom(line);
+    while (this.#workers.length > 0 && this.#recent.size < maxRecent) {
+      const queue = this.#nextQueue();
+      if (!queue) return;
+      this.#dispatchFrom(queue);
     }
   }
 
-  #dispatchFrom(line: Map<string, number>): void {
-    const [[key, since] = ['', 0]] = line;
-    line.delete(key);
-    this.#inRow = line === this.#urgent ? this.#inRow + 1 : 0;
-    if (line === this.#urgent) this.#ahead.add(key);
-    this.#working.set(key, this.#now());
-    this.#quick.set(
+  #dispatchFrom(queue: Map<string, number>): void {
+    const [[key, since] = ['', 0]] = queue;
+    queue.delete(key);
+    this.#urgentInRow = queue === this.#urgent ? this.#urgentInRow + 1 : 0;
+    if (queue === this.#urgent) this.#recentUrgent.add(key);
+    this.#processing.set(key, this.#now());
+    this.#recent.set(
       key,
-      this.#clock.after(quick, () => this.#makeRoom(key)),
+      this.#clock.after(recentFor, () => this.#freeSlot(key)),
     );
     this.#metrics.time('workqueue_queue_duration_seconds', queueLabels, this.#now() - since);
     this.#workers.shift()?.(key);
   }
 
-  #makeRoom(key: string): void {
-    this.#quick.get(key)?.cancel();
-    this.#ahead.delete(key);
-    if (this.#quick.delete(key)) this.#dispatch();
+  #freeSlot(key: string): void {
+    this.#recent.get(key)?.cancel();
+    this.#recentUrgent.delete(key);
+    if (this.#recent.delete(key)) this.#dispatch();
   }
 
   /**
@@ -189,9 +189,10 @@ export class WorkQueue {
    */
   #nextQueue(): Map<string, number> | undefined {
     const [since = Infinity] = this.#waiting.values();
-    const isTurn = this.#ahead.size === 0 || this.#now() >= since + brief;
-    if (this.#urgent.size > 0 && (this.#inRow < maxUrgentInRow || since === Infinity || !isTurn)) return this.#urgent;
-    return since < Infinity && isTurn ? this.#waiting : undefined;
+    const mayDispatchNormal = this.#recentUrgent.size === 0 || this.#now() >= since + brief;
+    if (this.#urgent.size > 0 && (this.#urgentInRow < maxUrgentInRow || since === Infinity || !mayDispatchNormal))
+      return this.#urgent;
+    return since < Infinity && mayDispatchNormal ? this.#waiting : undefined;
   }
 
   #now(): number {

@@ -7,7 +7,7 @@ import type { CachedCluster } from '../cache/projections.ts';
 import { keyOf } from '../cache/resource.ts';
 
 /** What is known of one RaftCluster besides its object. */
-interface Known {
+interface ClusterState {
   readonly memory: Memory | undefined;
   readonly removals: Counts;
   /** Monotonic milliseconds. */
@@ -24,7 +24,7 @@ type Value = number | readonly [value: number, labels: Sample['labels']];
  */
 export function clusterSamples(
   clusters: () => Iterable<CachedCluster>,
-  known: (cluster: CachedCluster) => Known,
+  known: (cluster: CachedCluster) => ClusterState,
 ): Sampled {
   const sampled = Object.entries(metrics).map(([metric, valuesOf]) => {
     const read = function* (): Generator<Sample> {
@@ -41,39 +41,41 @@ export function clusterSamples(
   return Object.fromEntries(sampled);
 }
 
-type ValuesOf<T> = (of: T, known: Known) => readonly Value[];
+type ValuesOf<T> = (of: T, known: ClusterState) => readonly Value[];
 
 /** Without a leader nobody knows who lives: what is not known has no series. */
 const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
   suspended: ({ status }) => [+(!('invalid' in status) && isSuspended(status))],
   removal_delay_seconds: ({ spec, status }) =>
     'invalid' in spec || 'invalid' in status ? [] : [parseDuration(spec.removal.delay) / 1000],
-  voters: looked(({ voters }) => ifKnown(voters)),
-  live_voters: looked(({ voters, liveVoters }) => (voters === undefined ? [] : ifKnown(liveVoters))),
-  dead_voters: looked(({ voters, liveVoters }) =>
+  voters: unlessSuspended(({ voters }) => ifKnown(voters)),
+  live_voters: unlessSuspended(({ voters, liveVoters }) => (voters === undefined ? [] : ifKnown(liveVoters))),
+  dead_voters: unlessSuspended(({ voters, liveVoters }) =>
     voters === undefined || liveVoters === undefined ? [] : [voters - liveVoters],
   ),
-  fault_tolerance: looked(({ voters, faultTolerance }) => (voters === undefined ? [] : ifKnown(faultTolerance))),
-  oldest_dead_voter_age_seconds: looked((status, known) =>
+  fault_tolerance: unlessSuspended(({ voters, faultTolerance }) =>
+    voters === undefined ? [] : ifKnown(faultTolerance),
+  ),
+  oldest_dead_voter_age_seconds: unlessSuspended((status, known) =>
     status.voters === undefined ? [] : [oldestDeadVoter(status, known)],
   ),
-  members: looked(membersByReason),
-  ready: looked(({ conditions = [] }) =>
+  members: unlessSuspended(membersByReason),
+  ready: unlessSuspended(({ conditions = [] }) =>
     conditions.filter(({ type }) => type === 'Ready').map(({ status, reason }) => [+(status === 'True'), { reason }]),
   ),
-  removal_blocked: looked((status) => whileTrue(status, 'RemovalBlocked')),
-  stalled: looked((status) => whileTrue(status, 'Stalled')),
-  disruption_guarded: looked((status) =>
+  removal_blocked: unlessSuspended((status) => whileTrue(status, 'RemovalBlocked')),
+  stalled: unlessSuspended((status) => whileTrue(status, 'Stalled')),
+  disruption_guarded: unlessSuspended((status) =>
     guardIn(status).map(({ status: is, reason }) => [+(is === 'True'), { reason }]),
   ),
-  evictions_allowed: looked(({ disruptionGuard }) => ifKnown(disruptionGuard?.evictionsAllowed)),
-  disruption_blocked: looked(blockedDisruptions),
+  evictions_allowed: unlessSuspended(({ disruptionGuard }) => ifKnown(disruptionGuard?.evictionsAllowed)),
+  disruption_blocked: unlessSuspended(blockedDisruptions),
   removals_total: ({ status }, { removals }) =>
     'invalid' in status ? [] : Object.entries(removals).map(([result, count]) => [count, { result }]),
 };
 
 /** What a pass found. A suspended one is not looked at: its status says what was so before. */
-function looked(valuesOf: ValuesOf<RaftClusterStatus>): ValuesOf<CachedCluster> {
+function unlessSuspended(valuesOf: ValuesOf<RaftClusterStatus>): ValuesOf<CachedCluster> {
   return ({ status }, known) => ('invalid' in status || isSuspended(status) ? [] : valuesOf(status, known));
 }
 
@@ -81,9 +83,12 @@ function isSuspended({ conditions = [] }: RaftClusterStatus): boolean {
   return conditions.some(({ type }) => type === 'Suspended');
 }
 
-function whileTrue({ conditions = [] }: RaftClusterStatus, wanted: 'RemovalBlocked' | 'Stalled'): readonly Value[] {
+function whileTrue(
+  { conditions = [] }: RaftClusterStatus,
+  conditionType: 'RemovalBlocked' | 'Stalled',
+): readonly Value[] {
   return conditions
-    .filter(({ type, status }) => type === wanted && status === 'True')
+    .filter(({ type, status }) => type === conditionType && status === 'True')
     .map(({ reason }) => [1, { reason }]);
 }
 
@@ -104,7 +109,7 @@ function ifKnown(value: number | undefined): readonly Value[] {
 }
 
 /** Seconds; 0: no voter is missing for good, as far as is known. */
-function oldestDeadVoter({ members = [] }: RaftClusterStatus, { memory, now }: Known): number {
+function oldestDeadVoter({ members = [] }: RaftClusterStatus, { memory, now }: ClusterState): number {
   const ages = members
     .filter(({ live, suffrage }) => !live && suffrage === 'Voter')
     .flatMap(({ id, statefulSet, ordinal }) => [

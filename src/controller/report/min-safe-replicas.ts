@@ -10,37 +10,37 @@ import type { StatusStore } from './status-store.ts';
 interface Ports {
   readonly caches: Pick<Caches, 'cluster'>;
   readonly isLeading: () => boolean;
-  readonly observer: Pick<Observer, 'unasked'>;
+  readonly observer: Pick<Observer, 'withoutPoll'>;
   readonly statuses: Pick<StatusStore, 'amend'>;
   readonly clock: Clock;
 }
 
-export interface Occasion {
+export interface RaiseOptions {
   readonly signal: AbortSignal;
   /** A pass is about to find out what became of everybody: that alone is not worth a write before. */
-  readonly isPassNear: boolean;
+  readonly isReconcileImminent: boolean;
 }
 
 /**
- * Raises the published floors, beside whatever pass is under way, to what Kubernetes alone shows. `doubted` are pods of
+ * Raises the published floors, beside whatever pass is under way, to what Kubernetes alone shows. `suspectPods` are pods of
  * which nobody knows yet what became of their voter. Answers whether all that is known is told. Throws `KubeError`: `conflict`
  * when the status was just written.
  */
-export async function raiseFloors(
+export async function raiseMinSafeReplicas(
   { caches, isLeading, observer, statuses, clock }: Ports,
   key: string,
-  doubted: ReadonlySet<string>,
-  { signal, isPassNear }: Occasion,
+  suspectPods: ReadonlySet<string>,
+  { signal, isReconcileImminent }: RaiseOptions,
 ): Promise<boolean> {
   const [namespace = '', name = ''] = key.split('/');
   const cluster = caches.cluster(namespace, name);
   if (!cluster || !isReadable(cluster) || cluster.spec.suspend || !isLeading()) return true;
-  const facts = observer.unasked(cluster);
+  const facts = observer.withoutPoll(cluster);
   const { settings, deleting } = facts.cluster;
   if ('invalid' in settings || deleting) return true;
-  const status = raisedStatus(facts, settings, doubted, clock.now());
+  const status = raisedStatus(facts, settings, suspectPods, clock.now());
   if (!status) return true;
-  if (isPassNear && isSafe(cluster.status, status)) return false;
+  if (isReconcileImminent && isSafe(cluster.status, status)) return false;
   await statuses.amend(cluster, status, { timeout: reportTimeout, signal });
   return true;
 }

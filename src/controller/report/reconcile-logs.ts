@@ -4,10 +4,10 @@ import type { Log, LogFields } from '../../ports/log.ts';
  * The log of each RaftCluster: every line says which, and in which pass it was written, so that the lines of one pass can
  * be told from those of another. A key is worked on by one pass at a time. Ids are unique among all replicas and restarts.
  */
-export class PassLogs {
+export class ReconcileLogs {
   readonly #log: Log;
   readonly #process: string;
-  readonly #passes = new Map<string, string>();
+  readonly #ids = new Map<string, string>();
   #count = 0;
 
   /** `identity`: of this process; its last characters begin every id. */
@@ -17,17 +17,17 @@ export class PassLogs {
   }
 
   begin(key: string): void {
-    this.#passes.set(key, `${this.#process}-${++this.#count}`);
+    this.#ids.set(key, `${this.#process}-${++this.#count}`);
   }
 
   end(key: string): void {
-    this.#passes.delete(key);
+    this.#ids.delete(key);
   }
 
   /** The log of the pass under way, also for what it brings later. */
   of(key: string): Log {
-    const pass = this.#passes.get(key);
-    const about = { raftCluster: key, ...(pass !== undefined && { pass }) };
+    const id = this.#ids.get(key);
+    const about = { raftCluster: key, ...(id !== undefined && { pass: id }) };
     const at =
       (level: keyof Log) =>
       (fields: LogFields, message: string): void =>

@@ -32,21 +32,21 @@ export function statusEventsBetween(before: RaftClusterStatus, after: RaftCluste
     ...guardFailed(before, after),
     ...toleranceLost(before, after),
     ...tokenExpiring(before, after),
-    ...sizeEventsBetween(before, after),
+    ...scalingEventsBetween(before, after),
   ];
   // Two conditions may turn for the same reason.
-  return [...new Map(all.map((happening) => [`${happening.reason} ${happening.note}`, happening])).values()];
+  return [...new Map(all.map((event) => [`${event.reason} ${event.note}`, event])).values()];
 }
 
 /** The removals whose result is new in `after`, including corrected results. */
-export function endsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly Finished[] {
+export function removalsFinishedBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly Finished[] {
   const keyOf = ({ member, startedAt, result }: Finished): string => `${member} ${startedAt} ${result}`;
   const known = new Set(before.removals?.map(keyOf));
   return (after.removals ?? []).filter((removal) => !known.has(keyOf(removal)));
 }
 
 function removalsEnded(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
-  return endsBetween(before, after).map((about) => {
+  return removalsFinishedBetween(before, after).map((about) => {
     const { result, evidence, answer } = about;
     const member = labelOf(nameIn(before, about));
     const action = removalAction;
@@ -58,7 +58,7 @@ function removalsEnded(before: RaftClusterStatus, after: RaftClusterStatus): rea
 }
 
 function dataExpiring(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
-  return endsBetween(before, after).flatMap((removal): StatusEvent[] => {
+  return removalsFinishedBetween(before, after).flatMap((removal): StatusEvent[] => {
     const { member, dataExpiresAt } = removal;
     if (dataExpiresAt === undefined) return [];
     const note =
@@ -74,7 +74,7 @@ function nameIn({ members = [] }: RaftClusterStatus, { member: id, pod = id }: F
 }
 
 /** A member as people know it: by what the status called it. */
-function called(id: string, { members = [] }: RaftClusterStatus): string {
+function memberLabel(id: string, { members = [] }: RaftClusterStatus): string {
   return labelOf(members.find((member) => member.id === id) ?? { id });
 }
 
@@ -88,14 +88,14 @@ function removalBegun({ removal: before }: RaftClusterStatus, status: RaftCluste
       type: 'Normal',
       reason: after.phase === 'Removing' ? 'RemovingVoter' : 'CleaningUp',
       action: removalAction,
-      note: `${what} ${called(after.member, status)}${why} (attempt ${after.attempts}).`,
+      note: `${what} ${memberLabel(after.member, status)}${why} (attempt ${after.attempts}).`,
       about: { member: after.member, startedAt: after.startedAt },
     },
   ];
 }
 
 /** Reasons to wait or to stay that a person should know of. */
-const warning: ReadonlySet<Reason> = new Set(['RemovalUnconfirmed', 'BudgetSpent', 'MayHaveLostDisk']);
+const warningReasons: ReadonlySet<Reason> = new Set(['RemovalUnconfirmed', 'BudgetSpent', 'MayHaveLostDisk']);
 
 /** Verdicts worth an event: a member begins to settle, or something a person must know keeps it. */
 function verdictsChanged(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
@@ -103,7 +103,7 @@ function verdictsChanged(before: RaftClusterStatus, after: RaftClusterStatus): r
   return (after.members ?? [])
     .filter(({ id, reason }) => known.get(id) !== reason)
     .flatMap(({ id, reason, verdict, message }): StatusEvent[] => {
-      const note = `${called(id, after)}: ${message}`;
+      const note = `${memberLabel(id, after)}: ${message}`;
       if (reason === 'Settling' || reason === 'ObserveOnly')
         return [
           {
@@ -117,7 +117,7 @@ function verdictsChanged(before: RaftClusterStatus, after: RaftClusterStatus): r
       const clusterWide = (after.conditions ?? []).some(
         (condition) => condition.type === 'QuorumHealthy' && condition.reason === reason,
       );
-      const warns = (verdict === 'Blocked' || warning.has(reason)) && !clusterWide;
+      const warns = (verdict === 'Blocked' || warningReasons.has(reason)) && !clusterWide;
       return warns
         ? [
             {
@@ -147,12 +147,12 @@ function entriesWithoutMember(before: RaftClusterStatus, after: RaftClusterStatu
 }
 
 /** The conditions whose turns are events; the others only repeat them. */
-const telling: ReadonlySet<string> = new Set(['QuorumHealthy', 'Stalled', 'Suspended']);
+const eventConditions: ReadonlySet<string> = new Set(['QuorumHealthy', 'Stalled', 'Suspended']);
 
 function conditionsChanged(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   const known = new Map(before.conditions?.map((condition) => [condition.type, condition]));
   return (after.conditions ?? [])
-    .filter(({ type }) => telling.has(type))
+    .filter(({ type }) => eventConditions.has(type))
     .filter(({ type, status, reason }) => known.get(type)?.status !== status || known.get(type)?.reason !== reason)
     .map(({ type, status, reason, message }) => {
       const bad = (type === 'QuorumHealthy' && status !== 'True') || type === 'Stalled';
@@ -214,7 +214,7 @@ function deadVotersAtZeroTolerance({
 const action = 'Scale';
 
 /** What a person should be told of the way to `spec.replicas`: each step, and the end. */
-function sizeEventsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
+function scalingEventsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   return [
     ...oneWay(before, after),
     ...limited(before, after),

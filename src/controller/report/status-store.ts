@@ -10,21 +10,21 @@ import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeErrorCode } from '../../kube/kube-error.ts';
 import type { StatusWriter } from '../../kube/status-writer.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { StartOver } from '../cache/changes.ts';
+import { StaleReadError } from '../cache/changes.ts';
 import { projectCluster } from '../cache/projections.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 import { keyOf, raftClusters } from '../cache/resource.ts';
 import { PrunedFields } from './pruned-fields.ts';
-import type { PassLogs } from './reconcile-logs.ts';
+import type { ReconcileLogs } from './reconcile-logs.ts';
 import type { RemovalCounts } from './cluster-metrics.ts';
-import { endsBetween, statusEventsBetween } from './status-events.ts';
+import { removalsFinishedBetween, statusEventsBetween } from './status-events.ts';
 
 /** A RaftCluster onto whose status one can be written: what it holds is understood. */
 export interface ReportableCluster extends CachedCluster {
   readonly status: RaftClusterStatus;
 }
 
-interface Unanswered {
+interface UnconfirmedWrite {
   readonly uid: string;
   readonly before: RaftClusterStatus;
   readonly after: RaftClusterStatus;
@@ -38,13 +38,13 @@ export class StatusStore {
   readonly #recorder: Pick<EventRecorder, 'record'>;
   readonly #known: (namespace: string, name: string) => CachedCluster | undefined;
   readonly #remember: (cluster: CachedCluster) => void;
-  readonly #logs: PassLogs;
+  readonly #logs: ReconcileLogs;
   readonly #counts: RemovalCounts;
   readonly #pruned: PrunedFields;
   /** The last write of each RaftCluster that may have happened without our knowing. */
-  readonly #unanswered = new Map<string, Unanswered>();
+  readonly #unconfirmed = new Map<string, UnconfirmedWrite>();
   /** What is being written, by RaftCluster. */
-  readonly #underWay = new Map<string, RaftClusterStatus>();
+  readonly #inFlight = new Map<string, RaftClusterStatus>();
 
   constructor(options: {
     readonly writer: Pick<StatusWriter, 'replace'>;
@@ -53,7 +53,7 @@ export class StatusStore {
     readonly known: (namespace: string, name: string) => CachedCluster | undefined;
     /** Told of the object as it is after a write, so that the next pass does not see an older one. */
     readonly remember: (cluster: CachedCluster) => void;
-    readonly logs: PassLogs;
+    readonly logs: ReconcileLogs;
     readonly counts: RemovalCounts;
     readonly clock: Clock;
   }) {
@@ -68,44 +68,44 @@ export class StatusStore {
 
   /** Answers the RaftCluster as it is afterwards. Throws `KubeError`: `conflict` when it has changed meanwhile. */
   async write(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<ReportableCluster> {
-    this.#tellLate(cluster);
+    this.#emitLateEvents(cluster);
     const key = keyOf(cluster);
     if (isDeepStrictEqual(cluster.status, status) || this.#pruned.explain(key, status, cluster.status)) return cluster;
-    this.#underWay.set(key, status);
+    this.#inFlight.set(key, status);
     const written = await this.#replace(cluster, status, options)
       .catch((error: unknown) => {
         const { uid } = cluster;
-        if (mayHaveHappened(error)) this.#unanswered.set(key, { uid, before: cluster.status, after: status });
+        if (mayHaveHappened(error)) this.#unconfirmed.set(key, { uid, before: cluster.status, after: status });
         throw error;
       })
-      .finally(() => this.#underWay.delete(key));
-    this.#unanswered.delete(key);
+      .finally(() => this.#inFlight.delete(key));
+    this.#unconfirmed.delete(key);
     this.#remember(written);
-    this.#tell(cluster, cluster.status, status);
+    this.#emitEvents(cluster, cluster.status, status);
     this.#warnOfOutdatedCrd(cluster, this.#pruned.record(key, status, written.status));
     return written;
   }
 
   /** Whether the removal in flight that this status tells of is what a pass writes just now: a watch may be the first to say so. */
   isWriting(cluster: ReportableCluster): boolean {
-    const status = this.#underWay.get(keyOf(cluster));
+    const status = this.#inFlight.get(keyOf(cluster));
     return status !== undefined && isDeepStrictEqual(status.removal, cluster.status.removal);
   }
 
   /** The same of what it tells of the StatefulSets. */
-  isWritingFloors(cluster: CachedCluster): boolean {
-    const rows = this.#underWay.get(keyOf(cluster))?.statefulSets;
+  isWritingStatefulSets(cluster: CachedCluster): boolean {
+    const rows = this.#inFlight.get(keyOf(cluster))?.statefulSets;
     return rows !== undefined && !('invalid' in cluster.status) && isDeepStrictEqual(rows, cluster.status.statefulSets);
   }
 
   /** Writes a status that tells of no removal, beside whatever pass is under way: its write without an answer is still one. */
   async amend(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<void> {
     this.#remember(await this.#replace(cluster, status, options));
-    this.#tell(cluster, cluster.status, status);
+    this.#emitEvents(cluster, cluster.status, status);
   }
 
   /** Takes note of a RaftCluster as it was just read. */
-  learn(cluster: CachedCluster): void {
+  updateCache(cluster: CachedCluster): void {
     this.#remember(cluster);
   }
 
@@ -125,7 +125,7 @@ export class StatusStore {
 
   /** Of a RaftCluster that is gone. */
   forget(key: string): void {
-    this.#unanswered.delete(key);
+    this.#unconfirmed.delete(key);
     this.#counts.forget(key);
     this.#pruned.forget(key);
   }
@@ -142,30 +142,30 @@ export class StatusStore {
   }
 
   /** The end of a removal is told once, whether or not an answer said that it was written. */
-  #tellLate(cluster: ReportableCluster): void {
-    const late = this.#unanswered.get(keyOf(cluster));
+  #emitLateEvents(cluster: ReportableCluster): void {
+    const late = this.#unconfirmed.get(keyOf(cluster));
     const { removals = [] } = cluster.status;
     if (late?.uid !== cluster.uid || !isDeepStrictEqual(removals, late.after.removals)) return;
-    this.#unanswered.delete(keyOf(cluster));
-    this.#tell(cluster, late.before, { ...late.before, removals });
+    this.#unconfirmed.delete(keyOf(cluster));
+    this.#emitEvents(cluster, late.before, { ...late.before, removals });
   }
 
-  #tell(cluster: CachedCluster, before: RaftClusterStatus, after: RaftClusterStatus): void {
+  #emitEvents(cluster: CachedCluster, before: RaftClusterStatus, after: RaftClusterStatus): void {
     const { namespace, name, uid } = cluster;
     const regarding = { apiVersion, kind, namespace, name, uid };
-    for (const { result } of endsBetween(before, after)) this.#counts.count(cluster, result);
+    for (const { result } of removalsFinishedBetween(before, after)) this.#counts.count(cluster, result);
     const log = this.#logs.of(keyOf(cluster));
-    for (const { about, ...happening } of statusEventsBetween(before, after)) {
-      this.#recorder.record({ ...happening, regarding });
-      const fields = { reason: happening.reason, ...about, cluster: picture(after) };
-      if (happening.type === 'Warning') log.warn(fields, happening.note);
-      else log.info(fields, happening.note);
+    for (const { about, ...event } of statusEventsBetween(before, after)) {
+      this.#recorder.record({ ...event, regarding });
+      const fields = { reason: event.reason, ...about, cluster: summaryOf(after) };
+      if (event.type === 'Warning') log.warn(fields, event.note);
+      else log.info(fields, event.note);
     }
   }
 }
 
 /** The state of the cluster in which something happened. */
-function picture({ observedGeneration, leader, term, voters, liveVoters, quorum }: RaftClusterStatus): object {
+function summaryOf({ observedGeneration, leader, term, voters, liveVoters, quorum }: RaftClusterStatus): object {
   return { generation: observedGeneration, leader, term, voters, liveVoters, quorum };
 }
 
@@ -188,7 +188,7 @@ function reportable(cluster: CachedCluster): ReportableCluster {
 /** Milliseconds for the write of a status that no request waits for. */
 export const reportTimeout = 5000;
 /** How often one report is written once more: whoever annotates an object more often than that has the next pass. */
-const mostTries = 5;
+const maxAttempts = 5;
 
 interface Ports {
   readonly client: Pick<KubeClient, 'get'>;
@@ -198,7 +198,7 @@ interface Ports {
 /**
  * Writes what a pass found; again if nothing but labels and annotations changed since it began. Tools rewrite those every
  * few seconds, and a pass that waits for a pod that hangs would not get its report written for long. Throws
- * `StartOver` after the write if such an annotation asks for a reconcile.
+ * `StaleReadError` after the write if such an annotation asks for a reconcile.
  */
 export async function writeReport(
   { client, statuses }: Ports,
@@ -207,21 +207,21 @@ export async function writeReport(
   options: CallOptions,
 ): Promise<void> {
   const { namespace, name } = cluster;
-  let onto = cluster;
-  for (let tries = 1; ; tries++) {
+  let base = cluster;
+  for (let attempts = 1; ; attempts++) {
     try {
-      await statuses.write(onto, status, options);
+      await statuses.write(base, status, options);
       break;
     } catch (error) {
-      if (!(error instanceof KubeError) || error.code !== 'conflict' || tries === mostTries) throw error;
+      if (!(error instanceof KubeError) || error.code !== 'conflict' || attempts === maxAttempts) throw error;
       const now = projectCluster(await client.get(raftClusters, { namespace, name }, options));
       if (!isSameButForLabels(cluster, now)) throw error;
-      onto = { ...now, status: cluster.status };
+      base = { ...now, status: cluster.status };
     }
   }
   // The cache now has the written object, so the watch event of that change will be dropped as old.
-  if (!isSameRequest(cluster.metadata.annotations, onto.metadata.annotations))
-    throw new StartOver(`the annotations of RaftCluster ${namespace}/${name} have changed since it was read`);
+  if (!isSameRequest(cluster.metadata.annotations, base.metadata.annotations))
+    throw new StaleReadError(`the annotations of RaftCluster ${namespace}/${name} have changed since it was read`);
 }
 
 function isSameButForLabels(before: ReportableCluster, now: ReturnType<typeof projectCluster>): boolean {

@@ -97,7 +97,7 @@ describe('the Secrets', () => {
     const { accesses, reads, clock } = setUp();
     await accesses.of(key, cluster(withToken), signal);
     await clock.advance(2000);
-    accesses.learn(key, failed(failure));
+    accesses.recordReadings(key, failed(failure));
     await accesses.of(key, cluster(withToken), signal);
     expect(reads()).toBe(times);
   });
@@ -109,7 +109,7 @@ describe('the Secrets', () => {
       const before = reads();
       await accesses.of(key, cluster(withToken), signal);
       if (reads() > before) at.push(second);
-      accesses.learn(key, failed('unauthorized'));
+      accesses.recordReadings(key, failed('unauthorized'));
       await clock.advance(1000);
     }
     expect(at).toEqual([0, 2, 6, 14, 24, 34, 44, 54, 64, 74, 84, 94, 104, 114, 124]);
@@ -119,15 +119,15 @@ describe('the Secrets', () => {
     const { accesses, reads, clock } = setUp();
     for (let times = 0; times < 4; times++) {
       await accesses.of(key, cluster(withToken), signal);
-      accesses.learn(key, failed('unauthorized'));
+      accesses.recordReadings(key, failed('unauthorized'));
       await clock.advance(30_000);
     }
     await accesses.of(key, cluster(withToken), signal);
-    accesses.learn(key, answered);
+    accesses.recordReadings(key, answered);
     await clock.advance(30_000);
-    accesses.doubt(key);
+    accesses.markSuspect(key);
     await accesses.of(key, cluster(withToken), signal);
-    accesses.doubt(key);
+    accesses.markSuspect(key);
     await clock.advance(2000);
     const before = reads();
     await accesses.of(key, cluster(withToken), signal);
@@ -276,18 +276,21 @@ describe('the right to remove', () => {
     const { accesses } = setUp();
     const access = await accesses.of(key, cluster({}), signal);
     expect(access.mayRemove).toBe('unknown');
-    access.learn(leader.uid, kind);
+    access.recordPermission(leader.uid, kind);
     expect(access.mayRemove).toBe(kind);
-    expect([access.isOpenQuestion(leader.uid), access.isOpenQuestion(successor.uid)]).toEqual([same, other]);
+    expect([access.needsPermissionProbe(leader.uid), access.needsPermissionProbe(successor.uid)]).toEqual([
+      same,
+      other,
+    ]);
   });
 
   test('that a leader could not tell is asked for again after a minute, not in every pass', async () => {
     const { accesses, clock } = setUp();
     const access = await accesses.of(key, cluster({}), signal);
-    access.learn(leader.uid, 'unknown');
+    access.recordPermission(leader.uid, 'unknown');
     await clock.advance(59_000);
-    expect(access.isOpenQuestion(leader.uid)).toBe(false);
+    expect(access.needsPermissionProbe(leader.uid)).toBe(false);
     await clock.advance(1000);
-    expect(access.isOpenQuestion(leader.uid)).toBe(true);
+    expect(access.needsPermissionProbe(leader.uid)).toBe(true);
   });
 });

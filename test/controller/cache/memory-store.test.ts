@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { Memories } from '../../../src/controller/cache/memory-store.ts';
+import { MemoryStore } from '../../../src/controller/cache/memory-store.ts';
 import { projectCluster, projectPod, projectSet } from '../../../src/controller/cache/projections.ts';
 import type { CachedSet } from '../../../src/controller/cache/projections.ts';
 import type { AbsenceTimer } from '../../../src/membership/state/absence-timers.ts';
@@ -29,22 +29,22 @@ const set = (replicas: number, generation: number): CachedSet => projectSet(stat
 /** Ordinals 3 and 4 are sighted. */
 function setUp() {
   const clock = new ManualClock();
-  const memories = new Memories(clock);
+  const memories = new MemoryStore(clock);
   memories.put(cluster, {
-    ...memories.of(cluster, 0),
+    ...memories.getOrCreate(cluster, 0),
     absenceTimers: new Map([
       ['3', absenceTimer(3)],
       ['4', absenceTimer(4)],
     ]),
   });
-  const sighted = (): readonly string[] => [...memories.of(cluster, 0).absenceTimers.keys()];
+  const sighted = (): readonly string[] => [...memories.getOrCreate(cluster, 0).absenceTimers.keys()];
   return { clock, memories, sighted };
 }
 
 test('tells whether anybody is sighted to be gone', () => {
   const { memories } = setUp();
-  expect(memories.isAnybodyGone(`${cluster.namespace}/${cluster.name}`)).toBe(true);
-  expect(memories.isAnybodyGone(`${cluster.namespace}/another`)).toBe(false);
+  expect(memories.hasAbsenceTimers(`${cluster.namespace}/${cluster.name}`)).toBe(true);
+  expect(memories.hasAbsenceTimers(`${cluster.namespace}/another`)).toBe(false);
 });
 
 test('a pod that is seen ends the sighting of its ordinal at once', () => {
@@ -55,7 +55,7 @@ test('a pod that is seen ends the sighting of its ordinal at once', () => {
 
 test('so does the place that a pod gets in the store', () => {
   const { memories, sighted } = setUp();
-  memories.admit(cluster, 'arc-3', { startedAt: 'now', until: 1, isOver: false });
+  memories.recordLearnerChange(cluster, 'arc-3', { startedAt: 'now', until: 1, isOver: false });
   expect(sighted()).toEqual(['4']);
 });
 
@@ -96,17 +96,17 @@ test('events of other namespaces and other sets change nothing', () => {
 test('a RaftCluster that was re-created is remembered anew', () => {
   const { memories } = setUp();
   const second = projectCluster(raftCluster({ uid: 'second' }));
-  expect(memories.of(second, 0)).toMatchObject({ uid: 'second', absenceTimers: new Map() });
+  expect(memories.getOrCreate(second, 0)).toMatchObject({ uid: 'second', absenceTimers: new Map() });
 });
 
 test('what is known of a removal is revised only if it is still the one in flight, of this very RaftCluster', () => {
   const { memories } = setUp();
-  memories.fly(cluster, flight);
-  memories.revise(cluster, 'another', { answer: 'no' });
-  memories.revise(projectCluster(raftCluster({ uid: 'second' })), 'then', { answer: 'no' });
-  expect(memories.of(cluster, 0).flight).toEqual(flight);
-  memories.revise(cluster, 'then', { answer: 'yes' });
-  expect(memories.of(cluster, 0).flight?.answer).toBe('yes');
+  memories.startRemoval(cluster, flight);
+  memories.updateRemoval(cluster, 'another', { answer: 'no' });
+  memories.updateRemoval(projectCluster(raftCluster({ uid: 'second' })), 'then', { answer: 'no' });
+  expect(memories.getOrCreate(cluster, 0).flight).toEqual(flight);
+  memories.updateRemoval(cluster, 'then', { answer: 'yes' });
+  expect(memories.getOrCreate(cluster, 0).flight?.answer).toBe('yes');
 });
 
 test('what is forgotten is begun anew', () => {
@@ -127,5 +127,5 @@ test.each([
 ])('a RaftCluster %s waits for what a predecessor may have sent', (_, object, quiet) => {
   const clock = new ManualClock();
   const { monotonic } = clock.now();
-  expect(new Memories(clock).of(projectCluster(object), 15_000).quietUntil).toBe(monotonic + quiet);
+  expect(new MemoryStore(clock).getOrCreate(projectCluster(object), 15_000).quietUntil).toBe(monotonic + quiet);
 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { StartOver } from '../../../src/controller/cache/changes.ts';
+import { StaleReadError } from '../../../src/controller/cache/changes.ts';
 import { pod, raftCluster, statefulSet } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
-const startOver = expect.any(StartOver);
+const startOver = expect.any(StaleReadError);
 
 test('asks the leader by its own address, and reads everything afresh after the round of the confirmation', async () => {
   const world = await World.scaledDown();

@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { StartOver } from '../../../src/controller/cache/changes.ts';
+import { StaleReadError } from '../../../src/controller/cache/changes.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import { namespace, pod } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
-const startOver = expect.any(StartOver);
+const startOver = expect.any(StaleReadError);
 const timeout = expect.objectContaining({ code: 'timeout' });
 
 /** Runs `action` once, just before the record is written. */

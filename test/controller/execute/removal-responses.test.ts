@@ -127,8 +127,8 @@ test('an answer that comes when the RaftCluster has been re-created changes noth
   world.apply(raftCluster({ uid: 'second', status: { observedGeneration: 1 } }));
   await world.pass();
   const [cluster] = world.caches.clusters();
-  const memory = cluster && world.memories.of(cluster, 0);
+  const memory = cluster && world.memories.getOrCreate(cluster, 0);
   answered.resolve();
   await world.clock.advance(1);
-  expect(cluster && world.memories.of(cluster, 0)).toBe(memory);
+  expect(cluster && world.memories.getOrCreate(cluster, 0)).toBe(memory);
 });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { StartOver } from '../../../src/controller/cache/changes.ts';
+import { StaleReadError } from '../../../src/controller/cache/changes.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import { pod, raftCluster, statefulSet } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
-const startOver = expect.any(StartOver);
+const startOver = expect.any(StaleReadError);
 
 const sizeOf = (world: World) => (world.kube.peek('statefulsets', 'arc')['spec'] as { replicas: number }).replicas;
 const condition = (world: World) => world.status().conditions?.find(({ type }) => type === 'Scaled');

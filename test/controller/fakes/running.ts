@@ -9,7 +9,7 @@ export const debounce = 150;
 export function running(
   world: World,
   pass: (key: string) => Promise<number> = async () => Infinity,
-  raise: () => Promise<boolean> = async () => true,
+  raiseMinSafeReplicas: () => Promise<boolean> = async () => true,
 ) {
   const { clock, random, logs, metrics, caches, memories, statuses } = world;
   const passes: string[] = [];
@@ -19,7 +19,11 @@ export function running(
     return { wakeAt: await pass(key) };
   };
   const queue = new WorkQueue(clock, random, metrics);
-  const reconciler = { reconcile, raise, sight: (key: string): boolean => world.reconciler.sight(key) };
+  const reconciler = {
+    reconcile,
+    raiseMinSafeReplicas,
+    startAbsenceTimers: (key: string): boolean => world.reconciler.startAbsenceTimers(key),
+  };
   const controller = new Controller({ queue, reconciler, clock, logs, metrics, caches, memories, statuses });
   const ended = controller.run(stop.signal);
   const next = async (within = 0): Promise<readonly string[]> => {

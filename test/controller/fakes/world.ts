@@ -5,9 +5,9 @@ import { Caches } from '../../../src/controller/cache/caches.ts';
 import { clusterSamples, RemovalCounts } from '../../../src/controller/report/cluster-metrics.ts';
 import { Controller } from '../../../src/controller/controller.ts';
 import { measuredDriver } from '../../../src/controller/admin/measured-driver.ts';
-import { Memories } from '../../../src/controller/cache/memory-store.ts';
+import { MemoryStore } from '../../../src/controller/cache/memory-store.ts';
 import { Observer } from '../../../src/controller/observe/observer.ts';
-import { PassLogs } from '../../../src/controller/report/reconcile-logs.ts';
+import { ReconcileLogs } from '../../../src/controller/report/reconcile-logs.ts';
 import { projectCluster, projectPod, projectSet } from '../../../src/controller/cache/projections.ts';
 import type { CachedCluster, CachedPod, CachedSet } from '../../../src/controller/cache/projections.ts';
 import type { Reconciler } from '../../../src/controller/reconciler.ts';
@@ -38,7 +38,7 @@ const key = `${namespace}/arc`;
 export class World {
   readonly clock = new ManualClock();
   readonly log = testLog();
-  readonly logs = new PassLogs(this.log, 'me');
+  readonly logs = new ReconcileLogs(this.log, 'me');
   readonly kube = new FakeKube();
   readonly budgets = new FakeBudgets(this.kube);
   readonly store = new FakeStore();
@@ -54,7 +54,7 @@ export class World {
   readonly sets = new ObjectStore<CachedSet>();
   readonly pods = new ObjectStore<CachedPod>();
   readonly caches = new Caches(this.clusters, this.sets, this.pods);
-  readonly memories = new Memories(this.clock);
+  readonly memories = new MemoryStore(this.clock);
   readonly metrics = new MetricRegistry();
   readonly login = new FakeLogin(this.clock);
   readonly driver = measuredDriver('Arc', Object.assign(this.store, { login: this.login }), this.clock, this.metrics);
@@ -104,7 +104,7 @@ export class World {
       statuses,
       budgets: this.budgets,
       stopping: this.stopping.signal,
-      again: (name) => void this.woken.push(name),
+      requeue: (name) => void this.woken.push(name),
       holder: 'me',
       isLeading: () => this.leading,
     });
@@ -211,7 +211,7 @@ export class World {
     const ofClusters = clusterSamples(
       () => this.caches.clusters(),
       (cluster) => ({
-        memory: this.memories.known(cluster),
+        memory: this.memories.get(cluster),
         removals: this.counts.of(cluster),
         now: this.clock.now().monotonic,
       }),

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { adminRound } from '../../../src/controller/observe/poll-members.ts';
+import { pollMembers } from '../../../src/controller/observe/poll-members.ts';
 import type { Reading, ReadResult } from '../../../src/membership/model/evidence.ts';
 import type { RoundNeeds } from '../../../src/membership/state/round.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
@@ -23,7 +23,7 @@ function round(
   const givenUp: string[] = [];
   const start = clock.now().monotonic;
   const state = { took: Number.NaN };
-  const ended = adminRound({
+  const ended = pollMembers({
     clock,
     signal: stop.signal,
     pods: names.map((name) => ({ name, uid: `uid-${name}` })),
@@ -31,7 +31,7 @@ function round(
     isCalm,
     leaderIn,
     needs,
-    ask: async ({ name }, signal) => {
+    query: async ({ name }, signal) => {
       asked.push(name);
       signal.addEventListener('abort', () => givenUp.push(name));
       const latency = script[name] ?? 0;
@@ -186,10 +186,10 @@ test('asks nobody when it is stopped before it begins, or has nobody to ask', as
   const options = {
     clock: new ManualClock(),
     needs: () => enough,
-    ask: async () => Promise.reject(new Error('asked')),
+    query: async () => Promise.reject(new Error('asked')),
   };
-  expect(await adminRound({ ...options, signal, pods: [{ name: 'a', uid: 'a' }] })).toEqual([]);
-  expect(await adminRound({ ...options, signal: new AbortController().signal, pods: [] })).toEqual([]);
+  expect(await pollMembers({ ...options, signal, pods: [{ name: 'a', uid: 'a' }] })).toEqual([]);
+  expect(await pollMembers({ ...options, signal: new AbortController().signal, pods: [] })).toEqual([]);
 });
 
 test('a defect in what it calls ends it with that error', async () => {

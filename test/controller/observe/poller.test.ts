@@ -77,7 +77,7 @@ test('a pod that turns out to lead during the confirmation is asked for its sign
   if (!cluster || !isReadable(cluster)) throw new Error('the RaftCluster is not readable');
   const { signal } = world.stopping;
   const access = await world.accesses.of('store/arc', cluster, signal);
-  const memory = world.memories.of(cluster, 0);
+  const memory = world.memories.getOrCreate(cluster, 0);
   const { observation } = await world.timely(world.observer.fresh(cluster, access, memory, 'arc-4', signal));
   expect(observation.readings.slice(-2)).toMatchObject([
     { pod: 'arc-0', result: { view: { role: 'Follower' } } },

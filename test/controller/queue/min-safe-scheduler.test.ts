@@ -40,12 +40,12 @@ test('doubts a pod until a pass has concluded that began later', async () => {
   const before = now();
   await after(10);
   alarm.notify('a', 'arc-1');
-  alarm.concluded('a', before);
-  alarm.concluded('b', before);
+  alarm.reconciled('a', before);
+  alarm.reconciled('b', before);
   expect(await after(400)).toEqual(['a arc-1']);
   alarm.notify('a');
   expect(await after(400)).toEqual(['a arc-1']);
-  alarm.concluded('a', now());
+  alarm.reconciled('a', now());
   alarm.notify('a');
   expect(await after(400)).toEqual(['a']);
 });

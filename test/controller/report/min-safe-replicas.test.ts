@@ -123,7 +123,10 @@ test.each<[string, (world: World) => void]>([
   change(world);
   world.delete('pods', 'arc-1');
   const before = writes(world);
-  await world.reconciler.raise(key, new Set(), { signal: world.stopping.signal, isPassNear: false });
+  await world.reconciler.raiseMinSafeReplicas(key, new Set(), {
+    signal: world.stopping.signal,
+    isReconcileImminent: false,
+  });
   expect(writes(world)).toBe(before);
 });
 
@@ -134,7 +137,10 @@ test.each([{ suspend: true }, { removal: { delay: 'soon' } }])(
     await world.pass();
     world.delete('pods', 'arc-1');
     const before = writes(world);
-    await world.reconciler.raise(key, new Set(), { signal: world.stopping.signal, isPassNear: false });
+    await world.reconciler.raiseMinSafeReplicas(key, new Set(), {
+      signal: world.stopping.signal,
+      isReconcileImminent: false,
+    });
     expect(writes(world)).toBe(before);
   },
 );
@@ -142,13 +148,13 @@ test.each([{ suspend: true }, { removal: { delay: 'soon' } }])(
 test('what a pass is about to find out is not written before it, but for a floor that is too low', async () => {
   const world = World.healthy();
   await world.pass();
-  const when = { signal: world.stopping.signal, isPassNear: true };
+  const when = { signal: world.stopping.signal, isReconcileImminent: true };
   const before = writes(world);
   world.delete('pods', 'arc-4');
-  expect(await world.reconciler.raise(key, new Set(), when)).toBe(false);
+  expect(await world.reconciler.raiseMinSafeReplicas(key, new Set(), when)).toBe(false);
   expect(writes(world)).toBe(before);
   world.delete('pods', 'arc-3');
-  expect(await world.reconciler.raise(key, new Set(), when)).toBe(true);
+  expect(await world.reconciler.raiseMinSafeReplicas(key, new Set(), when)).toBe(true);
   expect(writes(world)).toBe(before + 1);
-  expect(await world.reconciler.raise(key, new Set(), when)).toBe(true);
+  expect(await world.reconciler.raiseMinSafeReplicas(key, new Set(), when)).toBe(true);
 });

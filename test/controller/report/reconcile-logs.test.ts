@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
 
-import { PassLogs } from '../../../src/controller/report/reconcile-logs.ts';
+import { ReconcileLogs } from '../../../src/controller/report/reconcile-logs.ts';
 import { testLog } from '../../kube/test-log.ts';
 
 const identity = 'raftcluster-operator-0_6f1b3a52-0000-0000-0000-0123456789ab';
 
 test('the lines of one pass have one id, those of another have another', () => {
   const log = testLog();
-  const logs = new PassLogs(log, identity);
+  const logs = new ReconcileLogs(log, identity);
   logs.begin('store/arc');
   logs.of('store/arc').info({ member: 'arc-4' }, 'first');
   logs.of('store/arc').warn({}, 'second');
@@ -23,7 +23,7 @@ test('the lines of one pass have one id, those of another have another', () => {
 
 test('what a pass brings after its end still has its id', () => {
   const log = testLog();
-  const logs = new PassLogs(log, identity);
+  const logs = new ReconcileLogs(log, identity);
   logs.begin('store/arc');
   const ofThePass = logs.of('store/arc');
   logs.end('store/arc');
@@ -33,7 +33,7 @@ test('what a pass brings after its end still has its id', () => {
 
 test('passes over two RaftClusters at the same time are told apart, and outside of one there is no id', () => {
   const log = testLog();
-  const logs = new PassLogs(log, identity);
+  const logs = new ReconcileLogs(log, identity);
   logs.begin('store/arc');
   logs.begin('store/other');
   for (const key of ['store/arc', 'store/other', 'store/third']) logs.of(key).info({}, 'here');

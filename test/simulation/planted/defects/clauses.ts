@@ -11,7 +11,7 @@ export const clauses: readonly Defect[] = [
       { file, find: "  ['valid', valid],\n", replace: '' },
       {
         file: 'src/controller/reconciler.ts',
-        find: 'if (metadata.deletionTimestamp !== undefined) return whenSomethingHappens;',
+        find: 'if (metadata.deletionTimestamp !== undefined) return noRequeue;',
         replace: '',
       },
     ],

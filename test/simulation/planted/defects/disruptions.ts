@@ -52,7 +52,7 @@ const budgetDefects = [
   }),
   defect('waits for the store before closing', 'a replaced pod counts as soon as it is Ready', '50l', {
     file: 'src/controller/reconciler.ts',
-    find: 'await this.#close(before, closingOnChange);',
+    find: 'await this.#closeBudget(before, closingOnChange);',
     replace: '',
   }),
   defect('keeps a crash-looping pod selected', 'a broken pod must stay replaceable without quorum', '52i', {

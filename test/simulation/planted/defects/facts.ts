@@ -10,8 +10,8 @@ export const factDefects: readonly Defect[] = [
     edits: [
       {
         file: observer,
-        find: 'if (read?.uid !== known?.uid || read?.generation !== known?.generation)\n      throw behind',
-        replace: 'if (read === undefined && known !== undefined)\n      throw behind',
+        find: 'if (read?.uid !== known?.uid || read?.generation !== known?.generation)\n      throw staleCache',
+        replace: 'if (read === undefined && known !== undefined)\n      throw staleCache',
       },
       { file: observer, find: "    return read ?? 'absent';", replace: "    return known ?? 'absent';" },
     ],
@@ -23,7 +23,7 @@ export const factDefects: readonly Defect[] = [
     edits: [
       {
         file: observer,
-        find: "if (gone !== undefined) pods.set(gone, pod ? projectPod(pod) : 'absent');",
+        find: "if (absentPod !== undefined) pods.set(absentPod, pod ? projectPod(pod) : 'absent');",
         replace: '',
       },
     ],
@@ -41,8 +41,8 @@ export const factDefects: readonly Defect[] = [
       },
       {
         file: observer,
-        find: 'if (read?.uid !== known?.uid || read?.generation !== known?.generation)\n      throw behind(`StatefulSet ${namespace}/${name}`);\n    return read',
-        replace: 'if (read) throw behind(name);\n    return known',
+        find: 'if (read?.uid !== known?.uid || read?.generation !== known?.generation)\n      throw staleCache(`StatefulSet ${namespace}/${name}`);\n    return read',
+        replace: 'if (read) throw staleCache(name);\n    return known',
       },
     ],
     likely: '1',

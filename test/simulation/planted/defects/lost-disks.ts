@@ -41,7 +41,7 @@ export const lostDisks: readonly Defect[] = [
     edits: [
       {
         file: 'src/controller/observe/disk-reader.ts',
-        find: "if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < madeAt)",
+        find: "if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < createdAt)",
         replace: 'if (!isItsOwn)',
       },
     ],

@@ -179,8 +179,8 @@ export const recordDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/controller/admin/admin-access-cache.ts',
-        find: 'if (entry) entry.doubtful = true;',
-        replace: 'if (entry) entry.doubtful = false;',
+        find: 'if (entry) entry.isSuspect = true;',
+        replace: 'if (entry) entry.isSuspect = false;',
       },
     ],
     likely: '21a',

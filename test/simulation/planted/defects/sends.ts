@@ -23,8 +23,8 @@ export const sendDefects: readonly Defect[] = [
     edits: [
       {
         file: fence,
-        find: 'return withRecord(await statuses.write(onto, status, { timeout: recordTimeout }), status);',
-        replace: 'return statuses ? { ...onto, status } : withRecord(onto, status);',
+        find: 'return expectRecordStored(await statuses.write(base, status, { timeout: recordTimeout }), status);',
+        replace: 'return statuses ? { ...base, status } : expectRecordStored(base, status);',
       },
     ],
     likely: '1',
@@ -49,7 +49,7 @@ export const sendDefects: readonly Defect[] = [
         file: fence,
         find: "if (!(error instanceof KubeError) || error.code !== 'conflict') throw error;",
         replace:
-          "if (error instanceof KubeError && error.code === 'timeout') return { ...onto, status };\n        if (!(error instanceof KubeError) || error.code !== 'conflict') throw error;",
+          "if (error instanceof KubeError && error.code === 'timeout') return { ...base, status };\n        if (!(error instanceof KubeError) || error.code !== 'conflict') throw error;",
       },
     ],
     likely: '20f',
@@ -61,7 +61,7 @@ export const sendDefects: readonly Defect[] = [
       {
         file: 'src/controller/execute/remover.ts',
         find: 'if (!removal || !this.#unsent.has(key, cluster.uid, removal)) return false;',
-        replace: 'if (!removal || this.#underWay.has(key)) return false;',
+        replace: 'if (!removal || this.#inFlight.has(key)) return false;',
       },
     ],
     likely: '19h',
@@ -94,7 +94,11 @@ export const sendDefects: readonly Defect[] = [
     name: 'acts while it does not lead',
     why: 'a standby looks on',
     edits: [
-      { file: 'src/controller/reconciler.ts', find: 'if (!isLeading()) return this.#stand(cluster);', replace: '' },
+      {
+        file: 'src/controller/reconciler.ts',
+        find: 'if (!isLeading()) return this.#reconcileOnStandby(cluster);',
+        replace: '',
+      },
       {
         file: 'src/controller/reconciler.ts',
         find: 'return signal.aborted || !this.#options.isLeading();',
