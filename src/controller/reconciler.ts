@@ -1,12 +1,11 @@
-import { contextOf } from '../membership/assess/context-of.ts';
-import type { Environment } from '../membership/assess/context-of.ts';
+import { contextOf } from '../membership/assess/build-context.ts';
+import type { Environment } from '../membership/assess/build-context.ts';
 import type { Context } from '../membership/state/context.ts';
 import { decide } from '../membership/decide.ts';
 import type { Decision } from '../membership/decide.ts';
 import type { Memory } from '../membership/state/memory.ts';
 import { mayBeAbsent } from '../membership/assess/absences.ts';
-import type { Moment } from '../membership/model/moment.ts';
-import type { Observation } from '../membership/model/observation.ts';
+import type { Moment, Observation } from '../membership/model/observation.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Random } from '../ports/random.ts';
@@ -28,7 +27,7 @@ import { keyOf } from './cache/resource.ts';
 import { StaleReadError } from './cache/changes.ts';
 import { isDue, isFullySuspended, PollSchedule } from './queue/poll-schedule.ts';
 import { Semaphore } from './queue/semaphore.ts';
-import { fenceWindow } from '../membership/state/record.ts';
+import { fenceWindow } from '../membership/state/verify-removal.ts';
 import { intentOf } from '../membership/model/action.ts';
 import type { Intent } from '../membership/model/action.ts';
 import type { Evictor } from './execute/evictor.ts';
@@ -36,7 +35,7 @@ import type { Executor } from './execute/executor.ts';
 import type { BudgetWriter } from './execute/budget-writer.ts';
 import { usesBudgets } from './budgets/budget.ts';
 import type { BudgetChange } from '../membership/model/budget.ts';
-import { closing, closingOnChange } from '../membership/plan/disruption/tighten.ts';
+import { closing, closingOnChange } from '../membership/plan/disruption/desired-budget.ts';
 
 /** When a key wants to be looked at again, monotonic milliseconds; Infinity: when something happens. */
 export interface ReconcileResult {

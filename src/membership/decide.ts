@@ -1,24 +1,21 @@
 import type { RaftClusterStatus } from '../api/raftcluster.ts';
 import { assess } from './assess/assess.ts';
-import { contextOf } from './assess/context-of.ts';
-import type { Environment } from './assess/context-of.ts';
+import { contextOf } from './assess/build-context.ts';
+import type { Environment } from './assess/build-context.ts';
 import { confirm } from './model/action.ts';
 import type { Action, Confirmed } from './model/action.ts';
-import type { Moment } from './model/moment.ts';
-import type { CachedObservation, FreshObservation, Observation } from './model/observation.ts';
+import type { CachedObservation, FreshObservation, Moment, Observation } from './model/observation.ts';
 import { plan } from './plan/plan.ts';
-import { upcomingAfter } from './plan/upcoming.ts';
+import { upcomingAfter, wakeAt } from './requeue.ts';
 import type { Context } from './state/context.ts';
 import { newMemory } from './state/memory.ts';
 import type { Memory } from './state/memory.ts';
-import { fenceWindow } from './state/record.ts';
-import { blindStatus } from './status/blind.ts';
+import { fenceWindow } from './state/verify-removal.ts';
+import { blindStatus, suspendedStatus } from './status/unpolled.ts';
 import { recordsAfter, renderStatus } from './status/status.ts';
-import { suspendedStatus } from './status/suspended.ts';
-import { wakeAt } from './wake.ts';
 import type { BudgetChange } from './model/budget.ts';
-import { knownMembers } from './model/names.ts';
-import { closing } from './plan/disruption/tighten.ts';
+import { knownMembers } from './model/identity.ts';
+import { closing } from './plan/disruption/desired-budget.ts';
 import { suspendedGuard } from './plan/disruption/guard-state.ts';
 
 /** The result of one reconcile: the whole new status, at most one action, and when to reconcile again. */

@@ -26,10 +26,10 @@ const pod = 'kubectl delete pod';
 const member = 'etcdctl member remove';
 
 export const followed: readonly Followed[] = [
-  { file: 'src/membership/assess/rejoin/rejoin-advice.ts', commands: [pvc, pod], by: 'downAndUp' },
-  { file: 'src/membership/plan/old-claims.ts', commands: [pvc], by: 'plannedDownAndUp' },
-  { file: 'src/membership/assess/lost-disk.ts', commands: [pod], by: 'lostDiskByStatus' },
-  { file: 'src/membership/plan/disruption/describe-rollout.ts', commands: [pod], by: 'fixByHand' },
+  { file: 'src/membership/assess/rejoin-advice.ts', commands: [pvc, pod], by: 'downAndUp' },
+  { file: 'src/membership/plan/actions/scale-up.ts', commands: [pvc], by: 'plannedDownAndUp' },
+  { file: 'src/membership/assess/member-advice.ts', commands: [pod], by: 'lostDiskByStatus' },
+  { file: 'src/membership/plan/disruption/describe.ts', commands: [pod], by: 'fixByHand' },
   { file: 'src/stores/etcd/advice.ts', commands: [member], by: 'lostDiskByStatus' },
   { file: 'docs/quickstart.md', commands: [pvc], by: 'quickstart' },
   { file: 'docs/guides/old-data.md', commands: [pvc, pod], by: 'preUpgradeJob' },

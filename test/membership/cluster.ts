@@ -1,7 +1,7 @@
 import { raftClusterStatus } from '../../src/api/raftcluster.ts';
 import { stalledReasons } from '../../src/api/stalled-reasons.ts';
 import type { Context } from '../../src/membership/state/context.ts';
-import { contextOf } from '../../src/membership/assess/context-of.ts';
+import { contextOf } from '../../src/membership/assess/build-context.ts';
 import { decide } from '../../src/membership/decide.ts';
 import type { Decision } from '../../src/membership/decide.ts';
 import { World } from './world.ts';

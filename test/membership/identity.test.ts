@@ -2,11 +2,10 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 
 import { raftClusterSpec } from '../../src/api/raftcluster.ts';
-import { memberIdOf, namedPlaces, placeOf, placesOf } from '../../src/membership/model/identity.ts';
+import { asNamed, memberIdOf, namedPlaces, placeOf, placesOf } from '../../src/membership/model/identity.ts';
 import { settingsOf } from '../../src/membership/model/settings.ts';
 import { membersOfInterest, podsOfInterest } from '../../src/membership/assess/absences.ts';
 import { scaledDown } from './cluster.ts';
-import { asNamed } from '../../src/membership/model/names.ts';
 
 function settingsFor(...members: readonly (readonly [statefulSet: string, memberId: string])[]) {
   const spec = {

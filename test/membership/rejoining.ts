@@ -1,5 +1,4 @@
-import type { SetFacts } from '../../src/membership/model/observation.ts';
-import type { Startup } from '../../src/membership/model/rejoin.ts';
+import type { SetFacts, Startup } from '../../src/membership/model/observation.ts';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 import { provenBy } from './proof.ts';

@@ -1,19 +1,19 @@
 import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
-import type { Environment } from '../../src/membership/assess/context-of.ts';
+import type { Environment } from '../../src/membership/assess/build-context.ts';
 import type { Reading, View } from '../../src/membership/model/evidence.ts';
-import { memberIdOf } from '../../src/membership/model/identity.ts';
+import { asNamed, memberIdOf } from '../../src/membership/model/identity.ts';
 import { newMemory } from '../../src/membership/state/memory.ts';
 import type { Memory } from '../../src/membership/state/memory.ts';
-import type { Moment } from '../../src/membership/model/moment.ts';
 import { podName } from '../../src/membership/model/observation.ts';
 import type {
   CachedObservation,
   FreshObservation,
+  Moment,
   PodFacts,
+  PvcFacts,
   SetFacts,
 } from '../../src/membership/model/observation.ts';
-import type { PvcFacts } from '../../src/membership/model/rejoin.ts';
 import { settingsOf } from '../../src/membership/model/settings.ts';
 import type { Settings } from '../../src/membership/model/settings.ts';
 import { podsOfInterest, setsOfInterest } from '../../src/membership/assess/absences.ts';
@@ -21,7 +21,6 @@ import { afterPodEvent, afterSetEvent } from '../../src/membership/state/absence
 import { Disks } from './disks.ts';
 import { Nodes } from './nodes.ts';
 import { traitsOf } from './proof.ts';
-import { asNamed } from '../../src/membership/model/names.ts';
 import type { GivenFacts, SetOptions, Spec } from './world-options.ts';
 
 const namespace = 'db';

@@ -1,5 +1,5 @@
 import { stores } from '../../api/stores.ts';
-import { ordinalIn } from '../../membership/views/answers.ts';
+import { ordinalIn } from '../../membership/views/responses.ts';
 import { findCredentials, withheldFrom } from '../discover/credentials.ts';
 import type { Credential, StoreCredentials } from '../discover/credentials.ts';
 import type { StoreFlags } from '../discover/flags.ts';

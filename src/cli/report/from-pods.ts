@@ -1,7 +1,7 @@
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
-import { dataLossAdvice } from '../../membership/assess/advice.ts';
-import { whyNotLive } from '../../membership/assess/not-live.ts';
+import { dataLossAdvice } from '../../membership/assess/quorum-advice.ts';
+import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import { inTermsOfFlags } from '../discover/flags.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { dataRisks } from './data-risks.ts';

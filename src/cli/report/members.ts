@@ -1,6 +1,6 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { inRange, podName } from '../../membership/model/observation.ts';
-import type { MemberRow } from '../../membership/status/rows.ts';
+import type { MemberRow } from '../../membership/status/status.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 
 export interface MemberReport {

@@ -1,6 +1,6 @@
 import { counted } from '../../api/counted.ts';
 import { podName } from '../../membership/model/observation.ts';
-import { ordinalIn } from '../../membership/views/answers.ts';
+import { ordinalIn } from '../../membership/views/responses.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
 import { inTermsOfFlags } from '../discover/flags.ts';
 import { Failure } from '../failure.ts';

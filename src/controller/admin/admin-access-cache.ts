@@ -5,7 +5,7 @@ import { placeholderType, stores } from '../../api/stores.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { StoreTraits } from '../../membership/model/observation.ts';
-import { longestLockout } from '../../membership/model/lockout.ts';
+import { longestLockout } from '../../membership/model/settings.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Drivers } from '../../stores/drivers.ts';

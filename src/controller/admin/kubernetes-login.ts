@@ -1,6 +1,6 @@
 import type { KubernetesAuth } from '../../api/spec/kubernetes-auth.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
-import { longestLoginPause } from '../../membership/model/lockout.ts';
+import { longestLoginPause } from '../../membership/model/settings.ts';
 import { AbortWatch } from '../../ports/abort-watch.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';

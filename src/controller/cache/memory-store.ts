@@ -1,14 +1,14 @@
 import type { StoreEvent } from '../../kube/watch/object-store.ts';
 import { newMemory } from '../../membership/state/memory.ts';
 import type { Memory } from '../../membership/state/memory.ts';
-import { fenceWindow } from '../../membership/state/record.ts';
+import { fenceWindow } from '../../membership/state/verify-removal.ts';
 import { afterPodEvent, afterSetEvent } from '../../membership/state/absence-timers.ts';
 import type { AbsenceTimers } from '../../membership/state/absence-timers.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { changeOf } from './caches.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
-import type { Flight } from '../../membership/state/record-life.ts';
+import type { Flight } from '../../membership/state/removal-progress.ts';
 
 /**
  * What is remembered of every RaftCluster, bound to its UID. Watch events end absence timers here at once, so that no fact

@@ -1,5 +1,5 @@
 import { field } from '../../kube/kube-object.ts';
-import type { Startup } from '../../membership/model/rejoin.ts';
+import type { Startup } from '../../membership/model/observation.ts';
 import type { ContainerSpec } from '../../stores/container-spec.ts';
 import { containerReaders } from '../../stores/drivers.ts';
 

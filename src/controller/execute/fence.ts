@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import { fenceWindow } from '../../membership/state/record.ts';
+import { fenceWindow } from '../../membership/state/verify-removal.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
 import { projectCluster } from '../cache/projections.ts';

@@ -5,7 +5,7 @@ import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { persistentVolumeClaims, persistentVolumes, pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
-import type { DisksOfInterest } from '../../membership/assess/disks.ts';
+import type { DisksOfInterest } from '../../membership/assess/storage.ts';
 import type { DiskFacts, Facts, PodDisk, UnknownDisk, Volume } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { parseTime } from '../../ports/wall-time.ts';

@@ -1,15 +1,15 @@
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { isGuardLifted, requestedAt } from '../../api/request.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
+import { exceededReplicaLimit } from '../../membership/model/observation.ts';
 import type { ClusterFacts, Facts, PodFacts, Rival } from '../../membership/model/observation.ts';
-import { exceededReplicaLimit } from '../../membership/model/replica-limit.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Caches } from '../cache/caches.ts';
 import type { CachedCluster } from '../cache/projections.ts';
-import { asNamed } from '../../membership/model/names.ts';
-import type { Named } from '../../membership/model/names.ts';
+import { asNamed } from '../../membership/model/identity.ts';
+import type { Named } from '../../membership/model/identity.ts';
 
 /** A RaftCluster whose spec and status are understood. */
 export interface ReadableCluster extends CachedCluster {

@@ -7,10 +7,10 @@ import type { KubeObject } from '../../kube/kube-object.ts';
 import { pods as podResource, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { DataPlacement, Reading } from '../../membership/model/evidence.ts';
-import { judge } from '../../membership/views/judgement.ts';
-import { disksOfInterest } from '../../membership/assess/disks.ts';
-import { pvcsOfInterest, pvcsOfVoters } from '../../membership/assess/rejoin/pvcs.ts';
-import { isUneventful } from '../../membership/views/data-check.ts';
+import { judge } from '../../membership/views/raft-state.ts';
+import { disksOfInterest, pvcsOfInterest, pvcsOfVoters } from '../../membership/assess/storage.ts';
+import { isUneventful } from '../../membership/views/history.ts';
+import { isCalm } from '../../membership/state/memory.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type {
   CachedObservation,
@@ -34,7 +34,6 @@ import { projectCluster, projectPod, projectSet } from '../cache/projections.ts'
 import type { CachedCluster } from '../cache/projections.ts';
 import { raftClusters } from '../cache/resource.ts';
 import { StaleReadError } from '../cache/changes.ts';
-import { isCalm } from '../../membership/state/calm.ts';
 import { usesBudgets, type BudgetSource } from '../budgets/budget.ts';
 
 export interface CachedState {

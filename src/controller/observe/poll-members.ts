@@ -1,5 +1,5 @@
 import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
-import type { RoundNeeds } from '../../membership/state/round.ts';
+import type { RoundNeeds } from '../../membership/state/poll.ts';
 import { AbortWatch } from '../../ports/abort-watch.ts';
 import type { Clock, Timer } from '../../ports/clock.ts';
 

@@ -1,12 +1,12 @@
 import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
-import { nameOf } from '../../membership/model/names.ts';
+import { nameOf } from '../../membership/model/identity.ts';
 import { matchByAddress } from '../../membership/model/peer-address.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import type { Memory } from '../../membership/state/memory.ts';
-import { roundNeeds } from '../../membership/state/round.ts';
-import type { Weighed } from '../../membership/state/round.ts';
-import { expectedName } from '../../membership/views/answers.ts';
+import { roundNeeds } from '../../membership/state/poll.ts';
+import type { Weighed } from '../../membership/state/poll.ts';
+import { expectedName } from '../../membership/views/responses.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { isAddressed } from '../admin/admin-access.ts';
 import type { AddressedPod, AdminAccess } from '../admin/admin-access.ts';

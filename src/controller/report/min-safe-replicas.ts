@@ -1,5 +1,5 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { raisedStatus } from '../../membership/status/raise-min-safe-replicas.ts';
+import { raisedStatus } from '../../membership/status/provisional.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Caches } from '../cache/caches.ts';
 import { isReadable } from '../observe/facts.ts';

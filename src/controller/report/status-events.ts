@@ -4,8 +4,8 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { tokenExpiryNoteIn } from '../../api/token-expiry-note.ts';
 import type { EventNote } from '../../kube/event-object.ts';
-import { isMeantBy } from '../../membership/model/names.ts';
-import type { Named } from '../../membership/model/names.ts';
+import { isMeantBy } from '../../membership/model/identity.ts';
+import type { Named } from '../../membership/model/identity.ts';
 
 /** An event about a RaftCluster, before it is known which. */
 interface StatusEvent extends Omit<EventNote, 'regarding'> {

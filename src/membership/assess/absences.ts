@@ -1,17 +1,16 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { observed, outOfRange, podGone } from '../checks/kubernetes-checks.ts';
 import { hasLostDisk } from '../checks/disk-checks.ts';
-import { namedPlaces, placeOf } from '../model/identity.ts';
+import { asNamed, isMeantBy, knownMembers, namedPlaces, placeOf } from '../model/identity.ts';
+import type { Named } from '../model/identity.ts';
 import type { Facts, Place } from '../model/observation.ts';
-import type { Judgement } from '../views/judgement.ts';
+import type { Judgement } from '../views/raft-state.ts';
 import { podName } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import type { Settings } from '../model/settings.ts';
 import { isGone, placeKey } from '../state/absence-timers.ts';
 import type { Absence, AbsenceTimers } from '../state/absence-timers.ts';
 import { memberTarget, podToBeGone, targetOf } from '../state/target.ts';
-import { asNamed, isMeantBy, knownMembers } from '../model/names.ts';
-import type { Named } from '../model/names.ts';
 
 /** All that matter: members now, members as status lists them, ids in the leader's other records, decommissioned ones. */
 export function membersOfInterest(

@@ -1,12 +1,12 @@
-import { expectedNames, ordinalIn } from '../views/answers.ts';
+import { expectedNames, ordinalIn } from '../views/responses.ts';
 import type { Reading } from '../model/evidence.ts';
 import { isCrashLooping, isWanted, podName } from '../model/observation.ts';
 import type { Place } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import type { Context } from '../state/context.ts';
-import { leavingPod } from '../state/leaving.ts';
+import { leavingPod } from '../state/planned-removal.ts';
 import { isInOwnConfiguration } from '../views/leadership.ts';
-import { rejoinAdvice } from './rejoin/rejoin-advice.ts';
+import { rejoinAdvice } from './rejoin-advice.ts';
 
 /** A pod that exists but is not seen to be the member that it should be, and why. */
 export interface Absentee {

@@ -1,19 +1,19 @@
 import { labelOf } from '../../api/label.ts';
+import type { Reason } from '../../api/reasons.ts';
 import { firstRefusal } from '../checks/removal-checks.ts';
 import type { Member } from '../model/evidence.ts';
-import { knownMembers } from '../model/names.ts';
+import { knownMembers } from '../model/identity.ts';
 import type { Context } from '../state/context.ts';
 import type { Trouble } from '../state/memory.ts';
-import { isFlying, isProven } from '../state/record-life.ts';
+import { isFlying, isProven } from '../state/removal-progress.ts';
 import { byTurn, leftoverTargets, memberTargets } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import { absenteesIn } from './absentees.ts';
 import type { Absentee } from './absentees.ts';
 import type { Assessment } from './assessment.ts';
 import { assessMember } from './member-assessment.ts';
-import { setRows } from './min-safe-replicas/set-rows.ts';
-import type { SetRow } from './min-safe-replicas/set-rows.ts';
-import { unsettledIn } from './unsettled.ts';
+import { setRows } from './min-safe-replicas.ts';
+import type { SetRow } from './min-safe-replicas.ts';
 
 /** The state of a cluster as the planner and the status see it. */
 export interface ClusterAssessment {
@@ -60,4 +60,29 @@ function withFinishedRemoval(context: Context): Context {
   const { removal: _, removals = [], ...known } = facts.cluster.status;
   const status = { ...known, removals: [...removals, life.finished] };
   return { ...context, facts: { ...facts, cluster: { ...facts.cluster, status } } };
+}
+
+/** Why a member stays whose pod is to be there. */
+const wanted: ReadonlySet<Reason> = new Set(['InRange', 'MayHaveLostDisk']);
+
+/**
+ * What is not as it should be, and may mend itself without an event: looked at soon at first, then ever more seldom.
+ * A member that goes from silence to an answer, say, is something new: it may be live a moment later.
+ */
+function unsettledIn(
+  { state, judgement, pendingRemovals, memory, now }: Context,
+  assessments: readonly Assessment[],
+  absentees: readonly Absentee[],
+): Trouble | undefined {
+  const notLive = assessments
+    .filter(({ target, refusal }) => wanted.has(refusal.reason) && !judgement.live.has(target.id))
+    .map(({ target: { id } }) => `${id} ${judgement.dissents.get(id) ?? 'silent'}`);
+  const mayJoin = absentees
+    .filter(({ inRange, why }) => inRange && !['NotClustered', 'OtherId', 'Leaving'].includes(why))
+    .map(({ pod, why }) => `${pod} ${why}`);
+  const pending = pendingRemovals.map(({ member }) => `${member} pending`);
+  const wrong = [state.problem?.reason, state.disagreement?.reason, ...notLive, ...mayJoin, ...pending].filter(Boolean);
+  if (wrong.length === 0) return undefined;
+  const what = wrong.join(', ');
+  return memory.unsettled?.what === what ? memory.unsettled : { what, since: now.monotonic };
 }

@@ -1,19 +1,19 @@
 import type { Reason } from '../../api/reasons.ts';
-import { formatTime } from '../../ports/wall-time.ts';
+import { formatTime, parseTime } from '../../ports/wall-time.ts';
+import { refuse } from '../checks/check.ts';
+import type { Refusal } from '../checks/check.ts';
 import { firstRefusal, isGoneForGood } from '../checks/removal-checks.ts';
-import { refuse } from '../checks/refusal.ts';
-import type { Refusal } from '../checks/refusal.ts';
+import type { Member } from '../model/evidence.ts';
+import { speakerOf } from '../model/identity.ts';
+import type { Moment } from '../model/observation.ts';
+import type { Context } from '../state/context.ts';
+import { describePending } from '../state/pending-removals.ts';
+import { isFlying } from '../state/removal-progress.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
-import type { Context } from '../state/context.ts';
-import type { Member } from '../model/evidence.ts';
-import { isFlying } from '../state/record-life.ts';
-import { speakerOf } from '../model/names.ts';
-import { liveMembers } from './live.ts';
-import { lostDiskOf } from './lost-disk.ts';
-import { endOfWait } from './wait.ts';
 import type { Assessment } from './assessment.ts';
-import { describePending } from '../state/pending-removals.ts';
+import { liveMembers } from './member-liveness.ts';
+import { lostDiskOf } from './member-advice.ts';
 
 /** `chosen`: whose removal is next, so that the others queue behind it. */
 export function assessMember(member: Member, context: Context, chosen: Target | undefined): Assessment {
@@ -84,4 +84,19 @@ function unproven(id: string, { state, judgement }: Context): string {
     `the leader ${speakerOf(state.leader.view)} is behind the one that received the request, so it belongs to a ` +
     'different cluster.'
   );
+}
+
+/**
+ * When time alone ends a wait; undefined: something else does. `before` is what was told last: two clocks never agree to the
+ * millisecond, and a time that is only a moment off is not worth a write.
+ */
+function endOfWait(
+  { verdict, until }: Refusal,
+  { wall, monotonic }: Moment,
+  before: string | undefined,
+): string | undefined {
+  if (verdict !== 'Waiting' || until === undefined) return undefined;
+  const end = wall + until - monotonic;
+  const known = before === undefined ? undefined : parseTime(before);
+  return known !== undefined && Math.abs(known - end) <= 2000 ? before : formatTime(end);
 }

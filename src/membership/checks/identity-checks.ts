@@ -1,10 +1,10 @@
-import { ordinalIn } from '../views/answers.ts';
+import { ordinalIn } from '../views/responses.ts';
 import { memberIdOf, namedPlaces, namingAdvice, placesOf, podInAddress } from '../model/identity.ts';
 import type { Facts, Place } from '../model/observation.ts';
 import { podName } from '../model/observation.ts';
-import { refuse } from './refusal.ts';
+import { refuse } from './check.ts';
+import type { Refusal } from './check.ts';
 import type { Context } from '../state/context.ts';
-import type { Refusal } from './refusal.ts';
 import type { Settings, MemberSet } from '../model/settings.ts';
 import type { Target } from '../state/target.ts';
 import { labelOf } from '../../api/label.ts';

@@ -1,12 +1,12 @@
 import { decommissionSpent } from './identity-checks.ts';
 import { inRange } from '../model/observation.ts';
 import type { SetFacts } from '../model/observation.ts';
-import { refuse } from './refusal.ts';
+import { refuse } from './check.ts';
+import type { Refusal } from './check.ts';
 import type { Context } from '../state/context.ts';
-import type { Refusal } from './refusal.ts';
 import type { Target } from '../state/target.ts';
 import { isHibernating } from '../views/no-leader.ts';
-import { isTakenByUs } from '../state/leaving.ts';
+import { isTakenByUs } from '../state/planned-removal.ts';
 
 /**
  * The ordinal is not wanted: by a set that exists, is not being deleted, and is the accepted one. Or its pod is another one

@@ -1,10 +1,10 @@
-import { refuse } from './refusal.ts';
-import { isProven } from '../state/record-life.ts';
-import { hour, recentStart } from '../state/remembered.ts';
+import { refuse } from './check.ts';
+import type { Refusal } from './check.ts';
+import { isProven } from '../state/removal-progress.ts';
+import { hour, recentStart } from '../state/removal-history.ts';
 import type { Context } from '../state/context.ts';
-import type { Refusal } from './refusal.ts';
 import type { Target } from '../state/target.ts';
-import { labelIn } from '../model/names.ts';
+import { labelIn } from '../model/identity.ts';
 
 export function backoff({ id }: Target, { memory, now }: Context): Refusal | undefined {
   const failure = memory.failures.get(id);

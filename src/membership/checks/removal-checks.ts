@@ -4,9 +4,9 @@ import { identity, unrivalled } from './identity-checks.ts';
 import { isTaken, notHibernating, observed, outOfRange, podGone, settled, unprotected } from './kubernetes-checks.ts';
 import { alone, backoff, budget, intent } from './pace-checks.ts';
 import { agreement, led, minVoters, notSelf, quorumKept, silent } from './store-checks.ts';
-import { refuse } from './refusal.ts';
+import { refuse } from './check.ts';
+import type { Refusal } from './check.ts';
 import type { Context } from '../state/context.ts';
-import type { Refusal } from './refusal.ts';
 import type { Target } from '../state/target.ts';
 
 /** Says why the member may not be removed, or nothing if this clause holds. */

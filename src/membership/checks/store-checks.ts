@@ -1,11 +1,11 @@
-import { isTerminating } from '../views/judgement.ts';
-import { refuse } from './refusal.ts';
+import { isTerminating } from '../views/raft-state.ts';
+import { refuse } from './check.ts';
+import type { Refusal } from './check.ts';
 import type { Context } from '../state/context.ts';
 import type { StoreTraits } from '../model/observation.ts';
-import type { Refusal } from './refusal.ts';
-import { connectionGrace, signOfLife } from '../state/sign-of-life.ts';
+import { connectionGrace, signOfLife } from '../state/heartbeats.ts';
 import type { Target } from '../state/target.ts';
-import { speakerOf } from '../model/names.ts';
+import { speakerOf } from '../model/identity.ts';
 import { labelOf } from '../../api/label.ts';
 
 /** No node that answers calls itself T, and the store itself does not hear from it. */

@@ -1,8 +1,7 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { BudgetChange, Reservation } from './budget.ts';
 import type { FreshObservation } from './observation.ts';
 import type { RemovalRecord, SizeRecord } from './records.ts';
-import type { Grounds } from './grounds.ts';
-import type { BudgetChange, Reservation } from './budget.ts';
 
 /** Every change that the operator can make to a store or a workload. A decision holds at most one. */
 export type Action = (RecordedAction | TransferLeadership | UpdateBudget | EvictPod) & {
@@ -143,4 +142,31 @@ export function intentToRemove({ id, pod }: Pick<RemoveMember, 'id' | 'pod'>): I
 export function withRecord(status: RaftClusterStatus, action: Action): RaftClusterStatus {
   if (!('record' in action)) return status;
   return action.kind === 'RemoveMember' ? { ...status, removal: action.record } : { ...status, scaling: action.record };
+}
+
+/** What a removal rests on, for people and their logs: facts of its clauses, as they were read afresh. */
+export interface Grounds {
+  readonly kind: 'voter' | 'nonvoter' | 'leftover';
+  /**
+   * The pod that is gone, its GET answered 404; of a planned step that goes next; or that was made anew after its disk was lost.
+   * Undefined: its name is not known.
+   */
+  readonly pod: string | undefined;
+  /** Its set, as it is stored; undefined: a person said that it is gone (`spec.decommission`). */
+  readonly statefulSet?: {
+    readonly name: string;
+    readonly generation: number;
+    readonly start: number;
+    readonly replicas: number;
+  };
+  /** For how long it has been seen to be gone, milliseconds; undefined: it lives, and its vote goes before its pod. */
+  readonly goneFor?: number;
+  /** The volumes that held its data and exist no more, where its pod is wanted. */
+  readonly lostVolumes?: readonly string[];
+  readonly leader: string;
+  readonly term: string;
+  readonly commitIndex: string;
+  readonly voters: readonly string[];
+  readonly live: readonly string[];
+  readonly quorum: number;
 }

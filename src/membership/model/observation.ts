@@ -1,9 +1,9 @@
-import type { StoreCapabilities } from '../../api/stores.ts';
+import { limits } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import type { DataComparison, DataPlacement, Reading, RemovalEffect } from './evidence.ts';
-import type { JoinAdvice, PvcFacts, Startup } from './rejoin.ts';
-import type { Settings } from './settings.ts';
+import type { StoreCapabilities } from '../../api/stores.ts';
 import type { BudgetFacts } from './budget.ts';
+import type { DataComparison, DataPlacement, Reading, RemovalEffect } from './evidence.ts';
+import type { Settings } from './settings.ts';
 
 /**
  * Everything that one decision rests on, as plain data. A cached one tells whether there is anything to do; only a fresh
@@ -99,7 +99,7 @@ export interface ClusterFacts {
   readonly status: RaftClusterStatus;
 }
 
-export interface InvalidSettings {
+interface InvalidSettings {
   /** Names the field and the cure. */
   readonly invalid: string;
 }
@@ -226,4 +226,55 @@ export function isCrashLooping(pod: string, { pods }: Pick<Facts, 'pods'>): bool
 
 export function podName(set: string, ordinal: number): string {
   return `${set}-${ordinal}`;
+}
+
+/** What a pod with an empty volume does, as far as its pod template shows. Members are given by name. */
+export type Startup =
+  /** It starts a new cluster. With `only`, a pod that is not listed may still join. */
+  | { readonly kind: 'bootstraps'; readonly only?: readonly string[] }
+  /** It joins once it has been added, if `peers` are exactly the members. Absent: the list cannot be read. */
+  | { readonly kind: 'joinsFixedPeers'; readonly peers?: readonly string[] }
+  /** Its start script adds its member. */
+  | { readonly kind: 'addsItself' }
+  /** It adds itself, and also discards the data of a removed member. */
+  | { readonly kind: 'repairsItself' };
+
+/** A PVC as it was just read. `createdAt` is wall time in milliseconds. */
+export type PvcFacts = { readonly createdAt: number; readonly isDeleting?: boolean } | 'absent' | 'unreadable';
+
+/** A store's own words for the steps by which a user lets a pod join. */
+interface JoinAdvice {
+  /** The setting with which an empty pod joins instead of starting a new cluster. */
+  readonly joinSetting: string;
+  /** The name of the setting that lists the peers. */
+  readonly peersSetting: string;
+  /** The command that adds a learner. */
+  readonly add: (name: string, peerUrl: string) => string;
+  /** The command that promotes a learner. */
+  readonly promote: (id: string) => string;
+}
+
+/** One moment, twice, in milliseconds: `monotonic` for decisions, `wall` for the hourly budget and for what people read. */
+export interface Moment {
+  readonly monotonic: number;
+  readonly wall: number;
+}
+
+/**
+ * Refuses replica counts above `limits.replicas`. Decisions list the desired pods, so one huge count would exhaust the memory
+ * that all RaftClusters share.
+ */
+export function exceededReplicaLimit(
+  { targets, size }: Settings,
+  setOf: (name: string) => SetFacts | undefined,
+): InvalidSettings | undefined {
+  const supported = `and the operator supports at most ${limits.replicas}`;
+  if (size && size.replicas > limits.replicas)
+    return { invalid: `spec.replicas is ${size.replicas}, ${supported}. Lower it.` };
+  for (const { set: name } of targets) {
+    const replicas = setOf(name)?.replicas ?? 0;
+    if (replicas > limits.replicas)
+      return { invalid: `StatefulSet ${name} has ${replicas} replicas, ${supported}. Scale it back down.` };
+  }
+  return undefined;
 }

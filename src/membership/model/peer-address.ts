@@ -1,6 +1,6 @@
 import type { Member, ReadResult, View } from './evidence.ts';
-import { hostOf, isForeignAddress } from './foreign-address.ts';
-import { memberIdOf, placesOf } from './identity.ts';
+import { memberIdOf, placeOf, placesOf, podInAddress } from './identity.ts';
+import { podName } from './observation.ts';
 import type { Settings } from './settings.ts';
 
 /** What `pod` responded, with each member's name corrected by its peer address. */
@@ -52,3 +52,62 @@ function locate({ address }: Member, { targets, namespace }: Settings) {
 }
 
 const podAddress = /^(([^.:]+)-(0|[1-9]\d{0,8}))(\.[^.:]+)?((?:\.[^.:]+)*)\.?(?::\d+)?$/;
+
+/** Where a Kubernetes DNS name points. A part that the name leaves out is undefined. */
+interface Scope {
+  readonly namespace?: string | undefined;
+  readonly clusterDomain?: string | undefined;
+}
+
+/**
+ * Whether a peer address points into another namespace or Kubernetes cluster. `home` is the address of a local pod: whatever
+ * that names is local too, which covers virtual clusters and DNS zones outside Kubernetes.
+ */
+function isForeignAddress(address: string, home: string, settings: Settings): boolean {
+  // Nearly always the domains are equal, and every poll compares all members of every response.
+  if (domainOf(address) === domainOf(home)) return false;
+  const [peer, own] = [scopeOf(address, settings), scopeOf(home, settings)];
+  if (![undefined, settings.namespace, own.namespace].includes(peer.namespace)) return true;
+  return (
+    own.clusterDomain !== undefined && ![undefined, 'cluster.local', own.clusterDomain].includes(peer.clusterDomain)
+  );
+}
+
+/** The DNS name in an address, without its port or a trailing dot. */
+function hostOf(address: string): string {
+  return address.replace(/\.?(?::\d+)?$/, '');
+}
+
+function domainOf(address: string): string {
+  return address.slice(address.indexOf('.') + 1);
+}
+
+/** Reads `[POD.]SERVICE.NAMESPACE.svc[.DOMAIN]`, and `POD.SERVICE.NAMESPACE` if POD is named like a local pod. */
+function scopeOf(address: string, settings: Settings): Scope {
+  const labels = hostOf(address).toLowerCase().split('.');
+  const svc = labels.indexOf('svc', 2);
+  if (svc === -1)
+    return { namespace: labels.length === 3 && podInAddress({ address }, settings) ? labels[2] : undefined };
+  return { namespace: labels[svc - 1], clusterDomain: labels.slice(svc + 1).join('.') || undefined };
+}
+
+/** Under which the others will reach the member of a pod, as it follows from those of its set; undefined: it does not. */
+export function peerUrlOf(
+  pod: string,
+  set: string,
+  members: readonly Member[],
+  settings: Settings,
+): string | undefined {
+  const ways = new Set(
+    members.flatMap(({ name, peerUrl = '' }) => {
+      const place = placeOf(name, settings);
+      if (place?.set !== set) return [];
+      const own = podName(place.set, place.ordinal);
+      // The first label of its host is the pod's name: `http://etcd-0.etcd:2380`.
+      const [, scheme = '', host, rest = ''] = /^(https?:\/\/)([^/.:]+)(.*)$/.exec(peerUrl) ?? [];
+      return host === own ? `${scheme} ${rest}` : '';
+    }),
+  );
+  const [way = ''] = ways;
+  return ways.size === 1 && way !== '' ? way.replace(' ', pod) : undefined;
+}

@@ -1,3 +1,4 @@
+import type { ConditionState } from '../../api/conditions.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 
 /** The removal in flight. It is written before the request is sent. */
@@ -11,3 +12,6 @@ export type SizeRecord = NonNullable<RaftClusterStatus['scaling']>;
 
 /** A removal request without a response that may still take effect after its record was closed. */
 export type PendingRemoval = NonNullable<RaftClusterStatus['pendingRemovals']>[number];
+
+/** What one condition reports. */
+export type Finding = Pick<ConditionState, 'status' | 'reason' | 'message'>;

@@ -3,7 +3,8 @@ import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { Recent } from '../../api/recent.ts';
 import { protectedOrdinals } from '../../api/spec.ts';
 import { guardPollInterval } from '../../api/spec/disruption-guard.ts';
-import { stores, type Store } from '../../api/stores.ts';
+import { stores } from '../../api/stores.ts';
+import type { Store } from '../../api/stores.ts';
 
 /** The spec as the rule uses it: durations in milliseconds, defaults resolved. */
 export interface Settings {
@@ -103,3 +104,14 @@ function sizeIn({ replicas, scaling, members: [only] }: RaftClusterSpec): Size |
   if (replicas === undefined || set === undefined) return undefined;
   return { set, replicas, removedMembersStayOut: scaling?.removedMembersStayOut, addsMembers: scaling?.addMembers };
 }
+
+/**
+ * How long it takes at most, in milliseconds, until credentials that were of no use are read again and tried: half a poll, and
+ * no longer than a person waits who has just corrected a Secret.
+ */
+export function longestLockout({ pollInterval }: Pick<Settings, 'pollInterval'>): number {
+  return Math.min(pollInterval / 2, 10_000);
+}
+
+/** The longest backoff between two Kubernetes logins, in milliseconds. */
+export const longestLoginPause = 60_000;

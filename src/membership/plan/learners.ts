@@ -1,16 +1,14 @@
 import { requestCommand } from '../../api/request.ts';
-import { rollingIn } from '../assess/min-safe-replicas/rolling.ts';
-import type { Refusal } from '../checks/refusal.ts';
+import { rollingIn } from '../assess/min-safe-replicas.ts';
+import type { Refusal } from '../checks/check.ts';
 import { inRange, podName } from '../model/observation.ts';
-import { leavingPod } from '../state/leaving.ts';
+import { leavingPod } from '../state/planned-removal.ts';
 import { planAddLearner } from './actions/add-learner.ts';
 import { planPromoteLearner } from './actions/promote-learner.ts';
 import { planRemoveLearner } from './actions/remove-learner.ts';
-import { blocked } from './check.ts';
-import type { Outcome } from './check.ts';
+import { blocked, lastMember, lastPodOf, nextPodOf } from './step/context.ts';
+import type { Outcome, ScalingContext } from './step/context.ts';
 import { desiredPodsOf, isVoter, runningPod } from './disruption/guard-context.ts';
-import { lastMember, lastPodOf, nextPodOf } from './scaling-context.ts';
-import type { ScalingContext } from './scaling-context.ts';
 import { planStepDown } from './step-down.ts';
 
 /**

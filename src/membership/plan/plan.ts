@@ -2,7 +2,7 @@ import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Action } from '../model/action.ts';
 import { planGuard } from './disruption/guard.ts';
 import type { GuardPlan } from './disruption/guard.ts';
-import { planRemoval } from './remove-member.ts';
+import { planRemoval } from './actions/remove-member.ts';
 import { planScaling } from './scaling.ts';
 import type { ScalingPlan } from './scaling.ts';
 

@@ -1,26 +1,23 @@
 import { counted } from '../../api/counted.ts';
+import { requestCommand } from '../../api/request.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
-import { knownSet } from '../assess/min-safe-replicas/margin.ts';
-import type { Finding } from '../model/finding.ts';
-import type { SizeRecord } from '../model/records.ts';
+import { knownSet } from '../assess/min-safe-replicas.ts';
+import { quorumLostAdvice } from '../assess/quorum-advice.ts';
+import type { Action } from '../model/action.ts';
+import type { Finding, SizeRecord } from '../model/records.ts';
+import type { Memory } from '../state/memory.ts';
+import { leavingPod } from '../state/planned-removal.ts';
 import { isHibernating } from '../views/no-leader.ts';
 import { isUndoDue, planRestorePod } from './actions/restore-pod.ts';
 import { planScaleUp } from './actions/scale-up.ts';
-import { firstFailure } from './check.ts';
-import type { CheckTable, Outcome } from './check.ts';
-import { allLive, leaderVerified, noPendingRemoval } from './cluster-checks.ts';
-import { contestOf } from './contested.ts';
-import { hibernating, overruled } from './foreign-size.ts';
 import { planLearners, scaleDownDeadlock } from './learners.ts';
-import { withDeadline } from './progress.ts';
-import type { Progress } from './progress.ts';
-import { continueRecord } from './record.ts';
-import { withReaddedMember } from './removed-members.ts';
-import { limitOf } from './scale-down-limit.ts';
-import type { Limit } from './scale-down-limit.ts';
-import { lastPodOf, nextPodOf } from './scaling-context.ts';
-import type { ScalingContext } from './scaling-context.ts';
-import { planStepDown } from './step-down.ts';
+import { limitOf, planStepDown } from './step-down.ts';
+import type { Limit } from './step-down.ts';
+import { allLive, leaderVerified, noPendingRemoval } from './step/checks.ts';
+import { contestOf } from './step/contested.ts';
+import { firstFailure, lastPodOf, nextPodOf, podsNotLive } from './step/context.ts';
+import type { CheckTable, Outcome, ScalingContext } from './step/context.ts';
+import { continueRecord, withReaddedMember } from './step/record.ts';
 
 /** How the StatefulSet gets to `spec.replicas`. */
 export interface ScalingPlan extends Progress {
@@ -127,4 +124,81 @@ function wasReached({ set, context }: ScalingContext): boolean {
   const { scaling, conditions } = context.facts.cluster.status;
   const isTrue = conditions?.some(({ type, status }) => type === 'Scaled' && status === 'True');
   return isTrue === true && scaling?.uid === set.uid && scaling.replicas === set.replicas;
+}
+
+/** Where scaling stands. */
+interface Progress {
+  /** What may be done now. */
+  readonly action?: Action | undefined;
+  /** The action prevents a removal, so it comes before any. */
+  readonly isUrgent?: boolean;
+  /** Only the user can end the wait, including that of any member whose pod is to be deleted. */
+  readonly isStalled?: boolean;
+  /** The `Scaled` condition. */
+  readonly finding: Finding;
+  /** When time alone may change the outcome, in monotonic milliseconds. */
+  readonly until?: number | undefined;
+  readonly scalingWait?: Memory['scalingWait'];
+}
+
+/** As `progressDeadlineSeconds` of a Deployment. Milliseconds. */
+const deadline = 600_000;
+
+/** Turns a wait with no end in sight into `ScalingBlocked` after the deadline. Scaling still continues when it can. */
+function withDeadline(progress: Progress, scaling: ScalingContext): Progress {
+  const { finding, until } = progress;
+  if (finding.reason !== 'ScalingWaits' || until !== undefined) return progress;
+  const { desired, context } = scaling;
+  const { scalingWait: before } = context.memory;
+  const scalingWait = before?.desired === desired ? before : { desired, since: context.now.monotonic };
+  const due = scalingWait.since + deadline;
+  if (context.now.monotonic < due) return { ...progress, scalingWait, until: due };
+  const message = `${finding.message} Scaling has made no progress for ${deadline / 60_000} minutes. ${whatToInspect(scaling)}`;
+  return { finding: { ...finding, reason: 'ScalingBlocked', message }, scalingWait, isStalled: true };
+}
+
+function whatToInspect(scaling: ScalingContext): string {
+  const { facts, settings, state } = scaling.context;
+  const leaving = leavingPod(facts, settings);
+  // Without a leader, no pod counts as live.
+  const pod = state.leader && podsNotLive(scaling).find((name) => name !== leaving);
+  const describe = (object: string) => `kubectl describe ${object} -n ${settings.namespace}`;
+  if (pod === undefined)
+    return `Fix the cause above. For the state of each member: ${describe(`raft ${facts.cluster.name}`)}`;
+  if (facts.pods.get(pod) === 'absent')
+    return `Find out why pod ${pod} is not created: ${describe(`statefulset ${pod.replace(/-\d+$/, '')}`)}`;
+  return `Find out why pod ${pod} is not a live member: ${describe(`pod ${pod}`)}`;
+}
+
+/** Every StatefulSet is scaled to 0. Waking up with too few pods would leave members without theirs. */
+function hibernating({ set, desired, assessments, context: { settings } }: ScalingContext): Finding {
+  const sizes = assessments.flatMap(({ target: { place } }) =>
+    place?.set === set.name ? place.ordinal - set.start + 1 : [],
+  );
+  const replicas = sizes.length > 0 ? Math.max(...sizes) : desired;
+  const message =
+    `StatefulSet ${set.name} is scaled to 0, so spec.replicas (${desired}) is not applied. If its PVCs still exist, resume with: ` +
+    `kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${replicas}`;
+  return { status: 'Unknown', reason: 'Hibernating', message };
+}
+
+/** Another client has scaled the StatefulSet. The operator does not fight it. */
+function overruled(scaling: ScalingContext): Finding {
+  const { set, desired } = scaling;
+  const message =
+    `Another client scaled StatefulSet ${set.name} to ${set.replicas} replicas, but spec.replicas is ${desired}. ` +
+    `The operator does not revert this. ${remedyFor(scaling)}`;
+  return { status: 'False', reason: 'ScalingOverruled', message };
+}
+
+function remedyFor({ set, context: { facts, settings, state, judgement } }: ScalingContext): string {
+  if (state.problem?.reason === 'QuorumLost')
+    return `${state.problem.message} ${quorumLostAdvice(facts, settings, judgement)}`;
+  const resource = `raft/${facts.cluster.name} -n ${settings.namespace}`;
+  // spec.replicas cannot be 0.
+  const keep =
+    set.replicas === 0
+      ? `kubectl patch ${resource} --type=merge -p '{"spec":{"replicas":null}}'`
+      : `kubectl scale ${resource} --replicas=${set.replicas}`;
+  return `To keep this size, run \`${keep}\`. To return to spec.replicas, run \`${requestCommand(facts.cluster, settings.namespace)}\`.`;
 }

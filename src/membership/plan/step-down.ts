@@ -1,14 +1,13 @@
 import { formatMilliTime } from '../../ports/wall-time.ts';
-import type { Refusal } from '../checks/refusal.ts';
-import { hour } from '../state/remembered.ts';
+import type { Refusal } from '../checks/check.ts';
+import { podName } from '../model/observation.ts';
+import { hour } from '../state/removal-history.ts';
 import { planRemoveLiveMember } from './actions/remove-live-member.ts';
 import { planScaleDown } from './actions/scale-down.ts';
 import { leadershipMovable, planTransferLeadership } from './actions/transfer-leadership.ts';
-import { blocked, firstFailure } from './check.ts';
-import type { CheckTable, MemberStep, Outcome } from './check.ts';
-import { wasReadded } from './removed-members.ts';
-import { lastMember } from './scaling-context.ts';
-import type { ScalingContext } from './scaling-context.ts';
+import { blocked, firstFailure, lastMember } from './step/context.ts';
+import type { CheckTable, MemberStep, Outcome, ScalingContext } from './step/context.ts';
+import { wasReadded } from './step/record.ts';
 
 /** When a member is removed before its pod. If one of these fails, the pod is deleted first instead. */
 export const memberFirstChecks = [
@@ -37,7 +36,7 @@ export function planStepDown(scaling: ScalingContext): Outcome {
 }
 
 /** Why this cluster can never go from two voters to one as it is configured. Undefined if it can. */
-export function whyTwoVotersStay(scaling: ScalingContext): string | undefined {
+function whyTwoVotersStay(scaling: ScalingContext): string | undefined {
   const { traits, settings } = scaling.context;
   if (!traits.endsWhenRemoved) return podFirstOnly;
   return whyReadded(scaling) ?? (settings.size?.removedMembersStayOut === true ? undefined : notConfirmed);
@@ -87,4 +86,33 @@ function notRejectedTwice({ member }: MemberStep, { context: { facts, now } }: S
       id === member.target.id && planned && result === 'NotRemoved' && finishedAt > from,
   );
   return second && blocked(`Removing the member failed twice in the last hour. The store responded: ${second.answer}.`);
+}
+
+/** Where a scale-down will stop short of `spec.replicas`. */
+export interface Limit {
+  readonly replicas: number;
+  readonly cause: string;
+}
+
+/** Looks past the next step, so that the user hears of a limit before the first pod is gone. */
+export function limitOf(scaling: ScalingContext): Limit | undefined {
+  const { set, desired, assessments, context } = scaling;
+  const memberOf = (index: number) =>
+    assessments.find(({ target }) => target.pod === podName(set.name, set.start + index));
+  let voters = context.judgement.voters.length;
+  for (let replicas = set.replicas; replicas > desired; replicas--) {
+    if (memberOf(replicas - 1)?.suffrage !== 'Voter') continue;
+    const cause = whyVoterStays(set.start + replicas - 1, voters--, scaling);
+    // What stops the next step is reported by that step's checks.
+    if (cause !== undefined) return replicas < set.replicas ? { replicas, cause } : undefined;
+  }
+  return undefined;
+}
+
+function whyVoterStays(ordinal: number, voters: number, scaling: ScalingContext): string | undefined {
+  const { minVoters } = scaling.context.settings;
+  if (scaling.target.protectedOrdinals.has(ordinal))
+    return `Ordinal ${ordinal} is protected (spec.members[].protectedOrdinals).`;
+  if (voters <= minVoters) return `spec.removal.minVoters is ${minVoters}.`;
+  return voters === 2 ? whyTwoVotersStay(scaling) : undefined;
 }

@@ -1,11 +1,10 @@
 import type { ClusterState } from '../views/cluster-state.ts';
-import type { Judgement } from '../views/judgement.ts';
+import type { Judgement } from '../views/raft-state.ts';
 import type { Memory } from './memory.ts';
-import type { Moment } from '../model/moment.ts';
-import type { Facts, StoreTraits } from '../model/observation.ts';
-import type { RecordLife } from './record-life.ts';
+import type { Facts, Moment, StoreTraits } from '../model/observation.ts';
+import type { RecordLife } from './removal-progress.ts';
 import type { Settings } from '../model/settings.ts';
-import type { Trust } from './trust.ts';
+import type { Trust } from './accepted-statefulset.ts';
 import type { PendingRemoval } from '../model/records.ts';
 
 /** Everything that a clause may look at, apart from the member in question. */

@@ -1,7 +1,7 @@
 import type { Context } from './context.ts';
 import { placeOf } from '../model/identity.ts';
 import type { Memory } from './memory.ts';
-import { fenceWindow } from './record.ts';
+import { fenceWindow } from './verify-removal.ts';
 import { podName } from '../model/observation.ts';
 import type { SizeRecord } from '../model/records.ts';
 

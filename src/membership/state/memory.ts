@@ -1,7 +1,9 @@
-import type { Flight } from './record-life.ts';
-import type { Heard } from './sign-of-life.ts';
-import type { AbsenceTimers } from './absence-timers.ts';
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Intent } from '../model/action.ts';
+import type { ClusterFacts } from '../model/observation.ts';
+import type { AbsenceTimers } from './absence-timers.ts';
+import type { Flight } from './removal-progress.ts';
+import type { Heard } from './heartbeats.ts';
 
 /**
  * What the operator keeps between the decisions about one RaftCluster: in memory only, bound to its UID, all times
@@ -45,7 +47,7 @@ export interface Memory {
   readonly upcoming: Upcoming | undefined;
 }
 
-export interface RefusedRequest {
+interface RefusedRequest {
   readonly message: string;
   /** It is not tried again before. */
   readonly until: number;
@@ -100,4 +102,34 @@ export function failAgain(before: Failure | undefined, startedAt: string, now: n
   const count = (before?.count ?? 0) + 1;
   const backoff = Math.min(shortestBackoff * 2 ** (count - 1), longestBackoff);
   return { count, firstAt: before?.firstAt ?? now, backoffUntil: now + backoff, startedAt };
+}
+
+/**
+ * Whether all was well at the last look, as the status and the memory have it, every pod is as it should be since, and nobody
+ * wants anything new.
+ */
+export function isCalm(
+  { status, generation, requestedAt }: Pick<ClusterFacts, 'status' | 'generation' | 'requestedAt'>,
+  { absenceTimers, unsettled }: Memory,
+  pods: readonly { readonly ready: boolean; readonly terminating: boolean }[],
+): boolean {
+  const { removal, scaling, members = [], observedGeneration, lastHandledReconcileAt } = status;
+  return (
+    observedGeneration === generation &&
+    (requestedAt === undefined || requestedAt === lastHandledReconcileAt) &&
+    removal === undefined &&
+    !isResizing(scaling) &&
+    absenceTimers.size === 0 &&
+    unsettled === undefined &&
+    members.length === pods.length &&
+    members.every(({ live, verdict }) => live && verdict === 'Keep') &&
+    pods.every(({ ready, terminating }) => ready && !terminating)
+  );
+}
+
+/** Whether a size is still to be reached, or a new pod is being taken in. */
+function isResizing(scaling: RaftClusterStatus['scaling']): boolean {
+  if (!scaling) return false;
+  const { wanted, replicas, finishedAt, admission } = scaling;
+  return replicas !== wanted || finishedAt === undefined || admission !== undefined;
 }

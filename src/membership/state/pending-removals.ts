@@ -2,8 +2,8 @@ import { limits } from '../../api/limits.ts';
 import type { PendingRemoval } from '../model/records.ts';
 import type { Context } from './context.ts';
 import type { Memory } from './memory.ts';
-import type { RecordLife } from './record-life.ts';
-import { fenceWindow, longestAct } from './record.ts';
+import type { RecordLife } from './removal-progress.ts';
+import { fenceWindow, longestAct } from './verify-removal.ts';
 
 type Scene = Pick<Context, 'facts' | 'settings' | 'judgement' | 'state' | 'traits' | 'now'>;
 

@@ -1,9 +1,8 @@
-import { namedPlaces, placeOf } from '../model/identity.ts';
+import { isMeantBy, namedPlaces, placeOf } from '../model/identity.ts';
 import type { Facts, Place, RememberedDisk } from '../model/observation.ts';
 import { isWanted, podName } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { diskKey, idKey, placeKey } from './absence-timers.ts';
-import { isMeantBy } from '../model/names.ts';
 import { limits } from '../../api/limits.ts';
 import type { Member } from '../model/evidence.ts';
 import type { Context } from './context.ts';

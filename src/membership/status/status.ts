@@ -1,26 +1,27 @@
 import { clipped, limits } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
-import { placeOf } from '../model/identity.ts';
-import type { Judgement } from '../views/judgement.ts';
-import { podName } from '../model/observation.ts';
-import type { Settings } from '../model/settings.ts';
-import { concludeConditions } from './conditions/conditions.ts';
-import type { Facts } from '../model/observation.ts';
-import type { Context } from '../state/context.ts';
-import { dataCheckAfter } from '../views/data-check.ts';
-import { faultTolerance } from '../views/quorum.ts';
-import { isProven } from '../state/record-life.ts';
-import { disksAfter } from '../assess/disks.ts';
-import { withLateRemovals } from '../state/late-removals.ts';
-import { remembered } from '../state/remembered.ts';
-import { liveMembers } from '../assess/live.ts';
-import { rowOf } from './rows.ts';
-import type { ScalingPlan } from '../plan/scaling.ts';
-import { isMeantBy, knownMembers, nameOf } from '../model/names.ts';
-import type { Finished } from '../model/records.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
+import type { Assessment } from '../assess/assessment.ts';
+import { memberAdvice } from '../assess/member-advice.ts';
+import { outlookOf } from '../assess/member-assessment.ts';
+import { liveMembers, whyNotLive } from '../assess/member-liveness.ts';
+import { disksAfter } from '../assess/storage.ts';
+import { departureId } from '../checks/data-checks.ts';
+import { isMeantBy, knownMembers, nameOf, placeOf } from '../model/identity.ts';
+import { podName } from '../model/observation.ts';
+import type { Facts } from '../model/observation.ts';
+import type { Finished } from '../model/records.ts';
+import type { Settings } from '../model/settings.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
+import type { ScalingPlan } from '../plan/scaling.ts';
+import type { Context } from '../state/context.ts';
+import { remembered, withLateRemovals } from '../state/removal-history.ts';
+import { isProven } from '../state/removal-progress.ts';
+import { dataCheckAfter } from '../views/history.ts';
+import { faultTolerance } from '../views/quorum.ts';
+import type { Judgement } from '../views/raft-state.ts';
+import { concludeConditions } from './conditions/conditions.ts';
 
 /** The whole new status, without the record of an action that is yet to begin. */
 export function renderStatus(
@@ -150,4 +151,36 @@ function decommissionedAfter({ facts, settings, judgement, state, life }: Contex
     !isProven(life) &&
     ![...judgement.configuration, ...flying].some((member) => isMeantBy(entry, member));
   return settings.decommission.filter((entry) => before.includes(entry) || isFinished(entry));
+}
+
+export type MemberRow = NonNullable<RaftClusterStatus['members']>[number];
+
+function rowOf(assessment: Assessment, context: Context): MemberRow {
+  const { target, suffrage, refusal, live, since, removableAt } = assessment;
+  const departure = departureId(target, context);
+  const version = context.judgement.views.find(({ view }) => view.memberId === target.id)?.view.version;
+  return {
+    id: target.id,
+    ...(target.name !== target.id && target.name !== '' && { name: target.name }),
+    suffrage,
+    ...(target.place && { statefulSet: target.place.set, ordinal: target.place.ordinal }),
+    live,
+    ...(version !== undefined && { version }),
+    verdict: refusal.verdict,
+    reason: refusal.reason,
+    since,
+    ...(removableAt !== undefined && { removableAt }),
+    ...(departure !== undefined && { departure }),
+    message: clipped(messageOf(assessment, context)),
+  };
+}
+
+/** Of a member that stays because its pod is wanted: also why it is of no use as it is, and what would cure it. */
+function messageOf(assessment: Assessment, context: Context): string {
+  const { target, suffrage, refusal } = assessment;
+  const { verdict, reason } = refusal;
+  // Who settles says so the same way each time: `removableAt` stands beside it, and events count the repeats.
+  const message = reason === 'Settling' ? refusal.message : outlookOf(assessment);
+  const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, context) : undefined;
+  return [message, why && `The member ${why}.`, memberAdvice(assessment, context)].filter(Boolean).join(' ');
 }

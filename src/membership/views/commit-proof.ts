@@ -1,4 +1,6 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Member, Reading, View } from '../model/evidence.ts';
+import type { CountedView } from './leadership.ts';
 
 /** What showed that a configuration is committed. */
 export interface CommitProof {
@@ -13,9 +15,13 @@ export interface CommitProof {
  * ended, C being B or later, with C's commit index at or past B's last log index. hashicorp/raft fills a view in the
  * order last log index, commit index, configuration, so one read alone may show indexes older than its configuration.
  * Reads before one that showed another configuration do not count: what a leader shows now it may have appended since.
- * Where a quorum vouched for the answer itself, that one is enough. `wasShown`: an earlier round was read A.
+ * Where a quorum vouched for the answer itself, that one is enough. `hasEarlierRead`: an earlier round was read A.
  */
-export function proveCommit(readings: readonly Reading[], leader: View, wasShown = false): CommitProof | undefined {
+export function proveCommit(
+  readings: readonly Reading[],
+  leader: View,
+  hasEarlierRead = false,
+): CommitProof | undefined {
   if (leader.confirmed) return { leader: leader.memberId, term: leader.term, commitIndex: leader.commitIndex };
   const reads = readings
     .map(({ askedAt, answeredAt, result }) =>
@@ -26,7 +32,7 @@ export function proveCommit(readings: readonly Reading[], leader: View, wasShown
   const since = reads.findLastIndex(({ view }) => !sameConfiguration(view.configuration, leader.configuration)) + 1;
   const usable = reads.slice(since);
   for (const [index, b] of usable.entries()) {
-    const after = (wasShown && since === 0) || usable.slice(0, index).some((a) => a.answeredAt <= b.askedAt);
+    const after = (hasEarlierRead && since === 0) || usable.slice(0, index).some((a) => a.answeredAt <= b.askedAt);
     const { lastLogIndex } = b.view;
     if (!after || lastLogIndex === null) continue;
     const c = usable.slice(index).find(({ view }) => view.commitIndex >= lastLogIndex);
@@ -64,4 +70,20 @@ export function sameConfiguration(a: readonly Member[], b: readonly Member[]): b
     const other = byId.get(member.id);
     return other?.suffrage === member.suffrage && other.address === member.address;
   });
+}
+
+/**
+ * Whether the status tells that this leader showed these members in this term before: a read of its configuration that
+ * ended before this round began.
+ */
+export function wasShown(status: RaftClusterStatus, { podUid, view }: CountedView): boolean {
+  const { term, leaderPodUid, members = [] } = status;
+  const { configuration } = view;
+  return (
+    view.term > 0n &&
+    leaderPodUid === podUid &&
+    term === String(view.term) &&
+    members.length === configuration.length &&
+    configuration.every(({ id, suffrage }) => members.some((row) => row.id === id && row.suffrage === suffrage))
+  );
 }

@@ -1,11 +1,13 @@
 import { labelOf } from '../../api/label.ts';
 import type { Reason } from '../../api/reasons.ts';
-import type { Judgement } from './judgement.ts';
+import type { ReadFailure } from '../model/evidence.ts';
+import { knownMembers, labelIn, nameOf, namingAdvice, placeOf } from '../model/identity.ts';
+import type { Named } from '../model/identity.ts';
+import { podName } from '../model/observation.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
-import { labelIn, nameOf, type Named } from '../model/names.ts';
-import { namingAdvice, placeOf } from '../model/identity.ts';
-import { attendance, type Attendance } from './attendance.ts';
+import type { Judgement } from './raft-state.ts';
+import { quorum } from './quorum.ts';
 
 /** Something that keeps the cluster as a whole from being relied on. */
 export interface Problem {
@@ -170,4 +172,60 @@ function silence(facts: Facts, { views, leader }: Judgement): Problem {
     'AdminUnreachable',
     exist ? 'No pod of the cluster can be queried yet.' : 'No pod of the cluster exists.',
   );
+}
+
+/** What is known of each voter, by ID, while no node leads. No action rests on this alone. */
+export interface Attendance extends Pick<Judgement, 'configuration' | 'voters' | 'quorum' | 'gone'> {
+  /** A member shows the configuration. Otherwise the voters are the last known ones. */
+  readonly isShown: boolean;
+  readonly sealed: readonly string[];
+  readonly removed: readonly string[];
+  readonly responding: readonly string[];
+  /** Responding voters that report that they have no leader. */
+  readonly withoutLeader: readonly string[];
+  /** The voters that would have to come back. */
+  readonly missing: readonly string[];
+}
+
+export function attendance(facts: Facts, settings: Settings, judgement: Judgement): Attendance {
+  const isShown = judgement.voters.length > 0;
+  const { configuration, voters, quorum, gone } = isShown ? judgement : lastKnownVoters(facts, settings);
+  // Such a pod cannot name its member, so it stands for the voter with its name.
+  const reporting = (failure: ReadFailure) =>
+    configuration.flatMap(({ id, name }) => {
+      const place = placeOf(name, settings);
+      const result = place && judgement.newest.get(podName(place.set, place.ordinal))?.result;
+      return voters.includes(id) && result?.kind === 'failed' && result.failure === failure ? id : [];
+    });
+  const [sealed, removed, cutOff] = [reporting('sealed'), reporting('removed'), reporting('leaderless')];
+  const views = judgement.views.map(({ view }) => view).filter(({ memberId }) => voters.includes(memberId));
+  const responding = [...views.map(({ memberId }) => memberId), ...cutOff];
+  const unled = isShown ? views.filter(({ leaderId }) => leaderId === null).map(({ memberId }) => memberId) : [];
+  const withoutLeader = [...unled, ...cutOff];
+  // If nobody reports on the cluster, silence may only mean that the operator cannot reach the pods.
+  const missing =
+    isShown || cutOff.length > 0 ? voters.filter((id) => !responding.includes(id)) : [...gone, ...sealed, ...removed];
+  return { configuration, voters, quorum, gone, isShown, sealed, removed, responding, withoutLeader, missing };
+}
+
+/**
+ * The voters of the last status, for when no member shows a configuration. An etcd member that restarts without quorum does
+ * not respond at all. They may be outdated, so no action rests on them alone.
+ */
+export function lastKnownVoters(
+  facts: Facts,
+  settings: Settings,
+): Pick<Judgement, 'configuration' | 'voters' | 'quorum' | 'gone'> {
+  const configuration = knownMembers(facts, []);
+  const voters = configuration.filter(({ suffrage }) => suffrage === 'Voter');
+  const gone = voters.filter(({ name }) => {
+    const place = placeOf(name, settings);
+    return place !== undefined && facts.pods.get(podName(place.set, place.ordinal)) === 'absent';
+  });
+  return {
+    configuration,
+    voters: voters.map(({ id }) => id),
+    quorum: quorum(voters.length),
+    gone: new Set(gone.map(({ id }) => id)),
+  };
 }

@@ -1,9 +1,8 @@
 import { parseTime } from '../../ports/wall-time.ts';
 import { placeOf } from '../model/identity.ts';
-import type { Named } from '../model/names.ts';
+import type { Named } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
-import type { Facts, SetFacts } from '../model/observation.ts';
-import type { PvcFacts } from '../model/rejoin.ts';
+import type { Facts, PvcFacts, SetFacts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 
 /** What became of a member's volume. `kept`: its PVCs predate some moment. `replaced`: they are all newer. */

@@ -1,4 +1,4 @@
-import type { Startup } from '../../membership/model/rejoin.ts';
+import type { Startup } from '../../membership/model/observation.ts';
 import type { ContainerSpec } from '../container-spec.ts';
 
 /**

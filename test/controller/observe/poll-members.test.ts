@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 
 import { pollMembers } from '../../../src/controller/observe/poll-members.ts';
 import type { Reading, ReadResult } from '../../../src/membership/model/evidence.ts';
-import type { RoundNeeds } from '../../../src/membership/state/round.ts';
+import type { RoundNeeds } from '../../../src/membership/state/poll.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
 
 const answered: ReadResult = { kind: 'notClustered', message: '' };

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
-import { disksOfInterest } from '../../../src/membership/assess/disks.ts';
-import { judge } from '../../../src/membership/views/judgement.ts';
+import { disksOfInterest } from '../../../src/membership/assess/storage.ts';
+import { judge } from '../../../src/membership/views/raft-state.ts';
 import type { Cluster } from '../cluster.ts';
 import { afterLoss, onDisks } from '../lost-disk.ts';
 

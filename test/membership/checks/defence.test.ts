@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { budget } from '../../../src/membership/checks/pace-checks.ts';
 import { silent } from '../../../src/membership/checks/store-checks.ts';
 import type { Context } from '../../../src/membership/state/context.ts';
-import { planRemoval } from '../../../src/membership/plan/remove-member.ts';
+import { planRemoval } from '../../../src/membership/plan/actions/remove-member.ts';
 import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { memberTargets } from '../../../src/membership/state/target.ts';

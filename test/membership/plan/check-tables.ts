@@ -7,7 +7,7 @@ import { restorableChecks, restorePodChecks } from '../../../src/membership/plan
 import { scaleDownChecks } from '../../../src/membership/plan/actions/scale-down.ts';
 import { scaleUpChecks } from '../../../src/membership/plan/actions/scale-up.ts';
 import { transferLeadershipChecks } from '../../../src/membership/plan/actions/transfer-leadership.ts';
-import type { CheckTable, MemberStep } from '../../../src/membership/plan/check.ts';
+import type { CheckTable, MemberStep } from '../../../src/membership/plan/step/context.ts';
 import { sizeReachedChecks } from '../../../src/membership/plan/scaling.ts';
 import { memberFirstChecks } from '../../../src/membership/plan/step-down.ts';
 import type { Cluster } from '../cluster.ts';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from '@jest/globals';
 
 import { assess } from '../../../src/membership/assess/assess.ts';
-import { lastPodOf, nextPodOf } from '../../../src/membership/plan/scaling-context.ts';
+import { lastPodOf, nextPodOf } from '../../../src/membership/plan/step/context.ts';
 import type { Cluster } from '../cluster.ts';
 import { rows } from './check-rows.ts';
 import type { Row } from './check-rows.ts';

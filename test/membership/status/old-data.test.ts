@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { pvcsOfInterest } from '../../../src/membership/assess/rejoin/pvcs.ts';
+import { pvcsOfInterest } from '../../../src/membership/assess/storage.ts';
 import type { Member, View } from '../../../src/membership/model/evidence.ts';
-import type { Startup } from '../../../src/membership/model/rejoin.ts';
+import type { Startup } from '../../../src/membership/model/observation.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { provenBy } from '../proof.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import type { DataComparison } from '../../../src/membership/model/evidence.ts';
-import { isComparisonDue, isUneventful } from '../../../src/membership/views/data-check.ts';
+import { isComparisonDue, isUneventful } from '../../../src/membership/views/history.ts';
 import { newMemory } from '../../../src/membership/state/memory.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { slowStore } from '../../../src/membership/views/slow-store.ts';
+import { slowStore } from '../../../src/membership/views/cluster-state.ts';
 import { settled } from '../checks/row.ts';
 import type { Cluster } from '../cluster.ts';
 

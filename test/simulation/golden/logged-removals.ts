@@ -1,4 +1,4 @@
-import type { Grounds } from '../../../src/membership/model/grounds.ts';
+import type { Grounds } from '../../../src/membership/model/action.ts';
 import type { Recording } from './recording.ts';
 
 /** One removal request, reconstructed from the log alone. */

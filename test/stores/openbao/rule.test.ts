@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Reading } from '../../../src/membership/model/evidence.ts';
-import { judge } from '../../../src/membership/views/judgement.ts';
+import { judge } from '../../../src/membership/views/raft-state.ts';
 import { createOpenBaoDriver } from '../../../src/stores/openbao/openbao-driver.ts';
 import { World } from '../../membership/world.ts';
 import { answered } from '../scripted-http.ts';

@@ -1,14 +1,12 @@
-import type { Refusal } from '../../checks/refusal.ts';
+import type { Refusal } from '../../checks/check.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { CountedView } from '../../views/leadership.ts';
-import { blocked, firstFailure } from '../check.ts';
-import type { CheckTable, Outcome, Step } from '../check.ts';
-import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../cluster-checks.ts';
-import { oldClaims } from '../old-claims.ts';
-import { peerUrlOf } from '../../model/peer-url.ts';
-import { withLearnerChange } from '../record.ts';
-import type { ScalingContext } from '../scaling-context.ts';
-import { scaleUpChecks } from './scale-up.ts';
+import { blocked, firstFailure } from '../step/context.ts';
+import type { CheckTable, Outcome, ScalingContext, Step } from '../step/context.ts';
+import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
+import { oldClaims, scaleUpChecks } from './scale-up.ts';
+import { peerUrlOf } from '../../model/peer-address.ts';
+import { withLearnerChange } from '../step/record.ts';
 
 export interface LearnerStep extends Step {
   readonly pod: string;

@@ -1,12 +1,11 @@
 import { labelOf } from '../../../api/label.ts';
-import type { Refusal } from '../../checks/refusal.ts';
+import type { Refusal } from '../../checks/check.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { CountedView } from '../../views/leadership.ts';
-import { firstFailure, waiting } from '../check.ts';
-import type { CheckTable, MemberStep, Outcome } from '../check.ts';
-import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../cluster-checks.ts';
-import { withLearnerChange } from '../record.ts';
-import type { ScalingContext } from '../scaling-context.ts';
+import { firstFailure, waiting } from '../step/context.ts';
+import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
+import { withLearnerChange } from '../step/record.ts';
 import type { LearnerStep } from './add-learner.ts';
 
 export const promoteLearnerChecks = [

@@ -1,10 +1,8 @@
 import { budget } from '../../checks/pace-checks.ts';
-import type { Refusal } from '../../checks/refusal.ts';
-import { blocked, firstFailure } from '../check.ts';
-import type { CheckTable, MemberStep, Outcome } from '../check.ts';
-import { leaderVerified, nothingInFlight, permissionChecks } from '../cluster-checks.ts';
-import { lastPodOf } from '../scaling-context.ts';
-import type { ScalingContext } from '../scaling-context.ts';
+import type { Refusal } from '../../checks/check.ts';
+import { blocked, firstFailure, lastPodOf } from '../step/context.ts';
+import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import { leaderVerified, nothingInFlight, permissionChecks } from '../step/checks.ts';
 import { awaitingStart } from './promote-learner.ts';
 import { ofMember, removableChecks, removalIn } from './remove-live-member.ts';
 

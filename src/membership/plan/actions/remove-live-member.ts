@@ -1,18 +1,16 @@
 import { labelOf } from '../../../api/label.ts';
-import { safeMargin } from '../../assess/min-safe-replicas/set-rows.ts';
+import { safeMargin } from '../../assess/min-safe-replicas.ts';
 import { identity } from '../../checks/identity-checks.ts';
 import { backoff } from '../../checks/pace-checks.ts';
-import type { Refusal } from '../../checks/refusal.ts';
+import type { Refusal } from '../../checks/check.ts';
 import type { Clause } from '../../checks/removal-checks.ts';
 import { led } from '../../checks/store-checks.ts';
 import type { RemoveMember } from '../../model/action.ts';
 import { quorum } from '../../views/quorum.ts';
-import { firstFailure, fromRemoval, waiting } from '../check.ts';
-import type { Check, CheckTable, MemberStep, Outcome } from '../check.ts';
-import { lastPodOf } from '../scaling-context.ts';
-import type { ScalingContext } from '../scaling-context.ts';
-import { stepDownChecks } from '../step-down-checks.ts';
-import { planRemoval } from '../remove-member.ts';
+import { firstFailure, fromRemoval, lastPodOf, waiting } from '../step/context.ts';
+import type { Check, CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import { stepDownChecks } from '../step/checks.ts';
+import { planRemoval } from './remove-member.ts';
 
 /** The removal checks that do not ask for the pod to be gone. They apply to every removal. */
 export const removableChecks = [

@@ -1,14 +1,12 @@
 import type { Assessment } from '../../assess/assessment.ts';
-import type { Refusal } from '../../checks/refusal.ts';
-import { isTakenByUs } from '../../state/leaving.ts';
+import type { Refusal } from '../../checks/check.ts';
+import { isTakenByUs } from '../../state/planned-removal.ts';
 import { outageStart, volumeOf } from '../../views/volumes.ts';
-import { firstFailure, waiting } from '../check.ts';
-import type { CheckTable, MemberStep, Outcome } from '../check.ts';
-import { nothingInFlight, permissionChecks } from '../cluster-checks.ts';
-import { oldClaims } from '../old-claims.ts';
-import { stepTo } from '../record.ts';
-import { nextPodOf } from '../scaling-context.ts';
-import type { ScalingContext } from '../scaling-context.ts';
+import { firstFailure, nextPodOf, waiting } from '../step/context.ts';
+import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import { nothingInFlight, permissionChecks } from '../step/checks.ts';
+import { oldClaims } from './scale-up.ts';
+import { stepTo } from '../step/record.ts';
 
 /** When the next pod can return as the member that is still listed for it. Otherwise that member is removed first. */
 export const restorableChecks = [

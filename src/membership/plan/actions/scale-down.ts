@@ -1,13 +1,10 @@
 import { labelOf } from '../../../api/label.ts';
-import type { Refusal } from '../../checks/refusal.ts';
-import { leavingPod } from '../../state/leaving.ts';
-import { blocked, firstFailure, waiting } from '../check.ts';
-import type { CheckTable, Outcome, Step } from '../check.ts';
-import { allLive } from '../cluster-checks.ts';
-import { stepTo } from '../record.ts';
-import { lastMember, lastPodOf } from '../scaling-context.ts';
-import type { ScalingContext } from '../scaling-context.ts';
-import { stepDownChecks } from '../step-down-checks.ts';
+import type { Refusal } from '../../checks/check.ts';
+import { leavingPod } from '../../state/planned-removal.ts';
+import { blocked, firstFailure, lastMember, lastPodOf, waiting } from '../step/context.ts';
+import type { CheckTable, Outcome, ScalingContext, Step } from '../step/context.ts';
+import { allLive, stepDownChecks } from '../step/checks.ts';
+import { stepTo } from '../step/record.ts';
 
 export interface PodStep extends Step {
   /** Why the pod's member, if it has one, cannot be removed first. */

@@ -1,14 +1,12 @@
 import { labelOf } from '../../../api/label.ts';
-import type { Refusal } from '../../checks/refusal.ts';
+import type { Refusal } from '../../checks/check.ts';
 import type { TransferLeadership } from '../../model/action.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { CountedView } from '../../views/leadership.ts';
-import { blocked, firstFailure, waiting } from '../check.ts';
-import type { CheckTable, MemberStep, Outcome } from '../check.ts';
-import { lastPodOf } from '../scaling-context.ts';
-import type { ScalingContext } from '../scaling-context.ts';
+import { blocked, firstFailure, lastPodOf, waiting } from '../step/context.ts';
+import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
 import { removeLiveMemberChecks } from './remove-live-member.ts';
-import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } from '../successors.ts';
+import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } from '../../assess/successors.ts';
 
 /** Leadership moves only if the removal that follows would be allowed. */
 export const transferLeadershipChecks = [

@@ -1,6 +1,6 @@
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Assessment } from '../../assess/assessment.ts';
-import { knownSet } from '../../assess/min-safe-replicas/margin.ts';
+import { knownSet } from '../../assess/min-safe-replicas.ts';
 import type { Budget, OwnBudget } from '../../model/budget.ts';
 import { podName } from '../../model/observation.ts';
 import type { Facts, PodFacts, SetFacts } from '../../model/observation.ts';

@@ -1,18 +1,27 @@
 import type { ClusterAssessment } from '../../assess/assess.ts';
+import { knownSet } from '../../assess/min-safe-replicas.ts';
 import type { Action, UpdateBudget } from '../../model/action.ts';
-import type { Budget } from '../../model/budget.ts';
-import { knownMembers } from '../../model/names.ts';
+import type { Budget, Reservation } from '../../model/budget.ts';
+import { knownMembers } from '../../model/identity.ts';
+import { podName } from '../../model/observation.ts';
 import type { Memory } from '../../state/memory.ts';
+import { quorum } from '../../views/quorum.ts';
 import { describeGuard } from './describe.ts';
-import { desiredBudget, sharedLabels } from './desired-budget.ts';
+import {
+  changeOf,
+  closed,
+  desiredBudget,
+  futureQuorum,
+  joiningPods,
+  sharedLabels,
+  tightened,
+} from './desired-budget.ts';
 import { desiredPodsOf, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { guardState, heldPods, statusOf } from './guard-state.ts';
 import type { Enabled, GuardReport } from './guard-state.ts';
 import { isInKnownSet } from './protected-pods.ts';
-import { reservationFor } from './reservation.ts';
 import { planRollout } from './rollout.ts';
-import { changeOf, closed, tightened } from './tighten.ts';
 
 export interface GuardPlan extends GuardReport {
   /** What to report instead once `change` is stored. */
@@ -110,4 +119,44 @@ function charge(step: Action, guarded: GuardContext): Action | undefined {
   const reservation = reservationFor(step, own, guarded);
   if (!reservation) return step;
   return (own.healthy ?? 0) >= reservation.healthy ? { ...step, reservation } : undefined;
+}
+
+/**
+ * What a scaling action takes from the budget. Undefined if it takes nothing.
+ *
+ * The pod that the step stops stays selected, and `minAvailable` is raised instead. Dropping it from the selector would let
+ * it be evicted while it still votes, which breaks the quorum of two voters.
+ */
+function reservationFor(action: Action, budget: Budget, guarded: GuardContext): Reservation | undefined {
+  const needed = neededFor(action, budget, guarded);
+  if (!needed) return undefined;
+  const minAvailable = needed.voters + guarded.guard.spareVoters;
+  return {
+    from: budget,
+    to: { ...budget, minAvailable: Math.max(budget.minAvailable, minAvailable) },
+    healthy: Math.min(minAvailable, needed.orAll),
+  };
+}
+
+interface Needed {
+  /** The selected pods that must stay up for quorum to hold before, during and after the step. */
+  readonly voters: number;
+  /** This many suffice if that is fewer, so that a cluster with no voter to spare can still be scaled. */
+  readonly orAll: number;
+}
+
+function neededFor(action: Action, { pods }: Budget, guarded: GuardContext): Needed | undefined {
+  const { facts, judgement } = guarded.context;
+  const voters = judgement.voters.length;
+  if (action.kind === 'PromoteLearner') return { voters: futureQuorum(guarded), orAll: voters };
+  if (action.kind === 'RemoveMember' && pods.has(String(action.pod))) {
+    const afterwards = quorum(voters + joiningPods(guarded).length - 1);
+    return { voters: afterwards + 1, orAll: voters };
+  }
+  const set = action.kind === 'Scale' && knownSet(action, facts);
+  if (!set) return undefined;
+  if (action.to > action.from)
+    return votingSets(guarded).includes(set) ? { voters: futureQuorum(guarded, 1), orAll: voters } : undefined;
+  const isSelected = pods.has(podName(set.name, set.start + action.to));
+  return isSelected ? { voters: futureQuorum(guarded) + 1, orAll: voters } : undefined;
 }

@@ -3,7 +3,7 @@ import { votersIn } from '../../model/budget.ts';
 import type { ReadResult } from '../../model/evidence.ts';
 import type { PodFacts } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
-import { judge } from '../../views/judgement.ts';
+import { judge } from '../../views/raft-state.ts';
 import { quorum } from '../../views/quorum.ts';
 import { isDown } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';

@@ -1,4 +1,4 @@
-import { isShrinking } from '../../assess/min-safe-replicas/scale-down.ts';
+import { isShrinking } from '../../assess/min-safe-replicas.ts';
 import type { Release } from '../../model/action.ts';
 import { isSameBudget } from '../../model/budget.ts';
 import type { PodFacts, SetFacts } from '../../model/observation.ts';

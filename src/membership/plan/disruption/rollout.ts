@@ -3,7 +3,7 @@ import { podName } from '../../model/observation.ts';
 import type { SetFacts } from '../../model/observation.ts';
 import type { Memory } from '../../state/memory.ts';
 import { recipient } from '../../views/leadership.ts';
-import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } from '../successors.ts';
+import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } from '../../assess/successors.ts';
 import { desiredPodsOf, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { releaseChecks } from './release-checks.ts';

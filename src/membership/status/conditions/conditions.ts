@@ -4,12 +4,11 @@ import type { Condition, ConditionState, ConditionType } from '../../../api/cond
 import { clipped } from '../../../api/limits.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Findings } from './findings.ts';
-import { quorumHealth, membersSync, scaleDownSafety } from './health.ts';
+import { membersSync, quorumHealth, readiness, scaleDownSafety } from './health.ts';
 import { blindness, blockage, dataAtRisk, reconciliation, stall } from './progress.ts';
-import { readiness } from './readiness.ts';
 import type { Context } from '../../state/context.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
-import type { Finding } from '../../model/finding.ts';
+import type { Finding } from '../../model/records.ts';
 
 export function concludeConditions(findings: Findings, guard: Finding | undefined): Condition[] {
   const { context } = findings;

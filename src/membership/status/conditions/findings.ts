@@ -1,6 +1,6 @@
 import type { Context } from '../../state/context.ts';
 import type { Absentee } from '../../assess/absentees.ts';
-import type { SetRow } from '../../assess/min-safe-replicas/set-rows.ts';
+import type { SetRow } from '../../assess/min-safe-replicas.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 

@@ -1,19 +1,19 @@
-import { lockoutAdvice } from '../../assess/advice.ts';
+import { lockoutAdvice } from '../../assess/quorum-advice.ts';
 import { misnaming, conflictIn } from '../../checks/identity-checks.ts';
 import type { StalledReason } from '../../../api/stalled-reasons.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { mayNotRemove } from '../../checks/store-checks.ts';
-import { ordinalIn } from '../../views/answers.ts';
+import { ordinalIn } from '../../views/responses.ts';
 import type { Findings } from './findings.ts';
 import { isWanted } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
-import { isProven } from '../../state/record-life.ts';
-import type { InFlight } from '../../state/record-life.ts';
-import type { Verdict } from '../../checks/refusal.ts';
+import { isProven } from '../../state/removal-progress.ts';
+import type { InFlight } from '../../state/removal-progress.ts';
+import type { Verdict } from '../../checks/check.ts';
 import { outlookOf } from '../../assess/member-assessment.ts';
-import { knownMembers, labelIn } from '../../model/names.ts';
+import { knownMembers, labelIn } from '../../model/identity.ts';
 import { labelOf } from '../../../api/label.ts';
-import type { Finding } from '../../model/finding.ts';
+import type { Finding } from '../../model/records.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 
 /**

@@ -1,10 +1,10 @@
 import { raftClusterSpec } from '../../../../src/api/raftcluster.ts';
-import { contextOf } from '../../../../src/membership/assess/context-of.ts';
+import { contextOf } from '../../../../src/membership/assess/build-context.ts';
 import type { Reading, Suffrage } from '../../../../src/membership/model/evidence.ts';
 import { newMemory } from '../../../../src/membership/state/memory.ts';
 import type { CachedObservation, PodFacts, SetFacts } from '../../../../src/membership/model/observation.ts';
 import { settingsOf } from '../../../../src/membership/model/settings.ts';
-import { setRows } from '../../../../src/membership/assess/min-safe-replicas/set-rows.ts';
+import { setRows } from '../../../../src/membership/assess/min-safe-replicas.ts';
 import type { Situation, Terms } from './situation.ts';
 
 const spec = raftClusterSpec.parse({

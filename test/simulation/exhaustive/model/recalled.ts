@@ -1,6 +1,6 @@
 import { newMemory } from '../../../../src/membership/state/memory.ts';
 import type { Memory } from '../../../../src/membership/state/memory.ts';
-import type { Flight as KnownFlight } from '../../../../src/membership/state/record-life.ts';
+import type { Flight as KnownFlight } from '../../../../src/membership/state/removal-progress.ts';
 import { podName } from '../../../../src/membership/model/observation.ts';
 import { placeKey } from '../../../../src/membership/state/absence-timers.ts';
 import type { AbsenceTimer } from '../../../../src/membership/state/absence-timers.ts';

@@ -57,17 +57,17 @@ export const clauses: readonly Defect[] = [
     edits: [
       { file, find: "  ['agreement', agreement],\n", replace: '' },
       {
-        file: 'src/membership/plan/remove-member.ts',
+        file: 'src/membership/plan/actions/remove-member.ts',
         find: 'if (!leader || !committed) return undefined;',
         replace: 'if (!leader) return undefined;',
       },
       {
-        file: 'src/membership/plan/remove-member.ts',
+        file: 'src/membership/plan/actions/remove-member.ts',
         find: 'String(committed.term)',
         replace: 'String(leader.view.term)',
       },
       {
-        file: 'src/membership/plan/remove-member.ts',
+        file: 'src/membership/plan/actions/remove-member.ts',
         find: 'String(committed.commitIndex)',
         replace: 'String(leader.view.commitIndex)',
       },

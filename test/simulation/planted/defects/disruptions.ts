@@ -1,6 +1,5 @@
 import type { Defect, Edit } from '../defect.ts';
 
-const rule = (name: string): string => `src/membership/plan/disruption/${name}.ts`;
 const writer = 'src/controller/execute/budget-writer.ts';
 
 function defect(name: string, why: string, likely: string, ...edits: readonly [Edit, ...Edit[]]): Defect {
@@ -8,12 +7,12 @@ function defect(name: string, why: string, likely: string, ...edits: readonly [E
 }
 
 function withoutCheck(name: string): Edit {
-  return { file: rule('rollout-checks'), find: `  ['${name}', ${name}],\n`, replace: '' };
+  return { file: 'src/membership/plan/disruption/rollout-checks.ts', find: `  ['${name}', ${name}],\n`, replace: '' };
 }
 
 function withoutRelease(name: string): Edit {
   return {
-    file: rule('rollout'),
+    file: 'src/membership/plan/disruption/rollout.ts',
     find: 'return releaseChecks.flatMap(',
     replace: `return releaseChecks.filter(({ name }) => name !== '${name}').flatMap(`,
   };
@@ -21,32 +20,32 @@ function withoutRelease(name: string): Edit {
 
 const budgetDefects = [
   defect('quorum of live voters only', 'dead voters count toward quorum', '50a', {
-    file: rule('desired-budget'),
+    file: 'src/membership/plan/disruption/desired-budget.ts',
     find: 'minAvailable: futureQuorum(guarded) + guard.spareVoters',
     replace: 'minAvailable: quorum(pods.size) + guard.spareVoters',
   }),
   defect('selects voters that are not live', 'a Ready pod may be cut off', '50b', {
-    file: rule('desired-budget'),
+    file: 'src/membership/plan/disruption/desired-budget.ts',
     find: 'judgement.lasting.has(id) && isWanted',
     replace: 'isWanted',
   }),
   defect('ignores spareVoters', 'users ask for voters above quorum', '50j', {
-    file: rule('desired-budget'),
+    file: 'src/membership/plan/disruption/desired-budget.ts',
     find: 'futureQuorum(guarded) + guard.spareVoters',
     replace: 'futureQuorum(guarded)',
   }),
   defect('ignores joining pods', 'a new voter raises the quorum before the operator sees it', '51f', {
-    file: rule('desired-budget'),
+    file: 'src/membership/plan/disruption/desired-budget.ts',
     find: ' + joiningPods(cluster).length + more',
     replace: ' + more',
   }),
   defect('stays open without a leader', 'any pod may be needed while the voters are unknown', '50d', {
-    file: rule('tighten'),
+    file: 'src/membership/plan/disruption/desired-budget.ts',
     find: 'Math.max(budget.minAvailable, budget.pods.size)',
     replace: 'budget.minAvailable',
   }),
   defect('drops replaced pods without a leader', 'a pod that is not selected is evicted freely', '50h', {
-    file: rule('tighten'),
+    file: 'src/membership/plan/disruption/desired-budget.ts',
     find: '.filter((name) => name !== released',
     replace: '.filter((name) => runningPod(name, facts)?.uid === own?.pods.get(name) && name !== released',
   }),
@@ -56,12 +55,12 @@ const budgetDefects = [
     replace: '',
   }),
   defect('keeps a crash-looping pod selected', 'a broken pod must stay replaceable without quorum', '52i', {
-    file: rule('tighten'),
+    file: 'src/membership/plan/disruption/desired-budget.ts',
     find: ' && !isReplaceable(name, guarded)',
     replace: '',
   }),
   defect('restores no budget without a leader', 'a deleted budget protects nothing', '55g', {
-    file: rule('guard'),
+    file: 'src/membership/plan/disruption/guard.ts',
     find: 'isActive ? closed(',
     replace: 'own ? closed(',
   }),
@@ -81,12 +80,12 @@ const budgetDefects = [
     replace: "guardPollInterval = '60s'",
   }),
   defect('ignores other budgets', 'a pod with two budgets cannot be evicted', '50k', {
-    file: rule('conflict'),
+    file: 'src/membership/plan/disruption/guard-state.ts',
     find: 'if (!other) return undefined;',
     replace: 'if (other || !other) return undefined;',
   }),
   defect('ignores the lift annotation', 'the operator would recreate the budget', '53a', {
-    file: rule('guard-state'),
+    file: 'src/membership/plan/disruption/guard-state.ts',
     find: 'cluster.isGuardLifted === true',
     replace: 'false',
   }),
@@ -99,22 +98,22 @@ const budgetDefects = [
 
 const stepDefects = [
   defect('removal reserves nothing', 'an eviction during 3→2 leaves one of two', '51a', {
-    file: rule('reservation'),
+    file: 'src/membership/plan/disruption/guard.ts',
     find: 'voters: afterwards + 1,',
     replace: 'voters: afterwards,',
   }),
   defect('scale-down reserves nothing', 'an eviction and the step stop two voters', '51c', {
-    file: rule('reservation'),
+    file: 'src/membership/plan/disruption/guard.ts',
     find: 'voters: futureQuorum(guarded) + 1,',
     replace: 'voters: futureQuorum(guarded),',
   }),
   defect('scale-up reserves nothing', 'the new voter raises the quorum', '51d', {
-    file: rule('reservation'),
+    file: 'src/membership/plan/disruption/guard.ts',
     find: 'futureQuorum(guarded, 1)',
     replace: 'futureQuorum(guarded)',
   }),
   defect('learners are not future voters', 'a promotion raises the quorum', '51e', {
-    file: rule('desired-budget'),
+    file: 'src/membership/plan/disruption/desired-budget.ts',
     find: 'isVoter(member) || traits.promotesLearners !== true',
     replace: 'isVoter(member) || traits !== undefined',
   }),
@@ -134,12 +133,12 @@ const stepDefects = [
     replace: 'if (healthy < 0) throw',
   }),
   defect('loosens during a removal', 'the reservation must outlast the request', '51j', {
-    file: rule('guard'),
+    file: 'src/membership/plan/disruption/guard.ts',
     find: 'desired && !context.inFlight &&',
     replace: 'desired && context &&',
   }),
   defect('last of two needs a spare voter', 'a planned 2→1 must work', '51g', {
-    file: rule('reservation'),
+    file: 'src/membership/plan/disruption/guard.ts',
     find: 'Math.min(minAvailable, needed.orAll)',
     replace: 'minAvailable + 1',
   }),
@@ -147,37 +146,37 @@ const stepDefects = [
 
 const rolloutDefects = [
   defect('holds no pod', 'the StatefulSet controller ignores budgets', '52c', {
-    file: rule('guard-state'),
+    file: 'src/membership/plan/disruption/guard-state.ts',
     find: '{ heldPods: [...held] }',
     replace: '{ heldPods: [] }',
   }),
   defect('holds no pod with OnDelete', 'the strategy can change at any moment', '55c', {
-    file: rule('guard-state'),
+    file: 'src/membership/plan/disruption/guard-state.ts',
     find: '{ heldPods: [...held] }',
     replace: '{ heldPods: [...facts.sets.values()].some((set) => set.strategy) ? [] : [...held] }',
   }),
   defect('holds no pod without its StatefulSet', 'orphaned pods keep running', '55d', {
-    file: rule('protected-pods'),
+    file: 'src/membership/plan/disruption/protected-pods.ts',
     find: '(set === undefined || inRange(set, ordinal))',
     replace: 'set !== undefined && inRange(set, ordinal)',
   }),
   defect('holds no pod after a failed write', 'an error is no evidence', '55f', {
-    file: rule('guard'),
+    file: 'src/membership/plan/disruption/guard.ts',
     find: 'statusOf(stored, held, facts, settings)',
     replace: 'statusOf(stored, failure ? [] : held, facts, settings)',
   }),
   defect('holds pods that are scaled away', 'the StatefulSet controller must delete them', '50a', {
-    file: rule('protected-pods'),
+    file: 'src/membership/plan/disruption/protected-pods.ts',
     find: '.filter((pod) => !isScaledAway(pod, facts, settings))\n',
     replace: '',
   }),
   defect('evicts a pod that returns outdated', 'it would be evicted again and again', '56c', {
-    file: rule('rollout'),
+    file: 'src/membership/plan/disruption/rollout.ts',
     find: 'step.set.isUnpartitioned !== true ||',
     replace: 'true ||',
   }),
   defect('evicts the leader first', 'that can cost a second election', '56e', {
-    file: rule('rollout'),
+    file: 'src/membership/plan/disruption/rollout.ts',
     find: '? steps[0] : leaderLast(steps, guarded)',
     replace: '? steps[0] : steps[0]',
   }),
@@ -188,7 +187,7 @@ const rolloutDefects = [
     withoutCheck('updatedPodsLive'),
   ),
   defect('evicts the leader without a transfer', 'that stops writes for an election', '52a', {
-    file: rule('rollout'),
+    file: 'src/membership/plan/disruption/rollout.ts',
     find: 'traits.transfersLeadership !== true',
     replace: 'traits !== undefined',
   }),
@@ -197,22 +196,22 @@ const rolloutDefects = [
   defect('holds a stray pod', 'only a new template brings it back', '55a', withoutRelease('outsideQuorum')),
   defect('holds a fix while quorum is lost', 'a new template may restore quorum', '52g', withoutRelease('noQuorum')),
   defect('takes a split brain for an outage', 'one side may have a quorum', '55a', {
-    file: rule('release-checks'),
+    file: 'src/membership/plan/disruption/release-checks.ts',
     find: 'return isProven && reportsNoLeader(judgement.newest.get(name)?.result);',
     replace: "return state.quorumHealthy === 'False';",
   }),
   defect('takes a stray pod for a quorum', 'it is a quorum of its own configuration', '55a', {
-    file: rule('release-checks'),
+    file: 'src/membership/plan/disruption/release-checks.ts',
     find: ' && isMajority',
     replace: '',
   }),
   defect('takes silence for an outage', 'the operator may be the one that is cut off', '55h', {
-    file: rule('release-checks'),
+    file: 'src/membership/plan/disruption/release-checks.ts',
     find: 'return isProven && reportsNoLeader(judgement.newest.get(name)?.result);',
     replace: 'return !state.leader;',
   }),
   defect('releases a pod at once without a leader', 'an election is no outage', '52j', {
-    file: rule('release-checks'),
+    file: 'src/membership/plan/disruption/release-checks.ts',
     find: 'const patience = 30_000;',
     replace: 'const patience = 0;',
   }),
@@ -228,7 +227,7 @@ const rolloutDefects = [
     replace: 'return',
   }),
   defect('held rollout blocks a scale-up', 'the rollout may be waiting for that voter', '52h', {
-    file: 'src/membership/assess/min-safe-replicas/rolling.ts',
+    file: 'src/membership/assess/min-safe-replicas.ts',
     find: 'return isEnforced &&',
     replace: 'return false &&',
   }),

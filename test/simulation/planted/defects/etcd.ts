@@ -19,7 +19,7 @@ export const etcdDefects: readonly Defect[] = [
     why: 'a member that etcd goes on counting as connected is never removed',
     edits: [
       {
-        file: 'src/membership/state/sign-of-life.ts',
+        file: 'src/membership/state/heartbeats.ts',
         find: 'isConnected && !isIdle',
         replace: 'isConnected',
       },

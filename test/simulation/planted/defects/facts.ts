@@ -76,7 +76,7 @@ export const factDefects: readonly Defect[] = [
     why: 'a set that was deleted and created anew is another one, until its pods are members',
     edits: [
       {
-        file: 'src/membership/state/trust.ts',
+        file: 'src/membership/state/accepted-statefulset.ts',
         find: 'const isReplaced = uid !== undefined && uid !== set.uid;',
         replace: 'const isReplaced = false;',
       },

@@ -7,7 +7,7 @@ export const floorDefects: readonly Defect[] = [
     why: 'until their pods are gone nobody knows what the next step would cut',
     edits: [
       {
-        file: 'src/membership/assess/min-safe-replicas/margin.ts',
+        file: 'src/membership/assess/min-safe-replicas.ts',
         find: '!isKnown || sets.some((set) => isShrinking(set, facts.pods))',
         replace: '!isKnown || sets.some((set) => isShrinking(set, facts.pods) && set.deleting)',
       },
@@ -19,7 +19,7 @@ export const floorDefects: readonly Defect[] = [
     why: 'no step is safe of which nobody knows what it cuts',
     edits: [
       {
-        file: 'src/membership/assess/min-safe-replicas/set-rows.ts',
+        file: 'src/membership/assess/min-safe-replicas.ts',
         find: 'minSafeReplicas(set, target, margin, settings.namespace) : replicas,',
         replace: 'minSafeReplicas(set, target, margin, settings.namespace) : 0,',
       },
@@ -31,7 +31,7 @@ export const floorDefects: readonly Defect[] = [
     why: 'the live voters that stay must be a quorum',
     edits: [
       {
-        file: 'src/membership/assess/min-safe-replicas/margin.ts',
+        file: 'src/membership/assess/min-safe-replicas.ts',
         find: 'rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts, settings), 0),',
         replace: 'rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts, settings), 0) - 1,',
       },

@@ -52,7 +52,7 @@ export const lostDisks: readonly Defect[] = [
     why: 'a member that was taken in under its old id lives on its new disk',
     edits: [
       {
-        file: 'src/membership/assess/disks.ts',
+        file: 'src/membership/assess/storage.ts',
         find: 'if (!view || view.podUid === known?.podUid) return known ?? [];',
         replace: 'if (!view || known) return known ?? [];',
       },

@@ -1,6 +1,6 @@
 import type { Defect } from '../defect.ts';
 
-const record = 'src/membership/state/record.ts';
+const record = 'src/membership/state/verify-removal.ts';
 const order = 'src/membership/state/target.ts';
 
 /** How a removal ends, and what is remembered of it. */

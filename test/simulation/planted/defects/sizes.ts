@@ -3,7 +3,7 @@ import type { Defect } from '../defect.ts';
 const scaling = 'src/membership/plan/scaling.ts';
 const scaleDown = 'src/membership/plan/actions/scale-down.ts';
 const scaleUp = 'src/membership/plan/actions/scale-up.ts';
-const clusterChecks = 'src/membership/plan/cluster-checks.ts';
+const clusterChecks = 'src/membership/plan/step/checks.ts';
 const scaler = 'src/controller/execute/scaler.ts';
 
 /** What stands before a step towards `spec.replicas`, each part dropped by itself. */
@@ -29,7 +29,7 @@ export const sizes: readonly Defect[] = [
   {
     name: 'taken back: an old removal applies to a new pod',
     why: 'the operator deletes a pod that the user has just asked for',
-    edits: [{ file: 'src/membership/state/leaving.ts', find: '=== true && isSamePod', replace: '=== true' }],
+    edits: [{ file: 'src/membership/state/planned-removal.ts', find: '=== true && isSamePod', replace: '=== true' }],
     likely: '47zd',
   },
   {
@@ -41,7 +41,7 @@ export const sizes: readonly Defect[] = [
   {
     name: 'taken back: no progress deadline',
     why: 'scaling waits forever for a pod that cannot start, and nothing is Stalled',
-    edits: [{ file: 'src/membership/plan/progress.ts', find: 'deadline = 600_000', replace: 'deadline = 600_000_000' }],
+    edits: [{ file: 'src/membership/plan/scaling.ts', find: 'deadline = 600_000', replace: 'deadline = 600_000_000' }],
     likely: '47zf',
   },
   {
@@ -49,7 +49,7 @@ export const sizes: readonly Defect[] = [
     why: 'two tools that want two sizes never end',
     edits: [
       {
-        file: 'src/membership/plan/record.ts',
+        file: 'src/membership/plan/step/record.ts',
         find: 'if (known?.wanted === wanted && set.replicas !== wanted && !isAsked) {',
         replace: 'if (false as boolean && known) {',
       },

@@ -65,7 +65,7 @@ export const vaultDefects: readonly Defect[] = [
   {
     name: 'Vault: a sealed voter may still vote',
     why: 'a quorum that is lost to sealed pods is reported as unknown',
-    edits: [{ file: 'src/membership/views/no-leader.ts', find: '[...gone, ...sealed, ', replace: '[...gone, ' }],
+    edits: [{ file: 'src/membership/views/no-leader.ts', find: '([...gone, ...sealed, ', replace: '([...gone, ' }],
     likely: 'v5',
   },
   {
@@ -87,7 +87,7 @@ export const vaultDefects: readonly Defect[] = [
     why: 'autopilot shows a stopped member for 10 s, so the operator tells users to stop a process that has ended',
     edits: [
       {
-        file: 'src/membership/state/sign-of-life.ts',
+        file: 'src/membership/state/heartbeats.ts',
         find: '  return mayBeOld\n',
         replace: '  return mayBeOld && silentFor < 0\n',
       },

@@ -1,7 +1,7 @@
 import type { Defect } from '../defect.ts';
 
 const liveness = 'src/membership/views/liveness.ts';
-const judgement = 'src/membership/views/judgement.ts';
+const judgement = 'src/membership/views/raft-state.ts';
 
 /** What is made of the answers of the store. */
 export const viewDefects: readonly Defect[] = [
@@ -46,7 +46,7 @@ export const viewDefects: readonly Defect[] = [
     why: 'a cluster that is founded anew begins with the term in which the old one may still be',
     edits: [
       {
-        file: 'src/membership/views/lost-history.ts',
+        file: 'src/membership/views/history.ts',
         find: 'view.term < known || (view.term === known && podUid !== leaderPodUid)',
         replace: 'view.term < known',
       },
@@ -176,7 +176,7 @@ export const viewDefects: readonly Defect[] = [
     why: 'a stamp that moves on is a process that runs, whatever became of its pod',
     edits: [
       {
-        file: 'src/membership/state/sign-of-life.ts',
+        file: 'src/membership/state/heartbeats.ts',
         find: 'record === undefined || record.lastHeard === older.lastHeard.get(id)',
         replace: 'record?.lastHeard !== undefined',
       },
@@ -188,7 +188,7 @@ export const viewDefects: readonly Defect[] = [
     why: 'within two heartbeats nobody can tell a silent process from one that has just been heard',
     edits: [
       {
-        file: 'src/membership/state/sign-of-life.ts',
+        file: 'src/membership/state/heartbeats.ts',
         find: 'const older = before(2 * heartbeatInterval);',
         replace: 'const older = before(0);',
       },

@@ -21,7 +21,7 @@ export const votesFirst: readonly Defect[] = [
     why: 'the next of two voters comes back, too',
     edits: [
       {
-        file: 'src/membership/plan/removed-members.ts',
+        file: 'src/membership/plan/step/record.ts',
         find: 'removedMembers: { revision, comeBack: true }',
         replace: 'removedMembers: { revision, comeBack: false }',
       },
@@ -45,7 +45,7 @@ export const votesFirst: readonly Defect[] = [
     why: 'the floor, and with it the guard, refuses the operator’s own step',
     edits: [
       {
-        file: 'src/membership/state/leaving.ts',
+        file: 'src/membership/state/planned-removal.ts',
         find: 'planned && pod === name',
         replace: 'planned && pod === `${name}?`',
       },

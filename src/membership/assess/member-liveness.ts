@@ -1,0 +1,81 @@
+import { labelOf } from '../../api/label.ts';
+import type { Member, ReadFailure } from '../model/evidence.ts';
+import { isWanted } from '../model/observation.ts';
+import type { Context } from '../state/context.ts';
+import { memberTarget } from '../state/target.ts';
+import type { Target } from '../state/target.ts';
+import { dissents } from '../views/liveness.ts';
+import type { Assessment } from './assessment.ts';
+
+/**
+ * The members that the status calls live, in every number and row alike: who follows the proven leader; while it is proven
+ * that there is none, who answers; while neither is known, nobody.
+ */
+export function liveMembers({
+  judgement: { live, views, configuration },
+  state,
+}: Pick<Context, 'judgement' | 'state'>): ReadonlySet<string> {
+  if (state.leader) return live;
+  if (state.quorumHealthy !== 'False') return new Set();
+  const answering = new Set(views.map(({ view }) => view.memberId));
+  return new Set(configuration.map(({ id }) => id).filter((id) => answering.has(id)));
+}
+
+/** Those of them that are not live, and why: their pods may be Ready. Of one that is to come back also since when. */
+export function notLive(assessments: readonly Assessment[], context: Context): string {
+  const { configuration } = context.judgement;
+  const named = assessments.flatMap(({ target, suffrage, since }) => {
+    const isMember = configuration.some(({ id }) => id === target.id);
+    const why = isMember ? whyNotLive({ ...target, suffrage }, context) : undefined;
+    if (why === undefined) return [];
+    return `${labelOf(target)} ${why}${isToReturn(target, context) ? ` (since ${since})` : ''}`;
+  });
+  return named.length > 0 ? ` Not live: ${named.toSorted().join(', ')}.` : '';
+}
+
+/** Whether a StatefulSet of the spec wants its pod. Who belongs to another cannot be asked, and may be well. */
+export function isToReturn({ place }: Target, { facts, settings }: Pick<Context, 'facts' | 'settings'>): boolean {
+  return isWanted(place, facts) && settings.targets.some(({ set }) => set === place?.set);
+}
+
+/**
+ * Why a member is not live although there is a leader, in words that follow its id: its pod may be Ready and nothing else
+ * may show it. Undefined: it is live, or without a leader nobody can say.
+ */
+export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'settings' | 'judgement' | 'state'>) {
+  const { facts, settings, judgement, state } = context;
+  if (!state.leader || judgement.live.has(member.id)) return undefined;
+  const dissent = judgement.dissents.get(member.id);
+  if (dissent !== undefined) return dissents[dissent];
+  const { pod, place } = memberTarget(member, facts, settings);
+  // Only pods of the spec's sets are asked.
+  if (pod === undefined || !settings.targets.some(({ set }) => set === place?.set))
+    return 'has no pod that the operator can query';
+  const known = facts.pods.get(pod);
+  if (known === 'absent') return 'has no pod';
+  const result = judgement.newest.get(pod)?.result;
+  switch (result?.kind) {
+    // Without an address it was not asked; else the round was over before it answered.
+    case undefined:
+      return known?.ip === null ? 'has a pod that has not started' : failures.timeout;
+    case 'view':
+      return `has a pod that reports the ID ${result.view.memberId}`;
+    case 'notClustered':
+      return 'reports that it is not clustered';
+    case 'failed':
+      return failures[result.failure];
+  }
+}
+
+const failures: Readonly<Record<ReadFailure, string>> = {
+  unreachable: 'is unreachable',
+  timeout: 'does not respond',
+  tls: 'fails the TLS handshake',
+  unauthorized: 'rejects the credentials',
+  forbidden: 'denies read access to the credentials',
+  unsupported: 'does not serve the admin API',
+  invalid: 'returns an invalid response',
+  sealed: 'is sealed',
+  removed: 'reports that it was removed, and needs an empty volume',
+  leaderless: 'cannot reach the leader',
+};

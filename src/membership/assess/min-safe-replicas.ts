@@ -1,0 +1,190 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { knownMembers, memberIdOf, nameOf, placeOf } from '../model/identity.ts';
+import { inRange, podName } from '../model/observation.ts';
+import type { Facts, PodFacts, SetFacts } from '../model/observation.ts';
+import type { MemberSet, Settings } from '../model/settings.ts';
+import type { Context } from '../state/context.ts';
+import { leavingPod } from '../state/planned-removal.ts';
+import { quorum } from '../views/quorum.ts';
+import { ordinalIn } from '../views/responses.ts';
+import { liveMembers } from './member-liveness.ts';
+import { scaleDownWarning } from './rejoin-advice.ts';
+
+/** What the size of one step down depends on, for the whole cluster. */
+interface Margin {
+  /** Their names. */
+  readonly voters: readonly string[];
+  /** Names of live voters whose pod is not Terminating. */
+  readonly live: ReadonlySet<string>;
+  /** In-range pods that are no members yet: each will raise n when it joins. */
+  readonly joining: number;
+  /** The last pod of a set, whose vote went before it: it costs nobody anything, and will not join. */
+  readonly leaving?: string | undefined;
+  /** Pods that rolling updates may have down at any moment, of all sets. */
+  readonly rolling: number;
+  readonly minVoters: number;
+}
+
+/**
+ * The smallest `replicas` to which this set alone can be scaled in one step (removal rule §5): the live voters that go
+ * must leave a quorum of all voters, those about to join included. `set.replicas` where no smaller one qualifies.
+ */
+export function minSafeReplicas(set: SetFacts, target: MemberSet, margin: Margin, namespace: string): number {
+  const { voters, live, joining, leaving, rolling, minVoters } = margin;
+  const spare = live.size - quorum(voters.length + joining) - rolling;
+  const isLeaving = leaving === podName(set.name, set.start + set.replicas - 1);
+  let safe = isLeaving ? set.replicas - 1 : set.replicas;
+  let cut = 0;
+  while (safe > 0 && cut <= spare) {
+    const ordinal = set.start + safe - 1;
+    const name = memberIdOf(target.template, { set: set.name, ordinal }, namespace);
+    if (voters.includes(name) && target.protectedOrdinals.has(ordinal)) break;
+    if (live.has(name)) cut++;
+    if (cut > spare || voters.length - cut < minVoters) break;
+    safe--;
+  }
+  return safe;
+}
+
+/** A set that loses pods: until they are gone, nobody knows what the next step would cut. */
+export function isShrinking(set: SetFacts, pods: ReadonlyMap<string, PodFacts | 'absent'>): boolean {
+  if (set.deleting || set.statusReplicas > set.replicas) return true;
+  return [...pods].some(([name, pod]) => {
+    const ordinal = ordinalIn(set.name, name);
+    return pod !== 'absent' && ordinal !== undefined && !inRange(set, ordinal);
+  });
+}
+
+/** The members of the store, as far as they are known. */
+export interface Company {
+  /** Names of all members, of any suffrage. */
+  readonly members: readonly string[];
+  readonly voters: readonly string[];
+  /** Names of live voters whose pod is not Terminating. */
+  readonly live: ReadonlySet<string>;
+}
+
+/**
+ * What every set of the cluster may lose; undefined while one of them shrinks or is not known: no step can be called safe
+ * then. Ordinals that are wanted and no members yet count as joining, whether their pod exists already or not.
+ */
+export function marginOf(company: Company, facts: Facts, settings: Settings): Margin | undefined {
+  const sets = settings.targets.map((target) => knownSet(target, facts)).filter((set) => set !== undefined);
+  const isKnown = settings.targets.every(({ set }) => facts.sets.has(set));
+  if (!isKnown || sets.some((set) => isShrinking(set, facts.pods))) return undefined;
+  const wanted = sets.reduce((sum, { replicas }) => sum + replicas, 0);
+  // A pod that lost its data may be listed twice.
+  const joined = new Set<string>();
+  for (const name of company.members) {
+    const place = placeOf(name, settings);
+    const isWanted = sets.some((set) => set.name === place?.set && inRange(set, place.ordinal));
+    if (place && isWanted) joined.add(podName(place.set, place.ordinal));
+  }
+  const next = leavingPod(facts, settings);
+  const leaving = next !== undefined && !joined.has(next) ? next : undefined;
+  const notJoining = new Set([...neverAdded(sets, settings), ...(leaving ? [leaving] : [])]).difference(joined);
+  return {
+    voters: company.voters,
+    live: company.live,
+    joining: wanted - joined.size - notJoining.size,
+    leaving,
+    rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts, settings), 0),
+    minVoters: settings.minVoters,
+  };
+}
+
+/** With `addMembers`, only the operator adds members, and it adds none beyond `spec.replicas`. */
+function neverAdded(sets: readonly SetFacts[], { size }: Settings): readonly string[] {
+  const set = sets.find(({ name }) => name === size?.set);
+  if (!set || size?.addsMembers !== true) return [];
+  return Array.from({ length: set.replicas }, (_, index) => podName(set.name, set.start + index)).slice(size.replicas);
+}
+
+/** What a StatefulSet wants, as the status says it. */
+export function sizeOf({ replicas, start }: SetFacts): { readonly replicas: number; readonly start?: number } {
+  return { replicas, ...(start > 0 && { start }) };
+}
+
+export function knownSet({ set: name }: Pick<MemberSet, 'set'>, { sets }: Pick<Facts, 'sets'>): SetFacts | undefined {
+  const set = sets.get(name);
+  return set === 'absent' ? undefined : set;
+}
+
+type RolloutFacts = Pick<Facts, 'cluster' | 'pods' | 'budgets'>;
+
+/**
+ * Pods that a rolling update of this set may still take down at once. Those below the partition it leaves alone, so a canary
+ * that is parked there takes none, though the revisions of the set differ for as long as it is.
+ */
+export function rollingIn(set: SetFacts, facts: RolloutFacts, settings: Settings): number {
+  const old = [...facts.pods.keys()].filter((name) => {
+    const [pod, ordinal] = [facts.pods.get(name), ordinalIn(set.name, name)];
+    if (typeof pod !== 'object' || ordinal === undefined || !inRange(set, ordinal)) return false;
+    return ordinal >= set.start + set.partition && (set.revision === undefined || pod.revision !== set.revision);
+  });
+  return isRolloutHeld(old, facts, settings) ? 0 : Math.min(set.rolling, old.length);
+}
+
+/**
+ * The disruption guard holds the rollout although every voter is live, so only a change of size can end the wait. Scaling
+ * must not wait for it in turn. Both draw on one budget, so they cannot stop a voter each.
+ */
+function isRolloutHeld(pods: readonly string[], { cluster, budgets }: RolloutFacts, settings: Settings): boolean {
+  const { disruptionGuard: { heldPods = [], evictionsAllowed } = {}, liveVoters, voters } = cluster.status;
+  const isEnabled = settings.disruptionGuard?.rollouts === true && cluster.isGuardLifted !== true;
+  const isEnforced = isEnabled && budgets?.kind === 'known' && budgets.policyProblem === undefined;
+  return isEnforced && pods.every((pod) => heldPods.includes(pod)) && evictionsAllowed === 0 && liveVoters === voters;
+}
+
+/** What is known of one StatefulSet of the spec. */
+export interface SetRow {
+  readonly row: NonNullable<RaftClusterStatus['statefulSets']>[number];
+  /** It has a pod to lose, and the one it would lose first is not protected. */
+  readonly mayShrink: boolean;
+}
+
+export function setRows(context: Context): readonly SetRow[] {
+  const { facts, settings, judgement, trust } = context;
+  const { configuration } = judgement;
+  const margin = safeMargin(context);
+  const live = liveMembers(context);
+  const voters = knownMembers(facts, configuration).filter(({ suffrage }) => suffrage === 'Voter');
+  return settings.targets.map((target) => {
+    const set = knownSet(target, facts);
+    const known = trust.get(target.set);
+    const own = voters.filter(({ name }) => placeOf(name, settings)?.set === target.set);
+    const size = set ? sizeOf(set) : lastKnownSize(target, context);
+    const { replicas } = size;
+    const warning = set && scaleDownWarning(set, context);
+    const row = {
+      name: target.set,
+      ...(known?.uid !== undefined && { uid: known.uid }),
+      ...(known?.confirmedMemberId !== undefined && { confirmedMemberId: known.confirmedMemberId }),
+      ...size,
+      voters: own.length,
+      liveVoters: own.filter(({ id }) => live.has(id)).length,
+      minSafeReplicas: set && margin ? minSafeReplicas(set, target, margin, settings.namespace) : replicas,
+      ...(warning !== undefined && { scaleDownWarning: warning }),
+    };
+    return {
+      row,
+      mayShrink: set !== undefined && replicas > 0 && !target.protectedOrdinals.has(set.start + replicas - 1),
+    };
+  });
+}
+
+/** Of a set that was not read; one that does not exist wants none. */
+function lastKnownSize({ set: name }: MemberSet, { facts }: Context): ReturnType<typeof sizeOf> {
+  const row = facts.cluster.status.statefulSets?.find((known) => known.name === name);
+  if (facts.sets.get(name) === 'absent' || row === undefined) return { replicas: 0 };
+  return { replicas: row.replicas, ...(row.start !== undefined && { start: row.start }) };
+}
+
+/** Undefined where no step can be called safe: without a leader, while views disagree, and while a set shrinks. */
+export function safeMargin({ judgement, settings, facts, state }: Context): Margin | undefined {
+  if (!state.committed) return undefined;
+  const { configuration, voters, lasting } = judgement;
+  const named = (ids: Iterable<string>) => [...ids].map((id) => nameOf(id, configuration));
+  const members = configuration.map(({ name }) => name);
+  return marginOf({ members, voters: named(voters), live: new Set(named(lasting)) }, facts, settings);
+}

@@ -1,0 +1,136 @@
+import { requestCommand } from '../../api/request.ts';
+import { longestLockout, longestLoginPause } from '../model/settings.ts';
+import type { Settings } from '../model/settings.ts';
+import { labelIn, nameOf, placeOf } from '../model/identity.ts';
+import { inRange, isCrashLooping, podName } from '../model/observation.ts';
+import type { Facts, Place } from '../model/observation.ts';
+import { attendance } from '../views/no-leader.ts';
+import type { Attendance } from '../views/no-leader.ts';
+import type { Judgement } from '../views/raft-state.ts';
+import { outageStart, volumeOf } from '../views/volumes.ts';
+
+const runbook = 'docs/runbooks/quorum-lost.md';
+
+/** Of credentials that are of no use: when corrected ones are noticed, and how at once. */
+export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
+  const retry = settings.logsIn
+    ? `The operator retries the login within ${(longestLoginPause + longestLockout(settings)) / 1000}s. To retry now`
+    : `The operator re-reads the Secrets within ${longestLockout(settings) / 1000}s. To re-read them now`;
+  return `${retry}, run: ${requestCommand(cluster, settings.namespace)}`;
+}
+
+interface Voter {
+  readonly label: string;
+  /** Whether it still has its data. */
+  readonly data: 'kept' | 'lost' | 'unknown';
+  readonly isMissing: boolean;
+  /** The StatefulSet and the replica count that would restore its pod. */
+  readonly step: { readonly set: string; readonly replicas: number } | undefined;
+}
+
+/**
+ * The way back from a lost quorum (removal rule §5), by how many voters still have their data: a quorum, a minority or none.
+ * Empty pods can found a second cluster, so scaling up is advised only for volumes that predate the loss, or after that
+ * condition.
+ */
+export function quorumLostAdvice(facts: Facts, settings: Settings, judgement: Judgement): string {
+  const present = attendance(facts, settings, judgement);
+  const voters = votersOf(present, facts, settings);
+  const lost = dataLoss(voters, present.quorum);
+  if (lost !== undefined) return lost;
+  const needed = present.quorum - (voters.length - present.missing.length);
+  const must = `At least ${needed} of them must come back.`;
+  const kept = voters.filter(({ data }) => data === 'kept');
+  if (kept.length >= present.quorum) {
+    const action =
+      present.sealed.length >= needed ? '. Unseal the sealed pods.' : `, so ${restart(kept, voters, needed, settings)}`;
+    return `${must} Enough voters still have their data${action}`;
+  }
+  const unknown = voters.filter(({ data }) => data === 'unknown');
+  return (
+    `${must} Cannot determine whether enough voters still have their data. Check that the volumes of ${labels(unknown)} ` +
+    `predate the loss (kubectl get pvc -n ${settings.namespace}). If not, do not start their pods, and follow ${runbook}. ` +
+    `Only if they do, ${restart([...kept, ...unknown], voters, needed, settings)}`
+  );
+}
+
+/** The same while the loss is not verified, as when empty pods crash-loop. Undefined unless the volumes rule out a quorum. */
+export function dataLossAdvice(facts: Facts, settings: Settings, judgement: Judgement): string | undefined {
+  const present = attendance(facts, settings, judgement);
+  return present.voters.length > 0 ? dataLoss(votersOf(present, facts, settings), present.quorum) : undefined;
+}
+
+function dataLoss(voters: readonly Voter[], quorum: number): string | undefined {
+  const left = voters.filter(({ data }) => data !== 'lost');
+  if (left.length >= quorum) return undefined;
+  const cause = `the PVCs of ${labels(voters.filter(({ data }) => data === 'lost'))} were deleted or replaced`;
+  const unless = 'Unless you can reattach those volumes';
+  if (left.length === 0) return `No voter still has its data: ${cause}. ${unless}, restore a backup (${runbook}).`;
+  const some = left.some(({ data }) => data === 'kept') ? 'Only' : 'At most';
+  return (
+    `${some} a minority of the voters still has its data: ${cause}. Do not scale up or restart a pod, because empty pods ` +
+    `can form a second cluster. ${unless}, recover from ${labels(left)} (${runbook}).`
+  );
+}
+
+/** How to bring back the missing ones among `usable`, as the end of a sentence. */
+function restart(usable: readonly Voter[], all: readonly Voter[], needed: number, { namespace }: Settings): string {
+  const missing = usable.filter(({ isMissing }) => isMissing);
+  const steps = missing.flatMap(({ step }) => step ?? []);
+  if (steps.length < needed) return `bring back the pods of ${labels(missing)}.`;
+  const sizes = [...Map.groupBy(steps, ({ set }) => set)].map(([set, own]) => ({
+    set,
+    replicas: Math.max(...own.map(({ replicas }) => replicas)),
+  }));
+  const others = all.filter(
+    (voter) =>
+      !usable.includes(voter) &&
+      sizes.some(({ set, replicas }) => voter.step?.set === set && voter.step.replicas < replicas),
+  );
+  const first =
+    others.length > 0
+      ? `first make sure that ${labels(others)} cannot start a new cluster on an empty volume. Then `
+      : '';
+  const commands = sizes.map(
+    ({ set, replicas }) => `kubectl scale statefulset/${set} -n ${namespace} --replicas=${replicas}`,
+  );
+  return `${first}run: ${commands.join('; ')}`;
+}
+
+function votersOf(present: Attendance, facts: Facts, settings: Settings): readonly Voter[] {
+  const { configuration, responding, sealed, missing, gone, isShown } = present;
+  // A loss that the operator did not witness has no date. A store without terms lists its voters only while it has a leader.
+  const isWitnessed =
+    facts.cluster.status.term !== undefined || (!isShown && !settings.store.capabilities.idBoundToVolume);
+  const lostAt = isWitnessed ? outageStart(facts) : undefined;
+  return present.voters.map((id): Voter => {
+    const name = nameOf(id, configuration);
+    const place = placeOf(name, settings);
+    const volume = responding.includes(id) ? 'kept' : volumeOf({ id, name }, lostAt, facts, settings);
+    // The volume of a crash-looping pod may have been replaced before the operator saw the loss.
+    const isCrashing =
+      place !== undefined && !responding.includes(id) && isCrashLooping(podName(place.set, place.ordinal), facts);
+    const hasData = sealed.includes(id) || (volume === 'kept' && !isCrashing);
+    return {
+      label: labelIn(configuration, id),
+      data: hasData ? 'kept' : volume === 'deleted' || volume === 'replaced' ? 'lost' : 'unknown',
+      isMissing: missing.includes(id),
+      step: gone.has(id) ? stepFor(place, facts) : undefined,
+    };
+  });
+}
+
+/** Undefined if no replica count restores the pod, or it is desired already. */
+function stepFor(place: Place | undefined, facts: Facts): Voter['step'] {
+  const set = place && facts.sets.get(place.set);
+  if (!place || set === undefined || set === 'absent' || set.deleting) return undefined;
+  if (inRange(set, place.ordinal) || place.ordinal < set.start) return undefined;
+  return { set: set.name, replicas: place.ordinal - set.start + 1 };
+}
+
+function labels(voters: readonly Voter[]): string {
+  return voters
+    .map(({ label }) => label)
+    .toSorted()
+    .join(', ');
+}

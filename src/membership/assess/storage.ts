@@ -1,0 +1,138 @@
+import { parseTime } from '../../ports/wall-time.ts';
+import { isCrashLooping } from '../model/observation.ts';
+import type { Facts, RememberedDisk, Volume } from '../model/observation.ts';
+import type { Finished } from '../model/records.ts';
+import type { Settings } from '../model/settings.ts';
+import type { Context } from '../state/context.ts';
+import { memberTarget } from '../state/target.ts';
+import { isSameLeader } from '../views/history.ts';
+import type { CountedView } from '../views/leadership.ts';
+import { attendance, isHibernating } from '../views/no-leader.ts';
+import type { Judgement } from '../views/raft-state.ts';
+import { ordinalIn } from '../views/responses.ts';
+import { pvcsOf, pvcsOfMember } from '../views/volumes.ts';
+
+/** What has to be looked into before a decision. */
+export interface DisksOfInterest {
+  readonly pods: readonly string[];
+  /** Whether they still exist. */
+  readonly volumes: readonly Volume[];
+}
+
+/** The disks of members in pods that the status does not know yet, and what became of those that may be lost. At rest none. */
+export function disksOfInterest(
+  facts: Facts,
+  settings: Settings,
+  { leader, configuration, views }: Judgement,
+): DisksOfInterest {
+  if (!settings.removesLostDisks || !leader) return { pods: [], volumes: [] };
+  const moved = views.filter(({ view, podUid }) => {
+    const isMember = configuration.some(({ id }) => id === view.memberId);
+    return isMember && podUid !== knownDisk(view.memberId, facts)?.podUid;
+  });
+  const doubted = configuration.flatMap((member) => {
+    const { formerDisk, pod } = memberTarget(member, facts, settings);
+    return formerDisk ? [{ pod: String(pod), volumes: formerDisk.volumes }] : [];
+  });
+  return {
+    pods: [...moved, ...doubted].map(({ pod }) => pod),
+    volumes: doubted.flatMap(({ volumes }) => volumes),
+  };
+}
+
+/**
+ * On what each member was last seen alive, for the status: written while it is, and only then. Of one that answers in a pod
+ * whose disk nobody knows nothing is known any more.
+ */
+export function disksAfter({
+  facts,
+  settings: { removesLostDisks },
+  judgement: { configuration, live, views },
+  state,
+}: Context): { readonly disks?: RememberedDisk[] } {
+  if (!removesLostDisks) return {};
+  const { disks = [] } = facts.cluster.status;
+  if (!state.committed) return { disks };
+  const ids = configuration.map(({ id }) => id).toSorted();
+  return {
+    disks: ids.flatMap((id) => {
+      const known = knownDisk(id, facts);
+      const view = viewOf(id, views);
+      if (!view || view.podUid === known?.podUid) return known ?? [];
+      const disk = facts.disks?.pods.get(view.pod);
+      if (!live.has(id) || !disk || 'unknown' in disk || disk.podUid !== view.podUid) return [];
+      return { member: id, podUid: disk.podUid, volumes: [...disk.volumes] };
+    }),
+  };
+}
+
+function viewOf(id: string, views: readonly CountedView[]): CountedView | undefined {
+  return views.find(({ view }) => view.memberId === id);
+}
+
+function knownDisk(id: string, { cluster }: Facts): RememberedDisk | undefined {
+  return cluster.status.disks?.find(({ member }) => member === id);
+}
+
+export const oldDataGuide = 'docs/guides/old-data.md';
+
+/** The PVCs to read: those of removed members whose pods are desired again, or are the next to be created. None at rest. */
+export function pvcsOfInterest(
+  { cluster, sets }: Pick<Facts, 'cluster' | 'sets'>,
+  { size, targets }: Pick<Settings, 'size' | 'targets'>,
+): readonly string[] {
+  const pods = new Set(cluster.status.removals?.map(({ pod }) => pod).filter((pod) => pod !== undefined));
+  return targets.flatMap(({ set: name }) => {
+    const set = sets.get(name);
+    if (typeof set !== 'object') return [];
+    const step = size?.set === name ? Math.sign(size.replicas - set.replicas) : 0;
+    const isDesired = (ordinal = -1) => ordinal >= set.start && ordinal < set.start + set.replicas + step;
+    return [...pods].filter((pod) => isDesired(ordinalIn(name, pod))).flatMap((pod) => pvcsOf(set, pod));
+  });
+}
+
+/**
+ * The PVCs of all voters, if they may show that quorum is lost for good, or that a new leader has another history. None
+ * while a store that cannot compare data has a leader, or is merely unreachable.
+ */
+export function pvcsOfVoters(
+  facts: Facts,
+  settings: Settings,
+  judgement: Judgement,
+  comparesData: boolean,
+): readonly string[] {
+  if (isHibernating(facts, settings) && facts.readings.length === 0) return [];
+  const { configuration, voters, missing } = attendance(facts, settings, judgement);
+  const { status } = facts.cluster;
+  const isFailing = (pod: string) =>
+    isCrashLooping(pod, facts) || judgement.newest.get(pod)?.result.kind === 'notClustered';
+  const isWorthIt =
+    comparesData && (judgement.claims.highest !== undefined || status.leader !== undefined)
+      ? status.members !== undefined && !isSameLeader(status, facts.readings)
+      : !judgement.claims.highest && (missing.length > 0 || facts.pods.keys().some(isFailing));
+  const members = isWorthIt ? configuration.filter(({ id }) => voters.includes(id)) : [];
+  return members.flatMap((member) => pvcsOfMember(member, facts, settings));
+}
+
+/** The operator's removal of the last member that ran in this pod. */
+export function removalIn(pod: string, { cluster }: Pick<Facts, 'cluster'>): Finished | undefined {
+  return cluster.status.removals?.findLast((removal) => removal.pod === pod);
+}
+
+/**
+ * Whether the PVCs existed before the removal began. Only then are they known to hold nothing but the removed member's data:
+ * a newer one may hold writes that a second cluster acknowledged, or a restored backup.
+ */
+export function ageOf(
+  pvcs: readonly string[],
+  { startedAt }: Finished,
+  facts: Pick<Facts, 'pvcs'>,
+): 'older' | 'newer' | 'unreadable' | 'unread' {
+  const removedAt = Number(parseTime(startedAt));
+  for (const name of pvcs) {
+    const pvc = facts.pvcs?.get(name) ?? 'unread';
+    if (pvc === 'unread' || pvc === 'unreadable') return pvc;
+    if (pvc === 'absent' || !(pvc.createdAt < removedAt)) return 'newer';
+  }
+  return 'older';
+}

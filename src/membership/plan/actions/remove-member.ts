@@ -1,0 +1,68 @@
+import { formatMilliTime, formatTime } from '../../../ports/wall-time.ts';
+import type { CommitProof } from '../../views/commit-proof.ts';
+import type { View } from '../../model/evidence.ts';
+import { isWanted } from '../../model/observation.ts';
+import type { Context } from '../../state/context.ts';
+import type { Target } from '../../state/target.ts';
+import type { Grounds, RemoveMember } from '../../model/action.ts';
+import { recipient } from '../../views/leadership.ts';
+
+/** The removal of `target` through the verified leader. `holder` is the identity of this process. */
+export function planRemoval(target: Target, context: Context, holder: string): RemoveMember | undefined {
+  const { state, memory, now } = context;
+  const { leader, committed } = state;
+  if (!leader || !committed) return undefined;
+  return {
+    kind: 'RemoveMember',
+    id: target.id,
+    pod: target.pod,
+    leader: recipient(leader),
+    record: {
+      member: target.id,
+      holder,
+      phase: target.kind === 'leftover' ? 'CleaningUp' : 'Removing',
+      ...(target.kind === 'nonvoter' && { suffrage: 'Nonvoter' }),
+      // The pod of all others is gone.
+      ...(isWanted(target.place, context.facts) && (target.formerDisk ? { lostDisk: true } : { planned: true })),
+      ...expiryOfUnpublished(target, leader.view, context),
+      startedAt: formatMilliTime(now.wall),
+      receiverUid: leader.podUid,
+      ...(!context.traits.rejoins && target.pod !== undefined && { pod: target.pod }),
+      attempts: (memory.failures.get(target.id)?.count ?? 0) + 1,
+      ...(committed.term > 0n && { term: String(committed.term) }),
+      commitIndex: String(committed.commitIndex),
+    },
+    grounds: groundsOf(target, committed, context),
+  };
+}
+
+/** When the store may delete files that the member had not published. */
+function expiryOfUnpublished({ id }: Target, leader: View, { traits: { data }, now }: Context) {
+  const isAtRisk = data.kind === 'files' && leader.mayHoldUnpublished?.has(id) === true;
+  return isAtRisk && { dataExpiresAt: formatTime(now.wall + data.retention) };
+}
+
+function groundsOf(
+  { kind, pod, place, absenceKey, formerDisk }: Target,
+  { leader, term, commitIndex }: CommitProof,
+  { facts, judgement, memory, now }: Pick<Context, 'facts' | 'judgement' | 'memory' | 'now'>,
+): Grounds {
+  const set = place && facts.sets.get(place.set);
+  const absenceTimer = memory.absenceTimers.get(absenceKey);
+  return {
+    kind,
+    pod,
+    ...(set &&
+      set !== 'absent' && {
+        statefulSet: { name: set.name, generation: set.generation, start: set.start, replicas: set.replicas },
+      }),
+    ...(absenceTimer && { goneFor: Math.round(now.monotonic - absenceTimer.since) }),
+    ...(formerDisk && { lostVolumes: formerDisk.volumes.map(({ name }) => name) }),
+    leader,
+    term: String(term),
+    commitIndex: String(commitIndex),
+    voters: judgement.voters,
+    live: judgement.liveVoters,
+    quorum: judgement.quorum,
+  };
+}

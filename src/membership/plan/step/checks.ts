@@ -1,0 +1,195 @@
+import { labelOf } from '../../../api/label.ts';
+import { outlookOf } from '../../assess/member-assessment.ts';
+import { isToReturn } from '../../assess/member-liveness.ts';
+import { isShrinking, knownSet, rollingIn } from '../../assess/min-safe-replicas.ts';
+import type { Refusal } from '../../checks/check.ts';
+import { dataBlocksScaleDown } from '../../checks/data-checks.ts';
+import { hasLostDisk } from '../../checks/disk-checks.ts';
+import { conflictIn } from '../../checks/identity-checks.ts';
+import { budget, quietness } from '../../checks/pace-checks.ts';
+import { podName } from '../../model/observation.ts';
+import type { SetFacts } from '../../model/observation.ts';
+import { leavingPod } from '../../state/planned-removal.ts';
+import type { Target } from '../../state/target.ts';
+import { quorum } from '../../views/quorum.ts';
+import { blocked, fromRemoval, lastMember, lastPodOf, nextPodOf, podsNotLive, waiting } from './context.ts';
+import type { CheckTable, ScalingContext, Step } from './context.ts';
+
+/** The operator is allowed to act. Every action begins with these. */
+export const permissionChecks = [
+  ['notDeleting', notDeleting],
+  ['automatic', automatic],
+  ['notRefused', notRefused],
+  ['soleOwner', soleOwner],
+] as const satisfies CheckTable;
+
+/** Nothing else is changing the cluster. */
+export const stabilityChecks = [
+  ['nothingInFlight', nothingInFlight],
+  ['noPendingRemoval', noPendingRemoval],
+  ['setsStable', setsStable],
+  ['noLostDisk', noLostDisk],
+] as const satisfies CheckTable;
+
+function notDeleting(_: Step, { context: { facts } }: ScalingContext): Refusal | undefined {
+  return facts.cluster.deleting ? blocked('The RaftCluster is being deleted.') : undefined;
+}
+
+function automatic(_: Step, { context: { settings } }: ScalingContext): Refusal | undefined {
+  return settings.automatic
+    ? undefined
+    : blocked('spec.removal.mode is Observe. Set it to Automatic to allow scaling.');
+}
+
+/** The API server or the store did not refuse this step a moment ago. */
+function notRefused({ to }: Step, { context: { memory, now } }: ScalingContext): Refusal | undefined {
+  const { refusedStep: refused } = memory;
+  if (refused?.to !== to || refused.until <= now.monotonic) return undefined;
+  return (refused.isLasting === false ? waiting : blocked)(refused.message, refused.until);
+}
+
+/** Two RaftClusters with different sizes for one StatefulSet would scale it back and forth forever. */
+function soleOwner(_: Step, { context: { facts, settings } }: ScalingContext): Refusal | undefined {
+  const message = conflictIn(facts, settings);
+  return message === undefined ? undefined : blocked(message);
+}
+
+export function leaderVerified(_: Step, { context: { state } }: ScalingContext): Refusal | undefined {
+  const problem = state.problem ?? state.disagreement;
+  return problem && waiting(problem.message);
+}
+
+export function nothingInFlight(_: Step, { context }: ScalingContext): Refusal | undefined {
+  return fromRemoval(quietness(context));
+}
+
+/** One change at a time: a member that is to be removed counts until it is gone. */
+export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal | undefined {
+  const { assessments, next, set, context } = scaling;
+  const { facts, settings, judgement } = context;
+  if (next?.kind === 'leftover') return waiting(`The store's leftover records of ${next.id} must be cleaned up first.`);
+  // The learner that was added for the pod of this step has no pod yet, and is not leaving.
+  const coming = to > set.replicas && settings.size?.addsMembers === true ? nextPodOf(set) : undefined;
+  const learners = judgement.configuration.filter(
+    ({ neverRan, suffrage }) => neverRan === true && suffrage !== 'Voter',
+  );
+  const isComing = ({ id, pod }: Target) => pod === coming && learners.some((learner) => learner.id === id);
+  const leaving = assessments.find(
+    ({ target, refusal: { verdict } }) =>
+      (verdict === 'Waiting' || verdict === 'Removing') &&
+      !isToReturn(target, { facts, settings }) &&
+      !isComing(target),
+  );
+  return leaving && waiting(`${labelOf(leaving.target)} is still a member. ${outlookOf(leaving)}`);
+}
+
+/** With `addMembers` a pod cannot become a member by itself, and the operator adds none to a recreated StatefulSet. */
+function notAccepted({ name }: SetFacts, { set, assessments, context }: ScalingContext): Refusal {
+  const message = `StatefulSet ${name} was recreated, and is not scaled until each of its pods is a live member.`;
+  const pods = Array.from({ length: set.replicas }, (_, index) => podName(set.name, set.start + index));
+  const outside = pods.find((pod) =>
+    assessments.every((member) => member.target.pod !== pod || member.suffrage !== 'Voter'),
+  );
+  const isStuck = name === set.name && context.settings.size?.addsMembers === true && outside !== undefined;
+  return isStuck ? blocked(`${message} Make pod ${outside} a voter yourself.`) : waiting(message);
+}
+
+/** No StatefulSet of the spec is shrinking or rolling, and its controller has observed its spec. */
+function setsStable({ to }: Step, scaling: ScalingContext): Refusal | undefined {
+  const { facts, settings, trust } = scaling.context;
+  for (const target of settings.targets) {
+    const set = knownSet(target, facts);
+    if (!set || set.deleting) return waiting(`StatefulSet ${target.set} does not exist or is being deleted.`);
+    if (trust.get(set.name)?.uid !== set.uid) return notAccepted(set, scaling);
+    const isSeen = set.observedGeneration >= set.generation;
+    // A pod without a vote never becomes Ready. It holds up a rolling update until it is deleted, or added and promoted.
+    const unblocksRollout =
+      lastPodOf(set) === leavingPod(facts, settings) || (set === scaling.set && to === set.replicas);
+    const isRolling = rollingIn(set, facts, settings) > 0 && !unblocksRollout;
+    if (!isSeen || isShrinking(set, facts.pods) || isRolling)
+      return waiting(`StatefulSet ${set.name} is still being updated.`);
+  }
+  return undefined;
+}
+
+/** A member that may return with an empty disk must not get the deciding vote in any change. */
+function noLostDisk(_: Step, { assessments, context }: ScalingContext): Refusal | undefined {
+  const lost = assessments.find(
+    ({ target, refusal: { reason } }) => reason === 'MayHaveLostDisk' || hasLostDisk(target, context),
+  );
+  return lost && waiting(`${labelOf(lost.target)} may have lost its volume. See its entry in status.members.`);
+}
+
+/** Every desired pod is a live member. */
+export function allLive(_: Step, scaling: ScalingContext): Refusal | undefined {
+  const [pod] = podsNotLive(scaling);
+  if (pod === undefined) return undefined;
+  const why = scaling.absentees.find((absentee) => absentee.pod === pod)?.message;
+  return waiting(`Pod ${pod} is not a live member yet.${why === undefined ? '' : ` ${why}`}`);
+}
+
+/** Quorum holds even if the new voter never starts. A single voter cannot meet that, so it is exempt. */
+export function quorumAfterJoin(_: Step, { context: { judgement } }: ScalingContext): Refusal | undefined {
+  const { voters, liveVoters } = judgement;
+  const needed = quorum(voters.length + 1);
+  if (voters.length === 1 || liveVoters.length >= needed) return undefined;
+  return waiting(`Only ${liveVoters.length} of ${voters.length} voters are live. Adding a voter requires ${needed}.`);
+}
+
+/** Every action of a step down begins with these, whether it concerns the pod, its member or its leadership. */
+export const stepDownChecks = [
+  ...permissionChecks,
+  ['leaderVerified', leaderVerified],
+  ...stabilityChecks,
+  ['minVotersMet', minVotersMet],
+  ['unprotected', unprotected],
+  ['minVotersKept', minVotersKept],
+  ['dataKept', dataKept],
+  ['leaderCanStop', leaderCanStop],
+  ['budget', withinBudget],
+] as const satisfies CheckTable;
+
+/** Below `minVoters`, `minSafeReplicas` keeps every pod, even one without a vote. */
+function minVotersMet(_: Step, { context: { judgement, settings } }: ScalingContext): Refusal | undefined {
+  const { length: voters } = judgement.voters;
+  if (voters >= settings.minVoters) return undefined;
+  return blocked(`The cluster has ${voters} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
+}
+
+function unprotected({ to }: Step, scaling: ScalingContext): Refusal | undefined {
+  const member = lastMember(scaling);
+  if (member?.suffrage !== 'Voter' || !scaling.target.protectedOrdinals.has(scaling.set.start + to)) return undefined;
+  return blocked(`${labelOf(member.target)} is protected (spec.members[].protectedOrdinals).`);
+}
+
+function minVotersKept(_: Step, scaling: ScalingContext): Refusal | undefined {
+  const { judgement, settings } = scaling.context;
+  const member = lastMember(scaling);
+  const left = judgement.voters.length - 1;
+  if (member?.suffrage !== 'Voter' || left >= settings.minVoters) return undefined;
+  const who = labelOf(member.target);
+  return blocked(`Removing ${who} would leave ${left} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
+}
+
+/** A step down whose removal would be blocked must not start. */
+function dataKept(_: Step, scaling: ScalingContext): Refusal | undefined {
+  const member = lastMember(scaling);
+  const message = member && dataBlocksScaleDown(member.target, scaling.context);
+  return message === undefined ? undefined : blocked(message);
+}
+
+/**
+ * Where a member id belongs to a disk, a new leader may accept an empty member under its old id, which loses acknowledged
+ * writes. So the leader is stopped only while no member is missing.
+ */
+function leaderCanStop(step: Step, scaling: ScalingContext): Refusal | undefined {
+  const { traits, judgement } = scaling.context;
+  const isLeader = judgement.leader?.view.memberId === lastMember(scaling)?.target.id;
+  return traits.idBoundToVolume && isLeader ? allLive(step, scaling) : undefined;
+}
+
+/** The member must be removable right away. Otherwise it would count as a dead voter until the budget allows. */
+function withinBudget(_: Step, scaling: ScalingContext): Refusal | undefined {
+  const member = lastMember(scaling);
+  return member && fromRemoval(budget(member.target, scaling.context));
+}

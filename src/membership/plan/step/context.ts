@@ -1,0 +1,105 @@
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import type { Assessment } from '../../assess/assessment.ts';
+import { knownSet } from '../../assess/min-safe-replicas.ts';
+import { refuse } from '../../checks/check.ts';
+import type { Refusal } from '../../checks/check.ts';
+import type { Action } from '../../model/action.ts';
+import { podName } from '../../model/observation.ts';
+import type { SetFacts } from '../../model/observation.ts';
+import type { SizeRecord } from '../../model/records.ts';
+import type { MemberSet } from '../../model/settings.ts';
+
+/** Everything that a scaling check may read. */
+export interface ScalingContext extends ClusterAssessment {
+  /** The StatefulSet that `spec.replicas` applies to. */
+  readonly set: SetFacts;
+  readonly target: MemberSet;
+  /** `spec.replicas`. */
+  readonly desired: number;
+  readonly record: SizeRecord;
+  /** The identity of this process. */
+  readonly holder: string;
+}
+
+/** The pod that a step down deletes. */
+export function lastPodOf({ name, start, replicas }: SetFacts): string {
+  return podName(name, start + replicas - 1);
+}
+
+/** The pod that a step up creates. */
+export function nextPodOf({ name, start, replicas }: SetFacts): string {
+  return podName(name, start + replicas);
+}
+
+/** The member of the last pod, if it has one. Of several with its name, the live one. */
+export function lastMember({ set, assessments }: ScalingContext): Assessment | undefined {
+  const own = assessments.filter(({ target: { place } }) => {
+    return place?.set === set.name && podName(place.set, place.ordinal) === lastPodOf(set);
+  });
+  return own.find(({ live }) => live) ?? own[0];
+}
+
+/** The pods that the StatefulSets of the spec should have, and that are not live members. */
+export function podsNotLive({ context: { facts, settings }, assessments }: ScalingContext): readonly string[] {
+  const live = new Set(assessments.filter((member) => member.live).map(({ target }) => target.pod));
+  return settings.targets
+    .flatMap((target) => knownSet(target, facts) ?? [])
+    .flatMap(({ name, start, replicas }) =>
+      Array.from({ length: replicas }, (_, index) => podName(name, start + index)),
+    )
+    .filter((pod) => !live.has(pod));
+}
+
+/** The replicas of the StatefulSet once the step that an action belongs to is complete. */
+export interface Step {
+  readonly to: number;
+}
+
+/** A step that acts on one member. */
+export interface MemberStep extends Step {
+  readonly member: Assessment;
+}
+
+/** Returns why an action may not be taken now, or nothing if this check passes. */
+export type Check<S extends Step = Step> = (step: S, scaling: ScalingContext) => Refusal | undefined;
+
+/** Named checks in order. The first one that fails determines the `Scaled` condition. */
+export type CheckTable<S extends Step = Step> = readonly (readonly [name: string, check: Check<S>])[];
+
+/** An action that has passed its checks. */
+interface Approved {
+  readonly action: Action | undefined;
+  /** What is being done, for the `Scaled` condition. */
+  readonly message: string;
+}
+
+export type Outcome = Approved | Refusal;
+
+export function firstFailure<S extends Step>(
+  table: CheckTable<S>,
+  step: S,
+  scaling: ScalingContext,
+): Refusal | undefined {
+  for (const [, check] of table) {
+    const refusal = check(step, scaling);
+    if (refusal) return refusal;
+  }
+  return undefined;
+}
+
+/** A refusal that ends without the user. `until` is when time alone may end it, in monotonic milliseconds. */
+export function waiting(message: string, until?: number): Refusal {
+  return refuse('Waiting', 'ScalingWaits', message, until);
+}
+
+/** A refusal that lasts until the user changes something. */
+export function blocked(message: string, until?: number): Refusal {
+  return refuse('Blocked', 'ScalingBlocked', message, until);
+}
+
+/** The refusal of a removal check, as a refusal to scale. A leader that is terminating will soon have a successor. */
+export function fromRemoval(refusal: Refusal | undefined): Refusal | undefined {
+  if (!refusal) return undefined;
+  const { verdict, reason, message, until } = refusal;
+  return verdict === 'Blocked' && reason !== 'ViewsDisagree' ? blocked(message, until) : waiting(message, until);
+}

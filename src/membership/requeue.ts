@@ -1,0 +1,96 @@
+import type { Assessment } from './assess/assessment.ts';
+import { settled } from './checks/kubernetes-checks.ts';
+import { clauses } from './checks/removal-checks.ts';
+import { silent } from './checks/store-checks.ts';
+import { intentToRemove } from './model/action.ts';
+import type { Context } from './state/context.ts';
+import { spacing } from './state/heartbeats.ts';
+import type { Upcoming } from './state/memory.ts';
+import type { InFlight } from './state/removal-progress.ts';
+import { byTurn, memberTargets } from './state/target.ts';
+import type { Target } from './state/target.ts';
+import { stallAfter } from './status/conditions/progress.ts';
+import { lesserClaimGrace } from './views/cluster-state.ts';
+
+/** The end of a wait is not looked at by itself when a removal is due so soon after. Milliseconds. */
+const brief = 5000;
+/** How soon something that looks wrong is looked at again: a quarter of its age, within these bounds. Milliseconds. */
+const soonest = 250;
+const latest = 15_000;
+/** The same for a removal that is being verified, until its time is up. */
+const verifySoonest = 20;
+const verifyLatest = 2000;
+
+/** The next moment, monotonic milliseconds, at which something can change without an event. Always later than now. */
+export function wakeAt(
+  context: Context,
+  assessments: readonly Assessment[],
+  planned: readonly (number | undefined)[] = [],
+): number {
+  const now = context.now.monotonic;
+  const { settings, life, memory } = context;
+  // Whole milliseconds: a timer adds up fractions, and may end a trace before.
+  const due = Math.ceil(memory.upcoming?.at ?? Infinity);
+  const settled = [
+    ...assessments
+      .map(({ refusal }) => refusal.until)
+      .filter((until) => until !== undefined)
+      .map((until) => (until > now ? until : now + soonest)),
+    ...[...memory.absenceTimers.values()].map(({ since }) => since + settings.delay),
+  ];
+  const moments = [
+    now + settings.pollInterval,
+    ...settled.filter((at) => at < due - brief || at > due),
+    ...planned.filter((at) => at !== undefined),
+    ...[...memory.lesserClaims.values()].map((since) => since + lesserClaimGrace),
+    ...[...memory.failures.values()].map(({ firstAt }) => firstAt + stallAfter),
+    ...(life.kind === 'inFlight' ? [life.until, now + pacedVerification(life, now)] : []),
+    ...(memory.unsettled === undefined ? [] : [now + paced(now - memory.unsettled.since, soonest, latest)]),
+    ...(lacksBaseline(context) ? [now + spacing] : []),
+  ];
+  return Math.min(Math.max(due, now + 1), ...moments.filter((at) => at > now && (at < due - together || at > due)));
+}
+
+function paced(age: number, least: number, most: number): number {
+  return Math.min(Math.max(age / 4, least), most);
+}
+
+function pacedVerification({ flight, until }: InFlight, now: number): number {
+  return paced(now - (flight.sentAt ?? flight.seenAt), verifySoonest, now < until ? verifyLatest : latest);
+}
+
+/** Somebody is sighted of whom the leader has not been asked since: its silence is measured from the next answer on. */
+function lacksBaseline({ memory: { heard, absenceTimers }, state }: Context): boolean {
+  if (!state.leader || !heard) return false;
+  return [...absenceTimers.values()].some(({ since }) => heard.answers.every(({ askedAt }) => askedAt < since));
+}
+
+/** Those who become due so soon after each other go by turn. Milliseconds. */
+const together = 100;
+
+/**
+ * Who is next after `chosen`, if only the settling delay or the store's silence is still awaited. It saves a look whether
+ * there is anything to do; what may be done only fresh reads say, of every clause.
+ */
+export function upcomingAfter(chosen: Target | undefined, context: Context): Upcoming | undefined {
+  if (context.memory.absenceTimers.size === 0) return undefined;
+  const waiting = memberTargets(context)
+    .filter(({ id, absenceKey }) => id !== chosen?.id && context.memory.absenceTimers.has(absenceKey))
+    .map((target) => ({ target, at: dueAt(target, context) }))
+    .filter(({ at }) => at < Infinity);
+  const earliest = Math.min(...waiting.map(({ at }) => at));
+  const [next] = waiting
+    .filter(({ at }) => at <= earliest + together)
+    .toSorted((a, b) => byTurn(context)(a.target, b.target));
+  if (!next) return undefined;
+  return { intent: intentToRemove(next.target), at: next.at, after: chosen?.id };
+}
+
+/** When the clauses that only time keeps from holding will hold; Infinity: others do not, or nobody knows. */
+function dueAt(target: Target, context: Context): number {
+  const waits = [settled, silent].map((holds) => holds(target, context));
+  const isOnlyWaiting = waits.every((refusal) => refusal === undefined || refusal.reason === 'Settling');
+  const others = clauses.filter(([, holds]) => holds !== settled && holds !== silent);
+  if (!isOnlyWaiting || others.some(([, holds]) => holds(target, context) !== undefined)) return Infinity;
+  return Math.max(context.now.monotonic, ...waits.map((refusal) => (refusal ? (refusal.until ?? Infinity) : 0)));
+}

@@ -1,0 +1,93 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { formatTime } from '../../ports/wall-time.ts';
+import { sizeOf } from '../assess/min-safe-replicas.ts';
+import type { SetRow } from '../assess/min-safe-replicas.ts';
+import type { Budget } from '../model/budget.ts';
+import type { GuardReport } from '../plan/disruption/guard-state.ts';
+import type { Context } from '../state/context.ts';
+import { withCondition } from './conditions/conditions.ts';
+import { handled } from './status.ts';
+
+/**
+ * A spec that cannot be used (clause `valid`): nobody can be asked, so that nothing is known but what the records say. No
+ * step down is safe, and every member known says why nothing happens to it.
+ */
+export function blindStatus(invalid: string, scene: Pick<Context, 'facts' | 'now'>): RaftClusterStatus {
+  const { facts, now } = scene;
+  const { status, generation } = facts.cluster;
+  const { leader: _leader, liveVoters: _live, faultTolerance: _tolerance, ...known } = status;
+  const own = facts.budgets?.kind === 'known' ? facts.budgets.own : undefined;
+  const finding = { reason: 'InvalidSpec', message: `Invalid spec: ${invalid}` } as const;
+  const unknown = { status: 'Unknown', ...finding } as const;
+  const members = status.members?.map((row) => ({
+    ...row,
+    live: false,
+    verdict: 'Blocked' as const,
+    since: row.verdict === 'Blocked' && row.reason === 'InvalidSpec' ? row.since : formatTime(now.wall),
+    ...finding,
+  }));
+  const statefulSets = status.statefulSets?.map((row) => ({ ...row, liveVoters: 0, minSafeReplicas: row.replicas }));
+  const found = [
+    ['Ready', { status: 'False', ...finding }],
+    ['QuorumHealthy', unknown],
+    ['MembersInSync', unknown],
+    ['ScaleDownSafe', unknown],
+    ['RemovalBlocked', unknown],
+    ['Scaled', status.conditions?.some(({ type }) => type === 'Scaled') ? unknown : undefined],
+    ['DisruptionGuarded', status.conditions?.some(({ type }) => type === 'DisruptionGuarded') ? unknown : undefined],
+    ['Reconciling', undefined],
+    ['Stalled', { status: 'True', ...finding }],
+    ['Suspended', undefined],
+  ] as const;
+  return {
+    ...known,
+    observedGeneration: generation,
+    ...handled(facts.cluster),
+    ...(status.disruptionGuard && own && { disruptionGuard: { ...status.disruptionGuard, ...enforcedBy(own) } }),
+    ...(members && { members }),
+    ...(statefulSets && { statefulSets }),
+    conditions: found.reduce((all, [type, what]) => withCondition(all, type, what, scene), status.conditions ?? []),
+  };
+}
+
+/** The pods are not known either, so this is the most that the budget can allow. */
+function enforcedBy({ pods, minAvailable }: Budget) {
+  return { minAvailable, evictionsAllowed: Math.max(pods.size - minAvailable, 0) };
+}
+
+const suspended = {
+  status: 'True',
+  reason: 'Suspended',
+  message: 'Reconciliation is suspended (spec.suspend is true). The operator neither polls nor changes the store.',
+} as const;
+
+/**
+ * A suspended RaftCluster is not looked at (removal rule §3): its floors rise to its sizes once, nothing else changes. It
+ * keeps the Ready that was known last, so that GitOps tools see it as they did, but once no removal is in flight nothing
+ * goes on any more that they could wait for.
+ */
+export function suspendedStatus(
+  { facts, settings, now }: Pick<Context, 'facts' | 'settings' | 'now'>,
+  guard: GuardReport,
+): RaftClusterStatus {
+  const { generation } = facts.cluster;
+  const { disruptionGuard: _, ...status } = facts.cluster.status;
+  const wasSuspended = status.conditions?.some(({ type }) => type === 'Suspended') ?? false;
+  const statefulSets = settings.targets.map(({ set: name }) => {
+    const set = facts.sets.get(name);
+    const known = status.statefulSets?.find((row) => row.name === name);
+    const row: SetRow['row'] = known ?? { name, replicas: 0, voters: 0, liveVoters: 0, minSafeReplicas: 0 };
+    if (set === undefined || set === 'absent') return { ...row, minSafeReplicas: row.replicas };
+    const { start: _start, ...rest } = row;
+    return { ...rest, ...sizeOf(set), minSafeReplicas: set.replicas };
+  });
+  const conditions = withCondition(status.conditions ?? [], 'DisruptionGuarded', guard.finding, { facts, now });
+  const resting = conditions.filter(({ type }) => type !== 'Reconciling');
+  return {
+    ...status,
+    observedGeneration: generation,
+    conditions: withCondition(status.removal ? conditions : resting, 'Suspended', suspended, { facts, now }),
+    ...(guard.status && { disruptionGuard: guard.status }),
+    ...(!wasSuspended && { statefulSets }),
+  };
+}

@@ -1,0 +1,191 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import type { DataComparison } from '../model/evidence.ts';
+import { labelIn, memberIdOf, speakerOf } from '../model/identity.ts';
+import { podName } from '../model/observation.ts';
+import type { Facts } from '../model/observation.ts';
+import type { MemberSet, Settings } from '../model/settings.ts';
+import type { CountedView } from './leadership.ts';
+import { lastKnownVoters, problem } from './no-leader.ts';
+import type { Problem } from './no-leader.ts';
+import type { Judgement } from './raft-state.ts';
+import { ordinalIn } from './responses.ts';
+import { outageStart, volumeOf } from './volumes.ts';
+
+/**
+ * Terms only grow, and each has one leader at most. So one in an earlier term than was known, or in that term in another pod,
+ * leads another history: a restored backup, or a cluster that some pods have founded anew, while the data is with those that
+ * do not answer. It counts once nobody is left who could hold the other one: every pod that exists or is wanted is a live
+ * member.
+ */
+export function lostHistory(
+  facts: Facts,
+  settings: Settings,
+  judgement: Judgement,
+  { view, podUid }: CountedView,
+): Problem | undefined {
+  const { term, leaderPodUid = podUid } = facts.cluster.status;
+  const known = BigInt(term ?? 0);
+  const isOther = view.term < known || (view.term === known && podUid !== leaderPodUid);
+  if (view.term === 0n || !isOther) return undefined;
+  const outside = outsider(facts, settings, judgement);
+  if (outside === undefined) return undefined;
+  const before =
+    view.term < known ? `the cluster already reached term ${known}` : 'another pod was already the leader in that term';
+  const message =
+    `${speakerOf(view)} is the leader in term ${view.term}, but ${before}. Its data is outdated or from another ` +
+    `cluster. The operator accepts this leader once every pod is a live member, and ${outside} is not.`;
+  return problem('ViewsDisagree', message);
+}
+
+/** The first pod that exists or is wanted, and whose member is not live: it may hold another history. */
+export function outsider(
+  facts: Facts,
+  { targets, namespace }: Settings,
+  { live, configuration }: Judgement,
+): string | undefined {
+  const names = new Set(configuration.filter(({ id }) => live.has(id)).map(({ name }) => name));
+  return targets
+    .map((target) => firstOutside(target, facts, (name) => names.has(name), namespace))
+    .find((pod) => pod !== undefined);
+}
+
+/** The same of one set. */
+function firstOutside(
+  { set, template }: MemberSet,
+  { sets, pods }: Facts,
+  isLive: (name: string) => boolean,
+  namespace: string,
+): string | undefined {
+  const isOutside = (ordinal: number) => !isLive(memberIdOf(template, { set, ordinal }, namespace));
+  const outside = [...pods].flatMap(([pod, found]) => {
+    const ordinal = found === 'absent' ? undefined : ordinalIn(set, pod);
+    return ordinal !== undefined && isOutside(ordinal) ? ordinal : [];
+  });
+  const known = sets.get(set);
+  if (typeof known === 'object') {
+    const end = known.start + known.replicas;
+    // However many are wanted, it ends with the first that is not live.
+    let ordinal = known.start;
+    while (ordinal < end && !isOutside(ordinal)) ordinal++;
+    if (ordinal < end) outside.push(ordinal);
+  }
+  return outside.length === 0 ? undefined : podName(set, Math.min(...outside));
+}
+
+interface DataCheck {
+  readonly voters: string[];
+  readonly required: readonly string[];
+}
+
+/** After these, members may hold different histories under the same cluster ID, member IDs and log positions. */
+const signs: ReadonlySet<string | undefined> = new Set(['QuorumLost', 'SplitBrain', 'ViewsDisagree']);
+
+/** A member goes live seconds after its PVC is created, and the two times come from different clocks. Milliseconds. */
+const clockSkew = 300_000;
+
+const runbook = 'docs/runbooks/split-brain.md';
+
+/** Why the voters are not known to hold the same data. Undefined if they are, or nothing suggests otherwise. */
+export function dataProblem(facts: Facts, settings: Settings, judgement: Judgement): Problem | undefined {
+  const { comparison } = facts;
+  if (!comparison) return undefined;
+  const { liveVoters, configuration } = judgement;
+  const labels = (ids: readonly string[]) => ids.map((id) => labelIn(configuration, id)).join(', ');
+  if (comparison.kind === 'different') {
+    const who = `The data of ${labels(comparison.members)} differs from that of ${labels([comparison.reference])}`;
+    return problem('SplitBrain', `${who}. Do not delete any PVC: either side may hold the only copy (${runbook}).`);
+  }
+  const { voters, required } = openCheck(facts, settings, judgement);
+  const open = uncompared(voters, comparison);
+  if (open.some((id) => liveVoters.includes(id))) return notCompared(comparison);
+  const absent = open.filter((id) => required.includes(id));
+  if (absent.length === 0) return undefined;
+  return problem(
+    'ViewsDisagree',
+    `Voters that are not live may hold data that the others lack: ${labels(absent)}. Keep their PVCs, and start them so ` +
+      `that their data can be compared (${runbook}).`,
+  );
+}
+
+function notCompared(comparison: DataComparison): Problem {
+  const state = 'The voters may hold different data after an outage, and have not been compared';
+  if (comparison.kind !== 'failed') return problem('ViewsDisagree', `${state} yet.`);
+  return problem(comparison.isForbidden ? 'AdminForbidden' : 'ViewsDisagree', `${state}: ${comparison.cause}.`);
+}
+
+/** Whether to compare the live voters now. A cluster that is seen for the first time is compared too, but need not be. */
+export function isComparisonDue(facts: Facts, settings: Settings, judgement: Judgement): boolean {
+  const { voters } = openCheck(facts, settings, judgement);
+  return facts.cluster.status.term === undefined || voters.some((id) => judgement.liveVoters.includes(id));
+}
+
+/** What the status keeps, so that neither a later problem nor a restart of the operator drops a comparison. */
+export function dataCheckAfter(
+  facts: Facts,
+  settings: Settings,
+  judgement: Judgement,
+  found: Problem | undefined,
+): Pick<RaftClusterStatus, 'dataCheck'> {
+  const { comparison } = facts;
+  if (!comparison) return {};
+  const open = openCheck(facts, settings, judgement, found);
+  const voters = found ? open.voters : uncompared(open.voters, comparison);
+  const required = voters.filter((id) => comparison.kind === 'different' || open.required.includes(id));
+  return voters.length > 0 ? { dataCheck: { voters, ...(required.length > 0 && { required }) } } : {};
+}
+
+/** Whether the status shows a healthy cluster, and the same pod still leads in the same term. */
+export function isUneventful(status: RaftClusterStatus, readings: Facts['readings']): boolean {
+  return status.dataCheck === undefined && status.leader !== undefined && isSameLeader(status, readings);
+}
+
+export function isSameLeader({ term, leaderPodUid }: RaftClusterStatus, readings: Facts['readings']): boolean {
+  return readings.some(
+    ({ podUid, result }) =>
+      podUid === leaderPodUid &&
+      result.kind === 'view' &&
+      result.view.role === 'Leader' &&
+      String(result.view.term) === term,
+  );
+}
+
+/** The voters that still have to be compared: all of them after a sign of another history, else those on record. */
+function openCheck(facts: Facts, settings: Settings, judgement: Judgement, found?: Problem): DataCheck {
+  const { dataCheck, conditions } = facts.cluster.status;
+  const { voters, quorum } = judgement.voters.length > 0 ? judgement : lastKnownVoters(facts, settings);
+  const published = conditions?.find(({ type }) => type === 'QuorumHealthy')?.reason;
+  const replaced = replacedVolumes(facts, settings).filter((id) => voters.includes(id));
+  const isSuspect =
+    signs.has(published) || signs.has(found?.reason) || replaced.length > 0 || isOtherTerm(facts, judgement);
+  return {
+    voters: voters.filter((id) => isSuspect || dataCheck?.voters.includes(id)),
+    // A quorum on new volumes agrees with itself, whatever the others hold.
+    required: [
+      ...(dataCheck?.required ?? []),
+      ...(replaced.length >= quorum ? voters.filter((id) => !replaced.includes(id)) : []),
+    ],
+  };
+}
+
+/** Members whose PVCs are newer than the last time they are known to have been live, even if the operator was down since. */
+function replacedVolumes(facts: Facts, settings: Settings): readonly string[] {
+  const { members = [], leader, term } = facts.cluster.status;
+  // Before the first leader, new volumes are those of a new cluster. Under the same leader, they get its history.
+  if (term === undefined || isSameLeader(facts.cluster.status, facts.readings)) return [];
+  return members.flatMap(({ id, name = id, live, since }) => {
+    const moment = live && leader !== undefined ? Number(parseTime(since)) + clockSkew : outageStart(facts);
+    return volumeOf({ id, name }, moment, facts, settings) === 'replaced' ? id : [];
+  });
+}
+
+/** Terms only grow, and each has one leader at most. */
+function isOtherTerm({ cluster }: Facts, { leader }: Judgement): boolean {
+  const { term, leaderPodUid } = cluster.status;
+  if (!leader || term === undefined) return false;
+  return leader.view.term < BigInt(term) || (leader.view.term === BigInt(term) && leader.podUid !== leaderPodUid);
+}
+
+function uncompared(voters: readonly string[], comparison: DataComparison): string[] {
+  return voters.filter((id) => comparison.kind !== 'same' || !comparison.members.includes(id));
+}

@@ -1,0 +1,49 @@
+import { expect, test } from '@jest/globals';
+
+import { cluster, scaledDown } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
+
+/** Who is foreseen after a pass, and in how many milliseconds. */
+function foreseenIn(world: Cluster) {
+  const { upcoming } = world.pass().memory;
+  return upcoming && { id: upcoming.intent.pod, in: upcoming.at - world.now().monotonic };
+}
+
+/** Two of five voters were seen to be gone just now, and the leader has been asked since. */
+function justGone(world = scaledDown()): Cluster {
+  world.pass();
+  return world.after(300);
+}
+
+test('whoever settles is foreseen for the moment at which it may go', () => {
+  expect(foreseenIn(justGone())).toEqual({ id: 'arc-4', in: 59_700 });
+});
+
+test('the store’s silence is part of it, though the settling delay ends before', () => {
+  expect(foreseenIn(justGone(scaledDown().spec({ removal: { delay: '10s' } })))).toEqual({ id: 'arc-4', in: 9_995 });
+});
+
+test('nobody is, before the leader has been asked for the answer to compare with', () => {
+  expect(foreseenIn(scaledDown())).toBeUndefined();
+});
+
+test('nobody is whom another clause holds back, or whom the store still hears', () => {
+  expect(foreseenIn(justGone(scaledDown().spec({ removal: { mode: 'Observe' } })))).toBeUndefined();
+  const heard = scaledDown().settled().heardFrom('arc-4', 'just now').heardFrom('arc-3', 'just now');
+  expect(foreseenIn(heard)).toBeUndefined();
+});
+
+test('of those who become due in one moment the first by turn is, whoever was seen to be gone first', () => {
+  const world = cluster().set('arc', { replicas: 3 }).voters(5).pod('arc-4', {});
+  world.pass();
+  world.after(50).pod('arc-4', 'absent').pass();
+  expect(foreseenIn(world.after(300))).toEqual({ id: 'arc-4', in: 59_700 });
+});
+
+test('the next is foreseen while a removal begins, for when that is over', () => {
+  const world = scaledDown().settled();
+  world.send();
+  const { upcoming } = world.memory;
+  expect(upcoming).toMatchObject({ intent: { pod: 'arc-3' }, after: 'arc-4', at: world.now().monotonic });
+  expect(foreseenIn(world)).toBeUndefined();
+});

@@ -1,0 +1,123 @@
+import { expect, test } from '@jest/globals';
+
+import { hear, signOfLife } from '../../../src/membership/state/heartbeats.ts';
+import type { Heard } from '../../../src/membership/state/heartbeats.ts';
+import type { CountedView } from '../../../src/membership/views/leadership.ts';
+import { scaledDown } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
+import { provenBy } from '../proof.ts';
+
+const interval = 5_000;
+const world = scaledDown();
+
+function answer(at: number, lastHeard: string | null | undefined, term = 7n): CountedView {
+  const records = new Map(lastHeard === undefined ? [] : [['arc-4', { lastHeard }]]);
+  const view = { ...world.view('arc-0'), records, term };
+  return { pod: 'arc-0', podUid: 'arc-0-uid', view, askedAt: at, answeredAt: at + 5 };
+}
+
+/** The leader's answers at these moments, and what the last of them says of `arc-4`, sighted since 0. */
+function signAfter(...answers: readonly CountedView[]) {
+  const heard = answers.reduce<Heard | undefined>((known, each) => hear(known, each, interval, 0), undefined);
+  const newest = answers.at(-1);
+  return newest && signOfLife('arc-4', newest, heard, 0, interval);
+}
+
+test.each([
+  ['the stamp stands still', answer(0, 'a'), answer(10_005, 'a'), 'notSeen'],
+  ['there never was one', answer(0, null), answer(10_005, null), 'notSeen'],
+  ['it was reset: somebody joined under that id', answer(0, 'a'), answer(10_005, null), 'seen'],
+  ['a record without a heartbeat appeared', answer(0, undefined), answer(10_005, null), 'seen'],
+  ['the record is gone', answer(0, 'a'), answer(10_005, undefined), 'notSeen'],
+  ['it moved, forwards or backwards: clocks do not matter', answer(0, 'b'), answer(10_005, 'a'), 'seen'],
+  ['a record appeared', answer(0, undefined), answer(10_005, 'a'), 'seen'],
+  ['the answers are a millisecond too close', answer(0, 'a'), answer(10_004, 'a'), 'notYetKnown'],
+  ['the older answer is of another term', answer(0, 'a', 6n), answer(10_005, 'a'), 'notYetKnown'],
+  ['the older answer is of before the sighting', answer(-1, 'a'), answer(10_005, 'a'), 'notYetKnown'],
+])('%s', (_, older, newer, kind) => {
+  expect(signAfter(older, newer)?.kind).toBe(kind);
+});
+
+test('a connection says at once whether somebody is there, whatever other records hold', () => {
+  const connected = (isConnected: boolean) => {
+    const { view, ...rest } = answer(10_005, undefined);
+    const records = new Map([['arc-4', { isConnected }]]);
+    return { ...rest, view: { ...view, records } };
+  };
+  expect(signAfter(answer(0, 'a'), connected(true))).toEqual({ kind: 'seen', askAgainAt: 15_010 });
+  expect(signAfter(connected(false))).toEqual({ kind: 'notSeen' });
+});
+
+test.each([
+  ['it has been silent for over 10 s', 20_000, 10_001, false, 0, { kind: 'notSeen' }],
+  ['it was last heard before its pod was deleted', 4_995, 6_000, false, 0, { kind: 'notYetKnown', at: 9_000 }],
+  ['the report may be from before that', 9_995, 9_900, false, 0, { kind: 'notYetKnown', at: 11_250 }],
+  ['it was heard since', 4_995, 2_500, false, 0, { kind: 'seen', askAgainAt: 10_000 }],
+  ['a new leader has not heard it yet', 59_995, 1_000, true, 0, { kind: 'notYetKnown', at: 69_000 }],
+  ['it is heard, and no pod is known', 4_995, 1_000, false, Infinity, { kind: 'seen', askAgainAt: 10_000 }],
+])('by the age of the last contact: %s', (_, at, silentFor, isPresumed, absentSince, sign) => {
+  const { view, ...rest } = answer(at, undefined);
+  const leader = { ...rest, view: { ...view, records: new Map([['arc-4', { silentFor, isPresumed }]]) } };
+  expect(signOfLife('arc-4', leader, hear(undefined, leader, interval, 0), absentSince, null)).toEqual(sign);
+});
+
+test('a connection over which nothing comes is none, however the store counts it', () => {
+  const received = (at: number, bytes: string) => {
+    const { view, ...rest } = answer(at, undefined);
+    return { ...rest, view: { ...view, records: new Map([['arc-4', { isConnected: true, received: bytes }]]) } };
+  };
+  expect(signAfter(received(0, '1'))?.kind).toBe('seen');
+  expect(signAfter(received(0, '1'), received(10_004, '1'))?.kind).toBe('seen');
+  expect(signAfter(received(0, '1'), received(10_005, '1'))).toEqual({ kind: 'notSeen' });
+  expect(signAfter(received(0, '1'), received(10_005, '2'))?.kind).toBe('seen');
+  expect(signAfter(received(-1, '1'), received(10_005, '1'))?.kind).toBe('seen');
+});
+
+test('one late heartbeat is forgiven two intervals later', () => {
+  const [before, late] = [answer(0, 'a'), answer(20_000, 'b')];
+  const seen = signAfter(before, late);
+  expect(seen).toEqual({ kind: 'seen', askAgainAt: 30_005 });
+  expect(signAfter(before, late, answer(30_005, 'b'))?.kind).toBe('notSeen');
+  expect(signAfter(before, late, answer(30_005, 'c'))?.kind).toBe('seen');
+});
+
+test('the newest answer that is old enough is compared with, not an older one', () => {
+  expect(signAfter(answer(0, 'a'), answer(5_000, 'b'), answer(15_005, 'b'))?.kind).toBe('notSeen');
+});
+
+test('it says when it will be known', () => {
+  expect(signAfter(answer(100, 'a'))).toEqual({ kind: 'notYetKnown', at: 10_105 });
+  expect(signOfLife('arc-4', answer(100, 'a'), undefined, 0, interval)).toEqual({ kind: 'notYetKnown', at: undefined });
+  expect(signOfLife('arc-4', answer(100, 'a'), undefined, 0, null)).toEqual({ kind: 'unsupported' });
+});
+
+test('few answers are kept, however often the leader is asked', () => {
+  let heard: Heard | undefined;
+  for (let at = 0; at < 120_000; at += 20) heard = hear(heard, answer(at, 'a'), interval, 0);
+  expect(heard?.answers.length).toBeLessThan(45);
+});
+
+test('the first answer after a sighting is kept, however soon it follows another', () => {
+  const before = hear(undefined, answer(0, 'a'), interval, -Infinity);
+  const after = [20, 40].reduce((heard, at) => hear(heard, answer(at, 'a'), interval, 10), before);
+  expect(after.answers.map(({ askedAt }) => askedAt)).toEqual([0, 20]);
+});
+
+/** How long it takes until a removal is suggested, looking whenever the operator does. Milliseconds. */
+function untilSuggested(ghost: Cluster): number {
+  const began = ghost.now().monotonic;
+  for (let pass = 0; pass < 40 && ghost.pass().removal === undefined; pass++) {
+    const { wakeAt } = ghost.pass();
+    ghost.after(wakeAt - ghost.now().monotonic);
+  }
+  return ghost.now().monotonic - began;
+}
+
+test('the settling delay is all that a removal waits for: the first answer after the sighting is asked for early', () => {
+  expect(untilSuggested(scaledDown().spec({ removal: { delay: '60s' } }))).toBe(60_000);
+});
+
+test('so it is where the store goes on counting a dead member as connected', () => {
+  const ghost = provenBy('vouched', scaledDown).spec({ removal: { delay: '60s' } });
+  expect(untilSuggested(ghost.heardFrom('arc-3', '1').heardFrom('arc-4', '1'))).toBe(60_000);
+});

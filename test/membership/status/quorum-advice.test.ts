@@ -1,0 +1,173 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { pvcsOfVoters } from '../../../src/membership/assess/storage.ts';
+import type { PvcFacts } from '../../../src/membership/model/observation.ts';
+import { cluster } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
+
+const lostAt = Date.parse('2027-01-31T12:00:10Z');
+const [old, recent] = [{ createdAt: 0 }, { createdAt: lostAt + 5000 }];
+
+/** The operator saw a healthy cluster, and then its scale-down to one pod. `pvcs` are by ordinal. */
+function cutToOne(pvcs: readonly PvcFacts[], claims = ['data']): Cluster {
+  const world = cluster().set('arc', { replicas: pvcs.length, claims }).voters(pvcs.length);
+  world.pass();
+  world.after(10_000).scale('arc', 1).leader(undefined).pass();
+  pvcs.forEach((pvc, ordinal) => world.pvcs.set(`data-arc-${ordinal}`, pvc));
+  return world.after(60_000);
+}
+
+function adviceIn(world: Cluster): string | undefined {
+  return world.pass().status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
+}
+
+describe('the case of a lost quorum', () => {
+  const minority =
+    /Only a minority .* PVCs of arc-1, arc-2 were deleted or replaced\. Do not scale up .* recover from arc-0 /;
+  const undetermined =
+    /Cannot determine .* volumes of arc-1, arc-2 predate the loss .* Only if they do, run: kubectl scale/;
+
+  test.each<[string, readonly PvcFacts[], RegExp]>([
+    ['older PVCs', [old, old, old], /Enough voters still have their data, so run: kubectl scale .* --replicas=3$/],
+    ['no empty pod is started needlessly', [old, old, 'absent'], /so run: kubectl scale .* --replicas=2$/],
+    ['an empty pod on the way', [old, 'absent', old], /first make sure that arc-1 cannot start a new cluster .*=3$/],
+    ['deleted PVCs', [old, 'absent', 'absent'], minority],
+    ['newer PVCs', [old, recent, recent], minority],
+    ['unreadable PVCs', [old, 'unreadable', 'unreadable'], undetermined],
+    ['PVCs that are being deleted', [old, { ...old, isDeleting: true }, { ...old, isDeleting: true }], undetermined],
+    ['PVCs from the second of the loss', [old, { createdAt: lostAt }, { createdAt: lostAt }], undetermined],
+  ])('%s', (_, pvcs, expected) => {
+    expect(adviceIn(cutToOne(pvcs))).toMatch(expected);
+  });
+
+  test('a minority is never advised to scale up', () => {
+    expect(adviceIn(cutToOne([old, 'absent', recent]))).not.toContain('kubectl scale');
+  });
+
+  test('a pod with one old and one deleted PVC is undetermined', () => {
+    const world = cutToOne([old, old, old], ['data', 'wal']);
+    for (const pod of ['arc-1', 'arc-2']) world.pvcs.set(`wal-${pod}`, 'absent');
+    expect(adviceIn(world)).toMatch(undetermined);
+  });
+
+  test('PVCs have no age for a loss that the operator did not witness', () => {
+    const world = cutToOne([old, old, old]);
+    world.status = {};
+    world.pass();
+    expect(adviceIn(world.after(60_000))).toMatch(undetermined);
+  });
+
+  test('a store without terms was witnessed if its voters are known only from the status', () => {
+    const world = cutToOne([old, old, old]).hangs('arc-0');
+    const { term: _, ...status } = world.status;
+    world.status = status;
+    expect(adviceIn(world)).toMatch(/Enough voters still have their data/);
+  });
+
+  test('a crash-looping pod may be on an empty volume, however old its PVC', () => {
+    const world = cutToOne([old, old, old]).scale('arc', 2).hangs('arc-1').pod('arc-1', { endsSoon: true });
+    world.pvcs.set('data-arc-2', 'absent');
+    expect(adviceIn(world)).toMatch(/Cannot determine .* volumes of arc-1 predate/);
+  });
+
+  test('the advice stays when empty pods make the loss unverifiable', () => {
+    const world = cutToOne([old, recent, recent]).scale('arc', 3).hangs('arc-1', 'arc-2');
+    expect(adviceIn(world)).toMatch(minority);
+    expect(adviceIn(world.after(60_000))).toMatch(minority);
+  });
+
+  test.each<[PvcFacts, RegExp]>([
+    [recent, /No voter still has its data: .* restore a backup/],
+    ['unreadable', /At most a minority .* recover from arc-0 /],
+  ])('the last pod is silent, and its PVC is %j', (pvc, expected) => {
+    expect(adviceIn(cutToOne([pvc, 'absent', 'absent']).hangs('arc-0'))).toMatch(expected);
+  });
+});
+
+describe('the PVCs of the voters', () => {
+  const read = (world: Cluster, comparesData: boolean) => {
+    const { facts, settings, judgement } = world.context();
+    return pvcsOfVoters(facts, settings, judgement, comparesData).length;
+  };
+  const silent = (world: Cluster) => world.hangs('arc-0', 'arc-1', 'arc-2');
+
+  test.each<[string, (world: Cluster) => Cluster, number, number]>([
+    ['at rest', (world) => world, 0, 0],
+    ['under a new leader', (world) => world.leader('arc-1'), 0, 3],
+    ['when the leader has just gone', silent, 0, 3],
+    ['without quorum', (world) => world.scale('arc', 1).leader(undefined), 3, 3],
+    ['while a pod crash-loops and none responds', (world) => silent(world).pod('arc-1', { endsSoon: true }), 3, 3],
+    ['in hibernation', (world) => world.scale('arc', 0), 0, 0],
+  ])('%s', (_, change, otherwise, ifCompared) => {
+    const world = cluster()
+      .set('arc', { claims: ['data'] })
+      .voters(3);
+    world.pass();
+    change(world);
+    expect([read(world, false), read(world, true)]).toEqual([otherwise, ifCompared]);
+  });
+});
+
+describe('a lost quorum with volumes of unknown age', () => {
+  test.each([
+    [
+      'no size brings back the pods of a set that does not exist',
+      () => cluster().set('arc').missing('brc').voters(1).member('brc-0').member('brc-1').leader(undefined),
+      undefined,
+    ],
+    [
+      'nor of one that is being deleted',
+      () =>
+        cluster()
+          .set('arc')
+          .set('brc', { replicas: 0, deleting: true })
+          .voters(1)
+          .member('brc-0')
+          .member('brc-1')
+          .leader(undefined),
+      undefined,
+    ],
+    [
+      '3→1 at once: scaled back, it returns',
+      () => cluster().set('arc', { replicas: 1 }).voters(3).leader(undefined),
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, arc-2. At least 1 of them must come back. … run: kubectl scale statefulset/arc -n db --replicas=3',
+    ],
+    [
+      'the pods of two sets',
+      () =>
+        cluster()
+          .set('arc', { replicas: 1 })
+          .set('reader', { replicas: 0 })
+          .voters(2)
+          .voters(1, 'reader')
+          .leader(undefined),
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, reader-0. At least 1 of them must come back. … run: kubectl scale statefulset/arc -n db --replicas=2; kubectl scale statefulset/reader -n db --replicas=1',
+    ],
+    [
+      'no size brings back foreign voters',
+      () => cluster().set('arc', { replicas: 2 }).voters(2).pod('arc-1', 'absent').member('x').leader(undefined),
+      undefined,
+    ],
+    [
+      'ordinals below start do not come back by size',
+      () => cluster().set('arc', { start: 2, replicas: 1 }).voters(3).leader(undefined),
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-0, arc-1. At least 1 of them must come back. … bring back the pods of arc-0, arc-1.',
+    ],
+    [
+      'pods that are wanted come back by themselves',
+      () => cluster().set('arc').voters(3).pod('arc-1', 'absent').pod('arc-2', 'absent').leader(undefined),
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, arc-2. At least 1 of them must come back. … bring back the pods of arc-1, arc-2.',
+    ],
+    [
+      'a voter outside the StatefulSets is named too',
+      () => cluster().set('arc', { replicas: 2 }).voters(2).pod('arc-1', 'absent').member('x').leader(undefined),
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, x. At least 1 of them must come back. … bring back the pods of arc-1, x.',
+    ],
+  ])('%s', (_, given, expected) => {
+    const world = given();
+    const { conditions } = world.pass().status;
+    const found = conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
+    if (expected === undefined) expect(found).not.toContain('kubectl scale');
+    else expect(found?.replace(/Cannot determine .* Only if they do, /, '… ')).toBe(expected);
+  });
+});

@@ -1,0 +1,49 @@
+import { expect, test } from '@jest/globals';
+
+import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
+import { withoutGone } from '../../../src/membership/status/provisional.ts';
+import { cluster } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
+
+/** Five voters, of which `arc-4` has lost its pod since a pass said `status`. */
+function lost(change: (status: RaftClusterStatus) => RaftClusterStatus): Cluster {
+  const world = cluster().set('arc', { replicas: 5, protectedOrdinals: [] }).voters(5);
+  world.pass();
+  world.status = change(world.status);
+  return world.pod('arc-4', 'absent');
+}
+
+const shown = (world: Cluster) => withoutGone(world.observe(), new Set(), world.now());
+const reasonsIn = ({ conditions = [] }: RaftClusterStatus) =>
+  Object.fromEntries(conditions.map(({ type, reason, message }) => [type, `${reason}: ${message}`]));
+
+test('a status that says little else says who went all the same', () => {
+  const status = shown(lost(({ leader, members, voters, quorum }) => ({ leader, members, voters, quorum })));
+  expect(status).toMatchObject({ liveVoters: 4, faultTolerance: 1, statefulSets: [] });
+  expect(reasonsIn(status)['QuorumHealthy']).toMatch(
+    /^Healthy: 4 of 5 voters are live .* arc-4 just became unavailable/,
+  );
+});
+
+test('what keeps a cluster from being ready stays its reason', () => {
+  const notReady = ({ conditions = [], ...status }: RaftClusterStatus): RaftClusterStatus => ({
+    ...status,
+    conditions: conditions.map((each) => (each.type === 'Ready' ? { ...each, reason: 'DeadVoterPending' } : each)),
+  });
+  const before = lost(notReady);
+  const reasons = reasonsIn(shown(before));
+  expect(reasons['Ready']).toBe(reasonsIn(before.status)['Ready']);
+  expect(reasons['QuorumHealthy']).toContain('arc-4 just became unavailable');
+});
+
+test('of a member that belongs to no StatefulSet no pod tells anything', () => {
+  const status = shown(
+    lost(({ members = [], ...rest }) => ({
+      ...rest,
+      members: members.map(({ statefulSet, ordinal, ...member }) =>
+        member.id === 'arc-3' ? member : { ...member, statefulSet, ordinal },
+      ),
+    })),
+  );
+  expect(status.members?.filter(({ live }) => !live).map(({ id }) => id)).toEqual(['arc-4']);
+});

@@ -1,0 +1,122 @@
+import { describe, expect, test } from '@jest/globals';
+
+import type { View } from '../../../src/membership/model/evidence.ts';
+import { judge } from '../../../src/membership/views/raft-state.ts';
+import { cluster, scaledDown } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
+import { isCalm } from '../../../src/membership/state/memory.ts';
+
+const pod = { ready: true, terminating: false };
+const pods = [pod, pod, pod];
+
+/** After a look at three live members. */
+function looked(): Cluster {
+  const world = cluster().set('arc').voters(3);
+  world.pass();
+  return world;
+}
+
+describe('calm', () => {
+  test('is a RaftCluster whose members all live, as its pods do', () => {
+    const { status, memory } = looked();
+    expect(isCalm({ status, generation: 1 }, memory, pods)).toBe(true);
+    const handled = { ...status, lastHandledReconcileAt: 'now' };
+    expect(isCalm({ status: handled, generation: 1, requestedAt: 'now' }, memory, pods)).toBe(true);
+  });
+
+  test.each([
+    ['a pod that is not ready', [pod, pod, { ...pod, ready: false }]],
+    ['a pod on its way out', [pod, pod, { ...pod, terminating: true }]],
+    ['a pod that is gone', [pod, pod]],
+  ])('not with %s', (_, found) => {
+    const { status, memory } = looked();
+    expect(isCalm({ status, generation: 1 }, memory, found)).toBe(false);
+  });
+
+  test('not before the first look', () => {
+    const { status, memory } = cluster();
+    expect(isCalm({ status, generation: 1 }, memory, pods)).toBe(false);
+  });
+
+  test('not after another wish, or while somebody asks for a look', () => {
+    const { status, memory } = looked();
+    expect(isCalm({ status, generation: 2 }, memory, pods)).toBe(false);
+    expect(isCalm({ status, generation: 1, requestedAt: 'now' }, memory, pods)).toBe(false);
+  });
+
+  test('not while somebody is sighted to be gone, is to go, or is being removed', () => {
+    const world = scaledDown();
+    world.pass();
+    const { memory, status } = looked();
+    expect(isCalm({ status, generation: 1 }, { ...memory, absenceTimers: world.memory.absenceTimers }, pods)).toBe(
+      false,
+    );
+    expect(isCalm({ status: world.status, generation: 1 }, memory, [...pods, pod, pod])).toBe(false);
+    const removal = { member: 'arc-4', holder: 'operator-1', phase: 'Removing', startedAt: '', attempts: 1 } as const;
+    expect(isCalm({ status: { ...status, removal }, generation: 1 }, memory, pods)).toBe(false);
+  });
+
+  test('not while something looks wrong', () => {
+    const { status, memory } = looked();
+    expect(isCalm({ status, generation: 1 }, { ...memory, unsettled: { what: 'arc-2', since: 0 } }, pods)).toBe(false);
+  });
+
+  const at = '2027-01-31T12:00:00Z';
+  const reached = { statefulSet: 'arc', uid: 'arc-uid', wanted: 3, replicas: 3, startedAt: at, finishedAt: at };
+
+  test.each([
+    ['once the wanted size is reached', true, reached],
+    ['not while that is under way', false, { ...reached, finishedAt: undefined }],
+    ['not while it is far', false, { ...reached, wanted: 4 }],
+    ['not while a new pod is taken in', false, { ...reached, admission: { pod: 'arc-2', startedAt: at } }],
+  ])('%s', (_, expected, scaling) => {
+    const { status, memory } = looked();
+    expect(isCalm({ status: { ...status, scaling }, generation: 1 }, memory, pods)).toBe(expected);
+  });
+});
+
+describe('one answer of the leader', () => {
+  function isProven(change: Partial<View> = {}, calm = true, world = looked()): boolean {
+    const { monotonic } = world.now();
+    const readings = [world.reading('arc-0', monotonic, monotonic, change)];
+    return judge({ ...world.observe(), readings, isCalm: calm }, world.settings(), monotonic).proof !== undefined;
+  }
+
+  test('proves the configuration that the last look showed, while all is calm', () => {
+    expect(isProven()).toBe(true);
+    expect(isProven({}, false)).toBe(false);
+    expect(isProven({}, true, cluster().set('arc').voters(3))).toBe(false);
+  });
+
+  const [first, second, third] = looked().view('arc-0').configuration;
+  if (!first || !second || !third) throw new Error('three members');
+
+  test.each([
+    ['its log is not committed', { lastLogIndex: 1000n }],
+    ['it leads in another term', { term: 6n }],
+    ['a member is missing', { configuration: [first, second] }],
+    ['a member is another', { configuration: [first, second, { ...third, id: 'other', name: 'other' }] }],
+    ['a member has no vote any more', { configuration: [first, second, { ...third, suffrage: 'Nonvoter' }] }],
+  ] satisfies [string, Partial<View>][])('does not while %s', (_, change) => {
+    expect(isProven(change)).toBe(false);
+  });
+
+  test('does not where another pod led in that term, or the store tells none', () => {
+    const other = looked();
+    other.status = { ...other.status, leaderPodUid: 'other' };
+    expect(isProven({}, true, other)).toBe(false);
+    const { term: _, ...status } = other.status;
+    other.status = status;
+    expect(isProven({ term: 0n }, true, other)).toBe(false);
+  });
+
+  test('does not after one that showed another configuration', () => {
+    const world = looked();
+    const { monotonic } = world.now();
+    const readings = [
+      world.reading('arc-0', monotonic, monotonic, { configuration: [first, second] }),
+      world.reading('arc-0', monotonic + 1, monotonic + 1),
+    ];
+    expect(judge({ ...world.observe(), readings, isCalm: true }, world.settings(), monotonic).proof).toBeUndefined();
+  });
+});
