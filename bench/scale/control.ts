@@ -73,7 +73,7 @@ export const api = {
 
 export interface Removal {
   readonly cluster: number;
-  readonly askedAt: number;
+  readonly queriedAt: number;
   readonly doneAt: number;
   /** Whether it was a voter whose process had ended. */
   readonly wasDead: boolean;

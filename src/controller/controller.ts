@@ -271,7 +271,7 @@ function isSamePod(before: CachedPod, after: CachedPod): boolean {
     before.ip === after.ip &&
     before.ownerUid === after.ownerUid &&
     before.ready === after.ready &&
-    before.endsSoon === after.endsSoon
+    before.crashLooping === after.crashLooping
   );
 }
 

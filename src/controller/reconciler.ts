@@ -1,4 +1,4 @@
-import { contextOf } from '../membership/assess/build-context.ts';
+import { buildContext } from '../membership/assess/build-context.ts';
 import type { Environment } from '../membership/assess/build-context.ts';
 import type { Context } from '../membership/state/context.ts';
 import { decide } from '../membership/decide.ts';
@@ -142,7 +142,7 @@ export class Reconciler {
     const { settings } = observation.cluster;
     if ('invalid' in settings) return undefined;
     const inputs = this.#inputs(cluster);
-    return ofInterest?.(observation, settings) === false ? undefined : contextOf(observation, settings, ...inputs);
+    return ofInterest?.(observation, settings) === false ? undefined : buildContext(observation, settings, ...inputs);
   }
 
   async #reconcileAsLeader(key: string, before: ReadableCluster, signal: AbortSignal): Promise<ReconcileResult> {
@@ -150,11 +150,11 @@ export class Reconciler {
     await this.#closeBudget(before, closingOnChange);
     const access = await this.#closeBudgetOnError(before, accesses.of(key, before, signal));
     const [memory, { monotonic: now }] = this.#inputs(before);
-    const { upcoming } = memory;
-    if (upcoming && isDue(upcoming, before, memory, now)) {
+    const { predictedRemoval } = memory;
+    if (predictedRemoval && isDue(predictedRemoval, before, memory, now)) {
       // Once: if nothing comes of it, the next pass finds out from the caches what to tell people.
       this.#remember(before, { memory: { ...memory, upcoming: undefined } });
-      return this.#confirmations.run(async () => this.#confirm(key, before, access, upcoming.intent, signal));
+      return this.#confirmations.run(async () => this.#confirm(key, before, access, predictedRemoval.intent, signal));
     }
     const observed = await this.#closeBudgetOnError(before, observer.cached(before, access, memory, signal));
     if (this.#mustStop(signal)) return noRequeue;
@@ -227,13 +227,13 @@ export class Reconciler {
 
   async #report(cluster: ReportableCluster, decision: Decision, signal: AbortSignal): Promise<ReconcileResult> {
     const { clock } = this.#options;
-    const { status, statusOnceWritten = status, budgetChange, wakeAt } = decision;
+    const { status, statusOnceWritten = status, budgetChange, requeueAt } = decision;
     const isBehind = budgetChange !== undefined && !(await this.#tightenBudget(cluster, budgetChange));
     await writeReport(this.#options, cluster, isBehind ? status : statusOnceWritten, {
       timeout: reportTimeout,
       signal,
     });
-    return this.#schedule(cluster, isBehind ? Math.min(wakeAt, clock.now().monotonic + tightenRetry) : wakeAt);
+    return this.#schedule(cluster, isBehind ? Math.min(requeueAt, clock.now().monotonic + tightenRetry) : requeueAt);
   }
 
   #schedule(cluster: CachedCluster, wakeAt: number): ReconcileResult {
@@ -251,7 +251,7 @@ export class Reconciler {
   #inputs(cluster: CachedCluster): [Memory, Moment, Environment] {
     const { memories, accesses, clock, holder } = this.#options;
     const traits = accesses.traitsOf(cluster);
-    return [memories.getOrCreate(cluster, traits.longestAct), clock.now(), { traits, holder }];
+    return [memories.getOrCreate(cluster, traits.maxRequestLifetime), clock.now(), { traits, holder }];
   }
 
   #remember<T extends { readonly memory: Memory }>(cluster: CachedCluster, result: T): T {

@@ -1,17 +1,17 @@
 import type { RaftClusterStatus } from '../api/raftcluster.ts';
 import { assess } from './assess/assess.ts';
-import { contextOf } from './assess/build-context.ts';
+import { buildContext } from './assess/build-context.ts';
 import type { Environment } from './assess/build-context.ts';
 import { confirm } from './model/action.ts';
 import type { Action, Confirmed } from './model/action.ts';
 import type { CachedObservation, FreshObservation, Moment, Observation } from './model/observation.ts';
 import { plan } from './plan/plan.ts';
-import { upcomingAfter, wakeAt } from './requeue.ts';
+import { predictRemoval, requeueAt } from './requeue.ts';
 import type { Context } from './state/context.ts';
 import { newMemory } from './state/memory.ts';
 import type { Memory } from './state/memory.ts';
 import { fenceWindow } from './state/verify-removal.ts';
-import { blindStatus, suspendedStatus } from './status/unpolled.ts';
+import { invalidSpecStatus, suspendedStatus } from './status/unpolled.ts';
 import { recordsAfter, renderStatus } from './status/status.ts';
 import type { BudgetChange } from './model/budget.ts';
 import { knownMembers } from './model/identity.ts';
@@ -28,7 +28,7 @@ export interface Decision<A extends Action = Action> {
   readonly statusOnceWritten?: RaftClusterStatus | undefined;
   readonly memory: Memory;
   /** When something may change without an event, in monotonic milliseconds. Infinity means never. */
-  readonly wakeAt: number;
+  readonly requeueAt: number;
 }
 
 /**
@@ -44,10 +44,11 @@ export function decide(
 export function decide(observation: CachedObservation, memory: Memory, now: Moment, environment: Environment): Decision;
 export function decide(observation: Observation, known: Memory, now: Moment, environment: Environment): Decision {
   const { uid, settings, status: published } = observation.cluster;
-  const before = known.uid === uid ? known : newMemory(uid, now.monotonic, fenceWindow + environment.traits.longestAct);
+  const before =
+    known.uid === uid ? known : newMemory(uid, now.monotonic, fenceWindow + environment.traits.maxRequestLifetime);
   if ('invalid' in settings) return invalidSpec(settings.invalid, { facts: observation, now, memory: before });
   if (settings.suspend && !published.removal) return suspended({ facts: observation, settings, now, memory: before });
-  const context = contextOf(observation, settings, before, now, environment);
+  const context = buildContext(observation, settings, before, now, environment);
   if (settings.suspend) return verifyWhileSuspended(context);
 
   const cluster = assess(context);
@@ -61,7 +62,7 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
     scalingWait: scaling?.scalingWait,
     releaseTimer: guard.releaseTimer,
     refusedBudget: guard.refusedBudget,
-    upcoming: upcomingAfter(next, context),
+    upcoming: predictRemoval(next, context),
   };
   return {
     status,
@@ -69,32 +70,32 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
     budgetChange: guard.change,
     statusOnceWritten: guard.onceWritten && renderStatus(context, cluster, scaling, guard.onceWritten),
     memory,
-    wakeAt: wakeAt({ ...context, memory }, assessments, [scaling?.until, guard.until]),
+    requeueAt: requeueAt({ ...context, memory }, assessments, [scaling?.until, guard.until]),
   };
 }
 
 /** Nothing changes before the next event. */
 function idle(status: RaftClusterStatus, memory: Memory): Decision<never> {
-  return { status, action: undefined, memory: { ...memory, upcoming: undefined }, wakeAt: Infinity };
+  return { status, action: undefined, memory: { ...memory, predictedRemoval: undefined }, requeueAt: Infinity };
 }
 
 /** The store cannot be queried, so a budget that exists is closed, and held pods stay held. */
-function invalidSpec(cause: string, scene: Pick<Context, 'facts' | 'now' | 'memory'>): Decision<never> {
-  const { facts, memory } = scene;
-  return { ...idle(blindStatus(cause, scene), memory), budgetChange: closing(facts) };
+function invalidSpec(cause: string, context: Pick<Context, 'facts' | 'now' | 'memory'>): Decision<never> {
+  const { facts, memory } = context;
+  return { ...idle(invalidSpecStatus(cause, context), memory), budgetChange: closing(facts) };
 }
 
-function suspended(scene: Pick<Context, 'facts' | 'settings' | 'now' | 'memory'>): Decision<never> {
-  const { facts, settings, memory } = scene;
+function suspended(context: Pick<Context, 'facts' | 'settings' | 'now' | 'memory'>): Decision<never> {
+  const { facts, settings, memory } = context;
   const guard = suspendedGuard(knownMembers(facts, []), facts, settings);
-  return { ...idle(suspendedStatus(scene, guard), memory), budgetChange: guard.change };
+  return { ...idle(suspendedStatus(context, guard), memory), budgetChange: guard.change };
 }
 
 /** A suspended RaftCluster still verifies the removal that is in flight. */
 function verifyWhileSuspended(context: Context): Decision<never> {
   const memory = { ...context.memory, unsettled: undefined };
-  const resting = suspended({ ...context, memory });
-  const { removal: _, pendingRemovals: _pending, ...status } = resting.status;
-  const decision = { ...resting, status: { ...status, ...recordsAfter(context) } };
-  return context.inFlight ? { ...decision, wakeAt: wakeAt({ ...context, memory }, []) } : decision;
+  const idleDecision = suspended({ ...context, memory });
+  const { removal: _, pendingRemovals: _pending, ...status } = idleDecision.status;
+  const decision = { ...idleDecision, status: { ...status, ...recordsAfter(context) } };
+  return context.inFlight ? { ...decision, requeueAt: requeueAt({ ...context, memory }, []) } : decision;
 }

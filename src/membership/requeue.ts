@@ -1,19 +1,19 @@
 import type { Assessment } from './assess/assessment.ts';
-import { settled } from './checks/kubernetes-checks.ts';
-import { clauses } from './checks/removal-checks.ts';
-import { silent } from './checks/store-checks.ts';
+import { delayElapsed } from './checks/kubernetes-checks.ts';
+import { removalChecks } from './checks/removal-checks.ts';
+import { noHeartbeat } from './checks/store-checks.ts';
 import { intentToRemove } from './model/action.ts';
 import type { Context } from './state/context.ts';
-import { spacing } from './state/heartbeats.ts';
-import type { Upcoming } from './state/memory.ts';
+import { sampleSpacing } from './state/heartbeats.ts';
+import type { PredictedRemoval } from './state/memory.ts';
 import type { InFlight } from './state/removal-progress.ts';
-import { byTurn, memberTargets } from './state/target.ts';
+import { byRemovalOrder, memberTargets } from './state/target.ts';
 import type { Target } from './state/target.ts';
 import { stallAfter } from './status/conditions/progress.ts';
-import { lesserClaimGrace } from './views/cluster-state.ts';
+import { staleClaimGrace } from './views/cluster-state.ts';
 
 /** The end of a wait is not looked at by itself when a removal is due so soon after. Milliseconds. */
-const brief = 5000;
+const skipWindow = 5000;
 /** How soon something that looks wrong is looked at again: a quarter of its age, within these bounds. Milliseconds. */
 const soonest = 250;
 const latest = 15_000;
@@ -22,15 +22,15 @@ const verifySoonest = 20;
 const verifyLatest = 2000;
 
 /** The next moment, monotonic milliseconds, at which something can change without an event. Always later than now. */
-export function wakeAt(
+export function requeueAt(
   context: Context,
   assessments: readonly Assessment[],
   planned: readonly (number | undefined)[] = [],
 ): number {
   const now = context.now.monotonic;
-  const { settings, life, memory } = context;
+  const { settings, removalProgress, memory } = context;
   // Whole milliseconds: a timer adds up fractions, and may end a trace before.
-  const due = Math.ceil(memory.upcoming?.at ?? Infinity);
+  const due = Math.ceil(memory.predictedRemoval?.at ?? Infinity);
   const settled = [
     ...assessments
       .map(({ refusal }) => refusal.until)
@@ -40,39 +40,43 @@ export function wakeAt(
   ];
   const moments = [
     now + settings.pollInterval,
-    ...settled.filter((at) => at < due - brief || at > due),
+    ...settled.filter((at) => at < due - skipWindow || at > due),
     ...planned.filter((at) => at !== undefined),
-    ...[...memory.lesserClaims.values()].map((since) => since + lesserClaimGrace),
+    ...[...memory.staleClaims.values()].map((since) => since + staleClaimGrace),
     ...[...memory.failures.values()].map(({ firstAt }) => firstAt + stallAfter),
-    ...(life.kind === 'inFlight' ? [life.until, now + pacedVerification(life, now)] : []),
+    ...(removalProgress.kind === 'inFlight'
+      ? [removalProgress.until, now + pacedVerification(removalProgress, now)]
+      : []),
     ...(memory.unsettled === undefined ? [] : [now + paced(now - memory.unsettled.since, soonest, latest)]),
-    ...(lacksBaseline(context) ? [now + spacing] : []),
+    ...(lacksBaseline(context) ? [now + sampleSpacing] : []),
   ];
-  return Math.min(Math.max(due, now + 1), ...moments.filter((at) => at > now && (at < due - together || at > due)));
+  return Math.min(Math.max(due, now + 1), ...moments.filter((at) => at > now && (at < due - batchWindow || at > due)));
 }
 
 function paced(age: number, least: number, most: number): number {
   return Math.min(Math.max(age / 4, least), most);
 }
 
-function pacedVerification({ flight, until }: InFlight, now: number): number {
-  return paced(now - (flight.sentAt ?? flight.seenAt), verifySoonest, now < until ? verifyLatest : latest);
+function pacedVerification({ attempt, until }: InFlight, now: number): number {
+  return paced(now - (attempt.sentAt ?? attempt.seenAt), verifySoonest, now < until ? verifyLatest : latest);
 }
 
 /** Somebody is sighted of whom the leader has not been asked since: its silence is measured from the next answer on. */
-function lacksBaseline({ memory: { heard, absenceTimers }, state }: Context): boolean {
-  if (!state.leader || !heard) return false;
-  return [...absenceTimers.values()].some(({ since }) => heard.answers.every(({ askedAt }) => askedAt < since));
+function lacksBaseline({ memory: { heartbeats, absenceTimers }, state }: Context): boolean {
+  if (!state.leader || !heartbeats) return false;
+  return [...absenceTimers.values()].some(({ since }) =>
+    heartbeats.samples.every(({ queriedAt }) => queriedAt < since),
+  );
 }
 
 /** Those who become due so soon after each other go by turn. Milliseconds. */
-const together = 100;
+const batchWindow = 100;
 
 /**
  * Who is next after `chosen`, if only the settling delay or the store's silence is still awaited. It saves a look whether
  * there is anything to do; what may be done only fresh reads say, of every clause.
  */
-export function upcomingAfter(chosen: Target | undefined, context: Context): Upcoming | undefined {
+export function predictRemoval(chosen: Target | undefined, context: Context): PredictedRemoval | undefined {
   if (context.memory.absenceTimers.size === 0) return undefined;
   const waiting = memberTargets(context)
     .filter(({ id, absenceKey }) => id !== chosen?.id && context.memory.absenceTimers.has(absenceKey))
@@ -80,17 +84,17 @@ export function upcomingAfter(chosen: Target | undefined, context: Context): Upc
     .filter(({ at }) => at < Infinity);
   const earliest = Math.min(...waiting.map(({ at }) => at));
   const [next] = waiting
-    .filter(({ at }) => at <= earliest + together)
-    .toSorted((a, b) => byTurn(context)(a.target, b.target));
+    .filter(({ at }) => at <= earliest + batchWindow)
+    .toSorted((a, b) => byRemovalOrder(context)(a.target, b.target));
   if (!next) return undefined;
   return { intent: intentToRemove(next.target), at: next.at, after: chosen?.id };
 }
 
 /** When the clauses that only time keeps from holding will hold; Infinity: others do not, or nobody knows. */
 function dueAt(target: Target, context: Context): number {
-  const waits = [settled, silent].map((holds) => holds(target, context));
+  const waits = [delayElapsed, noHeartbeat].map((check) => check(target, context));
   const isOnlyWaiting = waits.every((refusal) => refusal === undefined || refusal.reason === 'Settling');
-  const others = clauses.filter(([, holds]) => holds !== settled && holds !== silent);
-  if (!isOnlyWaiting || others.some(([, holds]) => holds(target, context) !== undefined)) return Infinity;
+  const others = removalChecks.filter(([, check]) => check !== delayElapsed && check !== noHeartbeat);
+  if (!isOnlyWaiting || others.some(([, check]) => check(target, context) !== undefined)) return Infinity;
   return Math.max(context.now.monotonic, ...waits.map((refusal) => (refusal ? (refusal.until ?? Infinity) : 0)));
 }

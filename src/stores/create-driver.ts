@@ -1,5 +1,5 @@
 import { stores, type StoreCapabilities, type StoreType } from '../api/stores.ts';
-import type { RemovalAnswer } from '../membership/model/evidence.ts';
+import type { RemovalResponse } from '../membership/model/evidence.ts';
 import type { DataLocation } from '../membership/model/observation.ts';
 import type { HttpAnswer, HttpRequest } from '../ports/http.ts';
 import { describeFailure } from './describe-failure.ts';
@@ -14,7 +14,7 @@ interface AdminApi extends Omit<StoreDriver, 'traits' | 'remove'> {
   };
   /** The request that removes a member; `undefined` if the API cannot carry this ID unchanged. */
   readonly removal: (node: AdminNode, memberId: string) => HttpRequest | undefined;
-  readonly classifyRemoval: (answer: HttpAnswer, memberId: string, node: AdminNode) => RemovalAnswer;
+  readonly classifyRemoval: (answer: HttpAnswer, memberId: string, node: AdminNode) => RemovalResponse;
 }
 
 /** A store whose row puts data outside the Raft log must say what a removal does to it. */
@@ -54,7 +54,7 @@ export async function sendOnce<Outcome>(
   request: HttpRequest,
   mayStillSend: () => boolean,
   classify: (answer: HttpAnswer) => Outcome,
-): Promise<Outcome | Extract<RemovalAnswer, { kind: 'notSent' | 'unknown' }>> {
+): Promise<Outcome | Extract<RemovalResponse, { kind: 'notSent' | 'unknown' }>> {
   try {
     const answer = await node.http.sendNow(request, mayStillSend);
     return 'notSent' in answer ? { kind: 'notSent', why: answer.notSent } : classify(answer);

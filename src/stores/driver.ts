@@ -1,4 +1,4 @@
-import type { DataComparison, DataPlacement, ReadResult, RemovalAnswer } from '../membership/model/evidence.ts';
+import type { DataComparison, DataPlacement, ReadResult, RemovalResponse } from '../membership/model/evidence.ts';
 import type { StoreTraits } from '../membership/model/observation.ts';
 import type { HttpClient } from '../ports/http.ts';
 import type { Session } from './session.ts';
@@ -27,7 +27,7 @@ export interface StoreDriver {
    * Hands the removal of `memberId` to `node`, once, over a connection that is already open, if `mayStillSend` agrees in
    * the same turn. Never throws. An id that this store's API cannot carry unchanged is `rejected` unsent.
    */
-  remove(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<RemovalAnswer>;
+  remove(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<RemovalResponse>;
   /**
    * Asks `node`, which leads, to hand the leadership to the voter `memberId`, in the same way. Whether it did only a look
    * tells. Never throws. Absent: this store moves it in no way that can be asked for.

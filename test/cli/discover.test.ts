@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { deriveMemberId } from '../../src/cli/discover/member-id.ts';
 import { anchors, serverNameIn } from '../../src/cli/discover/tls.ts';
 import { groupOf, groupsIn } from '../../src/cli/discover/workloads.ts';
-import { memberIdOf } from '../../src/membership/model/identity.ts';
+import { memberNameFor } from '../../src/membership/model/identity.ts';
 import { certificate } from '../ports/self-signed.ts';
 
 const seeded = { seed: 1, numRuns: 300 };
@@ -86,7 +86,7 @@ test('a derived memberId also gives the IDs of pods that are gone', () => {
   const text = fc.stringMatching(/^[a-z0-9.-]{0,6}$/);
   fc.assert(
     fc.property(text, fc.constantFrom('{pod}', '{ordinal}'), text, fc.nat(20), (prefix, placeholder, suffix, start) => {
-      const idOf = (template: string, ordinal: number) => memberIdOf(template, { set: 'db-1', ordinal }, 'demo');
+      const idOf = (template: string, ordinal: number) => memberNameFor(template, { set: 'db-1', ordinal }, 'demo');
       const template = prefix + placeholder + suffix;
       const pods = [start, start + 1].map((ordinal) => ({ ordinal, member: idOf(template, ordinal) }));
       const derived = deriveMemberId('db-1', 'demo', pods) ?? '';

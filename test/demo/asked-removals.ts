@@ -19,7 +19,7 @@ export function askedRemovals(
         askedNode: node,
         request: `${method} ${path}`,
         receivedAt: at,
-        answeredAt: end?.at,
+        respondedAt: end?.at,
         status: end?.status,
       };
     });

@@ -5,8 +5,9 @@ import type { AskedRemoval } from './store.ts';
 export function showRemovals({ screen }: Stage, removals: readonly AskedRemoval[]): void {
   screen.text('Removal requests, from the logs of the store:');
   screen.gap();
-  for (const { askedNode, member, receivedAt, answeredAt, request, status } of removals) {
-    const took = answeredAt === undefined ? 'no response' : `${status} after ${Math.ceil(answeredAt - receivedAt)} ms`;
+  for (const { askedNode, member, receivedAt, respondedAt, request, status } of removals) {
+    const took =
+      respondedAt === undefined ? 'no response' : `${status} after ${Math.ceil(respondedAt - receivedAt)} ms`;
     const what = request.endsWith(member) ? request : `${request} (${member})`;
     screen.output(`${clock(receivedAt)}  ${askedNode}  ${what}  ${took}`);
   }

@@ -11,7 +11,7 @@ export interface AskedRemoval {
   /** Milliseconds since the epoch. */
   readonly receivedAt: number;
   /** Undefined while there is no answer. */
-  readonly answeredAt: number | undefined;
+  readonly respondedAt: number | undefined;
   readonly status: number | undefined;
 }
 

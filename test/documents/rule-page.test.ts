@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { clauses } from '../../src/membership/checks/removal-checks.ts';
+import { removalChecks } from '../../src/membership/checks/removal-checks.ts';
 import { refusals } from '../membership/checks/rows.ts';
 import { clauses as dropped } from '../simulation/planted/defects/clauses.ts';
 import { scenarios } from '../simulation/scenarios/all.ts';
@@ -12,10 +12,10 @@ import { clausesOfPage, disruptionScenariosOfPage, situationsOfPage, storiesOfPa
 const told = new Set(scenarios.map(({ number }) => number));
 
 test('docs/development/safety-rules.md has the clauses of clauses.ts, in their order', () => {
-  expect(clausesOfPage().map(({ name }) => name)).toEqual(clauses.map(([name]) => name));
+  expect(clausesOfPage().map(({ name }) => name)).toEqual(removalChecks.map(([name]) => name));
 });
 
-describe.each(clauses.map(([clause]) => clause))('what docs/development/safety-rules.md says of %s', (clause) => {
+describe.each(removalChecks.map(([clause]) => clause))('what docs/development/safety-rules.md says of %s', (clause) => {
   const text = clausesOfPage().find(({ name }) => name === clause);
 
   test('names every outcome that its rows have, and no other', () => {

@@ -1,7 +1,7 @@
 import { raftClusterStatus } from '../../src/api/raftcluster.ts';
 import { stalledReasons } from '../../src/api/stalled-reasons.ts';
 import type { Context } from '../../src/membership/state/context.ts';
-import { contextOf } from '../../src/membership/assess/build-context.ts';
+import { buildContext } from '../../src/membership/assess/build-context.ts';
 import { decide } from '../../src/membership/decide.ts';
 import type { Decision } from '../../src/membership/decide.ts';
 import { World } from './world.ts';
@@ -48,7 +48,7 @@ export class Cluster extends World {
   }
 
   context(): Context {
-    return contextOf(this.observe(), this.settings(), this.memory, this.now(), this.environment);
+    return buildContext(this.observe(), this.settings(), this.memory, this.now(), this.environment);
   }
 
   /** `Blocked QuorumGuard`, and `, to be removed` if this pass would have it removed. */
@@ -64,16 +64,16 @@ export class Cluster extends World {
     const { removal } = this.freshPass();
     if (!removal) throw new Error('nobody is next');
     const { monotonic } = this.now();
-    const flight = {
+    const attempt = {
       member: removal.id,
       startedAt: removal.record.startedAt,
       seenAt: monotonic,
       sentAt: monotonic,
-      answer: undefined,
+      response: undefined,
       isOver: true,
       proof: undefined,
     };
-    this.memory = { ...this.memory, flight };
+    this.memory = { ...this.memory, attempt };
     return removal;
   }
 
@@ -82,8 +82,8 @@ export class Cluster extends World {
     const stalled = decision.status.conditions?.find(({ type }) => type === 'Stalled');
     if (stalled && !(stalled.reason in stalledReasons))
       throw new Error(`Stalled has the reason ${stalled.reason}, which src/api/stalled-reasons.ts does not list`);
-    if (!(decision.wakeAt > this.now().monotonic))
-      throw new Error(`wakes at ${decision.wakeAt}, now is ${this.now().monotonic}`);
+    if (!(decision.requeueAt > this.now().monotonic))
+      throw new Error(`wakes at ${decision.requeueAt}, now is ${this.now().monotonic}`);
     this.status = decision.status;
     this.memory = decision.memory;
     const only = <Kind extends Action['kind']>(...kinds: Kind[]) =>

@@ -85,8 +85,8 @@ describe('an invalid spec', () => {
   test('sends nothing, knows nothing, says why, and waits for an event', () => {
     const world = scaledDown().settled();
     world.pass();
-    const { status, removal, wakeAt } = world.facts({ invalid: 'spec.members: is empty' }).pass();
-    expect({ removal, wakeAt }).toEqual({ removal: undefined, wakeAt: Infinity });
+    const { status, removal, requeueAt } = world.facts({ invalid: 'spec.members: is empty' }).pass();
+    expect({ removal, requeueAt }).toEqual({ removal: undefined, requeueAt: Infinity });
     expect(status).not.toHaveProperty('leader');
     expect(status.members?.every(({ verdict, reason }) => `${verdict} ${reason}` === 'Blocked InvalidSpec')).toBe(true);
     expect(status.statefulSets).toEqual([expect.objectContaining({ uid: 'arc-uid', replicas: 3, minSafeReplicas: 3 })]);
@@ -119,8 +119,8 @@ describe('a suspended RaftCluster', () => {
     const world = cluster().set('arc').voters(3);
     const before = world.pass().status;
     expect(before.statefulSets?.[0]?.minSafeReplicas).toBe(2);
-    const { status, removal, wakeAt } = world.spec({ suspend: true }).hangs('arc-0').pass();
-    expect({ removal, wakeAt }).toEqual({ removal: undefined, wakeAt: Infinity });
+    const { status, removal, requeueAt } = world.spec({ suspend: true }).hangs('arc-0').pass();
+    expect({ removal, requeueAt }).toEqual({ removal: undefined, requeueAt: Infinity });
     const { conditions, statefulSets, observedGeneration, ...rest } = status;
     expect(before).toMatchObject(rest);
     expect(statefulSets?.[0]).toMatchObject({ uid: 'arc-uid', replicas: 3, minSafeReplicas: 3 });
@@ -150,13 +150,13 @@ describe('a suspended RaftCluster', () => {
   test('still proves the end of a removal in flight, and only that', () => {
     const world = scaledDown().settled();
     world.send();
-    const { wakeAt, status } = world.spec({ suspend: true }).after(100).pass();
+    const { requeueAt, status } = world.spec({ suspend: true }).after(100).pass();
     expect(status.removal?.member).toBe('arc-4');
-    expect(wakeAt).toBeLessThan(world.now().monotonic + 100);
+    expect(requeueAt).toBeLessThan(world.now().monotonic + 100);
     const ended = world.notMember('arc-4').pass();
     expect(ended).toMatchObject({
       removal: undefined,
-      wakeAt: Infinity,
+      requeueAt: Infinity,
       status: { removals: [{ member: 'arc-4', result: 'Removed' }] },
     });
     expect(ended.status).not.toHaveProperty('removal');
@@ -226,8 +226,8 @@ describe('deciding again a moment later', () => {
       fc.property(worlds, fc.nat(200), (given, moment) => {
         const world = worldOf(...given);
         world.pass();
-        const { status, wakeAt } = world.after(1_500).pass();
-        fc.pre(world.now().monotonic + moment < wakeAt);
+        const { status, requeueAt } = world.after(1_500).pass();
+        fc.pre(world.now().monotonic + moment < requeueAt);
         expect(world.after(moment).pass().status).toEqual(status);
       }),
       { numRuns: 300 },

@@ -2,7 +2,13 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 
 import { raftClusterSpec } from '../../src/api/raftcluster.ts';
-import { asNamed, memberIdOf, namedPlaces, placeOf, placesOf } from '../../src/membership/model/identity.ts';
+import {
+  asNamed,
+  candidateOrdinalsOf,
+  memberNameFor,
+  podOrdinalOf,
+  podOrdinalsOf,
+} from '../../src/membership/model/identity.ts';
 import { settingsOf } from '../../src/membership/model/settings.ts';
 import { membersOfInterest, podsOfInterest } from '../../src/membership/assess/absences.ts';
 import { scaledDown } from './cluster.ts';
@@ -24,13 +30,16 @@ test('of one spec the settings are worked out once', () => {
 test('however many ids a store comes up with, each is read anew', () => {
   const settings = settingsFor(['arc', '{pod}']);
   for (let ordinal = 0; ordinal < 2500; ordinal++)
-    expect(placeOf(`arc-${ordinal}`, settings)).toEqual({ set: 'arc', ordinal });
-  expect(placeOf('arc-0', settings)).toEqual({ set: 'arc', ordinal: 0 });
+    expect(podOrdinalOf(`arc-${ordinal}`, settings)).toEqual({ set: 'arc', ordinal });
+  expect(podOrdinalOf('arc-0', settings)).toEqual({ set: 'arc', ordinal: 0 });
 });
 
 test('however many templates there are, each is read by its own', () => {
   for (let index = 0; index <= 10_001; index++)
-    expect(placeOf(`x${index}-1`, settingsFor(['arc', `x${index}-{ordinal}`]))).toEqual({ set: 'arc', ordinal: 1 });
+    expect(podOrdinalOf(`x${index}-1`, settingsFor(['arc', `x${index}-{ordinal}`]))).toEqual({
+      set: 'arc',
+      ordinal: 1,
+    });
 });
 
 describe('an id is read back', () => {
@@ -52,24 +61,24 @@ describe('an id is read back', () => {
   test('from whatever template formed it', () => {
     fc.assert(
       fc.property(templates, sets, fc.nat(2 ** 31 - 1), (template, set, ordinal) => {
-        const id = memberIdOf(template, { set, ordinal }, 'db');
-        expect(placeOf(id, settingsFor([set, template]))).toEqual({ set, ordinal });
+        const id = memberNameFor(template, { set, ordinal }, 'db');
+        expect(podOrdinalOf(id, settingsFor([set, template]))).toEqual({ set, ordinal });
       }),
     );
   });
 
   test('for sets outside the spec too, where the template names the set', () => {
     const settings = settingsFor(['arc', '{pod}.{namespace}'], ['brc', '{statefulSet}.{pod}']);
-    expect(namedPlaces('old-3.db', settings)).toEqual([{ set: 'old', ordinal: 3 }]);
-    expect(namedPlaces('old.old-3', settings)).toEqual([{ set: 'old', ordinal: 3 }]);
-    expect(namedPlaces('old.new-3', settings)).toEqual([]);
-    expect(namedPlaces('arc-3.db', settings)).toEqual([{ set: 'arc', ordinal: 3 }]);
+    expect(candidateOrdinalsOf('old-3.db', settings)).toEqual([{ set: 'old', ordinal: 3 }]);
+    expect(candidateOrdinalsOf('old.old-3', settings)).toEqual([{ set: 'old', ordinal: 3 }]);
+    expect(candidateOrdinalsOf('old.new-3', settings)).toEqual([]);
+    expect(candidateOrdinalsOf('arc-3.db', settings)).toEqual([{ set: 'arc', ordinal: 3 }]);
     const twice = settingsFor(['arc', '{pod}@{pod}.{namespace}']);
-    expect(namedPlaces('old-3@old-3.db', twice)).toEqual([{ set: 'old', ordinal: 3 }]);
-    expect(namedPlaces('old-3@old-4.db', twice)).toEqual([]);
-    expect(namedPlaces('old-2147483648@old-2147483648.db', twice)).toEqual([]);
-    expect(namedPlaces('7', settingsFor(['arc', 'x{ordinal}']))).toEqual([]);
-    expect(namedPlaces('x7', settingsFor(['arc', 'y{ordinal}'], ['brc', 'z{ordinal}']))).toEqual([]);
+    expect(candidateOrdinalsOf('old-3@old-3.db', twice)).toEqual([{ set: 'old', ordinal: 3 }]);
+    expect(candidateOrdinalsOf('old-3@old-4.db', twice)).toEqual([]);
+    expect(candidateOrdinalsOf('old-2147483648@old-2147483648.db', twice)).toEqual([]);
+    expect(candidateOrdinalsOf('7', settingsFor(['arc', 'x{ordinal}']))).toEqual([]);
+    expect(candidateOrdinalsOf('x7', settingsFor(['arc', 'y{ordinal}'], ['brc', 'z{ordinal}']))).toEqual([]);
   });
 
   test('and in no other way', () => {
@@ -86,14 +95,14 @@ describe('an id is read back', () => {
       'arc-3\n',
       'arc.3',
     ]) {
-      expect(placesOf(id, settings)).toEqual([]);
+      expect(podOrdinalsOf(id, settings)).toEqual([]);
     }
   });
 
   test('as nothing, if two readings of a foreign id differ', () => {
     const settings = settingsFor(['arc', '{pod}'], ['brc', '{statefulSet}-a-{ordinal}']);
-    expect(namedPlaces('x-a-3', settings)).toHaveLength(2);
-    expect(placeOf('x-a-3', settings)).toBeUndefined();
+    expect(candidateOrdinalsOf('x-a-3', settings)).toHaveLength(2);
+    expect(podOrdinalOf('x-a-3', settings)).toBeUndefined();
   });
 });
 

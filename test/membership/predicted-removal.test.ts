@@ -5,8 +5,8 @@ import type { Cluster } from './cluster.ts';
 
 /** Who is foreseen after a pass, and in how many milliseconds. */
 function foreseenIn(world: Cluster) {
-  const { upcoming } = world.pass().memory;
-  return upcoming && { id: upcoming.intent.pod, in: upcoming.at - world.now().monotonic };
+  const { predictedRemoval } = world.pass().memory;
+  return predictedRemoval && { id: predictedRemoval.intent.pod, in: predictedRemoval.at - world.now().monotonic };
 }
 
 /** Two of five voters were seen to be gone just now, and the leader has been asked since. */
@@ -43,7 +43,7 @@ test('of those who become due in one moment the first by turn is, whoever was se
 test('the next is foreseen while a removal begins, for when that is over', () => {
   const world = scaledDown().settled();
   world.send();
-  const { upcoming } = world.memory;
-  expect(upcoming).toMatchObject({ intent: { pod: 'arc-3' }, after: 'arc-4', at: world.now().monotonic });
+  const { predictedRemoval } = world.memory;
+  expect(predictedRemoval).toMatchObject({ intent: { pod: 'arc-3' }, after: 'arc-4', at: world.now().monotonic });
   expect(foreseenIn(world)).toBeUndefined();
 });

@@ -28,7 +28,7 @@ export function currentProof(): Proof {
 const traits: Readonly<Record<Proof, StoreTraits>> = {
   compared: {
     heartbeatInterval: 5_000,
-    longestAct: 15_000,
+    maxRequestLifetime: 15_000,
     data: { kind: 'raftLog' },
     leavesRecords: true,
     rejoins: true,
@@ -36,7 +36,7 @@ const traits: Readonly<Record<Proof, StoreTraits>> = {
   },
   vouched: {
     heartbeatInterval: null,
-    longestAct: 15_000,
+    maxRequestLifetime: 15_000,
     data: { kind: 'raftLog' },
     leavesRecords: false,
     rejoins: false,

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { cluster, scaledDown } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 
-const inMs = (world: Cluster) => world.pass().wakeAt - world.now().monotonic;
+const inMs = (world: Cluster) => world.pass().requeueAt - world.now().monotonic;
 
 const well = () => cluster().set('arc').voters(3);
 

@@ -2,7 +2,7 @@ import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
 import type { Environment } from '../../src/membership/assess/build-context.ts';
 import type { Reading, View } from '../../src/membership/model/evidence.ts';
-import { asNamed, memberIdOf } from '../../src/membership/model/identity.ts';
+import { asNamed, memberNameFor } from '../../src/membership/model/identity.ts';
 import { newMemory } from '../../src/membership/state/memory.ts';
 import type { Memory } from '../../src/membership/state/memory.ts';
 import { podName } from '../../src/membership/model/observation.ts';
@@ -187,11 +187,11 @@ export class World extends Nodes {
   }
 
   idOf(set: string, ordinal: number): string {
-    return memberIdOf(this.#targets.get(set)?.memberId ?? '{pod}', { set, ordinal }, namespace);
+    return memberNameFor(this.#targets.get(set)?.memberId ?? '{pod}', { set, ordinal }, namespace);
   }
 
   fresh(): FreshObservation {
-    return { ...this.observe(), isCalm: false, freshness: 'fresh', firstReadAt: this.monotonic };
+    return { ...this.observe(), isSteady: false, freshness: 'fresh', firstReadAt: this.monotonic };
   }
 
   observe(): CachedObservation {
@@ -200,7 +200,7 @@ export class World extends Nodes {
     const sets = new Map([...this.#sets].filter(([name]) => setsOfInterest(settings, this.status).has(name)));
     for (const name of setsOfInterest(settings, this.status))
       if (!this.#targets.has(name) && !sets.has(name)) sets.set(name, 'absent');
-    const { invalid, rivals = [], mayRemove = 'allowed', deleting = false, isGuardLifted = false } = this.#facts;
+    const { invalid, otherClusters = [], mayRemove = 'allowed', deleting = false, isGuardLifted = false } = this.#facts;
     return {
       freshness: 'cached',
       cluster: {
@@ -214,7 +214,7 @@ export class World extends Nodes {
         settings: invalid === undefined ? settings : { invalid },
         status: this.status,
       },
-      rivals,
+      otherClusters,
       sets,
       pods,
       readings: this.round?.() ?? this.readings(pods),
@@ -244,13 +244,13 @@ export class World extends Nodes {
     const found = this.#pods.get(pod);
     const uid = typeof found === 'object' ? found.uid : `${pod}-uid`;
     const result = answer ? ({ kind: 'view', view: this.told(pod, answer) } as const) : this.answerOf(pod);
-    return { pod, podUid: uid, askedAt: this.monotonic + asked, answeredAt: this.monotonic + answered, result };
+    return { pod, podUid: uid, queriedAt: this.monotonic + asked, respondedAt: this.monotonic + answered, result };
   }
 
   protected ownId(pod: string): string | undefined {
     for (const [name, { memberId }] of this.#targets) {
       const ordinal = new RegExp(`^${name}-(\\d+)$`).exec(pod)?.[1];
-      if (ordinal !== undefined) return memberIdOf(memberId, { set: name, ordinal: Number(ordinal) }, namespace);
+      if (ordinal !== undefined) return memberNameFor(memberId, { set: name, ordinal: Number(ordinal) }, namespace);
     }
     return undefined;
   }

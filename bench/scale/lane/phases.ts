@@ -85,7 +85,7 @@ export async function scaledDown(
   const end = Math.max(...removals.map(({ doneAt }) => doneAt));
   const each = (amount: number): number => amount / Math.max(removals.length, 1);
   return {
-    late: removals.map(({ cluster, askedAt }) => askedAt - dueAt(cluster)),
+    late: removals.map(({ cluster, queriedAt }) => queriedAt - dueAt(cluster)),
     figures: {
       missing: wanted - removals.length,
       wrong: removals.filter(({ wasDead }) => !wasDead).length,

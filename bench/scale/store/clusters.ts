@@ -48,7 +48,7 @@ export class Clusters {
 
   /** Asks node `self` to remove `ordinal`. Only the leader does, and only with a quorum. */
   remove(state: ClusterState, self: number, ordinal: number | undefined, done: (isRemoved: boolean) => void): void {
-    const askedAt = now();
+    const queriedAt = now();
     if (self !== state.leader || ordinal === undefined || ordinal === self) return done(false);
     if (state.removing > 0) this.#overlaps++;
     state.removing++;
@@ -57,7 +57,7 @@ export class Clusters {
       const wasDead = state.isDead(ordinal);
       if (!state.remove(ordinal)) return done(false);
       this.#removed++;
-      this.#removals.push({ cluster: state.number, askedAt, doneAt: now(), wasDead });
+      this.#removals.push({ cluster: state.number, queriedAt, doneAt: now(), wasDead });
       done(true);
     }, removalTakes);
   }

@@ -21,13 +21,12 @@ export async function init(session: Session, targets: Targets, flags: StoreFlags
   terminal.printData({ apiVersion: `${group}/${version}`, kind, metadata, spec: specOf(inspection.derived) }, output);
 
   const missing = missingSecrets(inspection);
-  const { state, judgement } = inspection.context;
-  const isVerified =
-    state.quorumHealthy !== 'Unknown' && judgement.views.length > 0 && judgement.strangers.length === 0;
-  const tested = `${judgement.views.length} of ${podCount(inspection)} pods responded with these settings`;
+  const { state, raft } = inspection.context;
+  const isVerified = state.quorumHealthy !== 'Unknown' && raft.views.length > 0 && raft.misnamed.length === 0;
+  const tested = `${raft.views.length} of ${podCount(inspection)} pods responded with these settings`;
   const tell = (text: string) => terminal.note(`${namespace}/${report.name}: ${text}`);
   tell(`${tested}. ${report.summary}`);
-  const isComplete = isVerified && judgement.views.length === podCount(inspection);
+  const isComplete = isVerified && raft.views.length === podCount(inspection);
   terminal.note(...(isComplete ? [] : report.notes), ...missing);
   if (isVerified && missing.length === 0) return 'healthy';
   terminal.note('The manifest is not verified. Correct it before you apply it.');

@@ -1,4 +1,4 @@
-import { memberIdOf } from '../../membership/model/identity.ts';
+import { memberNameFor } from '../../membership/model/identity.ts';
 
 export interface NamedPod {
   readonly ordinal: number;
@@ -20,6 +20,6 @@ export function deriveMemberId(set: string, namespace: string, pods: readonly Na
   return [...replaced(`${set}-${ordinal}`, '{pod}'), ...replaced(String(ordinal), '{ordinal}').toReversed()]
     .filter((template) => pods.length > 1 || !/[\da-f]\{ordinal\}|\{ordinal\}[\da-f]/.test(template))
     .find((template) =>
-      pods.every((pod) => memberIdOf(template, { set, ordinal: pod.ordinal }, namespace) === pod.member),
+      pods.every((pod) => memberNameFor(template, { set, ordinal: pod.ordinal }, namespace) === pod.member),
     );
 }

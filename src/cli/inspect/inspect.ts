@@ -173,9 +173,9 @@ async function firstCertificate({ clock }: Session, tunnels: Tunnels, pods: read
 }
 
 /** A template for each StatefulSet whose pods do not name their members after themselves. */
-function memberIdsIn({ context: { judgement, settings } }: Observed): readonly (readonly [string, string])[] {
-  return settings.targets.flatMap(({ set }) => {
-    const pods = [...judgement.views, ...judgement.strangers].flatMap(({ pod, view }) => {
+function memberIdsIn({ context: { raft, settings } }: Observed): readonly (readonly [string, string])[] {
+  return settings.statefulSets.flatMap(({ set }) => {
+    const pods = [...raft.views, ...raft.misnamed].flatMap(({ pod, view }) => {
       const ordinal = ordinalIn(set, pod);
       return ordinal === undefined ? [] : { ordinal, member: view.name };
     });

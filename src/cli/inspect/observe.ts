@@ -7,7 +7,7 @@ import type { ReadableCluster } from '../../controller/observe/facts.ts';
 import { Observer } from '../../controller/observe/observer.ts';
 import type { CachedCluster, CachedPod, CachedSet } from '../../controller/cache/projections.ts';
 import { ObjectStore } from '../../kube/watch/object-store.ts';
-import { contextOf } from '../../membership/assess/build-context.ts';
+import { buildContext } from '../../membership/assess/build-context.ts';
 import { decide } from '../../membership/decide.ts';
 import { exceededReplicaLimit } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
@@ -84,7 +84,7 @@ export async function observe(query: Query): Promise<Observed> {
     const now = clock.now();
     return {
       status: decide(facts, memory, now, environment).status,
-      context: contextOf(facts, settings, memory, now, environment),
+      context: buildContext(facts, settings, memory, now, environment),
     };
   } finally {
     await http.close();

@@ -13,7 +13,7 @@ import type { Report } from './report.ts';
 /** The report on a store that the plugin queried itself. */
 export function reportFromPods(inspection: Inspection): Report {
   const { status, context, snapshot, derived } = inspection;
-  const responded = new Set(context.judgement.views.map(({ view }) => view.memberId));
+  const responded = new Set(context.raft.views.map(({ view }) => view.memberId));
   const members = (status.members ?? [])
     .map((row) => memberReport(row, status, snapshot, responded.has(row.id)))
     .toSorted(byName);
@@ -22,7 +22,7 @@ export function reportFromPods(inspection: Inspection): Report {
   const causes = podCauses(inspection, members);
   const notes = [
     ...faultsIn(status).map(({ message }) => message),
-    ...(causes.length === 0 || context.judgement.newest.values().some(({ result }) => result.kind === 'view')
+    ...(causes.length === 0 || context.raft.newest.values().some(({ result }) => result.kind === 'view')
       ? stateCause(inspection)
       : []),
     ...causes,
@@ -47,25 +47,23 @@ export function byName(a: MemberReport, b: MemberReport): number {
 }
 
 /** Why no leader is verified, unless the cause is a pod that `podCauses` names. */
-function stateCause({ context: { state, judgement } }: Inspection): readonly string[] {
+function stateCause({ context: { state, raft } }: Inspection): readonly string[] {
   if (state.quorumHealthy !== 'Unknown') return [];
   const { reason, message } = state.problem;
-  const isOfPod = judgement.newest
-    .values()
-    .some(({ result }) => result.kind !== 'view' && message.includes(result.message));
+  const isOfPod = raft.newest.values().some(({ result }) => result.kind !== 'view' && message.includes(result.message));
   if (reason === 'LeaderUnmanaged') return ['The leader belongs to another StatefulSet. Name that one too.'];
   return isOfPod ? [] : [message];
 }
 
 /** What the conditions leave out because the plugin knows no history: the case of a lost quorum, and a failed comparison. */
-function lossNotes({ context: { state, facts, settings, judgement }, unreached }: Inspection): readonly string[] {
+function lossNotes({ context: { state, facts, settings, raft }, unreached }: Inspection): readonly string[] {
   const { comparison } = facts;
   if (comparison?.kind === 'failed') return [`The data of the members was not compared: ${comparison.cause}.`];
-  if (state.problem?.reason !== 'AdminUnreachable' || judgement.claims.highest) return [];
-  const loss = dataLossAdvice(facts, settings, judgement);
+  if (state.problem?.reason !== 'AdminUnreachable' || raft.claims.highest) return [];
+  const loss = dataLossAdvice(facts, settings, raft);
   if (loss !== undefined) return [loss];
   // If the plugin reached no pod, the cause is more likely on its own side.
-  if (judgement.newest.keys().every((pod) => unreached.has(pod))) return [];
+  if (raft.newest.keys().every((pod) => unreached.has(pod))) return [];
   return [
     'Cannot determine whether quorum is lost, or which voters still have their data. Before you scale up or restart a pod, ' +
       `check that the PVCs predate the outage (kubectl get pvc -n ${settings.namespace}, docs/runbooks/quorum-lost.md).`,
@@ -74,15 +72,15 @@ function lossNotes({ context: { state, facts, settings, judgement }, unreached }
 
 /** One line for each distinct reason why members are not live or pods gave no view. */
 function podCauses({ context, unreached }: Inspection, members: readonly MemberReport[]): readonly string[] {
-  const { judgement } = context;
+  const { raft } = context;
   const causes = new Map<string, string>();
-  for (const [pod, { result }] of judgement.newest) {
+  for (const [pod, { result }] of raft.newest) {
     if (result.kind === 'view') continue;
     // Without the address, so that pods with the same problem share a line.
     const message = result.message.replace(/^(GET|POST) https?:\S+: /, '');
     causes.set(pod, unreached.get(pod) ?? (/[.?!]$/.test(message) ? message : `${message}.`));
   }
-  for (const member of judgement.configuration) {
+  for (const member of raft.configuration) {
     const { name, pod, state } = members.find(({ id }) => id === member.id) ?? {};
     if (name === undefined || state === 'live' || state === 'dead' || causes.has(pod ?? name)) continue;
     const why = pod === undefined ? 'belongs to none of these StatefulSets' : whyNotLive(member, context);
@@ -95,7 +93,7 @@ function podCauses({ context, unreached }: Inspection, members: readonly MemberR
 
 function accessAdvice({ context, obstacles, derived }: Inspection): readonly string[] {
   const failures = new Set(
-    context.judgement.newest.values().map(({ result }) => result.kind === 'failed' && result.failure),
+    context.raft.newest.values().map(({ result }) => result.kind === 'failed' && result.failure),
   );
   const isRefused = failures.has('unauthorized') || failures.has('forbidden');
   if (obstacles.length > 0) return isRefused || failures.has('tls') ? obstacles : [];

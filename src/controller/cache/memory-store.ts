@@ -8,7 +8,7 @@ import type { Clock } from '../../ports/clock.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { changeOf } from './caches.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
-import type { Flight } from '../../membership/state/removal-progress.ts';
+import type { RemovalAttempt } from '../../membership/state/removal-progress.ts';
 
 /**
  * What is remembered of every RaftCluster, bound to its UID. Watch events end absence timers here at once, so that no fact
@@ -63,16 +63,16 @@ export class MemoryStore {
   }
 
   /** A removal of this process is on its way. */
-  startRemoval(cluster: CachedCluster, flight: Flight): void {
+  startRemoval(cluster: CachedCluster, attempt: RemovalAttempt): void {
     const memory = this.#find(cluster);
-    if (memory) this.put(cluster, { ...memory, flight });
+    if (memory) this.put(cluster, { ...memory, attempt });
   }
 
   /** Revises what is known of the removal in flight, if it still is that of this very RaftCluster. */
-  updateRemoval(cluster: CachedCluster, startedAt: string, change: Partial<Flight>): void {
+  updateRemoval(cluster: CachedCluster, startedAt: string, change: Partial<RemovalAttempt>): void {
     const memory = this.#find(cluster);
-    if (memory?.flight?.startedAt === startedAt)
-      this.put(cluster, { ...memory, flight: { ...memory.flight, ...change } });
+    if (memory?.attempt?.startedAt === startedAt)
+      this.put(cluster, { ...memory, attempt: { ...memory.attempt, ...change } });
   }
 
   /** The API server refused a step towards the wanted size. */
@@ -82,9 +82,9 @@ export class MemoryStore {
   }
 
   /** A leader was asked to hand over. */
-  recordTransfer(cluster: CachedCluster, handOver: NonNullable<Memory['handOver']>): void {
+  recordTransfer(cluster: CachedCluster, leadershipTransfer: NonNullable<Memory['leadershipTransfer']>): void {
     const memory = this.#find(cluster);
-    if (memory) this.put(cluster, { ...memory, handOver });
+    if (memory) this.put(cluster, { ...memory, leadershipTransfer });
   }
 
   /** How the API server responded to a request of the disruption guard. */
@@ -97,10 +97,14 @@ export class MemoryStore {
   }
 
   /** A new pod was to get its place, or its vote: how long it was gone before says nothing any more. */
-  recordLearnerChange(cluster: CachedCluster, pod: string, admission: NonNullable<Memory['admission']>): void {
+  recordLearnerChange(cluster: CachedCluster, pod: string, learnerChange: NonNullable<Memory['learnerChange']>): void {
     const memory = this.#find(cluster);
     if (memory)
-      this.put(cluster, { ...memory, admission, absenceTimers: afterPodEvent(memory.absenceTimers, { name: pod }) });
+      this.put(cluster, {
+        ...memory,
+        learnerChange,
+        absenceTimers: afterPodEvent(memory.absenceTimers, { name: pod }),
+      });
   }
 
   forget(namespace: string, name: string): void {
@@ -125,7 +129,8 @@ export class MemoryStore {
     for (const [name, memory] of names ?? []) {
       if (memory.absenceTimers.size === 0) continue;
       const absenceTimers = end(memory.absenceTimers);
-      if (absenceTimers !== memory.absenceTimers) names?.set(name, { ...memory, absenceTimers, upcoming: undefined });
+      if (absenceTimers !== memory.absenceTimers)
+        names?.set(name, { ...memory, absenceTimers, predictedRemoval: undefined });
     }
   }
 

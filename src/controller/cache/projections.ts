@@ -3,7 +3,7 @@ import type { DecodedRaftCluster } from '../../api/decode.ts';
 import { sharedText } from '../../api/shared-text.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.ts';
-import type { PodFacts, Release, SetFacts } from '../../membership/model/observation.ts';
+import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { packLabels, selectorText } from './labels.ts';
 import { startupIn } from './pod-template.ts';
@@ -100,7 +100,7 @@ export function projectPod(object: KubeObject): CachedPod {
     revision: sharedOr(labels?.['controller-revision-hash'], undefined),
     labels: packLabels(labels),
     ready: isReady(field(field(object, 'status'), 'conditions')),
-    ...(isCrashLooping(field(object, 'status')) && { endsSoon: true }),
+    ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),
   };
 }
@@ -210,13 +210,13 @@ const pipelineManagers: ReadonlySet<string> = new Set(['kubectl-client-side-appl
  * The last write of a StatefulSet by a tool that writes it again and again, as far as its managed fields tell: of the one
  * that gave it the size that it has, or else of whoever wrote last.
  */
-function releaseIn({ managedFields }: ObjectMeta): Release | undefined {
+function releaseIn({ managedFields }: ObjectMeta): ManagerWrite | undefined {
   if (!Array.isArray(managedFields)) return undefined;
   const releases = managedFields.flatMap(releaseOf).toSorted((a, b) => (a.at < b.at ? 1 : -1));
   return releases.find(({ isOfSize }) => isOfSize) ?? releases[0];
 }
 
-function releaseOf(entry: unknown): Release | [] {
+function releaseOf(entry: unknown): ManagerWrite | [] {
   const [manager, at, operation] = ['manager', 'time', 'operation'].map((name) => field(entry, name));
   if (typeof manager !== 'string' || typeof at !== 'string' || manager === ownManager) return [];
   const subresource = field(entry, 'subresource') ?? '';

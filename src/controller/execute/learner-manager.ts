@@ -27,7 +27,7 @@ export class LearnerManager {
     const { pod, to } = action;
     const { admit, traits } = access.driver;
     if (!admit) return this.settle(cluster, action, true);
-    const until = this.#clock.now().monotonic + requestTimeout + traits.longestAct;
+    const until = this.#clock.now().monotonic + requestTimeout + traits.maxRequestLifetime;
     this.settle(cluster, action, false, until);
     const node = { ...access.removeNode(leader, signal), timeout: requestTimeout };
     const { kind, message } = await admit(node, action, mayStillSend);

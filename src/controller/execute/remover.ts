@@ -1,5 +1,5 @@
 import type { RemoveMember } from '../../membership/model/action.ts';
-import type { RemovalAnswer } from '../../membership/model/evidence.ts';
+import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { RemovalRecord } from '../../membership/model/records.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccessCache } from '../admin/admin-access-cache.ts';
@@ -46,7 +46,7 @@ export class Remover {
     this.#unsent.delete(key, cluster.uid, action.record);
     this.#inFlight.set(key, giveUp);
     const now = clock.now().monotonic;
-    const flight = { member, startedAt, seenAt: now, sentAt: now, answer: 'none', isOver: false, proof: undefined };
+    const flight = { member, startedAt, seenAt: now, sentAt: now, response: 'none', isOver: false, proof: undefined };
     memories.startRemoval(cluster, flight);
     log.info(
       { member, startedAt, phase, attempt, asked: action.leader.pod, grounds: action.grounds },
@@ -87,7 +87,7 @@ export class Remover {
   /** What the store answered is kept for people, unless we stopped listening; only that nothing was sent ends the record. */
   #onResponse(
     { cluster, action, access, log }: StoreExecution<RemoveMember>,
-    response: RemovalAnswer,
+    response: RemovalResponse,
     signal: AbortSignal,
   ): void {
     const { memories, accesses, requeue } = this.#options;
@@ -98,7 +98,7 @@ export class Remover {
     log[level]({ member, startedAt, answer: response.kind }, `Removal response: ${text}`);
     this.#inFlight.delete(key);
     const isAborted = response.kind === 'unknown' && signal.aborted;
-    if (!isAborted) memories.updateRemoval(cluster, startedAt, { answer: text, isOver: response.kind !== 'unknown' });
+    if (!isAborted) memories.updateRemoval(cluster, startedAt, { response: text, isOver: response.kind !== 'unknown' });
     if (response.kind === 'notSent') this.#unsent.add(key, cluster.uid, action.record);
     if (response.kind === 'unauthorized' || response.kind === 'forbidden') accesses.markSuspect(key);
     if (response.kind === 'unsupported') access.recordPermission(action.leader.podUid, 'unsupported');
@@ -107,7 +107,7 @@ export class Remover {
 }
 
 /** The response to a removal, as the status and the log show it. */
-function describeResponse(response: RemovalAnswer): string {
+function describeResponse(response: RemovalResponse): string {
   switch (response.kind) {
     case 'removed':
       return 'removed';

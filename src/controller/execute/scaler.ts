@@ -6,7 +6,7 @@ import type { MemoryStore } from '../cache/memory-store.ts';
 import type { FreshState } from '../observe/observer.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 import { StaleReadError } from '../cache/changes.ts';
-import type { OldClaims, Action, Replicas, Scale } from '../../membership/model/action.ts';
+import type { Action, OldPvcs, Replicas, Scale } from '../../membership/model/action.ts';
 import type { Execution } from './execution.ts';
 
 /** Milliseconds for the request: it takes effect at once or, since it names the state it is about, never. */
@@ -79,7 +79,7 @@ export class Scaler {
   }
 
   /** Why the new pod could not start, or why nobody knows. */
-  async #oldPvcProblem(namespace: string, { claims, message }: OldClaims): Promise<string | undefined> {
+  async #oldPvcProblem(namespace: string, { claims, message }: OldPvcs): Promise<string | undefined> {
     try {
       const found = await Promise.all(claims.map(async (claim) => this.#exists(namespace, claim)));
       return found.includes(true) ? message : undefined;

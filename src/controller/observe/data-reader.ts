@@ -7,8 +7,8 @@ import type { Facts, PvcFacts } from '../../membership/model/observation.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { isFollowed } from '../../membership/views/cluster-state.ts';
 import { isComparisonDue } from '../../membership/views/history.ts';
-import { judge } from '../../membership/views/raft-state.ts';
-import type { Judgement } from '../../membership/views/raft-state.ts';
+import { buildRaftState } from '../../membership/views/raft-state.ts';
+import type { RaftState } from '../../membership/views/raft-state.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import type { AddressedPod, AdminAccess } from '../admin/admin-access.ts';
@@ -21,7 +21,7 @@ interface HashQuery {
   readonly settings: Settings;
   readonly access: AdminAccess;
   readonly pods: readonly AddressedPod[];
-  readonly judgement: Judgement;
+  readonly judgement: RaftState;
 }
 
 interface Attempt {
@@ -87,9 +87,9 @@ interface PlacementQuery {
 export async function readPlacement(query: PlacementQuery): Promise<DataPlacement | undefined> {
   const { facts, settings, access, pods, clock } = query;
   const { readPlacement: read, traits } = access.driver;
-  const judgement = judge(facts, settings, clock.now().monotonic);
-  const leader = pods.find(({ uid }) => uid === judgement.leader?.podUid);
-  if (!read || !leader || !needsPlacement({ facts, settings, judgement, traits })) return undefined;
+  const raft = buildRaftState(facts, settings, clock.now().monotonic);
+  const leader = pods.find(({ uid }) => uid === raft.leader?.podUid);
+  if (!read || !leader || !needsPlacement({ facts, settings, raft, traits })) return undefined;
   const deadline = new AbortController();
   const timer = clock.after(placementTimeout, () => deadline.abort());
   const signal = AbortSignal.any([query.signal, deadline.signal]);

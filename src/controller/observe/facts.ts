@@ -2,7 +2,7 @@ import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.t
 import { isGuardLifted, requestedAt } from '../../api/request.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import { exceededReplicaLimit } from '../../membership/model/observation.ts';
-import type { ClusterFacts, Facts, PodFacts, Rival } from '../../membership/model/observation.ts';
+import type { ClusterFacts, Facts, OtherCluster, PodFacts } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/assess/absences.ts';
@@ -27,23 +27,23 @@ export function factsOf(
   cluster: CachedCluster,
   readings: readonly Reading[],
   mayRemove: Facts['mayRemove'],
-  isCalm = false,
+  isSteady = false,
 ): Facts {
   const facts = clusterFacts(caches, cluster);
   const { settings } = facts;
   const { namespace } = cluster;
   if ('invalid' in settings)
-    return { cluster: facts, rivals: [], sets: new Map(), pods: new Map(), readings, mayRemove };
+    return { cluster: facts, otherClusters: [], sets: new Map(), pods: new Map(), readings, mayRemove };
   return {
     cluster: facts,
-    rivals: rivalsOf(caches, cluster, settings),
+    otherClusters: rivalsOf(caches, cluster, settings),
     sets: new Map(
       [...setsOfInterest(settings, facts.status)].map((name) => [name, caches.set(namespace, name) ?? 'absent']),
     ),
     pods: podFacts(caches, facts, settings, readings),
     readings,
     mayRemove,
-    isCalm,
+    isSteady,
   };
 }
 
@@ -70,9 +70,13 @@ function clusterFacts(caches: Caches, cluster: CachedCluster): ClusterFacts {
 }
 
 /** The other RaftClusters that name a StatefulSet of this one. */
-function rivalsOf(caches: Caches, { namespace, name }: CachedCluster, { targets }: Settings): readonly Rival[] {
-  const others = new Map<string, Rival>();
-  for (const { set } of targets) {
+function rivalsOf(
+  caches: Caches,
+  { namespace, name }: CachedCluster,
+  { statefulSets }: Settings,
+): readonly OtherCluster[] {
+  const others = new Map<string, OtherCluster>();
+  for (const { set } of statefulSets) {
     for (const { name: other, metadata, spec } of caches.clustersOf(namespace, set)) {
       if (other === name || 'invalid' in spec) continue;
       const sets = spec.members.map(({ statefulSet }) => statefulSet);
@@ -92,9 +96,9 @@ function podFacts(
   settings: Settings,
   readings: readonly Reading[],
 ): ReadonlyMap<string, PodFacts | 'absent'> {
-  const { namespace, targets } = settings;
+  const { namespace, statefulSets } = settings;
   const pods = new Map<string, PodFacts | 'absent'>();
-  for (const { set: name } of targets) {
+  for (const { set: name } of statefulSets) {
     const set = caches.set(namespace, name);
     for (const pod of set ? caches.podsOf(set) : []) pods.set(pod.name, pod);
   }

@@ -7,10 +7,10 @@ import type { KubeObject } from '../../kube/kube-object.ts';
 import { pods as podResource, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { DataPlacement, Reading } from '../../membership/model/evidence.ts';
-import { judge } from '../../membership/views/raft-state.ts';
+import { buildRaftState } from '../../membership/views/raft-state.ts';
 import { disksOfInterest, pvcsOfInterest, pvcsOfVoters } from '../../membership/assess/storage.ts';
 import { isUneventful } from '../../membership/views/history.ts';
-import { isCalm } from '../../membership/state/memory.ts';
+import { isSteady } from '../../membership/state/memory.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type {
   CachedObservation,
@@ -99,7 +99,7 @@ export class Observer {
   ): Promise<CachedState> {
     const { status, metadata } = cluster;
     const current = { status, generation: metadata.generation, requestedAt: requestedAt(metadata.annotations) };
-    const calm = isCalm(current, memory, this.#poller.podsToQuery(cluster));
+    const calm = isSteady(current, memory, this.#poller.podsToQuery(cluster));
     const request = { cluster, access, memory, signal };
     const first = await this.#poller.poll(request, calm);
     const askedAt = this.#clock.now().monotonic;
@@ -153,7 +153,7 @@ export class Observer {
     const versions = new Map(sets.flatMap((set) => (set ? [[set.metadata.name, set.metadata.resourceVersion]] : [])));
     const observation = {
       ...facts,
-      isCalm: false,
+      isSteady: false,
       ...(disks && { disks }),
       ...(placement && { placement }),
       ...history,
@@ -189,7 +189,7 @@ export class Observer {
     if (isSettled && !status.removals?.some(({ pod }) => pod !== undefined)) return skipped;
     const settings = settingsOf(namespace, spec);
     const seen = factsOf(this.#caches, cluster, readings, 'unknown');
-    const judgement = judge(seen, settings, this.#clock.now().monotonic);
+    const judgement = buildRaftState(seen, settings, this.#clock.now().monotonic);
     const names = new Set([
       ...pvcsOfInterest(seen, settings),
       ...pvcsOfVoters(seen, settings, judgement, comparesData),
@@ -209,7 +209,7 @@ export class Observer {
   ): Promise<DiskFacts | undefined> {
     const settings = settingsOf(cluster.namespace, cluster.spec);
     const facts = factsOf(this.#caches, cluster, readings, 'unknown');
-    const judgement = judge(facts, settings, this.#clock.now().monotonic);
+    const judgement = buildRaftState(facts, settings, this.#clock.now().monotonic);
     const wanted = disksOfInterest(facts, settings, judgement);
     if (!cacheKey) return this.#disks.read(cluster.namespace, wanted, signal);
     return this.#disks.readRecent({ cacheKey, namespace: cluster.namespace, pods: facts.pods }, wanted, signal);

@@ -1,5 +1,5 @@
 import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
-import type { RoundNeeds } from '../../membership/state/poll.ts';
+import type { PollNeeds } from '../../membership/state/poll.ts';
 import { AbortWatch } from '../../ports/abort-watch.ts';
 import type { Clock, Timer } from '../../ports/clock.ts';
 
@@ -32,7 +32,7 @@ export interface PollOptions<Pod extends PolledPod> {
   /** The name of the pod that leads by what another one says. */
   readonly leaderIn?: (result: ReadResult) => string | undefined;
   /** Which pods to ask once more, and how long to wait for the others, after the answers so far. */
-  readonly needs: (readings: readonly Reading[]) => RoundNeeds;
+  readonly needs: (readings: readonly Reading[]) => PollNeeds;
   /** Ends the round at once. */
   readonly signal: AbortSignal;
 }
@@ -115,11 +115,11 @@ class Poll<Pod extends PolledPod> {
     this.#attempts.set(pod.name, attempts);
     if (attempts > 2) await clock.sleep(attempts > 10 ? longPause : pause, signal).catch(() => {});
     if (signal.aborted) return;
-    const askedAt = clock.now().monotonic;
+    const queriedAt = clock.now().monotonic;
     const result = await query(pod, signal);
     if (signal.aborted) return;
     this.#pending.delete(pod.name);
-    this.#readings.push({ pod: pod.name, podUid: pod.uid, askedAt, answeredAt: clock.now().monotonic, result });
+    this.#readings.push({ pod: pod.name, podUid: pod.uid, queriedAt, respondedAt: clock.now().monotonic, result });
     const isFirst = this.#headStartTimer !== undefined;
     if (isFirst && this.#startFirst(this.#options.leaderIn?.(result))) return;
     if (isFirst) this.#startOthers();

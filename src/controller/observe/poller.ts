@@ -4,8 +4,8 @@ import { matchByAddress } from '../../membership/model/peer-address.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import type { Memory } from '../../membership/state/memory.ts';
-import { roundNeeds } from '../../membership/state/poll.ts';
-import type { Weighed } from '../../membership/state/poll.ts';
+import { pollNeeds } from '../../membership/state/poll.ts';
+import type { PollAssessment } from '../../membership/state/poll.ts';
 import { expectedName } from '../../membership/views/responses.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { isAddressed } from '../admin/admin-access.ts';
@@ -26,7 +26,7 @@ interface PollRequest {
 interface Round {
   readonly readings: readonly Reading[];
   /** Who claimed to lead when the answers were weighed last. */
-  readonly claim: Weighed['claim'];
+  readonly claim: PollAssessment['claim'];
 }
 
 interface PollMode {
@@ -92,14 +92,14 @@ export class StorePoller {
     leader: AddressedPod,
     before: readonly Reading[],
   ): Promise<Reading> {
-    const askedAt = this.#clock.now().monotonic;
+    const queriedAt = this.#clock.now().monotonic;
     // A slow leader gets the time it needs, so that it is reported as slow and not as unreachable.
     const usual = before.findLast(({ pod }) => pod === leader.name);
-    const timeout = Math.max(leaderTimeout, usual ? 1.5 * (usual.answeredAt - usual.askedAt) : 0);
+    const timeout = Math.max(leaderTimeout, usual ? 1.5 * (usual.respondedAt - usual.queriedAt) : 0);
     const secondHttp = access.readNode(leader, signal).http;
     const read = await access.driver.read({ ...access.removeNode(leader, signal), secondHttp, timeout }, true);
     const result = matchByAddress(read, leader.name, settingsOf(cluster.namespace, cluster.spec));
-    return { pod: leader.name, podUid: leader.uid, askedAt, answeredAt: this.#clock.now().monotonic, result };
+    return { pod: leader.name, podUid: leader.uid, queriedAt, respondedAt: this.#clock.now().monotonic, result };
   }
 
   #round(request: PollRequest, mode: PollMode): Promise<Round> {
@@ -136,9 +136,9 @@ export class StorePoller {
     return { readings, claim };
   }
 
-  #evaluate({ cluster, access, memory }: PollRequest, readings: readonly Reading[], isCalm: boolean): Weighed {
+  #evaluate({ cluster, access, memory }: PollRequest, readings: readonly Reading[], isCalm: boolean): PollAssessment {
     const facts = factsOf(this.#caches, cluster, readings, access.mayRemove, isCalm);
-    return roundNeeds(facts, settingsOf(cluster.namespace, cluster.spec), memory, this.#clock.now().monotonic);
+    return pollNeeds(facts, settingsOf(cluster.namespace, cluster.spec), memory, this.#clock.now().monotonic);
   }
 
   /** Asks the claimed leader whether the credentials may remove, unless it has said so. */

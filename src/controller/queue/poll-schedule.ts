@@ -1,5 +1,5 @@
 import { pollIntervalOf } from '../../membership/model/settings.ts';
-import type { Memory, Upcoming } from '../../membership/state/memory.ts';
+import type { Memory, PredictedRemoval } from '../../membership/state/memory.ts';
 import type { Random } from '../../ports/random.ts';
 import type { ReadableCluster } from '../observe/facts.ts';
 import type { CachedCluster } from '../cache/projections.ts';
@@ -10,8 +10,13 @@ export function isFullySuspended({ spec, status }: ReadableCluster): boolean {
 }
 
 /** Whether the upcoming removal is due, and the one before it, if any, has its response. */
-export function isDue({ at, after }: Upcoming, { status }: ReadableCluster, { flight }: Memory, now: number): boolean {
-  return at <= now && status.removal?.member === after && (after === undefined || flight?.isOver === true);
+export function isDue(
+  { at, after }: PredictedRemoval,
+  { status }: ReadableCluster,
+  { attempt }: Memory,
+  now: number,
+): boolean {
+  return at <= now && status.removal?.member === after && (after === undefined || attempt?.isOver === true);
 }
 
 /** Polls run in batches of about this size. A lone poll finds the CPU caches cold and takes up to three times as long. */

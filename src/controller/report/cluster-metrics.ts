@@ -1,6 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { idKey, placeKey } from '../../membership/state/absence-timers.ts';
+import { idKey, ordinalKey } from '../../membership/state/absence-timers.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type { Sample, Sampled } from '../../ports/metrics.ts';
 import type { CachedCluster } from '../cache/projections.ts';
@@ -114,7 +114,7 @@ function oldestDeadVoter({ members = [] }: RaftClusterStatus, { memory, now }: C
     .filter(({ live, suffrage }) => !live && suffrage === 'Voter')
     .flatMap(({ id, statefulSet, ordinal }) => [
       idKey(id),
-      ...(statefulSet === undefined || ordinal === undefined ? [] : [placeKey(statefulSet, ordinal)]),
+      ...(statefulSet === undefined || ordinal === undefined ? [] : [ordinalKey(statefulSet, ordinal)]),
     ])
     .flatMap((key) => memory?.absenceTimers.get(key) ?? [])
     .map(({ since }) => (now - since) / 1000);

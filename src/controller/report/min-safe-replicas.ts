@@ -1,5 +1,5 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { raisedStatus } from '../../membership/status/provisional.ts';
+import { provisionalStatus } from '../../membership/status/provisional.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Caches } from '../cache/caches.ts';
 import { isReadable } from '../observe/facts.ts';
@@ -38,7 +38,7 @@ export async function raiseMinSafeReplicas(
   const facts = observer.withoutPoll(cluster);
   const { settings, deleting } = facts.cluster;
   if ('invalid' in settings || deleting) return true;
-  const status = raisedStatus(facts, settings, suspectPods, clock.now());
+  const status = provisionalStatus(facts, settings, suspectPods, clock.now());
   if (!status) return true;
   if (isReconcileImminent && isSafe(cluster.status, status)) return false;
   await statuses.amend(cluster, status, { timeout: reportTimeout, signal });

@@ -4,7 +4,7 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { tokenExpiryNoteIn } from '../../api/token-expiry-note.ts';
 import type { EventNote } from '../../kube/event-object.ts';
-import { isMeantBy } from '../../membership/model/identity.ts';
+import { matchesEntry } from '../../membership/model/identity.ts';
 import type { Named } from '../../membership/model/identity.ts';
 
 /** An event about a RaftCluster, before it is known which. */
@@ -136,7 +136,9 @@ function verdictsChanged(before: RaftClusterStatus, after: RaftClusterStatus): r
 function entriesWithoutMember(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   const removed = (after.removals ?? []).map((removal) => nameIn(before, removal));
   return (after.decommissioned ?? [])
-    .filter((entry) => !before.decommissioned?.includes(entry) && !removed.some((member) => isMeantBy(entry, member)))
+    .filter(
+      (entry) => !before.decommissioned?.includes(entry) && !removed.some((member) => matchesEntry(entry, member)),
+    )
     .map((id) => ({
       type: 'Normal',
       reason: 'Absent',

@@ -1,7 +1,7 @@
 import { expectedNames, ordinalIn } from '../views/responses.ts';
 import type { Reading } from '../model/evidence.ts';
-import { isCrashLooping, isWanted, podName } from '../model/observation.ts';
-import type { Place } from '../model/observation.ts';
+import { isCrashLooping, isDesired, podName } from '../model/observation.ts';
+import type { PodOrdinal } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import type { Context } from '../state/context.ts';
 import { leavingPod } from '../state/planned-removal.ts';
@@ -27,20 +27,24 @@ export interface Absentee {
 
 /** `members`: the names in the configuration or, while none is known, those last known. */
 export function absenteesIn(
-  context: Pick<Context, 'facts' | 'settings' | 'judgement' | 'state' | 'traits'>,
+  context: Pick<Context, 'facts' | 'settings' | 'raft' | 'state' | 'traits'>,
   members: ReadonlySet<string>,
 ): readonly Absentee[] {
-  const { facts, settings, judgement } = context;
+  const { facts, settings, raft } = context;
   const next = leavingPod(facts, settings);
   const absentees: Absentee[] = [];
   expectedNames(facts, settings).forEach((name, pod) => {
     if (facts.pods.get(pod) === 'absent') return;
-    const found = pod === next ? leaving : whyAbsent(name, judgement.newest.get(pod));
+    const found = pod === next ? leaving : whyAbsent(name, raft.newest.get(pod));
     const isMember = members.has(name);
     if (isMember && found.why !== 'OtherId') return;
-    const place = placeOfPod(pod, settings);
-    const inRange = isWanted(place, facts);
-    absentees.push({ pod, ...(place && inRange && !isMember ? withAdvice(found, place, context) : found), inRange });
+    const podOrdinal = ordinalOfPod(pod, settings);
+    const inRange = isDesired(podOrdinal, facts);
+    absentees.push({
+      pod,
+      ...(podOrdinal && inRange && !isMember ? withAdvice(found, podOrdinal, context) : found),
+      inRange,
+    });
   });
   return absentees.toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
 }
@@ -68,15 +72,15 @@ function whyAbsent(name: string, reading: Reading | undefined): Found {
 /** A desired pod that does not respond may be unable to start. One that responds may be running on a removed member's data. */
 function withAdvice(
   found: Found,
-  place: Place,
-  context: Pick<Context, 'facts' | 'settings' | 'judgement' | 'state' | 'traits'>,
+  podOrdinal: PodOrdinal,
+  context: Pick<Context, 'facts' | 'settings' | 'raft' | 'state' | 'traits'>,
 ): Found {
-  const pod = podName(place.set, place.ordinal);
+  const pod = podName(podOrdinal.set, podOrdinal.ordinal);
   const isSilent = found.why === 'Unreachable' || found.why === 'NotAsked';
-  if (!isSilent && !(found.why === 'Joining' && isLeftOut(context.judgement.newest.get(pod)))) return found;
-  const advice = rejoinAdvice(place, context);
+  if (!isSilent && !(found.why === 'Joining' && isLeftOut(context.raft.newest.get(pod)))) return found;
+  const advice = rejoinAdvice(podOrdinal, context);
   // A pod on an empty volume joins only once it is unsealed, which the advice would hide.
-  if (advice?.cause === 'Joining' && isSealed(context.judgement.newest.get(pod)))
+  if (advice?.cause === 'Joining' && isSealed(context.raft.newest.get(pod)))
     return { why: 'Joining', message: `The pod is sealed, and joins once it is unsealed. ${advice.message}` };
   if (advice && advice.cause !== 'Unverified') return { why: advice.cause, message: advice.message };
   if (!isSilent || !isCrashLooping(pod, context.facts)) return found;
@@ -95,8 +99,8 @@ function isLeftOut(reading: Reading | undefined): boolean {
   return result?.kind === 'view' && result.view.leaderId === null && isInOwnConfiguration(result.view);
 }
 
-function placeOfPod(pod: string, { targets }: Settings): Place | undefined {
-  return targets
+function ordinalOfPod(pod: string, { statefulSets }: Settings): PodOrdinal | undefined {
+  return statefulSets
     .map(({ set }) => ({ set, ordinal: ordinalIn(set, pod) }))
-    .find((place): place is Place => place.ordinal !== undefined);
+    .find((podOrdinal): podOrdinal is PodOrdinal => podOrdinal.ordinal !== undefined);
 }

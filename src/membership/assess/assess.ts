@@ -4,9 +4,9 @@ import { firstRefusal } from '../checks/removal-checks.ts';
 import type { Member } from '../model/evidence.ts';
 import { knownMembers } from '../model/identity.ts';
 import type { Context } from '../state/context.ts';
-import type { Trouble } from '../state/memory.ts';
-import { isFlying, isProven } from '../state/removal-progress.ts';
-import { byTurn, leftoverTargets, memberTargets } from '../state/target.ts';
+import type { Unsettled } from '../state/memory.ts';
+import { isBeingRemoved, isVerified } from '../state/removal-progress.ts';
+import { byRemovalOrder, leftoverTargets, memberTargets } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import { absenteesIn } from './absentees.ts';
 import type { Absentee } from './absentees.ts';
@@ -24,7 +24,7 @@ export interface ClusterAssessment {
   readonly assessments: readonly Assessment[];
   readonly absentees: readonly Absentee[];
   readonly setRows: readonly SetRow[];
-  readonly unsettled: Trouble | undefined;
+  readonly unsettled: Unsettled | undefined;
 }
 
 export function assess(context: Context): ClusterAssessment {
@@ -38,7 +38,7 @@ export function assess(context: Context): ClusterAssessment {
 
 function nextTarget(context: Context): Target | undefined {
   return [...memberTargets(context), ...leftoverTargets(context)]
-    .toSorted(byTurn(context))
+    .toSorted(byRemovalOrder(context))
     .find((target) => firstRefusal(target, context) === undefined);
 }
 
@@ -46,37 +46,38 @@ function nextTarget(context: Context): Target | undefined {
  * The members shown: the configuration's; while none is known those last known; and the one whose removal is in flight, until
  * it is proven to be none any more.
  */
-function shownMembers({ judgement, facts, life }: Context): readonly Member[] {
-  const known = knownMembers(facts, judgement.configuration);
+function shownMembers({ raft, facts, removalProgress }: Context): readonly Member[] {
+  const known = knownMembers(facts, raft.configuration);
   const missing = knownMembers(facts, []).filter(
-    ({ id }) => isFlying(id, life) && !isProven(life) && !known.some((member) => member.id === id),
+    ({ id }) =>
+      isBeingRemoved(id, removalProgress) && !isVerified(removalProgress) && !known.some((member) => member.id === id),
   );
   return [...known, ...missing].toSorted((a, b) => (labelOf(a) < labelOf(b) ? -1 : 1));
 }
 
 function withFinishedRemoval(context: Context): Context {
-  const { life, facts } = context;
-  if (life.kind !== 'removed' && life.kind !== 'notRemoved') return context;
+  const { removalProgress, facts } = context;
+  if (removalProgress.kind !== 'removed' && removalProgress.kind !== 'notRemoved') return context;
   const { removal: _, removals = [], ...known } = facts.cluster.status;
-  const status = { ...known, removals: [...removals, life.finished] };
+  const status = { ...known, removals: [...removals, removalProgress.finished] };
   return { ...context, facts: { ...facts, cluster: { ...facts.cluster, status } } };
 }
 
 /** Why a member stays whose pod is to be there. */
-const wanted: ReadonlySet<Reason> = new Set(['InRange', 'MayHaveLostDisk']);
+const desiredReasons: ReadonlySet<Reason> = new Set(['InRange', 'MayHaveLostDisk']);
 
 /**
  * What is not as it should be, and may mend itself without an event: looked at soon at first, then ever more seldom.
  * A member that goes from silence to an answer, say, is something new: it may be live a moment later.
  */
 function unsettledIn(
-  { state, judgement, pendingRemovals, memory, now }: Context,
+  { state, raft, pendingRemovals, memory, now }: Context,
   assessments: readonly Assessment[],
   absentees: readonly Absentee[],
-): Trouble | undefined {
+): Unsettled | undefined {
   const notLive = assessments
-    .filter(({ target, refusal }) => wanted.has(refusal.reason) && !judgement.live.has(target.id))
-    .map(({ target: { id } }) => `${id} ${judgement.dissents.get(id) ?? 'silent'}`);
+    .filter(({ target, refusal }) => desiredReasons.has(refusal.reason) && !raft.live.has(target.id))
+    .map(({ target: { id } }) => `${id} ${raft.notLiveReasons.get(id) ?? 'silent'}`);
   const mayJoin = absentees
     .filter(({ inRange, why }) => inRange && !['NotClustered', 'OtherId', 'Leaving'].includes(why))
     .map(({ pod, why }) => `${pod} ${why}`);

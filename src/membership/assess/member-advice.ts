@@ -2,22 +2,22 @@ import { isCrashLooping } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import type { Assessment } from './assessment.ts';
-import { isToReturn, whyNotLive } from './member-liveness.ts';
+import { isExpectedBack, whyNotLive } from './member-liveness.ts';
 import { promotionAdvice, rejoinAdvice, templateProblem, unknownStartup } from './rejoin-advice.ts';
 
 /** What a user can do for a member that is kept but is not a live voter. */
 export function memberAdvice({ target, suffrage, refusal, live }: Assessment, context: Context): string | undefined {
-  const { id, place, pod } = target;
+  const { id, podOrdinal, pod } = target;
   if (refusal.verdict !== 'Keep') return undefined;
-  if (refusal.reason === 'MayHaveLostDisk') return lostDiskOf(target, context);
-  const leftOver = live ? undefined : leftOverOf(target, context);
-  if (leftOver !== undefined || !place || !isToReturn(target, context)) return leftOver;
-  if (live) return suffrage === 'Voter' ? undefined : promotionAdvice(id, place, context);
-  const neverRan = context.judgement.configuration.some((member) => member.id === id && member.neverRan === true);
+  if (refusal.reason === 'MayHaveLostDisk') return lostDiskAdvice(target, context);
+  const leftOver = live ? undefined : leftOverAdvice(target, context);
+  if (leftOver !== undefined || !podOrdinal || !isExpectedBack(target, context)) return leftOver;
+  if (live) return suffrage === 'Voter' ? undefined : promotionAdvice(id, podOrdinal, context);
+  const neverRan = context.raft.configuration.some((member) => member.id === id && member.neverRan === true);
   const isCrashing = isCrashLooping(String(pod), context.facts);
   if (!neverRan)
     return isCrashing && suffrage !== 'Voter' ? `Pod ${pod} has restarted repeatedly. Check its log.` : undefined;
-  const advice = rejoinAdvice(place, context);
+  const advice = rejoinAdvice(podOrdinal, context);
   return advice?.cause !== 'Unverified' || isCrashing ? advice?.message : undefined;
 }
 
@@ -28,23 +28,23 @@ const runbook = 'docs/runbooks/lost-disk.md';
  * A crash loop does not show its cause, so the user must check the log. The old member may be removed only while the others
  * have a verified quorum.
  */
-export function lostDiskOf(target: Target, context: Context): string | undefined {
-  const { facts, settings, state, traits, judgement } = context;
-  const { id, pod, place } = target;
-  if (!traits.idBoundToVolume || !state.committed || pod === undefined || !isToReturn(target, context))
+export function lostDiskAdvice(target: Target, context: Context): string | undefined {
+  const { facts, settings, state, traits, raft } = context;
+  const { id, pod, podOrdinal } = target;
+  if (!traits.idBoundToVolume || !state.committed || pod === undefined || !isExpectedBack(target, context))
     return undefined;
   if (!isCrashLooping(pod, facts)) return undefined;
-  const member = judgement.configuration.find((listed) => listed.id === id);
+  const member = raft.configuration.find((listed) => listed.id === id);
   // A member that never ran has no volume to lose. A learner's pod often crash-loops until the moment it is added.
   if (member?.suffrage !== 'Voter' || member.neverRan === true) return undefined;
   if (whyNotLive(member, context) === undefined) return undefined;
   const inNamespace = `-n ${settings.namespace}`;
   const check = `Pod ${pod} is crash-looping and may have lost its volume. Check \`kubectl logs ${inNamespace} ${pod} --previous\` (${runbook}).`;
-  const set = place && facts.sets.get(place.set);
+  const set = podOrdinal && facts.sets.get(podOrdinal.set);
   // Only its listed member keeps an empty pod from starting a second cluster.
   const problem =
-    place && typeof set === 'object' && set.startup?.kind === 'bootstraps'
-      ? templateProblem(set, place.ordinal, context)
+    podOrdinal && typeof set === 'object' && set.startup?.kind === 'bootstraps'
+      ? templateProblem(set, podOrdinal.ordinal, context)
       : undefined;
   if (problem !== undefined) return `${check} Do not remove its member yet. ${problem}`;
   if (!traits.removeCommand) return check;
@@ -59,11 +59,11 @@ export function lostDiskOf(target: Target, context: Context): string | undefined
  * Advice for a member whose pod runs as another member of the same name: etcd admits one if the peer URLs differ. Equal
  * names prove nothing, because pods of two Kubernetes clusters may share a store.
  */
-function leftOverOf(
+function leftOverAdvice(
   { id, name }: Target,
-  { judgement, state, traits }: Pick<Context, 'judgement' | 'state' | 'traits'>,
+  { raft, state, traits }: Pick<Context, 'raft' | 'state' | 'traits'>,
 ): string | undefined {
-  const { configuration, live } = judgement;
+  const { configuration, live } = raft;
   const isReplaced = configuration.some((other) => other.id !== id && other.name === name && live.has(other.id));
   if (!traits.removeCommand || !state.committed || !isReplaced) return undefined;
   return `Unless it runs elsewhere, this member is left over from a lost volume. Remove it with \`${traits.removeCommand(id)}\`.`;

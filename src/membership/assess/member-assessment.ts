@@ -2,18 +2,18 @@ import type { Reason } from '../../api/reasons.ts';
 import { formatTime, parseTime } from '../../ports/wall-time.ts';
 import { refuse } from '../checks/check.ts';
 import type { Refusal } from '../checks/check.ts';
-import { firstRefusal, isGoneForGood } from '../checks/removal-checks.ts';
+import { firstRefusal, isDead } from '../checks/removal-checks.ts';
 import type { Member } from '../model/evidence.ts';
-import { speakerOf } from '../model/identity.ts';
+import { viewLabel } from '../model/identity.ts';
 import type { Moment } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import { describePending } from '../state/pending-removals.ts';
-import { isFlying } from '../state/removal-progress.ts';
+import { isBeingRemoved } from '../state/removal-progress.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import type { Assessment } from './assessment.ts';
 import { liveMembers } from './member-liveness.ts';
-import { lostDiskOf } from './member-advice.ts';
+import { lostDiskAdvice } from './member-advice.ts';
 
 /** `chosen`: whose removal is next, so that the others queue behind it. */
 export function assessMember(member: Member, context: Context, chosen: Target | undefined): Assessment {
@@ -22,7 +22,8 @@ export function assessMember(member: Member, context: Context, chosen: Target | 
   const others = { ...context, inFlight: context.inFlight || chosen !== undefined };
   const found =
     inFlight(target, context) ?? withPending(firstRefusal(target, isNext ? context : others) ?? next, target, context);
-  const refusal = found.reason === 'InRange' && lostDiskOf(target, context) ? { ...found, reason: lostDisk } : found;
+  const refusal =
+    found.reason === 'InRange' && lostDiskAdvice(target, context) ? { ...found, reason: lostDisk } : found;
   const { facts, now } = context;
   const before = facts.cluster.status.members?.find(({ id }) => id === target.id);
   const live = liveMembers(context).has(target.id);
@@ -31,7 +32,7 @@ export function assessMember(member: Member, context: Context, chosen: Target | 
     target,
     suffrage: member.suffrage,
     refusal,
-    goneForGood: isGoneForGood(target, context),
+    goneForGood: isDead(target, context),
     live,
     since: isSame ? before.since : formatTime(now.wall),
     removableAt: endOfWait(refusal, now, before?.removableAt),
@@ -39,7 +40,7 @@ export function assessMember(member: Member, context: Context, chosen: Target | 
 }
 
 /** What becomes of a member that is to go, and until when it waits. */
-export function outlookOf({ refusal: { message }, removableAt }: Assessment): string {
+export function describeVerdict({ refusal: { message }, removableAt }: Assessment): string {
   return removableAt === undefined ? message : `${message} Next check at ${removableAt}.`;
 }
 
@@ -51,17 +52,17 @@ const next = refuse('Removing', 'RemovingVoter', 'All safety checks passed. This
 
 /** While T's removal is in flight its verdict is `Removing`, whatever the clauses say. */
 function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
-  const { life, facts } = context;
-  if (life.kind !== 'inFlight' || !isFlying(id, life)) return undefined;
-  const { startedAt, planned = false, lostDisk: isWanted = false } = life.record;
-  const found = pod === undefined || planned || isWanted ? undefined : facts.pods.get(pod);
+  const { removalProgress, facts } = context;
+  if (removalProgress.kind !== 'inFlight' || !isBeingRemoved(id, removalProgress)) return undefined;
+  const { startedAt, planned = false, lostDisk: hasLostDisk = false } = removalProgress.record;
+  const found = pod === undefined || planned || hasLostDisk ? undefined : facts.pods.get(pod);
   if (found !== undefined && found !== 'absent') {
     const message = `Pod ${pod} is back, but the removal request sent at ${startedAt} may still take effect.`;
     return refuse('Removing', 'RemovalUnconfirmed', message);
   }
-  if (!life.overdue)
+  if (!removalProgress.overdue)
     return refuse('Removing', 'RemovingVoter', `Removal started at ${startedAt} and is being verified.`);
-  const message = `The removal request sent at ${startedAt} cannot be verified yet: ${unproven(id, context)}`;
+  const message = `The removal request sent at ${startedAt} cannot be verified yet: ${whyUnverified(id, context)}`;
   return refuse('Removing', 'RemovalUnconfirmed', message);
 }
 
@@ -76,12 +77,12 @@ function withPending(refusal: Refusal, { id }: Target, context: Context): Refusa
 }
 
 /** Why neither end of a removal is proven after all that time. */
-function unproven(id: string, { state, judgement }: Context): string {
+function whyUnverified(id: string, { state, raft }: Context): string {
   if (state.problem) return state.problem.message;
   if (state.disagreement) return state.disagreement.message;
-  if (judgement.configuration.some((member) => member.id === id)) return 'the leader must be queried again.';
+  if (raft.configuration.some((member) => member.id === id)) return 'the leader must be queried again.';
   return (
-    `the leader ${speakerOf(state.leader.view)} is behind the one that received the request, so it belongs to a ` +
+    `the leader ${viewLabel(state.leader.view)} is behind the one that received the request, so it belongs to a ` +
     'different cluster.'
   );
 }

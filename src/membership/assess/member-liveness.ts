@@ -1,10 +1,10 @@
 import { labelOf } from '../../api/label.ts';
 import type { Member, ReadFailure } from '../model/evidence.ts';
-import { isWanted } from '../model/observation.ts';
+import { isDesired } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
-import { dissents } from '../views/liveness.ts';
+import { notLiveMessages } from '../views/liveness.ts';
 import type { Assessment } from './assessment.ts';
 
 /**
@@ -12,48 +12,51 @@ import type { Assessment } from './assessment.ts';
  * that there is none, who answers; while neither is known, nobody.
  */
 export function liveMembers({
-  judgement: { live, views, configuration },
+  raft: { live, views, configuration },
   state,
-}: Pick<Context, 'judgement' | 'state'>): ReadonlySet<string> {
+}: Pick<Context, 'raft' | 'state'>): ReadonlySet<string> {
   if (state.leader) return live;
   if (state.quorumHealthy !== 'False') return new Set();
-  const answering = new Set(views.map(({ view }) => view.memberId));
-  return new Set(configuration.map(({ id }) => id).filter((id) => answering.has(id)));
+  const responding = new Set(views.map(({ view }) => view.memberId));
+  return new Set(configuration.map(({ id }) => id).filter((id) => responding.has(id)));
 }
 
 /** Those of them that are not live, and why: their pods may be Ready. Of one that is to come back also since when. */
 export function notLive(assessments: readonly Assessment[], context: Context): string {
-  const { configuration } = context.judgement;
+  const { configuration } = context.raft;
   const named = assessments.flatMap(({ target, suffrage, since }) => {
     const isMember = configuration.some(({ id }) => id === target.id);
     const why = isMember ? whyNotLive({ ...target, suffrage }, context) : undefined;
     if (why === undefined) return [];
-    return `${labelOf(target)} ${why}${isToReturn(target, context) ? ` (since ${since})` : ''}`;
+    return `${labelOf(target)} ${why}${isExpectedBack(target, context) ? ` (since ${since})` : ''}`;
   });
   return named.length > 0 ? ` Not live: ${named.toSorted().join(', ')}.` : '';
 }
 
 /** Whether a StatefulSet of the spec wants its pod. Who belongs to another cannot be asked, and may be well. */
-export function isToReturn({ place }: Target, { facts, settings }: Pick<Context, 'facts' | 'settings'>): boolean {
-  return isWanted(place, facts) && settings.targets.some(({ set }) => set === place?.set);
+export function isExpectedBack(
+  { podOrdinal }: Target,
+  { facts, settings }: Pick<Context, 'facts' | 'settings'>,
+): boolean {
+  return isDesired(podOrdinal, facts) && settings.statefulSets.some(({ set }) => set === podOrdinal?.set);
 }
 
 /**
  * Why a member is not live although there is a leader, in words that follow its id: its pod may be Ready and nothing else
  * may show it. Undefined: it is live, or without a leader nobody can say.
  */
-export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'settings' | 'judgement' | 'state'>) {
-  const { facts, settings, judgement, state } = context;
-  if (!state.leader || judgement.live.has(member.id)) return undefined;
-  const dissent = judgement.dissents.get(member.id);
-  if (dissent !== undefined) return dissents[dissent];
-  const { pod, place } = memberTarget(member, facts, settings);
+export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'settings' | 'raft' | 'state'>) {
+  const { facts, settings, raft, state } = context;
+  if (!state.leader || raft.live.has(member.id)) return undefined;
+  const reason = raft.notLiveReasons.get(member.id);
+  if (reason !== undefined) return notLiveMessages[reason];
+  const { pod, podOrdinal } = memberTarget(member, facts, settings);
   // Only pods of the spec's sets are asked.
-  if (pod === undefined || !settings.targets.some(({ set }) => set === place?.set))
+  if (pod === undefined || !settings.statefulSets.some(({ set }) => set === podOrdinal?.set))
     return 'has no pod that the operator can query';
   const known = facts.pods.get(pod);
   if (known === 'absent') return 'has no pod';
-  const result = judgement.newest.get(pod)?.result;
+  const result = raft.newest.get(pod)?.result;
   switch (result?.kind) {
     // Without an address it was not asked; else the round was over before it answered.
     case undefined:

@@ -1,11 +1,11 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { knownMembers, memberIdOf, nameOf, placeOf } from '../model/identity.ts';
+import { knownMembers, memberNameFor, nameOf, podOrdinalOf } from '../model/identity.ts';
 import { inRange, podName } from '../model/observation.ts';
 import type { Facts, PodFacts, SetFacts } from '../model/observation.ts';
 import type { MemberSet, Settings } from '../model/settings.ts';
 import type { Context } from '../state/context.ts';
 import { leavingPod } from '../state/planned-removal.ts';
-import { quorum } from '../views/quorum.ts';
+import { quorumOf } from '../views/quorum.ts';
 import { ordinalIn } from '../views/responses.ts';
 import { liveMembers } from './member-liveness.ts';
 import { scaleDownWarning } from './rejoin-advice.ts';
@@ -31,13 +31,13 @@ interface Margin {
  */
 export function minSafeReplicas(set: SetFacts, target: MemberSet, margin: Margin, namespace: string): number {
   const { voters, live, joining, leaving, rolling, minVoters } = margin;
-  const spare = live.size - quorum(voters.length + joining) - rolling;
+  const spare = live.size - quorumOf(voters.length + joining) - rolling;
   const isLeaving = leaving === podName(set.name, set.start + set.replicas - 1);
   let safe = isLeaving ? set.replicas - 1 : set.replicas;
   let cut = 0;
   while (safe > 0 && cut <= spare) {
     const ordinal = set.start + safe - 1;
-    const name = memberIdOf(target.template, { set: set.name, ordinal }, namespace);
+    const name = memberNameFor(target.template, { set: set.name, ordinal }, namespace);
     if (voters.includes(name) && target.protectedOrdinals.has(ordinal)) break;
     if (live.has(name)) cut++;
     if (cut > spare || voters.length - cut < minVoters) break;
@@ -56,7 +56,7 @@ export function isShrinking(set: SetFacts, pods: ReadonlyMap<string, PodFacts | 
 }
 
 /** The members of the store, as far as they are known. */
-export interface Company {
+export interface MemberNames {
   /** Names of all members, of any suffrage. */
   readonly members: readonly string[];
   readonly voters: readonly string[];
@@ -68,25 +68,25 @@ export interface Company {
  * What every set of the cluster may lose; undefined while one of them shrinks or is not known: no step can be called safe
  * then. Ordinals that are wanted and no members yet count as joining, whether their pod exists already or not.
  */
-export function marginOf(company: Company, facts: Facts, settings: Settings): Margin | undefined {
-  const sets = settings.targets.map((target) => knownSet(target, facts)).filter((set) => set !== undefined);
-  const isKnown = settings.targets.every(({ set }) => facts.sets.has(set));
+export function marginOf(names: MemberNames, facts: Facts, settings: Settings): Margin | undefined {
+  const sets = settings.statefulSets.map((target) => knownSet(target, facts)).filter((set) => set !== undefined);
+  const isKnown = settings.statefulSets.every(({ set }) => facts.sets.has(set));
   if (!isKnown || sets.some((set) => isShrinking(set, facts.pods))) return undefined;
-  const wanted = sets.reduce((sum, { replicas }) => sum + replicas, 0);
+  const desired = sets.reduce((sum, { replicas }) => sum + replicas, 0);
   // A pod that lost its data may be listed twice.
   const joined = new Set<string>();
-  for (const name of company.members) {
-    const place = placeOf(name, settings);
-    const isWanted = sets.some((set) => set.name === place?.set && inRange(set, place.ordinal));
-    if (place && isWanted) joined.add(podName(place.set, place.ordinal));
+  for (const name of names.members) {
+    const podOrdinal = podOrdinalOf(name, settings);
+    const isInRange = sets.some((set) => set.name === podOrdinal?.set && inRange(set, podOrdinal.ordinal));
+    if (podOrdinal && isInRange) joined.add(podName(podOrdinal.set, podOrdinal.ordinal));
   }
   const next = leavingPod(facts, settings);
   const leaving = next !== undefined && !joined.has(next) ? next : undefined;
   const notJoining = new Set([...neverAdded(sets, settings), ...(leaving ? [leaving] : [])]).difference(joined);
   return {
-    voters: company.voters,
-    live: company.live,
-    joining: wanted - joined.size - notJoining.size,
+    voters: names.voters,
+    live: names.live,
+    joining: desired - joined.size - notJoining.size,
     leaving,
     rolling: sets.reduce((sum, set) => sum + rollingIn(set, facts, settings), 0),
     minVoters: settings.minVoters,
@@ -144,15 +144,15 @@ export interface SetRow {
 }
 
 export function setRows(context: Context): readonly SetRow[] {
-  const { facts, settings, judgement, trust } = context;
-  const { configuration } = judgement;
+  const { facts, settings, raft, acceptedSets } = context;
+  const { configuration } = raft;
   const margin = safeMargin(context);
   const live = liveMembers(context);
   const voters = knownMembers(facts, configuration).filter(({ suffrage }) => suffrage === 'Voter');
-  return settings.targets.map((target) => {
+  return settings.statefulSets.map((target) => {
     const set = knownSet(target, facts);
-    const known = trust.get(target.set);
-    const own = voters.filter(({ name }) => placeOf(name, settings)?.set === target.set);
+    const known = acceptedSets.get(target.set);
+    const own = voters.filter(({ name }) => podOrdinalOf(name, settings)?.set === target.set);
     const size = set ? sizeOf(set) : lastKnownSize(target, context);
     const { replicas } = size;
     const warning = set && scaleDownWarning(set, context);
@@ -181,10 +181,10 @@ function lastKnownSize({ set: name }: MemberSet, { facts }: Context): ReturnType
 }
 
 /** Undefined where no step can be called safe: without a leader, while views disagree, and while a set shrinks. */
-export function safeMargin({ judgement, settings, facts, state }: Context): Margin | undefined {
+export function safeMargin({ raft, settings, facts, state }: Context): Margin | undefined {
   if (!state.committed) return undefined;
-  const { configuration, voters, lasting } = judgement;
+  const { configuration, voters, stayingVoters } = raft;
   const named = (ids: Iterable<string>) => [...ids].map((id) => nameOf(id, configuration));
   const members = configuration.map(({ name }) => name);
-  return marginOf({ members, voters: named(voters), live: new Set(named(lasting)) }, facts, settings);
+  return marginOf({ members, voters: named(voters), live: new Set(named(stayingVoters)) }, facts, settings);
 }

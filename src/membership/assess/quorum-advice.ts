@@ -1,12 +1,12 @@
 import { requestCommand } from '../../api/request.ts';
 import { longestLockout, longestLoginPause } from '../model/settings.ts';
 import type { Settings } from '../model/settings.ts';
-import { labelIn, nameOf, placeOf } from '../model/identity.ts';
+import { labelIn, nameOf, podOrdinalOf } from '../model/identity.ts';
 import { inRange, isCrashLooping, podName } from '../model/observation.ts';
-import type { Facts, Place } from '../model/observation.ts';
-import { attendance } from '../views/no-leader.ts';
-import type { Attendance } from '../views/no-leader.ts';
-import type { Judgement } from '../views/raft-state.ts';
+import type { Facts, PodOrdinal } from '../model/observation.ts';
+import { leaderlessVoters } from '../views/no-leader.ts';
+import type { LeaderlessVoters } from '../views/no-leader.ts';
+import type { RaftState } from '../views/raft-state.ts';
 import { outageStart, volumeOf } from '../views/volumes.ts';
 
 const runbook = 'docs/runbooks/quorum-lost.md';
@@ -33,8 +33,8 @@ interface Voter {
  * Empty pods can found a second cluster, so scaling up is advised only for volumes that predate the loss, or after that
  * condition.
  */
-export function quorumLostAdvice(facts: Facts, settings: Settings, judgement: Judgement): string {
-  const present = attendance(facts, settings, judgement);
+export function quorumLostAdvice(facts: Facts, settings: Settings, raft: RaftState): string {
+  const present = leaderlessVoters(facts, settings, raft);
   const voters = votersOf(present, facts, settings);
   const lost = dataLoss(voters, present.quorum);
   if (lost !== undefined) return lost;
@@ -55,8 +55,8 @@ export function quorumLostAdvice(facts: Facts, settings: Settings, judgement: Ju
 }
 
 /** The same while the loss is not verified, as when empty pods crash-loop. Undefined unless the volumes rule out a quorum. */
-export function dataLossAdvice(facts: Facts, settings: Settings, judgement: Judgement): string | undefined {
-  const present = attendance(facts, settings, judgement);
+export function dataLossAdvice(facts: Facts, settings: Settings, raft: RaftState): string | undefined {
+  const present = leaderlessVoters(facts, settings, raft);
   return present.voters.length > 0 ? dataLoss(votersOf(present, facts, settings), present.quorum) : undefined;
 }
 
@@ -97,35 +97,37 @@ function restart(usable: readonly Voter[], all: readonly Voter[], needed: number
   return `${first}run: ${commands.join('; ')}`;
 }
 
-function votersOf(present: Attendance, facts: Facts, settings: Settings): readonly Voter[] {
-  const { configuration, responding, sealed, missing, gone, isShown } = present;
+function votersOf(present: LeaderlessVoters, facts: Facts, settings: Settings): readonly Voter[] {
+  const { configuration, responding, sealed, missing, absentVoters, isShown } = present;
   // A loss that the operator did not witness has no date. A store without terms lists its voters only while it has a leader.
   const isWitnessed =
     facts.cluster.status.term !== undefined || (!isShown && !settings.store.capabilities.idBoundToVolume);
   const lostAt = isWitnessed ? outageStart(facts) : undefined;
   return present.voters.map((id): Voter => {
     const name = nameOf(id, configuration);
-    const place = placeOf(name, settings);
+    const podOrdinal = podOrdinalOf(name, settings);
     const volume = responding.includes(id) ? 'kept' : volumeOf({ id, name }, lostAt, facts, settings);
     // The volume of a crash-looping pod may have been replaced before the operator saw the loss.
     const isCrashing =
-      place !== undefined && !responding.includes(id) && isCrashLooping(podName(place.set, place.ordinal), facts);
+      podOrdinal !== undefined &&
+      !responding.includes(id) &&
+      isCrashLooping(podName(podOrdinal.set, podOrdinal.ordinal), facts);
     const hasData = sealed.includes(id) || (volume === 'kept' && !isCrashing);
     return {
       label: labelIn(configuration, id),
       data: hasData ? 'kept' : volume === 'deleted' || volume === 'replaced' ? 'lost' : 'unknown',
       isMissing: missing.includes(id),
-      step: gone.has(id) ? stepFor(place, facts) : undefined,
+      step: absentVoters.has(id) ? stepFor(podOrdinal, facts) : undefined,
     };
   });
 }
 
 /** Undefined if no replica count restores the pod, or it is desired already. */
-function stepFor(place: Place | undefined, facts: Facts): Voter['step'] {
-  const set = place && facts.sets.get(place.set);
-  if (!place || set === undefined || set === 'absent' || set.deleting) return undefined;
-  if (inRange(set, place.ordinal) || place.ordinal < set.start) return undefined;
-  return { set: set.name, replicas: place.ordinal - set.start + 1 };
+function stepFor(podOrdinal: PodOrdinal | undefined, facts: Facts): Voter['step'] {
+  const set = podOrdinal && facts.sets.get(podOrdinal.set);
+  if (!podOrdinal || set === undefined || set === 'absent' || set.deleting) return undefined;
+  if (inRange(set, podOrdinal.ordinal) || podOrdinal.ordinal < set.start) return undefined;
+  return { set: set.name, replicas: podOrdinal.ordinal - set.start + 1 };
 }
 
 function labels(voters: readonly Voter[]): string {

@@ -1,14 +1,14 @@
 import { parseTime } from '../../ports/wall-time.ts';
 import { isCrashLooping } from '../model/observation.ts';
 import type { Facts, RememberedDisk, Volume } from '../model/observation.ts';
-import type { Finished } from '../model/records.ts';
+import type { FinishedRemoval } from '../model/records.ts';
 import type { Settings } from '../model/settings.ts';
 import type { Context } from '../state/context.ts';
 import { memberTarget } from '../state/target.ts';
 import { isSameLeader } from '../views/history.ts';
-import type { CountedView } from '../views/leadership.ts';
-import { attendance, isHibernating } from '../views/no-leader.ts';
-import type { Judgement } from '../views/raft-state.ts';
+import type { PodView } from '../views/leadership.ts';
+import { isHibernating, leaderlessVoters } from '../views/no-leader.ts';
+import type { RaftState } from '../views/raft-state.ts';
 import { ordinalIn } from '../views/responses.ts';
 import { pvcsOf, pvcsOfMember } from '../views/volumes.ts';
 
@@ -23,20 +23,20 @@ export interface DisksOfInterest {
 export function disksOfInterest(
   facts: Facts,
   settings: Settings,
-  { leader, configuration, views }: Judgement,
+  { leader, configuration, views }: RaftState,
 ): DisksOfInterest {
   if (!settings.removesLostDisks || !leader) return { pods: [], volumes: [] };
   const moved = views.filter(({ view, podUid }) => {
     const isMember = configuration.some(({ id }) => id === view.memberId);
     return isMember && podUid !== knownDisk(view.memberId, facts)?.podUid;
   });
-  const doubted = configuration.flatMap((member) => {
+  const maybeLost = configuration.flatMap((member) => {
     const { formerDisk, pod } = memberTarget(member, facts, settings);
     return formerDisk ? [{ pod: String(pod), volumes: formerDisk.volumes }] : [];
   });
   return {
-    pods: [...moved, ...doubted].map(({ pod }) => pod),
-    volumes: doubted.flatMap(({ volumes }) => volumes),
+    pods: [...moved, ...maybeLost].map(({ pod }) => pod),
+    volumes: maybeLost.flatMap(({ volumes }) => volumes),
   };
 }
 
@@ -47,7 +47,7 @@ export function disksOfInterest(
 export function disksAfter({
   facts,
   settings: { removesLostDisks },
-  judgement: { configuration, live, views },
+  raft: { configuration, live, views },
   state,
 }: Context): { readonly disks?: RememberedDisk[] } {
   if (!removesLostDisks) return {};
@@ -66,7 +66,7 @@ export function disksAfter({
   };
 }
 
-function viewOf(id: string, views: readonly CountedView[]): CountedView | undefined {
+function viewOf(id: string, views: readonly PodView[]): PodView | undefined {
   return views.find(({ view }) => view.memberId === id);
 }
 
@@ -79,10 +79,10 @@ export const oldDataGuide = 'docs/guides/old-data.md';
 /** The PVCs to read: those of removed members whose pods are desired again, or are the next to be created. None at rest. */
 export function pvcsOfInterest(
   { cluster, sets }: Pick<Facts, 'cluster' | 'sets'>,
-  { size, targets }: Pick<Settings, 'size' | 'targets'>,
+  { size, statefulSets }: Pick<Settings, 'size' | 'statefulSets'>,
 ): readonly string[] {
   const pods = new Set(cluster.status.removals?.map(({ pod }) => pod).filter((pod) => pod !== undefined));
-  return targets.flatMap(({ set: name }) => {
+  return statefulSets.flatMap(({ set: name }) => {
     const set = sets.get(name);
     if (typeof set !== 'object') return [];
     const step = size?.set === name ? Math.sign(size.replicas - set.replicas) : 0;
@@ -98,24 +98,23 @@ export function pvcsOfInterest(
 export function pvcsOfVoters(
   facts: Facts,
   settings: Settings,
-  judgement: Judgement,
+  raft: RaftState,
   comparesData: boolean,
 ): readonly string[] {
   if (isHibernating(facts, settings) && facts.readings.length === 0) return [];
-  const { configuration, voters, missing } = attendance(facts, settings, judgement);
+  const { configuration, voters, missing } = leaderlessVoters(facts, settings, raft);
   const { status } = facts.cluster;
-  const isFailing = (pod: string) =>
-    isCrashLooping(pod, facts) || judgement.newest.get(pod)?.result.kind === 'notClustered';
+  const isFailing = (pod: string) => isCrashLooping(pod, facts) || raft.newest.get(pod)?.result.kind === 'notClustered';
   const isWorthIt =
-    comparesData && (judgement.claims.highest !== undefined || status.leader !== undefined)
+    comparesData && (raft.claims.highest !== undefined || status.leader !== undefined)
       ? status.members !== undefined && !isSameLeader(status, facts.readings)
-      : !judgement.claims.highest && (missing.length > 0 || facts.pods.keys().some(isFailing));
+      : !raft.claims.highest && (missing.length > 0 || facts.pods.keys().some(isFailing));
   const members = isWorthIt ? configuration.filter(({ id }) => voters.includes(id)) : [];
   return members.flatMap((member) => pvcsOfMember(member, facts, settings));
 }
 
 /** The operator's removal of the last member that ran in this pod. */
-export function removalIn(pod: string, { cluster }: Pick<Facts, 'cluster'>): Finished | undefined {
+export function lastRemovalIn(pod: string, { cluster }: Pick<Facts, 'cluster'>): FinishedRemoval | undefined {
   return cluster.status.removals?.findLast((removal) => removal.pod === pod);
 }
 
@@ -125,7 +124,7 @@ export function removalIn(pod: string, { cluster }: Pick<Facts, 'cluster'>): Fin
  */
 export function ageOf(
   pvcs: readonly string[],
-  { startedAt }: Finished,
+  { startedAt }: FinishedRemoval,
   facts: Pick<Facts, 'pvcs'>,
 ): 'older' | 'newer' | 'unreadable' | 'unread' {
   const removedAt = Number(parseTime(startedAt));

@@ -7,14 +7,16 @@ export const electionTime = 5000;
 export const transferRetryAfter = 300_000;
 
 /** When this member was last asked to transfer leadership, in monotonic milliseconds. */
-export function transferRequestedAt(member: string, { handOver }: Memory): number {
-  return handOver?.from === member ? handOver.at : -Infinity;
+export function transferRequestedAt(member: string, { leadershipTransfer }: Memory): number {
+  return leadershipTransfer?.from === member ? leadershipTransfer.at : -Infinity;
 }
 
 /** The other live voters whose pods are not terminating, lowest ordinal first. */
 export function successorsOf(member: string, { assessments, context }: ClusterAssessment) {
-  const { lasting } = context.judgement;
+  const { stayingVoters } = context.raft;
   return assessments
-    .flatMap(({ target: { id, place } }) => (place && id !== member && lasting.has(id) ? { id, ...place } : []))
+    .flatMap(({ target: { id, podOrdinal } }) =>
+      podOrdinal && id !== member && stayingVoters.has(id) ? { id, ...podOrdinal } : [],
+    )
     .toSorted((a, b) => a.ordinal - b.ordinal);
 }

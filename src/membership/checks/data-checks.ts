@@ -5,7 +5,7 @@ import type { Target } from '../state/target.ts';
 import { refuse } from './check.ts';
 import type { Refusal } from './check.ts';
 
-type Scene = Pick<Context, 'facts' | 'settings' | 'judgement' | 'traits'>;
+type Inputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits'>;
 
 /** The removal cannot destroy data, or a user accepted the loss for this departure of the member. */
 export function dataSafe(target: Target, context: Context): Refusal | undefined {
@@ -18,8 +18,8 @@ export function dataSafe(target: Target, context: Context): Refusal | undefined 
 }
 
 /** Why a planned step must not stop this member's pod: its removal would be blocked afterwards. Undefined if it may. */
-export function dataBlocksScaleDown(target: Target, scene: Scene): string | undefined {
-  const risk = dataRisk(target, scene);
+export function dataBlocksScaleDown(target: Target, context: Inputs): string | undefined {
+  const risk = dataRisk(target, context);
   if (risk === undefined) return undefined;
   return (
     `${risk} Move its replicas to other members first. ` +
@@ -28,9 +28,9 @@ export function dataBlocksScaleDown(target: Target, scene: Scene): string | unde
 }
 
 /** Whether this observation needs the store's shard placement: a member is about to be removed, and that would move shards. */
-export function needsPlacement(scene: Scene): boolean {
-  const { facts, settings } = scene;
-  const { effect } = effectIn(scene);
+export function needsPlacement(context: Inputs): boolean {
+  const { facts, settings } = context;
+  const { effect } = effectIn(context);
   if (effect === 'keeps' || effect === 'unknown') return false;
   const set = settings.size && facts.sets.get(settings.size.set);
   const isScalingDown = settings.size !== undefined && typeof set === 'object' && settings.size.replicas < set.replicas;
@@ -38,22 +38,22 @@ export function needsPlacement(scene: Scene): boolean {
 }
 
 /** What removing this member puts at risk, as whole sentences. Only this observation's placement counts as evidence. */
-export function dataRisk(target: Target, scene: Scene): string | undefined {
-  const { effect, cause } = effectIn(scene);
+export function dataRisk(target: Target, context: Inputs): string | undefined {
+  const { effect, cause } = effectIn(context);
   if (effect === 'keeps') return undefined;
   const member = labelOf(target);
   const risk = `Removing ${member} could destroy data: ${cause}.`;
   if (effect === 'unknown') return risk;
-  const { placement = { kind: 'unknown', cause: 'no leader has reported it yet' } } = scene.facts;
+  const { placement = { kind: 'unknown', cause: 'no leader has reported it yet' } } = context.facts;
   if (placement.kind === 'unknown') return `${risk} Shard placement is unknown: ${placement.cause}.`;
   const shards = placement.shards.get(target.id) ?? 0;
   return shards === 0 ? undefined : `${risk} ${member} holds ${shards} ${shards === 1 ? 'shard' : 'shards'}.`;
 }
 
 /** What a removal does to the member's data, by the version that all responding members report. */
-function effectIn({ traits: { data }, judgement }: Scene): { effect: RemovalEffect; cause?: string } {
+function effectIn({ traits: { data }, raft }: Inputs): { effect: RemovalEffect; cause?: string } {
   if (data.kind !== 'shards') return { effect: 'keeps' };
-  const versions = new Set(judgement.views.map(({ view }) => view.version));
+  const versions = new Set(raft.views.map(({ view }) => view.version));
   const [version] = versions;
   if (version === undefined || versions.has(undefined))
     return { effect: 'unknown', cause: 'a member did not report its version' };
@@ -66,15 +66,15 @@ function effectIn({ traits: { data }, judgement }: Scene): { effect: RemovalEffe
   return { effect, cause };
 }
 
-function keepData({ place }: Target, { facts, settings }: Scene): string {
+function keepData({ podOrdinal }: Target, { facts, settings }: Inputs): string {
   const advice = 'To keep the data, bring the pod back with its PVC and move its replicas before scaling down again';
-  const set = place && facts.sets.get(place.set);
-  if (!place || typeof set !== 'object' || place.ordinal < set.start) return `${advice}.`;
-  const replicas = place.ordinal - set.start + 1;
+  const set = podOrdinal && facts.sets.get(podOrdinal.set);
+  if (!podOrdinal || typeof set !== 'object' || podOrdinal.ordinal < set.start) return `${advice}.`;
+  const replicas = podOrdinal.ordinal - set.start + 1;
   return `${advice} (kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${replicas}).`;
 }
 
-function acceptLoss(departure: string, { facts, settings }: Scene): string {
+function acceptLoss(departure: string, { facts, settings }: Inputs): string {
   const [pod] = departure.split(':');
   const isStale = settings.acceptDataLoss.some((entry) => entry.split(':')[0] === pod);
   const patch = JSON.stringify({ spec: { removal: { acceptDataLoss: [departure] } } });
@@ -96,7 +96,7 @@ type DepartureInputs = Pick<Context, 'facts' | 'memory' | 'traits'>;
 export function departureId(target: Target, { facts, memory, traits }: DepartureInputs): string | undefined {
   const timer = memory.absenceTimers.get(target.absenceKey);
   if (traits.data.kind !== 'shards' || !timer) return undefined;
-  const set = target.place && facts.sets.get(target.place.set);
+  const set = target.podOrdinal && facts.sets.get(target.podOrdinal.set);
   // Without a StatefulSet, nothing but this process's own timer shows that the pod stayed away.
   const witness = typeof set === 'object' ? `${set.uid}/${set.generation}` : timer.since;
   const scope = JSON.stringify([facts.cluster.uid, target.id, witness]);

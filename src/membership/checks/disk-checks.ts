@@ -4,7 +4,7 @@ import { refuse } from './check.ts';
 import type { Refusal } from './check.ts';
 import type { Target } from '../state/target.ts';
 
-interface Scene {
+interface Inputs {
   readonly facts: Facts;
   /** Since a loss was sighted this process has watched. */
   readonly memory: Pick<Memory, 'absenceTimers'>;
@@ -14,7 +14,7 @@ interface Scene {
  * Of a wanted T, whose pod exists: every volume on which it was last seen alive exists no more. A claim that is new or
  * unbound, a node that is away and a pod that ends again and again prove nothing.
  */
-export function diskGone({ formerDisk, pod }: Target, { facts }: Pick<Scene, 'facts'>): Refusal | undefined {
+export function diskGone({ formerDisk, pod }: Target, { facts }: Pick<Inputs, 'facts'>): Refusal | undefined {
   const left = formerDisk?.volumes.find(({ uid }) => !facts.disks?.gone.has(uid));
   if (left === undefined) return undefined;
   return kept(pod, `PersistentVolume ${left.name}, which holds its data, may still exist`);
@@ -24,7 +24,7 @@ export function diskGone({ formerDisk, pod }: Target, { facts }: Pick<Scene, 'fa
  * The pod has other storage than that, and it is empty but for what T's successor has written. A volume may be made anew for
  * storage that was kept, or from a snapshot; and a member may have been taken in again under its old id while nobody looked.
  */
-export function diskNew(target: Target, { facts, memory }: Scene): Refusal | undefined {
+export function diskNew(target: Target, { facts, memory }: Inputs): Refusal | undefined {
   const { formerDisk, pod, absenceKey } = target;
   if (!formerDisk) return undefined;
   const disk = diskOf(target, facts);
@@ -49,6 +49,6 @@ function diskOf({ pod: name }: Target, { pods, disks }: Facts): PodDisk | string
 }
 
 /** Whether its pod is wanted, and the disk that held its data is proven to be lost. */
-export function hasLostDisk(target: Target, scene: Scene): boolean {
-  return target.formerDisk !== undefined && !diskGone(target, scene) && !diskNew(target, scene);
+export function hasLostDisk(target: Target, context: Inputs): boolean {
+  return target.formerDisk !== undefined && !diskGone(target, context) && !diskNew(target, context);
 }

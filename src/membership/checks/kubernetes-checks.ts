@@ -6,32 +6,33 @@ import type { Refusal } from './check.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { isHibernating } from '../views/no-leader.ts';
-import { isTakenByUs } from '../state/planned-removal.ts';
+import { isDeletedByLastStep } from '../state/planned-removal.ts';
 
 /**
  * The ordinal is not wanted: by a set that exists, is not being deleted, and is the accepted one. Or its pod is another one
  * than that in which T was last seen alive, and the spec wants to know whether its disk is lost: the next clauses tell.
  */
 export function outOfRange(
-  { id, place, intent, formerDisk }: Target,
-  { facts, settings, trust }: Pick<Context, 'facts' | 'settings' | 'trust'>,
+  { id, podOrdinal, decommission, formerDisk }: Target,
+  { facts, settings, acceptedSets }: Pick<Context, 'facts' | 'settings' | 'acceptedSets'>,
 ): Refusal | undefined {
-  if (!place) return undefined;
-  const set = facts.sets.get(place.set);
-  if (set === undefined) return refuse('Waiting', 'SetNotObserved', `StatefulSet ${place.set} has not been read yet.`);
+  if (!podOrdinal) return undefined;
+  const set = facts.sets.get(podOrdinal.set);
+  if (set === undefined)
+    return refuse('Waiting', 'SetNotObserved', `StatefulSet ${podOrdinal.set} has not been read yet.`);
   if (set === 'absent') {
-    if (intent === 'open') return undefined;
-    const cure = `Create it, or add ${id} to spec.decommission if the member is permanently gone`;
-    return refuse('Blocked', 'TargetMissing', `StatefulSet ${place.set} does not exist. ${cure}.`);
+    if (decommission === 'open') return undefined;
+    const remedy = `Create it, or add ${id} to spec.decommission if the member is permanently gone`;
+    return refuse('Blocked', 'TargetMissing', `StatefulSet ${podOrdinal.set} does not exist. ${remedy}.`);
   }
-  if (inRange(set, place.ordinal) && !formerDisk) {
-    const refused = intent === 'open' ? '. Its spec.decommission entry does not apply to a desired pod' : '';
-    return refuse('Keep', 'InRange', `Pod is desired by StatefulSet ${place.set} (${rangeOf(set)})${refused}.`);
+  if (inRange(set, podOrdinal.ordinal) && !formerDisk) {
+    const refused = decommission === 'open' ? '. Its spec.decommission entry does not apply to a desired pod' : '';
+    return refuse('Keep', 'InRange', `Pod is desired by StatefulSet ${podOrdinal.set} (${rangeOf(set)})${refused}.`);
   }
-  if (set.deleting) return refuse('Blocked', 'TargetMissing', `StatefulSet ${place.set} is being deleted.`);
-  const isOutside = !settings.targets.some((known) => known.set === place.set);
-  if ((intent === 'open' && isOutside) || trust.get(place.set)?.uid === set.uid) return undefined;
-  const message = `StatefulSet ${place.set} was recreated. Waiting for all its pods (${set.replicas}) to become live members.`;
+  if (set.deleting) return refuse('Blocked', 'TargetMissing', `StatefulSet ${podOrdinal.set} is being deleted.`);
+  const isOutside = !settings.statefulSets.some((known) => known.set === podOrdinal.set);
+  if ((decommission === 'open' && isOutside) || acceptedSets.get(podOrdinal.set)?.uid === set.uid) return undefined;
+  const message = `StatefulSet ${podOrdinal.set} was recreated. Waiting for all its pods (${set.replicas}) to become live members.`;
   return refuse('Blocked', 'TargetReplaced', message);
 }
 
@@ -40,25 +41,32 @@ function rangeOf({ start, replicas }: SetFacts): string {
 }
 
 /** The first pod of a store bootstraps a second cluster if it comes back empty and is no member. */
-export function unprotected({ place, intent, formerDisk }: Target, { settings }: Context): Refusal | undefined {
-  if (!place || intent === 'open') return undefined;
-  const target = settings.targets.find(({ set }) => set === place.set);
-  if (!target?.protectedOrdinals.has(place.ordinal)) return undefined;
-  if (intent === 'honoured') return decommissionSpent;
+export function unprotected(
+  { podOrdinal, decommission, formerDisk }: Target,
+  { settings }: Context,
+): Refusal | undefined {
+  if (!podOrdinal || decommission === 'open') return undefined;
+  const target = settings.statefulSets.find(({ set }) => set === podOrdinal.set);
+  if (!target?.protectedOrdinals.has(podOrdinal.ordinal)) return undefined;
+  if (decommission === 'honoured') return decommissionSpent;
   if (formerDisk) {
-    const cure =
+    const remedy =
       'If the pod joins the existing cluster when it starts empty, set spec.members[].protectedOrdinals to []';
-    return refuse('Blocked', 'Protected', `The volume is lost, but ordinal ${place.ordinal} is protected. ${cure}.`);
+    return refuse(
+      'Blocked',
+      'Protected',
+      `The volume is lost, but ordinal ${podOrdinal.ordinal} is protected. ${remedy}.`,
+    );
   }
   const message =
-    `Ordinal ${place.ordinal} of StatefulSet ${place.set} is protected. If the member is permanently gone, add it ` +
+    `Ordinal ${podOrdinal.ordinal} of StatefulSet ${podOrdinal.set} is protected. If the member is permanently gone, add it ` +
     'to spec.decommission.';
   return refuse('Blocked', 'Protected', message);
 }
 
 /** The StatefulSet controller has seen the newest spec, so that no pod of an older one is still to come. */
-export function observed({ place }: Target, { facts }: Pick<Context, 'facts'>): Refusal | undefined {
-  const set = place && facts.sets.get(place.set);
+export function specObserved({ podOrdinal }: Target, { facts }: Pick<Context, 'facts'>): Refusal | undefined {
+  const set = podOrdinal && facts.sets.get(podOrdinal.set);
   if (set === undefined || set === 'absent' || set.observedGeneration >= set.generation) return undefined;
   return refuse(
     'Waiting',
@@ -72,21 +80,21 @@ export function observed({ place }: Target, { facts }: Pick<Context, 'facts'>): 
  * is lost the pod is another one: it may be there.
  */
 export function podGone(
-  { id, pod, intent, formerDisk }: Target,
-  { facts, judgement }: Pick<Context, 'facts' | 'judgement'>,
+  { id, pod, decommission, formerDisk }: Target,
+  { facts, raft }: Pick<Context, 'facts' | 'raft'>,
 ): Refusal | undefined {
   if (pod === undefined) return undefined;
   const found = facts.pods.get(pod);
   if (found === 'absent') return undefined;
   if (found === undefined) return refuse('Waiting', 'PodPresent', `Pod ${pod} has not been read yet.`);
-  if (intent === 'open' && answersAsAnother(id, pod, judgement)) return undefined;
+  if (decommission === 'open' && respondsAsOtherMember(id, pod, raft)) return undefined;
   if (formerDisk && !found.terminating) return undefined;
   return found.terminating
     ? refuse('Waiting', 'PodTerminating', `Waiting for pod ${pod} to finish terminating.`)
     : refuse('Waiting', 'PodPresent', `Pod ${pod} still exists.`);
 }
 
-function answersAsAnother(id: string, pod: string, { newest }: Context['judgement']): boolean {
+function respondsAsOtherMember(id: string, pod: string, { newest }: Context['raft']): boolean {
   const result = newest.get(pod)?.result;
   return result?.kind === 'view' && result.view.memberId !== id;
 }
@@ -98,17 +106,17 @@ export function notHibernating(_: Target, { facts, settings }: Context): Refusal
 }
 
 /** Whom a planned step took nobody else wanted to go: so long a wish may still be taken back. Milliseconds. */
-const takenDelay = 5000;
+const plannedDelay = 5000;
 
 /** Out of range and absent for at least `delay`, on at least two observations (`AbsenceTimer`). */
-export function settled(target: Target, context: Context): Refusal | undefined {
-  const { memory, settings, judgement, now } = context;
+export function delayElapsed(target: Target, context: Context): Refusal | undefined {
+  const { memory, settings, raft, now } = context;
   const absenceTimer = memory.absenceTimers.get(target.absenceKey);
   if (!absenceTimer) return refuse('Waiting', 'Settling', 'The absence timer has not started yet.');
-  const delay = isTaken(target, context) ? Math.min(settings.delay, takenDelay) : settings.delay;
+  const delay = isPlannedDeletion(target, context) ? Math.min(settings.delay, plannedDelay) : settings.delay;
   const until = absenceTimer.since + delay;
   if (now.monotonic >= until) return undefined;
-  const isAwaited = judgement.configuration.some(({ id, neverRan }) => id === target.id && neverRan === true);
+  const isAwaited = raft.configuration.some(({ id, neverRan }) => id === target.id && neverRan === true);
   const field = delay === settings.delay ? ' (spec.removal.delay)' : '';
   const message = isAwaited
     ? `The pod has not been created yet. Keeping its member for ${delay / 1000}s.`
@@ -117,7 +125,10 @@ export function settled(target: Target, context: Context): Refusal | undefined {
 }
 
 /** Whether a planned step took its pod. */
-export function isTaken({ place }: Target, { facts, settings }: Context): boolean {
-  const set = place && facts.sets.get(place.set);
-  return typeof set === 'object' && isTakenByUs(set, place?.ordinal, settings.size, facts.cluster.status.scaling);
+export function isPlannedDeletion({ podOrdinal }: Target, { facts, settings }: Context): boolean {
+  const set = podOrdinal && facts.sets.get(podOrdinal.set);
+  return (
+    typeof set === 'object' &&
+    isDeletedByLastStep(set, podOrdinal?.ordinal, settings.size, facts.cluster.status.scaling)
+  );
 }

@@ -1,6 +1,6 @@
 import { refuse } from './check.ts';
 import type { Refusal } from './check.ts';
-import { isProven } from '../state/removal-progress.ts';
+import { isVerified } from '../state/removal-progress.ts';
 import { hour, recentStart } from '../state/removal-history.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
@@ -18,7 +18,7 @@ export function backoff({ id }: Target, { memory, now }: Context): Refusal | und
  * By wall time, so that it outlives a restart. A dead voter does not wait for members without a vote [four readers used up the
  * hour, and two dead voters stayed]; those count all.
  */
-export function budget({ kind }: Target, { facts, settings, now }: Context): Refusal | undefined {
+export function hourlyLimit({ kind }: Target, { facts, settings, now }: Context): Refusal | undefined {
   if (kind === 'leftover') return undefined;
   const { removal, removals = [] } = facts.cluster.status;
   const sent = removal?.phase === 'Removing' ? [...removals, removal] : removals;
@@ -34,29 +34,29 @@ export function budget({ kind }: Target, { facts, settings, now }: Context): Ref
   return refuse('Waiting', 'BudgetSpent', spent, now.monotonic + frees - now.wall);
 }
 
-export function alone(_: Target, context: Context): Refusal | undefined {
-  return quietness(context);
+export function nothingInFlight(_: Target, context: Context): Refusal | undefined {
+  return waitForInFlight(context);
 }
 
 /** Nothing is in flight, and nothing that a predecessor sent can be. */
-export function quietness(context: Context): Refusal | undefined {
-  const { inFlight, life, pendingRemovals, judgement, memory, now } = context;
-  const { quietUntil, admission } = memory;
-  if (life.kind === 'inFlight' && isProven(life))
+export function waitForInFlight(context: Context): Refusal | undefined {
+  const { inFlight, removalProgress, pendingRemovals, raft, memory, now } = context;
+  const { quietUntil, learnerChange } = memory;
+  if (removalProgress.kind === 'inFlight' && isVerified(removalProgress))
     return refuse(
       'Waiting',
       'Queued',
       'The previous removal is verified, but its request is still waiting for a response.',
-      life.until,
+      removalProgress.until,
     );
   if (inFlight) return refuse('Waiting', 'Queued', 'Waiting for another removal to finish.');
-  const pending = pendingRemovals.find(({ member }) => judgement.live.has(member));
+  const pending = pendingRemovals.find(({ member }) => raft.live.has(member));
   if (pending) {
-    const member = labelIn(judgement.configuration, pending.member);
+    const member = labelIn(raft.configuration, pending.member);
     return refuse('Waiting', 'Queued', `An earlier request to remove live member ${member} may still take effect.`);
   }
-  if (admission?.isOver === false)
-    return refuse('Waiting', 'Queued', 'Waiting for a learner to be added or promoted.', admission.until);
+  if (learnerChange?.isOver === false)
+    return refuse('Waiting', 'Queued', 'Waiting for a learner to be added or promoted.', learnerChange.until);
   if (now.monotonic >= quietUntil) return undefined;
   return refuse(
     'Waiting',
@@ -66,7 +66,7 @@ export function quietness(context: Context): Refusal | undefined {
   );
 }
 
-export function intent(_: Target, { settings }: Context): Refusal | undefined {
+export function automatic(_: Target, { settings }: Context): Refusal | undefined {
   if (settings.automatic) return undefined;
   return refuse('Blocked', 'ObserveOnly', 'The member is ready for removal, but spec.removal.mode is Observe.');
 }

@@ -5,11 +5,11 @@ import type { Context } from '../state/context.ts';
 import type { StoreTraits } from '../model/observation.ts';
 import { connectionGrace, signOfLife } from '../state/heartbeats.ts';
 import type { Target } from '../state/target.ts';
-import { speakerOf } from '../model/identity.ts';
+import { viewLabel } from '../model/identity.ts';
 import { labelOf } from '../../api/label.ts';
 
 /** No node that answers calls itself T, and the store itself does not hear from it. */
-export function silent(target: Target, { facts, state, judgement, memory, traits }: Context): Refusal | undefined {
+export function noHeartbeat(target: Target, { facts, state, raft, memory, traits }: Context): Refusal | undefined {
   const { id, pod, absenceKey, formerDisk } = target;
   const label = labelOf(target);
   const self = facts.readings.find(({ result }) => result.kind === 'view' && result.view.memberId === id);
@@ -19,20 +19,20 @@ export function silent(target: Target, { facts, state, judgement, memory, traits
   const { recordsError } = leader.view;
   if (recordsError !== undefined) {
     const message =
-      `Cannot verify that ${label} has stopped, because the leader ${speakerOf(leader.view)} did not report which ` +
+      `Cannot verify that ${label} has stopped, because the leader ${viewLabel(leader.view)} did not report which ` +
       `members it hears from. ${recordsError}. Check that the operator can read this path on spec.admin.port.`;
-    return refuse('Blocked', 'AdminUnreachable', message, leader.answeredAt + connectionGrace);
+    return refuse('Blocked', 'AdminUnreachable', message, leader.respondedAt + connectionGrace);
   }
   const absentSince = memory.absenceTimers.get(absenceKey)?.since ?? Infinity;
-  const sign = signOfLife(id, leader, memory.heard, absentSince, traits.heartbeatInterval);
+  const sign = signOfLife(id, leader, memory.heartbeats, absentSince, traits.heartbeatInterval);
   switch (sign.kind) {
     case 'notSeen':
       return undefined;
     case 'seen': {
       const message =
-        `The leader ${speakerOf(leader.view)} still receives heartbeats from ${label}, so its process is still ` +
+        `The leader ${viewLabel(leader.view)} still receives heartbeats from ${label}, so its process is still ` +
         'running. Find and stop it.';
-      return refuse('Blocked', 'StillAlive', message, sign.askAgainAt);
+      return refuse('Blocked', 'StillAlive', message, sign.recheckAt);
     }
     case 'notYetKnown':
       return refuse(
@@ -42,17 +42,17 @@ export function silent(target: Target, { facts, state, judgement, memory, traits
         sign.at,
       );
     case 'unsupported': {
-      if (isConfusable(target, judgement)) {
-        const cure = `If this one is permanently gone, add ${id} to spec.decommission`;
+      if (isConfusable(target, raft)) {
+        const remedy = `If this one is permanently gone, add ${id} to spec.decommission`;
         return refuse(
           'Blocked',
           'StillAlive',
-          `Another member has the same name as ${label}, so the operator cannot tell which one is dead. ${cure}.`,
+          `Another member has the same name as ${label}, so the operator cannot tell which one is dead. ${remedy}.`,
         );
       }
       if (pod !== undefined && facts.pods.get(pod) === 'absent') return undefined;
       if (formerDisk) {
-        const message = `The leader ${speakerOf(leader.view)} does not report whether it receives heartbeats from ${label}.`;
+        const message = `The leader ${viewLabel(leader.view)} does not report whether it receives heartbeats from ${label}.`;
         return refuse('Blocked', 'StillAlive', message);
       }
       const message = `Cannot verify that ${label} is dead: its pod is unknown and the store reports no heartbeat information.`;
@@ -62,12 +62,12 @@ export function silent(target: Target, { facts, state, judgement, memory, traits
 }
 
 /** Another member has its name, so that whose pod is gone is a guess, unless a person has said that this one is. */
-function isConfusable({ id, name, intent }: Target, { configuration }: Context['judgement']): boolean {
-  return intent !== 'open' && configuration.some((other) => other.name === name && other.id !== id);
+function isConfusable({ id, name, decommission }: Target, { configuration }: Context['raft']): boolean {
+  return decommission !== 'open' && configuration.some((other) => other.name === name && other.id !== id);
 }
 
 /** Why the store would refuse any removal, and what a person does about it. */
-export const mayNotRemove = {
+export const cannotRemoveMessages = {
   forbidden: ({ removalRight }: StoreTraits) =>
     `The credentials are valid but not allowed to remove members. Grant them ${removalRight}, or use other ` +
     'credentials.',
@@ -77,34 +77,34 @@ export const mayNotRemove = {
 } as const;
 
 /** A leader that q(n) live voters follow (judged in `cluster-state.ts`), that stays, and that would obey. */
-export function led(_: Target, { state, facts, traits }: Context): Refusal | undefined {
+export function leaderAccepts(_: Target, { state, facts, traits }: Context): Refusal | undefined {
   const { leader, problem } = state;
   if (problem) return refuse('Blocked', problem.reason, problem.message);
   if (leader && isTerminating(facts, leader.pod)) {
-    const message = `The leader ${speakerOf(leader.view)} is terminating. Waiting for a new leader.`;
+    const message = `The leader ${viewLabel(leader.view)} is terminating. Waiting for a new leader.`;
     return refuse('Blocked', 'ViewsDisagree', message);
   }
   if (facts.mayRemove === 'forbidden') {
-    return refuse('Blocked', 'AdminForbidden', mayNotRemove.forbidden(traits));
+    return refuse('Blocked', 'AdminForbidden', cannotRemoveMessages.forbidden(traits));
   }
   if (facts.mayRemove === 'unsupported') {
-    return refuse('Blocked', 'StoreUnsupported', mayNotRemove.unsupported(traits));
+    return refuse('Blocked', 'StoreUnsupported', cannotRemoveMessages.unsupported(traits));
   }
   return undefined;
 }
 
 /** The leader's configuration is committed and nobody contradicts. That q(n) live voters show it is part of being live. */
-export function agreement(_: Target, { state: { disagreement } }: Context): Refusal | undefined {
+export function viewsAgree(_: Target, { state: { disagreement } }: Context): Refusal | undefined {
   return disagreement && refuse('Blocked', disagreement.reason, disagreement.message);
 }
 
-export function quorumKept(target: Target, { judgement }: Context): Refusal | undefined {
+export function quorumKept(target: Target, { raft }: Context): Refusal | undefined {
   const { id } = target;
-  const others = [...judgement.lasting].filter((live) => live !== id).length;
-  if (others >= judgement.quorum) return undefined;
+  const others = [...raft.stayingVoters].filter((live) => live !== id).length;
+  if (others >= raft.quorum) return undefined;
   const message =
     `Removing ${labelOf(target)} would leave ${others} live voters that are not being scaled away (quorum: ` +
-    `${judgement.quorum}).`;
+    `${raft.quorum}).`;
   return refuse('Blocked', 'QuorumGuard', message);
 }
 
@@ -112,9 +112,9 @@ export function quorumKept(target: Target, { judgement }: Context): Refusal | un
  * Compares pods too: a decommissioned id may name the pod of the leader, which answers under another id. It could be
  * removed through another leader only.
  */
-export function notSelf(target: Target, { judgement: { leader: asked } }: Context): Refusal | undefined {
+export function notLeader(target: Target, { raft: { leader } }: Context): Refusal | undefined {
   const { id, pod } = target;
-  if (asked?.view.memberId !== id && (pod === undefined || asked?.pod !== pod)) return undefined;
+  if (leader?.view.memberId !== id && (pod === undefined || leader?.pod !== pod)) return undefined;
   return refuse(
     'Blocked',
     'TargetIsLeader',
@@ -122,7 +122,7 @@ export function notSelf(target: Target, { judgement: { leader: asked } }: Contex
   );
 }
 
-export function minVoters(target: Target, { judgement: { voters }, settings }: Context): Refusal | undefined {
+export function minVoters(target: Target, { raft: { voters }, settings }: Context): Refusal | undefined {
   const left = voters.length - 1;
   if (target.kind !== 'voter' || left >= settings.minVoters) return undefined;
   const message = `Removing ${labelOf(target)} would reduce the voters to ${left}, below spec.removal.minVoters (${settings.minVoters}).`;

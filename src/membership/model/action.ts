@@ -1,7 +1,7 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { BudgetChange, Reservation } from './budget.ts';
 import type { FreshObservation } from './observation.ts';
-import type { RemovalRecord, SizeRecord } from './records.ts';
+import type { RemovalRecord, ScalingRecord } from './records.ts';
 
 /** Every change that the operator can make to a store or a workload. A decision holds at most one. */
 export type Action = (RecordedAction | TransferLeadership | UpdateBudget | EvictPod) & {
@@ -18,7 +18,7 @@ export interface RemoveMember extends LeaderRequest {
   /** The member's pod, which confirmation reads uncached. Undefined if its name is unknown. */
   readonly pod: string | undefined;
   readonly record: RemovalRecord;
-  readonly grounds: Grounds;
+  readonly grounds: RemovalEvidence;
 }
 
 /** Adds the member of a pod as a learner, before the pod first starts. */
@@ -58,17 +58,17 @@ export type Release = 'stopped' | 'notLive' | 'outsideQuorum' | 'noQuorum';
 export interface Scale extends Replicas {
   readonly kind: 'Scale';
   readonly from: number;
-  readonly record: SizeRecord;
+  readonly record: ScalingRecord;
 }
 
 export interface Replicas {
   readonly set: string;
   readonly to: number;
   /** PVCs that a new pod could not start on. The step waits while any of them exists. */
-  readonly oldData?: OldClaims | undefined;
+  readonly oldData?: OldPvcs | undefined;
 }
 
-export interface OldClaims {
+export interface OldPvcs {
   readonly claims: readonly string[];
   /** What the user must do about them. */
   readonly message: string;
@@ -79,7 +79,7 @@ interface LearnerChange extends LeaderRequest {
   readonly pod: string;
   /** The replicas of the StatefulSet, this pod included. */
   readonly to: number;
-  readonly record: SizeRecord;
+  readonly record: ScalingRecord;
 }
 
 /** An action that is sent to the store's leader. */
@@ -102,8 +102,8 @@ export function confirm(action: Action, { firstReadAt, readings }: FreshObservat
   // That a pod is stopped is read from Kubernetes after the store's round, which other pods can drag out by hanging.
   const oldest =
     action.kind === 'EvictPod' && action.release === 'stopped'
-      ? Math.max(firstReadAt, ...readings.map(({ answeredAt }) => answeredAt))
-      : Math.min(firstReadAt, ...readings.map(({ askedAt }) => askedAt));
+      ? Math.max(firstReadAt, ...readings.map(({ respondedAt }) => respondedAt))
+      : Math.min(firstReadAt, ...readings.map(({ queriedAt }) => queriedAt));
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the brand exists for the compiler only
   return { ...action, firstReadAt: oldest } as Confirmed;
 }
@@ -145,7 +145,7 @@ export function withRecord(status: RaftClusterStatus, action: Action): RaftClust
 }
 
 /** What a removal rests on, for people and their logs: facts of its clauses, as they were read afresh. */
-export interface Grounds {
+export interface RemovalEvidence {
   readonly kind: 'voter' | 'nonvoter' | 'leftover';
   /**
    * The pod that is gone, its GET answered 404; of a planned step that goes next; or that was made anew after its disk was lost.

@@ -139,13 +139,13 @@ export interface Reading {
   readonly pod: string;
   /** The pod object asked, so that an answer is never credited to its successor. */
   readonly podUid: string;
-  readonly askedAt: number;
-  readonly answeredAt: number;
+  readonly queriedAt: number;
+  readonly respondedAt: number;
   readonly result: ReadResult;
 }
 
 /** What a removal call brought (removal rule §4). Never proof of anything but `notSent`. */
-export type RemovalAnswer =
+export type RemovalResponse =
   | { readonly kind: 'removed' }
   /** The store has no such member: nothing is under way any more, whoever removed it. */
   | { readonly kind: 'absent' }

@@ -2,13 +2,13 @@ import { labelOf } from '../../api/label.ts';
 import { Recent } from '../../api/recent.ts';
 import type { Member, View } from './evidence.ts';
 import { podName } from './observation.ts';
-import type { Facts, Place } from './observation.ts';
+import type { Facts, PodOrdinal } from './observation.ts';
 import type { MemberSet, Settings } from './settings.ts';
 
 const largestOrdinal = 2 ** 31 - 1;
 
-/** The name of the member that runs in the pod of `place`, as `template` gives it. */
-export function memberIdOf(template: string, { set, ordinal }: Place, namespace: string): string {
+/** The name of the member that runs in the pod of `podOrdinal`, as `template` gives it. */
+export function memberNameFor(template: string, { set, ordinal }: PodOrdinal, namespace: string): string {
   // What nearly every template is, and asked for many times over.
   if (template === '{pod}') return podName(set, ordinal);
   return withNames(template, set, namespace).replaceAll('{ordinal}', String(ordinal));
@@ -22,53 +22,58 @@ function withNames(template: string, set: string, namespace: string): string {
 }
 
 /** The places of the spec's sets to which a member's name maps, by exact comparison with what the templates give. */
-export function placesOf(name: string, settings: Settings): readonly Place[] {
-  const known = placesKnown.get(settings, () => new Recent(mostNames));
+export function podOrdinalsOf(name: string, settings: Settings): readonly PodOrdinal[] {
+  const known = ordinalCache.get(settings, () => new Recent(maxCachedNames));
   return known.get(name, () =>
-    settings.targets.map((target) => readOwn(target, name, settings.namespace)).filter((place) => place !== undefined),
+    settings.statefulSets
+      .map((target) => ordinalInSet(target, name, settings.namespace))
+      .filter((podOrdinal) => podOrdinal !== undefined),
   );
 }
 
 /** Every round asks the same few names, many times over. */
-const placesKnown = new Recent<Settings, Recent<string, readonly Place[]>>(500);
-const mostNames = 200;
+const ordinalCache = new Recent<Settings, Recent<string, readonly PodOrdinal[]>>(500);
+const maxCachedNames = 200;
 
 /** The place of this set whose member has that name. */
-function readOwn({ set, template }: MemberSet, name: string, namespace: string): Place | undefined {
+function ordinalInSet({ set, template }: MemberSet, name: string, namespace: string): PodOrdinal | undefined {
   const start = template === '{pod}' ? set.length + 1 : withNames(template, set, namespace).indexOf('{ordinal}');
   const digits = name.slice(start, start + 10).replace(/\D.*$/, '');
   // A digit of the template may follow those of the ordinal.
   for (let { length } = digits; length > 0; length--) {
-    const place = { set, ordinal: Number(digits.slice(0, length)) };
-    if (place.ordinal <= largestOrdinal && memberIdOf(template, place, namespace) === name) return place;
+    const podOrdinal = { set, ordinal: Number(digits.slice(0, length)) };
+    if (podOrdinal.ordinal <= largestOrdinal && memberNameFor(template, podOrdinal, namespace) === name)
+      return podOrdinal;
   }
   return undefined;
 }
 
 /** The only place to which a member's name maps, if it is one. */
-export function placeOf(name: string, settings: Settings): Place | undefined {
-  const places = placesOf(name, settings);
-  return places.length === 1 ? places[0] : undefined;
+export function podOrdinalOf(name: string, settings: Settings): PodOrdinal | undefined {
+  const podOrdinals = podOrdinalsOf(name, settings);
+  return podOrdinals.length === 1 ? podOrdinals[0] : undefined;
 }
 
 /**
  * The places that the name of a decommissioned member may mean: those of the spec's sets; if there is none, those that the templates
  * give when they are read without regard to their own set, which may be outside the spec and need not exist.
  */
-export function namedPlaces(name: string, settings: Settings): readonly Place[] {
-  const own = placesOf(name, settings);
+export function candidateOrdinalsOf(name: string, settings: Settings): readonly PodOrdinal[] {
+  const own = podOrdinalsOf(name, settings);
   if (own.length > 0) return own;
-  const anywhere = settings.targets.flatMap(({ template }) => readTemplate(template, name, settings.namespace) ?? []);
-  return [...new Map(anywhere.map((place) => [podName(place.set, place.ordinal), place])).values()];
+  const anywhere = settings.statefulSets.flatMap(
+    ({ template }) => readTemplate(template, name, settings.namespace) ?? [],
+  );
+  return [...new Map(anywhere.map((podOrdinal) => [podName(podOrdinal.set, podOrdinal.ordinal), podOrdinal])).values()];
 }
 
 /** What `template` must have been given to yield `text`. */
-function readTemplate(template: string, text: string, namespace: string): Place | undefined {
+function readTemplate(template: string, text: string, namespace: string): PodOrdinal | undefined {
   const found = new RegExp(patternOf(template, namespace)).exec(text)?.groups;
   if (found?.['set'] === undefined) return undefined;
-  const place = { set: found['set'], ordinal: Number(found['ordinal']) };
-  const isExact = place.ordinal <= largestOrdinal && memberIdOf(template, place, namespace) === text;
-  return isExact ? place : undefined;
+  const podOrdinal = { set: found['set'], ordinal: Number(found['ordinal']) };
+  const isExact = podOrdinal.ordinal <= largestOrdinal && memberNameFor(template, podOrdinal, namespace) === text;
+  return isExact ? podOrdinal : undefined;
 }
 
 /** A placeholder that appears again must stand for the same text. */
@@ -94,7 +99,7 @@ function patternOf(template: string, namespace: string): string {
 export function podInAddress(member: Pick<Member, 'address'>, settings: Settings): string | undefined {
   const label = /^[^.:/[\]]+/.exec(member.address)?.[0] ?? '';
   const set = /^(.+)-(?:0|[1-9]\d*)$/.exec(label)?.[1];
-  return set !== undefined && settings.targets.some((target) => target.set === set) ? label : undefined;
+  return set !== undefined && settings.statefulSets.some((target) => target.set === set) ? label : undefined;
 }
 
 /** What to do about a pod whose member has this name. Every template contains the ordinal, so without it none can fit. */
@@ -120,12 +125,12 @@ export function labelIn(members: readonly Named[], id: string): string {
 }
 
 /** The node that gave a view, for people. */
-export function speakerOf({ memberId, name }: Pick<View, 'memberId' | 'name'>): string {
+export function viewLabel({ memberId, name }: Pick<View, 'memberId' | 'name'>): string {
   return labelOf({ id: memberId, name });
 }
 
 /** Whether a person who writes `entry` down may mean this member. */
-export function isMeantBy(entry: string, { id, name }: Named): boolean {
+export function matchesEntry(entry: string, { id, name }: Named): boolean {
   return entry === id || entry === name;
 }
 

@@ -18,7 +18,7 @@ export interface CachedObservation extends Facts {
 export interface FreshObservation extends Facts {
   readonly freshness: 'fresh';
   /** It rests on its own reads alone. */
-  readonly isCalm?: false;
+  readonly isSteady?: false;
   /** When the first of its reads began, monotonic milliseconds: the fence counts from here. */
   readonly firstReadAt: number;
 }
@@ -26,7 +26,7 @@ export interface FreshObservation extends Facts {
 export interface Facts {
   readonly cluster: ClusterFacts;
   /** The other RaftClusters of the namespace. */
-  readonly rivals: readonly Rival[];
+  readonly otherClusters: readonly OtherCluster[];
   /** Every set of `setsOfInterest`, by name. Without an entry nothing is known of it. */
   readonly sets: ReadonlyMap<string, SetFacts | 'absent'>;
   /** Every pod of the sets and of `podsOfInterest`, by name. `absent` is a 404 for that name; without an entry nothing is known. */
@@ -37,7 +37,7 @@ export interface Facts {
    * All was well at the last look, and nothing has happened since: what the status tells of the leader counts as one of the
    * reads of a commit proof.
    */
-  readonly isCalm?: boolean;
+  readonly isSteady?: boolean;
   /** What some pods have for disks, where the spec asks for lost ones to be noticed. */
   readonly disks?: DiskFacts | undefined;
   /** Read for this observation only, and only when a removal could destroy data. */
@@ -104,7 +104,7 @@ interface InvalidSettings {
   readonly invalid: string;
 }
 
-export interface Rival {
+export interface OtherCluster {
   readonly name: string;
   readonly createdAt: string;
   readonly sets: readonly string[];
@@ -143,11 +143,11 @@ export interface SetFacts {
   /** Which pods are its own, as a label selector in text. */
   readonly selector: string;
   /** Never a fact for a removal. */
-  readonly release?: Release | undefined;
+  readonly release?: ManagerWrite | undefined;
 }
 
 /** A write of a set by a tool that does the same again with its next release. */
-export interface Release {
+export interface ManagerWrite {
   readonly manager: string;
   /** Wall time, RFC 3339. */
   readonly at: string;
@@ -167,7 +167,7 @@ export interface PodFacts {
   /** A Ready pod need not be a live voter. Only the disruption guard reads this, because Kubernetes counts by it. */
   readonly ready?: boolean;
   /** A container of it has been started again and again, and ended soon each time. Never a fact for a removal. */
-  readonly endsSoon?: boolean;
+  readonly crashLooping?: boolean;
   /** By the kubelet's report, no container is running, or not those that declare these ports. Never a fact for a removal. */
   readonly stopped?: 'all' | readonly number[];
 }
@@ -178,7 +178,7 @@ export interface StoreTraits extends Partial<StoreCapabilities> {
   /** How often the stamps of its records move on (`lastHeard`); `null`: it has none. */
   readonly heartbeatInterval: number | null;
   /** The longest that a removal may still take effect after its request was given up. */
-  readonly longestAct: number;
+  readonly maxRequestLifetime: number;
   /** How long followers wait for a read of the leader that takes several requests. One that is read earlier is read twice. */
   readonly headStart?: number;
   /** Whether its other records may keep a member that is gone from the configuration, and another removal cleans them. */
@@ -204,7 +204,7 @@ export type DataLocation =
   | { readonly kind: 'files'; readonly retention: number };
 
 /** A place that a StatefulSet may fill: W and o of the rule. */
-export interface Place {
+export interface PodOrdinal {
   readonly set: string;
   readonly ordinal: number;
 }
@@ -214,14 +214,14 @@ export function inRange(set: SetFacts, ordinal: number): boolean {
 }
 
 /** Whether its StatefulSet wants the pod of this place. One that is being deleted wants none, whatever its spec says. */
-export function isWanted(place: Place | undefined, { sets }: Pick<Facts, 'sets'>): boolean {
-  const set = place && sets.get(place.set);
-  return place !== undefined && typeof set === 'object' && !set.deleting && inRange(set, place.ordinal);
+export function isDesired(podOrdinal: PodOrdinal | undefined, { sets }: Pick<Facts, 'sets'>): boolean {
+  const set = podOrdinal && sets.get(podOrdinal.set);
+  return podOrdinal !== undefined && typeof set === 'object' && !set.deleting && inRange(set, podOrdinal.ordinal);
 }
 
 export function isCrashLooping(pod: string, { pods }: Pick<Facts, 'pods'>): boolean {
   const found = pods.get(pod);
-  return typeof found === 'object' && found.endsSoon === true;
+  return typeof found === 'object' && found.crashLooping === true;
 }
 
 export function podName(set: string, ordinal: number): string {
@@ -265,13 +265,13 @@ export interface Moment {
  * that all RaftClusters share.
  */
 export function exceededReplicaLimit(
-  { targets, size }: Settings,
+  { statefulSets, size }: Settings,
   setOf: (name: string) => SetFacts | undefined,
 ): InvalidSettings | undefined {
   const supported = `and the operator supports at most ${limits.replicas}`;
   if (size && size.replicas > limits.replicas)
     return { invalid: `spec.replicas is ${size.replicas}, ${supported}. Lower it.` };
-  for (const { set: name } of targets) {
+  for (const { set: name } of statefulSets) {
     const replicas = setOf(name)?.replicas ?? 0;
     if (replicas > limits.replicas)
       return { invalid: `StatefulSet ${name} has ${replicas} replicas, ${supported}. Scale it back down.` };

@@ -1,5 +1,5 @@
 import type { Member, ReadResult, View } from './evidence.ts';
-import { memberIdOf, placeOf, placesOf, podInAddress } from './identity.ts';
+import { memberNameFor, podInAddress, podOrdinalOf, podOrdinalsOf } from './identity.ts';
 import { podName } from './observation.ts';
 import type { Settings } from './settings.ts';
 
@@ -20,7 +20,7 @@ export function matchByAddress(result: ReadResult, pod: string, settings: Settin
  * uses for itself. A name that is derived from the pod's name is left to the template.
  */
 function withLocal(view: View, own: Member, pod: string, settings: Settings): View {
-  const isUnmatched = ({ name }: Member): boolean => placesOf(name, settings).length === 0;
+  const isUnmatched = ({ name }: Member): boolean => podOrdinalsOf(name, settings).length === 0;
   if (!view.configuration.some(isUnmatched)) return view;
   const home = locate(own, settings);
   if (home?.pod !== pod) return view;
@@ -35,7 +35,7 @@ function withLocal(view: View, own: Member, pod: string, settings: Settings): Vi
 /** Renames a member that has a local pod's name, but lives in another namespace or Kubernetes cluster, to its host. */
 function withoutForeign(view: View, { address: home }: Member, settings: Settings): View {
   const isForeign = ({ name, address }: Member): boolean =>
-    isForeignAddress(address, home, settings) && placesOf(name, settings).length > 0;
+    isForeignAddress(address, home, settings) && podOrdinalsOf(name, settings).length > 0;
   if (!view.configuration.some(isForeign)) return view;
   const renamed = (member: Member): Member =>
     isForeign(member) ? { ...member, name: hostOf(member.address) } : member;
@@ -43,11 +43,11 @@ function withoutForeign(view: View, { address: home }: Member, settings: Setting
 }
 
 /** The pod of the spec that an address names. Its domain comes twice, since each StatefulSet may have its own Service. */
-function locate({ address }: Member, { targets, namespace }: Settings) {
+function locate({ address }: Member, { statefulSets, namespace }: Settings) {
   const [, pod = '', set = '', ordinal, service = '', rest] = podAddress.exec(address) ?? [];
-  const target = targets.find((each) => each.set === set);
+  const target = statefulSets.find((each) => each.set === set);
   if (!target) return undefined;
-  const name = memberIdOf(target.template, { set, ordinal: Number(ordinal) }, namespace);
+  const name = memberNameFor(target.template, { set, ordinal: Number(ordinal) }, namespace);
   return { pod, name, domains: [service + rest, service.replace(set, '{statefulSet}') + rest] };
 }
 
@@ -100,9 +100,9 @@ export function peerUrlOf(
 ): string | undefined {
   const ways = new Set(
     members.flatMap(({ name, peerUrl = '' }) => {
-      const place = placeOf(name, settings);
-      if (place?.set !== set) return [];
-      const own = podName(place.set, place.ordinal);
+      const podOrdinal = podOrdinalOf(name, settings);
+      if (podOrdinal?.set !== set) return [];
+      const own = podName(podOrdinal.set, podOrdinal.ordinal);
       // The first label of its host is the pod's name: `http://etcd-0.etcd:2380`.
       const [, scheme = '', host, rest = ''] = /^(https?:\/\/)([^/.:]+)(.*)$/.exec(peerUrl) ?? [];
       return host === own ? `${scheme} ${rest}` : '';

@@ -5,10 +5,10 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 export type RemovalRecord = NonNullable<RaftClusterStatus['removal']>;
 
 /** A removal whose outcome has been verified. */
-export type Finished = NonNullable<RaftClusterStatus['removals']>[number];
+export type FinishedRemoval = NonNullable<RaftClusterStatus['removals']>[number];
 
 /** The last scaling step. It tells the operator's own change of replicas from that of another actor. */
-export type SizeRecord = NonNullable<RaftClusterStatus['scaling']>;
+export type ScalingRecord = NonNullable<RaftClusterStatus['scaling']>;
 
 /** A removal request without a response that may still take effect after its record was closed. */
 export type PendingRemoval = NonNullable<RaftClusterStatus['pendingRemovals']>[number];

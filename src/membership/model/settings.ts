@@ -11,7 +11,7 @@ export interface Settings {
   readonly store: Store;
   readonly namespace: string;
   /** In the order of the spec. */
-  readonly targets: readonly MemberSet[];
+  readonly statefulSets: readonly MemberSet[];
   readonly decommission: readonly string[];
   /** Departure IDs whose data loss a user accepted. */
   readonly acceptDataLoss: readonly string[];
@@ -22,7 +22,7 @@ export interface Settings {
   readonly removesLostDisks: boolean;
   readonly minVoters: number;
   /** The size that one of them is to have; undefined: sizes are left to others. */
-  readonly size: Size | undefined;
+  readonly size: DesiredSize | undefined;
   /** Whether a scale-down that could cost the quorum is refused, as far as the spec tells. */
   readonly isGuarded: boolean;
   /** Undefined unless `spec.disruptionGuard.evictions` is true. */
@@ -49,7 +49,7 @@ export interface MemberSet {
 }
 
 /** How many pods a StatefulSet of the spec is to have. */
-export interface Size {
+export interface DesiredSize {
   readonly set: string;
   readonly replicas: number;
   /** Whether a pod whose member was removed stays out of the store; undefined: nobody has said. */
@@ -70,7 +70,7 @@ function readSpec(namespace: string, spec: RaftClusterSpec): Settings {
   return {
     store: stores[spec.store.type],
     namespace,
-    targets: spec.members.map((member, index) => ({
+    statefulSets: spec.members.map((member, index) => ({
       set: member.statefulSet,
       template: member.memberId,
       protectedOrdinals: new Set(protectedOrdinals(spec, index)),
@@ -99,7 +99,7 @@ export function pollIntervalOf({ admin, disruptionGuard: guard }: RaftClusterSpe
   return Math.min(parseDuration(admin.pollInterval), guarded);
 }
 
-function sizeIn({ replicas, scaling, members: [only] }: RaftClusterSpec): Size | undefined {
+function sizeIn({ replicas, scaling, members: [only] }: RaftClusterSpec): DesiredSize | undefined {
   const set = scaling?.statefulSet ?? only?.statefulSet;
   if (replicas === undefined || set === undefined) return undefined;
   return { set, replicas, removedMembersStayOut: scaling?.removedMembersStayOut, addsMembers: scaling?.addMembers };

@@ -17,22 +17,22 @@ import { planStepDown } from './step-down.ts';
  */
 export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | undefined {
   const { context, set, assessments, desired } = scaling;
-  const { settings, facts, traits, state, judgement } = context;
-  const { admitting: leader } = state;
+  const { settings, facts, traits, state, raft } = context;
+  const { learnerLeader: leader } = state;
   const isEnabled = settings.size?.addsMembers === true && traits.admits === true;
   if (!isEnabled || !leader || (desired < set.replicas && !isNeededFirst(scaling))) return undefined;
   const to = set.replicas;
   const members = assessments.flatMap((member) => {
-    const { place } = member.target;
-    const isDesired = place?.set === set.name && inRange(set, place.ordinal);
-    return isDesired ? { to, member, pod: podName(place.set, place.ordinal) } : [];
+    const { podOrdinal } = member.target;
+    const isDesired = podOrdinal?.set === set.name && inRange(set, podOrdinal.ordinal);
+    return isDesired ? { to, member, pod: podName(podOrdinal.set, podOrdinal.ordinal) } : [];
   });
 
   const learner = members.find(({ member }) => member.suffrage !== 'Voter');
   if (learner) {
     const { id } = learner.member.target;
-    const neverStarted = judgement.configuration.some((each) => each.id === id && each.neverRan === true);
-    if (neverStarted && !judgement.live.has(id)) return planRemoveLearner(learner, scaling);
+    const neverStarted = raft.configuration.some((each) => each.id === id && each.neverRan === true);
+    if (neverStarted && !raft.live.has(id)) return planRemoveLearner(learner, scaling);
     return planPromoteLearner(learner, leader, scaling);
   }
   for (let ordinal = set.start; ordinal < set.start + set.replicas; ordinal++) {
@@ -56,9 +56,11 @@ export function scaleDownDeadlock({
 }: ScalingContext): Refusal | undefined {
   const voters = new Set(assessments.filter(isVoter).map(({ target }) => target.pod));
   const pod = desiredPodsOf(set).find((name) => !voters.has(name) && runningPod(name, facts)?.ready !== true);
-  const sizes = assessments.flatMap(({ target: { place } }) => {
-    const isSurplus = place?.set === set.name && place.ordinal >= set.start + set.replicas;
-    return isSurplus && runningPod(podName(set.name, place.ordinal), facts) ? place.ordinal - set.start + 1 : [];
+  const sizes = assessments.flatMap(({ target: { podOrdinal } }) => {
+    const isSurplus = podOrdinal?.set === set.name && podOrdinal.ordinal >= set.start + set.replicas;
+    return isSurplus && runningPod(podName(set.name, podOrdinal.ordinal), facts)
+      ? podOrdinal.ordinal - set.start + 1
+      : [];
   });
   if (set.isParallel === true || pod === undefined || sizes.length === 0) return undefined;
   const undo = `kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${Math.max(...sizes)}`;

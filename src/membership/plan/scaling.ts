@@ -4,7 +4,7 @@ import type { ClusterAssessment } from '../assess/assess.ts';
 import { knownSet } from '../assess/min-safe-replicas.ts';
 import { quorumLostAdvice } from '../assess/quorum-advice.ts';
 import type { Action } from '../model/action.ts';
-import type { Finding, SizeRecord } from '../model/records.ts';
+import type { Finding, ScalingRecord } from '../model/records.ts';
 import type { Memory } from '../state/memory.ts';
 import { leavingPod } from '../state/planned-removal.ts';
 import { isHibernating } from '../views/no-leader.ts';
@@ -21,7 +21,7 @@ import { continueRecord, withReaddedMember } from './step/record.ts';
 
 /** How the StatefulSet gets to `spec.replicas`. */
 export interface ScalingPlan extends Progress {
-  readonly record: SizeRecord | undefined;
+  readonly record: ScalingRecord | undefined;
   /** The `SizeContested` condition. */
   readonly contested?: Finding | undefined;
 }
@@ -31,16 +31,16 @@ export function planScaling(cluster: ClusterAssessment, holder: string, stepWait
   const { context } = cluster;
   const { facts, settings } = context;
   const { size } = settings;
-  const target = settings.targets.find(({ set }) => set === size?.set);
-  if (!size || !target) return undefined;
+  const memberSet = settings.statefulSets.find(({ set }) => set === size?.set);
+  if (!size || !memberSet) return undefined;
   const stored = facts.cluster.status.scaling;
-  const set = knownSet(target, facts);
+  const set = knownSet(memberSet, facts);
   if (!set) {
-    const message = `StatefulSet ${target.set} does not exist or has not been read yet.`;
+    const message = `StatefulSet ${memberSet.set} does not exist or has not been read yet.`;
     return { record: stored, finding: { status: 'Unknown', reason: 'ScalingWaits', message } };
   }
   const { record, isForeign } = continueRecord(set, size, context);
-  const observed = { ...cluster, set, target, desired: size.replicas, record, holder };
+  const observed = { ...cluster, set, memberSet, desired: size.replicas, record, holder };
   if (set.replicas === 0 && isHibernating(facts, settings)) return { record: stored, finding: hibernating(observed) };
   if (isForeign) return { record, finding: overruled(observed) };
   return planStep({ ...observed, record: withReaddedMember(observed) }, stepWaits);
@@ -172,8 +172,8 @@ function whatToInspect(scaling: ScalingContext): string {
 
 /** Every StatefulSet is scaled to 0. Waking up with too few pods would leave members without theirs. */
 function hibernating({ set, desired, assessments, context: { settings } }: ScalingContext): Finding {
-  const sizes = assessments.flatMap(({ target: { place } }) =>
-    place?.set === set.name ? place.ordinal - set.start + 1 : [],
+  const sizes = assessments.flatMap(({ target: { podOrdinal } }) =>
+    podOrdinal?.set === set.name ? podOrdinal.ordinal - set.start + 1 : [],
   );
   const replicas = sizes.length > 0 ? Math.max(...sizes) : desired;
   const message =
@@ -191,9 +191,9 @@ function overruled(scaling: ScalingContext): Finding {
   return { status: 'False', reason: 'ScalingOverruled', message };
 }
 
-function remedyFor({ set, context: { facts, settings, state, judgement } }: ScalingContext): string {
+function remedyFor({ set, context: { facts, settings, state, raft } }: ScalingContext): string {
   if (state.problem?.reason === 'QuorumLost')
-    return `${state.problem.message} ${quorumLostAdvice(facts, settings, judgement)}`;
+    return `${state.problem.message} ${quorumLostAdvice(facts, settings, raft)}`;
   const resource = `raft/${facts.cluster.name} -n ${settings.namespace}`;
   // spec.replicas cannot be 0.
   const keep =

@@ -30,7 +30,7 @@ export function planStepDown(scaling: ScalingContext): Outcome {
   const step = { to, member };
   const refusal = firstFailure(memberFirstChecks, step, scaling);
   if (refusal) return planScaleDown({ to, whyPodFirst: refusal.message }, scaling);
-  const { leader } = scaling.context.judgement;
+  const { leader } = scaling.context.raft;
   if (leader?.view.memberId === member.target.id) return planTransferLeadership(step, leader, scaling);
   return planRemoveLiveMember(step, scaling);
 }
@@ -74,7 +74,7 @@ function whyReadded(scaling: ScalingContext): string | undefined {
 
 /** If the second of two voters adds itself again and then stops, quorum is lost. */
 function knownToStayOut({ member }: MemberStep, { context }: ScalingContext): Refusal | undefined {
-  const isOneOfTwo = member.suffrage === 'Voter' && context.judgement.voters.length === 2;
+  const isOneOfTwo = member.suffrage === 'Voter' && context.raft.voters.length === 2;
   return isOneOfTwo && context.settings.size?.removedMembersStayOut !== true ? blocked(notConfirmed) : undefined;
 }
 
@@ -99,7 +99,7 @@ export function limitOf(scaling: ScalingContext): Limit | undefined {
   const { set, desired, assessments, context } = scaling;
   const memberOf = (index: number) =>
     assessments.find(({ target }) => target.pod === podName(set.name, set.start + index));
-  let voters = context.judgement.voters.length;
+  let voters = context.raft.voters.length;
   for (let replicas = set.replicas; replicas > desired; replicas--) {
     if (memberOf(replicas - 1)?.suffrage !== 'Voter') continue;
     const cause = whyVoterStays(set.start + replicas - 1, voters--, scaling);
@@ -111,7 +111,7 @@ export function limitOf(scaling: ScalingContext): Limit | undefined {
 
 function whyVoterStays(ordinal: number, voters: number, scaling: ScalingContext): string | undefined {
   const { minVoters } = scaling.context.settings;
-  if (scaling.target.protectedOrdinals.has(ordinal))
+  if (scaling.memberSet.protectedOrdinals.has(ordinal))
     return `Ordinal ${ordinal} is protected (spec.members[].protectedOrdinals).`;
   if (voters <= minVoters) return `spec.removal.minVoters is ${minVoters}.`;
   return voters === 2 ? whyTwoVotersStay(scaling) : undefined;

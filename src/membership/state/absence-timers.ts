@@ -22,10 +22,10 @@ export interface Absence {
   readonly ordinal: number | undefined;
 }
 
-/** By `placeKey`; for a decommissioned id by `idKey`, for a lost disk by `diskKey`. */
+/** By `ordinalKey`; for a decommissioned id by `idKey`, for a lost disk by `diskKey`. */
 export type AbsenceTimers = ReadonlyMap<string, AbsenceTimer>;
 
-export function placeKey(set: string, ordinal: number): string {
+export function ordinalKey(set: string, ordinal: number): string {
   return `place:${set}/${ordinal}`;
 }
 
@@ -42,11 +42,11 @@ export function diskKey(id: string, disk: PodDisk | UnknownDisk | undefined): st
 /** Keeps what is still sighted, begins what is new, and drops all else. */
 export function continueAbsenceTimers(
   before: AbsenceTimers,
-  sighted: ReadonlyMap<string, Absence>,
+  absences: ReadonlyMap<string, Absence>,
   now: number,
 ): AbsenceTimers {
   return new Map(
-    [...sighted].map(([key, found]) => {
+    [...absences].map(([key, found]) => {
       const known = before.get(key);
       const isSame = known !== undefined && known.setUid === found.setUid && known.pod === found.pod;
       return [key, { ...found, since: isSame ? known.since : now }];
@@ -64,11 +64,11 @@ export function afterSetEvent(
   before: SetFacts | undefined,
   after: SetFacts | undefined,
 ): AbsenceTimers {
-  const goesOn = before && after && !after.deleting && before.uid === after.uid && isNextOf(before, after);
+  const continues = before && after && !after.deleting && before.uid === after.uid && isNextOf(before, after);
   return keep(
     absenceTimers,
     ({ set, setUid, ordinal }) =>
-      set !== name || (goesOn === true && setUid === after.uid && ordinal !== undefined && !inRange(after, ordinal)),
+      set !== name || (continues === true && setUid === after.uid && ordinal !== undefined && !inRange(after, ordinal)),
   );
 }
 

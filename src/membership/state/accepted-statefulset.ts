@@ -1,11 +1,11 @@
 import type { ClusterState } from '../views/cluster-state.ts';
-import type { Judgement } from '../views/raft-state.ts';
+import type { RaftState } from '../views/raft-state.ts';
 import { podName } from '../model/observation.ts';
 import type { Facts, SetFacts } from '../model/observation.ts';
 import type { MemberSet } from '../model/settings.ts';
 
 /** What has been learnt of a StatefulSet and is kept in status, so that it outlives a restart and a scale to 0. */
-export interface Trust {
+export interface AcceptedStatefulSet {
   /** The UID under which the set is accepted. */
   readonly uid: string | undefined;
   /** The memberId template that a pod of the set has confirmed under that UID, by answering with the id that it gives. */
@@ -13,20 +13,25 @@ export interface Trust {
 }
 
 /** What can be relied on of the set of `target` (removal rule §3, "Accepted UID" and clause `identity`). */
-export function trustIn(target: MemberSet, facts: Facts, judgement: Judgement, state: ClusterState): Trust {
+export function acceptStatefulSet(
+  target: MemberSet,
+  facts: Facts,
+  raft: RaftState,
+  state: ClusterState,
+): AcceptedStatefulSet {
   const { uid, confirmedMemberId } = facts.cluster.status.statefulSets?.find(({ name }) => name === target.set) ?? {};
   const set = facts.sets.get(target.set);
   if (set === undefined || set === 'absent') return { uid, confirmedMemberId };
   const isReplaced = uid !== undefined && uid !== set.uid;
-  if (isReplaced && !(state.committed && isFullyLive(set, facts, judgement))) return { uid, confirmedMemberId };
+  if (isReplaced && !(state.committed && isFullyLive(set, facts, raft))) return { uid, confirmedMemberId };
   const isConfirmed =
     (!isReplaced && confirmedMemberId === target.template) ||
-    judgement.views.some(({ pod }) => ownerOf(pod, facts) === set.uid);
+    raft.views.some(({ pod }) => ownerOf(pod, facts) === set.uid);
   return { uid: set.uid, confirmedMemberId: isConfirmed ? target.template : undefined };
 }
 
 /** The set wants at least one pod, and every in-range pod of it is a live member. */
-function isFullyLive(set: SetFacts, facts: Facts, { views, live }: Judgement): boolean {
+function isFullyLive(set: SetFacts, facts: Facts, { views, live }: RaftState): boolean {
   const serving = new Set(views.filter(({ view }) => live.has(view.memberId)).map(({ pod }) => pod));
   for (let ordinal = set.start; ordinal < set.start + set.replicas; ordinal++) {
     const pod = podName(set.name, ordinal);

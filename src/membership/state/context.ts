@@ -1,21 +1,21 @@
 import type { ClusterState } from '../views/cluster-state.ts';
-import type { Judgement } from '../views/raft-state.ts';
+import type { RaftState } from '../views/raft-state.ts';
 import type { Memory } from './memory.ts';
 import type { Facts, Moment, StoreTraits } from '../model/observation.ts';
-import type { RecordLife } from './removal-progress.ts';
+import type { RemovalProgress } from './removal-progress.ts';
 import type { Settings } from '../model/settings.ts';
-import type { Trust } from './accepted-statefulset.ts';
+import type { AcceptedStatefulSet } from './accepted-statefulset.ts';
 import type { PendingRemoval } from '../model/records.ts';
 
 /** Everything that a clause may look at, apart from the member in question. */
 export interface Context {
   readonly facts: Facts;
   readonly settings: Settings;
-  readonly judgement: Judgement;
+  readonly raft: RaftState;
   readonly state: ClusterState;
-  readonly trust: ReadonlyMap<string, Trust>;
+  readonly acceptedSets: ReadonlyMap<string, AcceptedStatefulSet>;
   /** How the removal that status records stands. */
-  readonly life: RecordLife;
+  readonly removalProgress: RemovalProgress;
   /** Whether a removal is in flight, or about to be begun by this pass. */
   readonly inFlight: boolean;
   readonly pendingRemovals: readonly PendingRemoval[];

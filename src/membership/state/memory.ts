@@ -2,8 +2,8 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Intent } from '../model/action.ts';
 import type { ClusterFacts } from '../model/observation.ts';
 import type { AbsenceTimers } from './absence-timers.ts';
-import type { Flight } from './removal-progress.ts';
-import type { Heard } from './heartbeats.ts';
+import type { RemovalAttempt } from './removal-progress.ts';
+import type { Heartbeats } from './heartbeats.ts';
 
 /**
  * What the operator keeps between the decisions about one RaftCluster: in memory only, bound to its UID, all times
@@ -14,12 +14,12 @@ export interface Memory {
   /** Nothing is sent before: a removal that a predecessor sent may still take effect. */
   readonly quietUntil: number;
   readonly absenceTimers: AbsenceTimers;
-  readonly heard: Heard | undefined;
+  readonly heartbeats: Heartbeats | undefined;
   /** Nodes that claim leadership with a term that is not the highest: since when, by `claimKey`. */
-  readonly lesserClaims: ReadonlyMap<string, number>;
+  readonly staleClaims: ReadonlyMap<string, number>;
   /** By member id. */
   readonly failures: ReadonlyMap<string, Failure>;
-  readonly flight: Flight | undefined;
+  readonly attempt: RemovalAttempt | undefined;
   /** For each removal without a response, by `startedAt`: since when its receiver has been responding or gone, or Infinity. */
   readonly receivers?: ReadonlyMap<string, number> | undefined;
   /** Why the last step towards the wanted size was refused, to how many pods it led, and until when it is not tried again. */
@@ -27,13 +27,13 @@ export interface Memory {
     | { readonly message: string; readonly to: number; readonly until: number; readonly isLasting?: boolean }
     | undefined;
   /** The last admission that was asked for, and when nothing of it can take effect any more; `isOver`: that is known already. */
-  readonly admission?: { readonly startedAt: string; readonly until: number; readonly isOver: boolean } | undefined;
+  readonly learnerChange?: { readonly startedAt: string; readonly until: number; readonly isOver: boolean } | undefined;
   /** Members that have a place without a vote and have never run: since when this process has seen that, by id. */
-  readonly awaited: ReadonlyMap<string, number>;
+  readonly unstartedLearners: ReadonlyMap<string, number>;
   /** Since when scaling to `desired` replicas has been waiting for something that time alone does not end. */
   readonly scalingWait?: { readonly desired: number; readonly since: number } | undefined;
   /** The last leader that was asked to hand over, and when. */
-  readonly handOver?: { readonly from: string; readonly at: number } | undefined;
+  readonly leadershipTransfer?: { readonly from: string; readonly at: number } | undefined;
   /** A write of the PodDisruptionBudget has not ended yet. */
   readonly isWritingBudget?: boolean | undefined;
   /** The last write of the PodDisruptionBudget failed. */
@@ -42,9 +42,9 @@ export interface Memory {
   /** Since when one release check has applied to one outdated pod. */
   readonly releaseTimer?: { readonly key: string; readonly since: number } | undefined;
   /** Since when something has been looking wrong, which is looked at more often than the poll. */
-  readonly unsettled: Trouble | undefined;
+  readonly unsettled: Unsettled | undefined;
   /** Who is next, as far as the last decision could tell. Never a fact for a removal. */
-  readonly upcoming: Upcoming | undefined;
+  readonly predictedRemoval: PredictedRemoval | undefined;
 }
 
 interface RefusedRequest {
@@ -54,7 +54,7 @@ interface RefusedRequest {
 }
 
 /** Whom cached reads will suggest at `at`, monotonic milliseconds, if nothing but time changes until then. */
-export interface Upcoming {
+export interface PredictedRemoval {
   readonly intent: Intent;
   readonly at: number;
   /** The member whose removal is begun before; undefined: nobody's. */
@@ -62,7 +62,7 @@ export interface Upcoming {
 }
 
 /** What looks wrong, and since when exactly that. */
-export interface Trouble {
+export interface Unsettled {
   readonly what: string;
   readonly since: number;
 }
@@ -73,13 +73,13 @@ export function newMemory(uid: string, now: number, quiet: number): Memory {
     uid,
     quietUntil: now + quiet,
     absenceTimers: new Map(),
-    heard: undefined,
-    lesserClaims: new Map(),
+    heartbeats: undefined,
+    staleClaims: new Map(),
     failures: new Map(),
-    awaited: new Map(),
-    flight: undefined,
+    unstartedLearners: new Map(),
+    attempt: undefined,
     unsettled: undefined,
-    upcoming: undefined,
+    predictedRemoval: undefined,
   };
 }
 
@@ -97,7 +97,7 @@ const shortestBackoff = 20_000;
 const longestBackoff = 300_000;
 
 /** A member's failures after one more removal was proven not to have happened. Exponential to five minutes. */
-export function failAgain(before: Failure | undefined, startedAt: string, now: number): Failure {
+export function addFailure(before: Failure | undefined, startedAt: string, now: number): Failure {
   if (before?.startedAt === startedAt) return before;
   const count = (before?.count ?? 0) + 1;
   const backoff = Math.min(shortestBackoff * 2 ** (count - 1), longestBackoff);
@@ -108,7 +108,7 @@ export function failAgain(before: Failure | undefined, startedAt: string, now: n
  * Whether all was well at the last look, as the status and the memory have it, every pod is as it should be since, and nobody
  * wants anything new.
  */
-export function isCalm(
+export function isSteady(
   { status, generation, requestedAt }: Pick<ClusterFacts, 'status' | 'generation' | 'requestedAt'>,
   { absenceTimers, unsettled }: Memory,
   pods: readonly { readonly ready: boolean; readonly terminating: boolean }[],

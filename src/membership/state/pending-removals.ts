@@ -2,10 +2,10 @@ import { limits } from '../../api/limits.ts';
 import type { PendingRemoval } from '../model/records.ts';
 import type { Context } from './context.ts';
 import type { Memory } from './memory.ts';
-import type { RecordLife } from './removal-progress.ts';
-import { fenceWindow, longestAct } from './verify-removal.ts';
+import type { RemovalProgress } from './removal-progress.ts';
+import { fenceWindow, maxRequestLifetime } from './verify-removal.ts';
 
-type Scene = Pick<Context, 'facts' | 'settings' | 'judgement' | 'state' | 'traits' | 'now'>;
+type Inputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'state' | 'traits' | 'now'>;
 
 /**
  * The completed removals whose request may still take effect. No timeout bounds a request that a frozen process has yet to
@@ -13,15 +13,15 @@ type Scene = Pick<Context, 'facts' | 'settings' | 'judgement' | 'state' | 'trait
  * or once its pod is gone, and a committed configuration must be read after that.
  */
 export function pendingRemovalsIn(
-  scene: Scene,
-  life: RecordLife,
+  context: Inputs,
+  removalProgress: RemovalProgress,
   before: Memory,
 ): Pick<Context, 'pendingRemovals'> & Pick<Memory, 'receivers'> {
-  const stored = scene.facts.cluster.status.pendingRemovals ?? [];
-  const current = unansweredIn(life);
+  const stored = context.facts.cluster.status.pendingRemovals ?? [];
+  const current = requestWithoutResponse(removalProgress);
   if (!current && stored.length === 0) return { pendingRemovals: stored, receivers: undefined };
 
-  const { settings, traits, state, now } = scene;
+  const { settings, traits, state, now } = context;
   const requests = current
     ? [...stored.filter((each) => !isSameRoute(each, current.request)), current.request]
     : stored;
@@ -30,25 +30,27 @@ export function pendingRemovalsIn(
     const sentAt = request === current?.request ? current.sentAt : -Infinity;
     const known =
       before.receivers?.get(request.startedAt) ?? (now.monotonic - sentAt <= fenceWindow ? sentAt : Infinity);
-    return { request, since: mayHoldRequest(request, scene) ? Infinity : Math.min(known, now.monotonic) };
+    return { request, since: mayHoldRequest(request, context) ? Infinity : Math.min(known, now.monotonic) };
   });
-  const committedAt = state.leader && state.committed ? state.leader.askedAt : -Infinity;
-  const open = timers.filter(({ since }) => committedAt < since + longestAct(settings, traits));
+  const committedAt = state.leader && state.committed ? state.leader.queriedAt : -Infinity;
+  const open = timers.filter(({ since }) => committedAt < since + maxRequestLifetime(settings, traits));
   return {
     pendingRemovals: open
       .map(({ request }) => request)
-      .filter((request) => life.kind !== 'inFlight' || request !== current?.request)
+      .filter((request) => removalProgress.kind !== 'inFlight' || request !== current?.request)
       .slice(-limits.removals),
     receivers: new Map(timers.map(({ request, since }) => [request.startedAt, since])),
   };
 }
 
-function unansweredIn(life: RecordLife): { readonly request: PendingRemoval; readonly sentAt: number } | undefined {
-  if (life.kind === 'none' || life.flight.isOver) return undefined;
-  const { member, startedAt, receiverUid } = life.record;
+function requestWithoutResponse(
+  removalProgress: RemovalProgress,
+): { readonly request: PendingRemoval; readonly sentAt: number } | undefined {
+  if (removalProgress.kind === 'none' || removalProgress.attempt.isOver) return undefined;
+  const { member, startedAt, receiverUid } = removalProgress.record;
   // A record of an older operator does not name its receiver.
   if (receiverUid === undefined) return undefined;
-  return { request: { member, startedAt, receiverUid }, sentAt: life.flight.sentAt ?? -Infinity };
+  return { request: { member, startedAt, receiverUid }, sentAt: removalProgress.attempt.sentAt ?? -Infinity };
 }
 
 function isSameRoute(a: PendingRemoval, b: PendingRemoval): boolean {
@@ -56,10 +58,10 @@ function isSameRoute(a: PendingRemoval, b: PendingRemoval): boolean {
 }
 
 /** The receiver's pod exists and did not respond. */
-function mayHoldRequest(request: PendingRemoval, { facts, judgement }: Scene): boolean {
+function mayHoldRequest(request: PendingRemoval, { facts, raft }: Inputs): boolean {
   const pod = receiverOf(request, facts);
   if (pod === undefined) return false;
-  const reading = judgement.newest.get(pod);
+  const reading = raft.newest.get(pod);
   return reading === undefined || reading.result.kind === 'failed';
 }
 
@@ -68,9 +70,9 @@ function receiverOf({ receiverUid }: PendingRemoval, { pods }: Context['facts'])
 }
 
 /** What the user is told about a member that a late request may still remove. */
-export function describePending(request: PendingRemoval, { facts, settings, traits }: Scene): string {
+export function describePending(request: PendingRemoval, { facts, settings, traits }: Inputs): string {
   const pod = receiverOf(request, facts);
-  const timeout = `${longestAct(settings, traits) / 1000}s (spec.admin.removeTimeout)`;
+  const timeout = `${maxRequestLifetime(settings, traits) / 1000}s (spec.admin.removeTimeout)`;
   const until =
     pod === undefined
       ? `The pod that received it is gone. Waiting ${timeout} to verify the result.`

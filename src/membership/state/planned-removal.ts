@@ -1,7 +1,7 @@
 import { podName } from '../model/observation.ts';
 import type { Facts, SetFacts } from '../model/observation.ts';
-import type { Settings, Size } from '../model/settings.ts';
-import type { Finished, SizeRecord } from '../model/records.ts';
+import type { DesiredSize, Settings } from '../model/settings.ts';
+import type { FinishedRemoval, ScalingRecord } from '../model/records.ts';
 
 /**
  * The last pod of a set whose member the operator took out before it: it goes next, and nobody waits for it to come back.
@@ -18,7 +18,7 @@ export function leavingPod(
 export function plannedRemoval(
   { cluster: { status }, sets, pods }: Pick<Facts, 'cluster' | 'sets' | 'pods'>,
   { size }: Pick<Settings, 'size'>,
-): Finished | undefined {
+): FinishedRemoval | undefined {
   const set = size && sets.get(size.set);
   if (!size || typeof set !== 'object') return undefined;
   const name = podName(set.name, set.start + set.replicas - 1);
@@ -35,7 +35,7 @@ export function plannedRemoval(
 }
 
 /** The sets as they are to be once `spec.replicas` is reached, where that takes pods away. */
-export function setsAfterwards({ sets }: Pick<Facts, 'sets'>, { size }: Pick<Settings, 'size'>): Facts['sets'] {
+export function setsAfterScaleDown({ sets }: Pick<Facts, 'sets'>, { size }: Pick<Settings, 'size'>): Facts['sets'] {
   const set = size && sets.get(size.set);
   if (!size || typeof set !== 'object') return sets;
   return new Map([...sets, [set.name, { ...set, replicas: Math.min(set.replicas, size.replicas) }]]);
@@ -45,11 +45,11 @@ export function setsAfterwards({ sets }: Pick<Facts, 'sets'>, { size }: Pick<Set
  * Whether this is the pod that the last step took away, and a person still wants it gone. Nobody but the operator did that,
  * so nobody can think better of it meanwhile.
  */
-export function isTakenByUs(
+export function isDeletedByLastStep(
   set: SetFacts,
   ordinal: number | undefined,
-  size: Size | undefined,
-  record?: SizeRecord,
+  size: DesiredSize | undefined,
+  record?: ScalingRecord,
 ): boolean {
   return (
     record?.from === set.replicas + 1 &&

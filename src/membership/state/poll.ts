@@ -1,13 +1,13 @@
 import { clusterState, isFollowed } from '../views/cluster-state.ts';
-import { needsVouching } from '../views/leadership.ts';
-import type { CountedView } from '../views/leadership.ts';
+import { needsQuorumRead } from '../views/leadership.ts';
+import type { PodView } from '../views/leadership.ts';
 import type { Memory } from './memory.ts';
-import { judge } from '../views/raft-state.ts';
+import { buildRaftState } from '../views/raft-state.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 
 /** Which pods an admin round asks once more, and whether it knows enough to end early. */
-export interface RoundNeeds {
+export interface PollNeeds {
   readonly again: readonly string[];
   /**
    * How much longer to wait for others, milliseconds: who has not answered by then is unknown. Undefined: until all have
@@ -16,9 +16,9 @@ export interface RoundNeeds {
   readonly patience: number | undefined;
 }
 
-export interface Weighed extends RoundNeeds {
+export interface PollAssessment extends PollNeeds {
   /** Who claims to lead, in the highest term. */
-  readonly claim: CountedView | undefined;
+  readonly claim: PodView | undefined;
 }
 
 /** Once the leader, q(n) live voters and the commit proof are there. Milliseconds. */
@@ -31,25 +31,25 @@ const followerReads = 3;
 const leaderReads = 20;
 
 /** What a round still needs after the answers in `facts.readings` (removal rule §3, "Cached and fresh"). */
-export function roundNeeds(facts: Facts, settings: Settings, memory: Memory, now: number): Weighed {
-  const judgement = judge(facts, settings, now);
-  const { leader, views, dissents, proof, claims } = judgement;
+export function pollNeeds(facts: Facts, settings: Settings, memory: Memory, now: number): PollAssessment {
+  const raft = buildRaftState(facts, settings, now);
+  const { leader, views, notLiveReasons, proof, claims } = raft;
   const claim = claims.highest;
   if (!leader) {
-    const { quorumHealthy } = clusterState(facts, settings, judgement, memory.lesserClaims);
+    const { quorumHealthy } = clusterState(facts, settings, raft, memory.staleClaims);
     return { again: [], patience: quorumHealthy === 'False' ? lostGrace : undefined, claim };
   }
   const reads = (pod: string) => facts.readings.filter((reading) => reading.pod === pod).length;
-  const doubtful = views
-    .filter(({ view, pod }) => pod !== leader.pod && dissents.get(view.memberId) !== undefined)
+  const notLive = views
+    .filter(({ view, pod }) => pod !== leader.pod && notLiveReasons.get(view.memberId) !== undefined)
     .map(({ pod }) => pod)
     .filter((pod) => reads(pod) < followerReads);
   // Where only a quorum can vouch for an answer, comparing many of them leads nowhere.
-  const most = needsVouching(leader.view) ? followerReads : leaderReads;
-  const isUnproven = proof === undefined && reads(leader.pod) < most;
+  const most = needsQuorumRead(leader.view) ? followerReads : leaderReads;
+  const isUnverified = proof === undefined && reads(leader.pod) < most;
   return {
-    again: isUnproven ? [leader.pod, ...doubtful] : doubtful,
-    patience: proof && isFollowed(judgement, leader) ? grace : undefined,
+    again: isUnverified ? [leader.pod, ...notLive] : notLive,
+    patience: proof && isFollowed(raft, leader) ? grace : undefined,
     claim,
   };
 }

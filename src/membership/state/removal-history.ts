@@ -1,8 +1,8 @@
 import { limits } from '../../api/limits.ts';
 import { formatTime, parseTime } from '../../ports/wall-time.ts';
-import type { Finished } from '../model/records.ts';
+import type { FinishedRemoval } from '../model/records.ts';
 import type { Context } from './context.ts';
-import { finish, whereIn } from './verify-removal.ts';
+import { describeCommit, finishRemoval } from './verify-removal.ts';
 
 /** The hourly budget looks back so far. Milliseconds. */
 export const hour = 3_600_000;
@@ -11,7 +11,7 @@ export const hour = 3_600_000;
  * When a removal was sent, by wall time, if that was within the last hour. A time in the future counts, and one that cannot be
  * read counts as now.
  */
-export function recentStart({ startedAt }: Pick<Finished, 'startedAt'>, wall: number): number | undefined {
+export function recentStart({ startedAt }: Pick<FinishedRemoval, 'startedAt'>, wall: number): number | undefined {
   const at = parseTime(startedAt) ?? wall;
   return at > wall - hour ? at : undefined;
 }
@@ -20,7 +20,7 @@ export function recentStart({ startedAt }: Pick<Finished, 'startedAt'>, wall: nu
  * The finished removals that a status has room for. The hourly budget goes by them: room is made by one that is too old to
  * count, else by one of a member without a vote, which no voter waits for.
  */
-export function remembered(removals: readonly Finished[], wall: number): Finished[] {
+export function trimRemovals(removals: readonly FinishedRemoval[], wall: number): FinishedRemoval[] {
   if (removals.length <= limits.removals) return [...removals];
   const known = removals.slice(0, -1);
   const old = known.findIndex((removal) => recentStart(removal, wall) === undefined);
@@ -32,24 +32,24 @@ export function remembered(removals: readonly Finished[], wall: number): Finishe
  * `status.removals`, with `NotRemoved` corrected where the member has since left the committed configuration. That applies to
  * a member's last attempt, for an hour or for as long as its request is pending.
  */
-export function withLateRemovals(context: Context): readonly Finished[] {
-  const { facts, judgement, state, now } = context;
+export function withLateRemovals(context: Context): readonly FinishedRemoval[] {
+  const { facts, raft, state, now } = context;
   const { removal: open, removals = [], pendingRemovals = [] } = facts.cluster.status;
   const { committed } = state;
   if (!committed) return removals;
   return removals.map((removal) => {
     const { member, startedAt, finishedAt, result } = removal;
-    if (result === 'Removed' || judgement.configuration.some(({ id }) => id === member)) return removal;
+    if (result === 'Removed' || raft.configuration.some(({ id }) => id === member)) return removal;
     const isLast = open?.member !== member && removals.findLast((each) => each.member === member) === removal;
     const isPending = pendingRemovals.some((request) => request.startedAt === startedAt);
     if (!isLast || !(isPending || recentStart(removal, now.wall) !== undefined)) return removal;
-    const evidence = `absent from ${whereIn(committed)}, although it was still listed at ${finishedAt}`;
-    return { ...finish(context, removal, removal, 'Removed', evidence), ...dataExpiry(removal, context) };
+    const evidence = `absent from ${describeCommit(committed)}, although it was still listed at ${finishedAt}`;
+    return { ...finishRemoval(context, removal, removal.answer, 'Removed', evidence), ...dataExpiry(removal, context) };
   });
 }
 
 /** The store no longer says whether this member was a writer, so any voter counts if the remaining ones do. */
-function dataExpiry({ suffrage, finishedAt }: Finished, { traits: { data }, state, now }: Context) {
+function dataExpiry({ suffrage, finishedAt }: FinishedRemoval, { traits: { data }, state, now }: Context) {
   const isAtRisk =
     data.kind === 'files' && suffrage === undefined && state.leader?.view.mayHoldUnpublished !== undefined;
   return isAtRisk && { dataExpiresAt: formatTime((parseTime(finishedAt) ?? now.wall) + data.retention) };

@@ -1,15 +1,15 @@
 import { clipped } from '../../api/limits.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import type { Memory } from './memory.ts';
-import type { Flight, InFlight, RecordLife } from './removal-progress.ts';
-import { knownMembers, nameOf, placeOf } from '../model/identity.ts';
+import type { InFlight, RemovalAttempt, RemovalProgress } from './removal-progress.ts';
+import { knownMembers, nameOf, podOrdinalOf } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { StoreTraits } from '../model/observation.ts';
 import type { Context } from './context.ts';
 import type { Settings } from '../model/settings.ts';
 import type { CommitProof } from '../views/commit-proof.ts';
-import { outsider } from '../views/history.ts';
-import type { RemovalRecord, Finished } from '../model/records.ts';
+import { firstPodNotLive } from '../views/history.ts';
+import type { FinishedRemoval, RemovalRecord } from '../model/records.ts';
 
 /**
  * What passes at most between the first fresh read and the send; a record that was found may have been sent so much
@@ -17,89 +17,101 @@ import type { RemovalRecord, Finished } from '../model/records.ts';
  */
 export const fenceWindow = 3000;
 
-type Scene = Pick<Context, 'facts' | 'settings' | 'judgement' | 'state' | 'traits' | 'now'>;
+type Inputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'state' | 'traits' | 'now'>;
 
-export function lifeOf(scene: Scene, memory: Memory): RecordLife {
-  const { facts, settings, traits, now } = scene;
+export function removalProgressOf(context: Inputs, memory: Memory): RemovalProgress {
+  const { facts, settings, traits, now } = context;
   const record = facts.cluster.status.removal;
   if (!record) return { kind: 'none' };
-  const flight = flightOf(record, memory.flight, now.monotonic);
-  const from = flight.sentAt ?? flight.seenAt + fenceWindow;
-  const until = from + longestAct(settings, traits) + (record.phase === 'CleaningUp' ? fenceWindow : 0);
+  const attempt = attemptOf(record, memory.attempt, now.monotonic);
+  const from = attempt.sentAt ?? attempt.seenAt + fenceWindow;
+  const until = from + maxRequestLifetime(settings, traits) + (record.phase === 'CleaningUp' ? fenceWindow : 0);
   const inFlight: InFlight = {
     kind: 'inFlight',
     record,
-    flight,
+    attempt,
     overdue: now.monotonic >= from + settings.removeTimeout,
     until,
   };
-  return record.phase === 'CleaningUp' ? cleanUpLife(scene, inFlight) : removalLife(scene, inFlight);
+  return record.phase === 'CleaningUp' ? progressOfCleanUp(context, inFlight) : progressOfRemoval(context, inFlight);
 }
 
 /**
  * Until when nothing may be sent for the sake of a record that this process found (removal rule §3, "Fence"), even if the
  * record vanishes: whoever wrote it may still act.
  */
-export function quietAfter(life: RecordLife): number {
-  return life.kind === 'inFlight' && life.flight.sentAt === undefined ? life.until : 0;
+export function quietAfter(removalProgress: RemovalProgress): number {
+  return removalProgress.kind === 'inFlight' && removalProgress.attempt.sentAt === undefined
+    ? removalProgress.until
+    : 0;
 }
 
 /** How long a request may take effect while its receiver is running, in milliseconds. */
-export function longestAct(settings: Settings, traits: StoreTraits): number {
-  return Math.max(settings.removeTimeout, traits.longestAct);
+export function maxRequestLifetime(settings: Settings, traits: StoreTraits): number {
+  return Math.max(settings.removeTimeout, traits.maxRequestLifetime);
 }
 
-function flightOf({ member, startedAt }: RemovalRecord, known: Flight | undefined, now: number): Flight {
+function attemptOf(
+  { member, startedAt }: RemovalRecord,
+  known: RemovalAttempt | undefined,
+  now: number,
+): RemovalAttempt {
   if (known?.member === member && known.startedAt === startedAt) return known;
-  return { member, startedAt, seenAt: now, sentAt: undefined, answer: undefined, isOver: false, proof: undefined };
+  return { member, startedAt, seenAt: now, sentAt: undefined, response: undefined, isOver: false, proof: undefined };
 }
 
-function removalLife(scene: Scene, inFlight: InFlight): RecordLife {
-  const { record, flight } = inFlight;
-  const proof = flight.proof ?? proofOfRemoval(scene, inFlight);
+function progressOfRemoval(context: Inputs, inFlight: InFlight): RemovalProgress {
+  const { record, attempt } = inFlight;
+  const proof = attempt.proof ?? proofOfRemoval(context, inFlight);
   if (proof) {
     // Else a successor, or a member that joins again, would meet a request that nobody waits for any more.
-    if (mayStillAct(scene, inFlight)) return { ...inFlight, flight: { ...flight, proof }, overdue: false };
-    return { kind: 'removed', record, flight, finished: { ...proof, answer: answerOf(flight) } };
+    if (mayStillAct(context, inFlight)) return { ...inFlight, attempt: { ...attempt, proof }, overdue: false };
+    return { kind: 'removed', record, attempt, finished: { ...proof, answer: responseOf(attempt.response) } };
   }
-  const finished = proofOfFailure(scene, inFlight);
-  return finished ? { kind: 'notRemoved', record, flight, finished } : inFlight;
+  const finished = proofOfFailure(context, inFlight);
+  return finished ? { kind: 'notRemoved', record, attempt, finished } : inFlight;
 }
 
 /** Whoever sent the request has no answer, and its time is not up: it may still take effect, even if all is proven already. */
-function mayStillAct({ now }: Scene, { flight, until }: InFlight): boolean {
-  return !flight.isOver && now.monotonic < until;
+function mayStillAct({ now }: Inputs, { attempt, until }: InFlight): boolean {
+  return !attempt.isOver && now.monotonic < until;
 }
 
 /** The live voters that a proven leader has are a quorum that shows its very configuration: their views need no second look. */
-function proofOfRemoval(scene: Scene, { record, flight }: InFlight): Finished | undefined {
-  const { configuration, voters, liveVoters } = scene.judgement;
-  const { leader, committed } = scene.state;
-  if (!leader || !committed || isBehind(committed, record, scene)) return undefined;
+function proofOfRemoval(context: Inputs, { record, attempt }: InFlight): FinishedRemoval | undefined {
+  const { configuration, voters, liveVoters } = context.raft;
+  const { leader, committed } = context.state;
+  if (!leader || !committed || isBehind(committed, record, context)) return undefined;
   if (configuration.some(({ id }) => id === record.member)) return undefined;
   const witnesses = `${liveVoters.length} of ${voters.length} voters`;
-  return finish(scene, record, flight, 'Removed', `absent from ${whereIn(committed)}, and confirmed by ${witnesses}`);
+  return finishRemoval(
+    context,
+    record,
+    attempt.response,
+    'Removed',
+    `absent from ${describeCommit(committed)}, and confirmed by ${witnesses}`,
+  );
 }
 
-function proofOfFailure(scene: Scene, { record, flight, until }: InFlight): Finished | undefined {
-  const { leader, committed } = scene.state;
-  const isListed = scene.judgement.configuration.some(({ id }) => id === record.member);
-  if (!leader || !committed || !isListed || leader.askedAt < until) return undefined;
-  return finish(scene, record, flight, 'NotRemoved', `still in ${whereIn(committed)}`);
+function proofOfFailure(context: Inputs, { record, attempt, until }: InFlight): FinishedRemoval | undefined {
+  const { leader, committed } = context.state;
+  const isListed = context.raft.configuration.some(({ id }) => id === record.member);
+  if (!leader || !committed || !isListed || leader.queriedAt < until) return undefined;
+  return finishRemoval(context, record, attempt.response, 'NotRemoved', `still in ${describeCommit(committed)}`);
 }
 
 /** The entry of `status.removals` for a removal whose result has just been verified. */
-export function finish(
-  scene: Scene,
-  { member, suffrage, planned, lostDisk, dataExpiresAt, startedAt, pod: recorded }: RemovalRecord | Finished,
-  flight: Pick<Flight, 'answer'>,
-  result: Finished['result'],
+export function finishRemoval(
+  context: Inputs,
+  { member, suffrage, planned, lostDisk, dataExpiresAt, startedAt, pod: recorded }: RemovalRecord | FinishedRemoval,
+  response: string | undefined,
+  result: FinishedRemoval['result'],
   evidence: string,
-): Finished {
-  const finishedAt = formatMilliTime(scene.now.wall);
-  const pod = result === 'Removed' ? (recorded ?? podLeftBehind(member, scene)) : undefined;
-  const running = planned && pod !== undefined ? scene.facts.pods.get(pod) : undefined;
-  const finished = { member, startedAt, finishedAt, result, answer: answerOf(flight), evidence: clipped(evidence) };
+): FinishedRemoval {
+  const finishedAt = formatMilliTime(context.now.wall);
+  const pod = result === 'Removed' ? (recorded ?? podLeftBehind(member, context)) : undefined;
+  const running = planned && pod !== undefined ? context.facts.pods.get(pod) : undefined;
+  const finished = { member, startedAt, finishedAt, result, answer: responseOf(response), evidence: clipped(evidence) };
   return {
     ...finished,
     ...(suffrage !== undefined && { suffrage }),
@@ -112,16 +124,16 @@ export function finish(
 }
 
 /** Whose data no member can start on any more, in a store where that is so. */
-function podLeftBehind(member: string, { facts, settings, traits }: Scene): string | undefined {
-  const place = placeOf(nameOf(member, knownMembers(facts, [])), settings);
-  return traits.rejoins || !place ? undefined : podName(place.set, place.ordinal);
+function podLeftBehind(member: string, { facts, settings, traits }: Inputs): string | undefined {
+  const podOrdinal = podOrdinalOf(nameOf(member, knownMembers(facts, [])), settings);
+  return traits.rejoins || !podOrdinal ? undefined : podName(podOrdinal.set, podOrdinal.ordinal);
 }
 
-function answerOf({ answer }: Pick<Flight, 'answer'>): string {
-  return clipped(answer ?? 'not known');
+function responseOf(response: string | undefined): string {
+  return clipped(response ?? 'not known');
 }
 
-export function whereIn({ leader, term, commitIndex }: CommitProof): string {
+export function describeCommit({ leader, term, commitIndex }: CommitProof): string {
   const when = term > 0n ? ` in term ${term}` : '';
   return `the configuration committed by leader ${leader}${when} (commit index ${commitIndex})`;
 }
@@ -134,17 +146,17 @@ export function whereIn({ leader, term, commitIndex }: CommitProof): string {
 function isBehind(
   { term, commitIndex }: CommitProof,
   { term: was, commitIndex: had }: RemovalRecord,
-  { facts, settings, judgement }: Scene,
+  { facts, settings, raft }: Inputs,
 ): boolean {
   const isLess = (was !== undefined && term < BigInt(was)) || (had !== undefined && commitIndex < BigInt(had));
-  return isLess && outsider(facts, settings, judgement) !== undefined;
+  return isLess && firstPodNotLive(facts, settings, raft) !== undefined;
 }
 
 /** It ends when the id has left the leader's other records and the request is over, or after its time whatever they show. */
-function cleanUpLife(scene: Scene, inFlight: InFlight): RecordLife {
-  const { record, flight, until } = inFlight;
-  const { leader } = scene.state;
+function progressOfCleanUp(context: Inputs, inFlight: InFlight): RemovalProgress {
+  const { record, attempt, until } = inFlight;
+  const { leader } = context.state;
   const hasLeft = leader !== undefined && !leader.view.records.has(record.member);
-  const isOver = scene.now.monotonic >= until || (hasLeft && flight.isOver);
-  return isOver ? { kind: 'cleanedUp', record, flight } : inFlight;
+  const isOver = context.now.monotonic >= until || (hasLeft && attempt.isOver);
+  return isOver ? { kind: 'cleanedUp', record, attempt } : inFlight;
 }

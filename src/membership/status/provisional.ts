@@ -3,7 +3,7 @@ import { labelOf } from '../../api/label.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import { knownSet, marginOf, minSafeReplicas, sizeOf } from '../assess/min-safe-replicas.ts';
-import type { Company } from '../assess/min-safe-replicas.ts';
+import type { MemberNames } from '../assess/min-safe-replicas.ts';
 import { podName } from '../model/observation.ts';
 import type { Facts, Moment } from '../model/observation.ts';
 import type { Finding } from '../model/records.ts';
@@ -21,30 +21,30 @@ const noMargin = {
 /**
  * The published status as far as Kubernetes alone refutes it, before anybody is asked: without live voters whose pod is gone,
  * and with its floors raised for those, for a set that shrinks and for pods that are to join. Never lowers a floor; undefined:
- * it is right. `doubted` are pods of which nobody knows yet what became of their voter.
+ * it is right. `unverifiedPods` are pods of which nobody knows yet what became of their voter.
  */
-export function raisedStatus(
+export function provisionalStatus(
   published: Facts,
   settings: Settings,
-  doubted: ReadonlySet<string>,
+  unverifiedPods: ReadonlySet<string>,
   now: Moment,
 ): RaftClusterStatus | undefined {
-  const status = withoutGone(published, doubted, now);
+  const status = withoutUnavailable(published, unverifiedPods, now);
   const facts = { ...published, cluster: { ...published.cluster, status } };
   const { statefulSets: rows = [], conditions = [] } = status;
-  const margin = marginOf(companyIn(facts, doubted), facts, settings);
+  const margin = marginOf(memberNamesIn(facts, unverifiedPods), facts, settings);
   const raised = rows.map((row) => {
-    const target = settings.targets.find(({ set }) => set === row.name);
+    const target = settings.statefulSets.find(({ set }) => set === row.name);
     const set = target && knownSet(target, facts);
     if (!set) return row;
-    const floor = margin ? minSafeReplicas(set, target, margin, settings.namespace) : set.replicas;
-    if (floor <= row.minSafeReplicas) return row;
+    const minSafe = margin ? minSafeReplicas(set, target, margin, settings.namespace) : set.replicas;
+    if (minSafe <= row.minSafeReplicas) return row;
     const { start: _start, ...rest } = row;
-    return { ...rest, ...sizeOf(set), minSafeReplicas: floor };
+    return { ...rest, ...sizeOf(set), minSafeReplicas: minSafe };
   });
   if (raised.every((row, index) => row === rows[index]))
     return status === published.cluster.status ? undefined : status;
-  const isTight = raised.some(({ replicas, minSafeReplicas: floor }) => replicas > 0 && floor >= replicas);
+  const isTight = raised.some(({ replicas, minSafeReplicas: minSafe }) => replicas > 0 && minSafe >= replicas);
   const was = conditions.find(({ type }) => type === 'ScaleDownSafe');
   return {
     ...status,
@@ -59,7 +59,7 @@ function nameIn({ id, name = id }: MemberRow): string {
 }
 
 /** The members as they were last, less those whose pod is not what it was. */
-function companyIn({ cluster: { status }, sets, pods }: Facts, doubted: ReadonlySet<string>): Company {
+function memberNamesIn({ cluster: { status }, sets, pods }: Facts, unverifiedPods: ReadonlySet<string>): MemberNames {
   const { members = [], voters: count = 0, removal, leader } = status;
   const all = members.filter(({ suffrage }) => suffrage === 'Voter');
   // A member whose removal is in flight is shown until its end is proven, also when it is no voter any more.
@@ -70,7 +70,7 @@ function companyIn({ cluster: { status }, sets, pods }: Facts, doubted: Readonly
       return false;
     const name = podName(member.statefulSet, member.ordinal);
     const pod = pods.get(name);
-    const isThere = pod !== undefined && pod !== 'absent' && !pod.terminating && !doubted.has(name);
+    const isThere = pod !== undefined && pod !== 'absent' && !pod.terminating && !unverifiedPods.has(name);
     return isThere && knownSet({ set: member.statefulSet }, { sets }) !== undefined;
   });
   return {
@@ -81,48 +81,56 @@ function companyIn({ cluster: { status }, sets, pods }: Facts, doubted: Readonly
 }
 
 /**
- * The published status without live members whose pod has gone since, or is one of `doubted`: what can be said before the
+ * The published status without live members whose pod has gone since, or is one of `unverifiedPods`: what can be said before the
  * others have been asked. Where they may be too few, or the leader is among those that went, that is doubt, not health.
  */
-export function withoutGone(facts: Facts, doubted: ReadonlySet<string>, now: Moment): RaftClusterStatus {
+export function withoutUnavailable(facts: Facts, unverifiedPods: ReadonlySet<string>, now: Moment): RaftClusterStatus {
   const { status } = facts.cluster;
   const { members = [], leader, voters = 0, quorum = 0 } = status;
-  const went = members.filter((member) => member.live && isGone(member, facts, doubted));
+  const unavailable = members.filter((member) => member.live && isGone(member, facts, unverifiedPods));
   // Without a leader nobody is said to follow one, and the next pass is a matter of a second.
-  if (went.length === 0 || leader === undefined) return status;
-  const who = went.map(labelOf).join(', ');
-  const asking = `${who} just became unavailable. Rechecking members.`;
-  const live = members.filter((member) => member.suffrage === 'Voter' && member.live && !went.includes(member)).length;
-  const isTight = live <= quorum && went.some(({ suffrage }) => suffrage === 'Voter');
-  if (isTight || went.some(({ id, name }) => leader === id || leader === name)) {
+  if (unavailable.length === 0 || leader === undefined) return status;
+  const names = unavailable.map(labelOf).join(', ');
+  const rechecking = `${names} just became unavailable. Rechecking members.`;
+  const live = members.filter(
+    (member) => member.suffrage === 'Voter' && member.live && !unavailable.includes(member),
+  ).length;
+  const isTight = live <= quorum && unavailable.some(({ suffrage }) => suffrage === 'Voter');
+  if (isTight || unavailable.some(({ id, name }) => leader === id || leader === name)) {
     const { leader: _leader, liveVoters: _live, faultTolerance: _tolerance, ...known } = status;
-    const finding = { status: 'Unknown', reason: 'AdminUnreachable', message: asking } as const;
-    return told({ ...known, members }, members, ['Ready', 'QuorumHealthy', 'MembersInSync', 'ScaleDownSafe'], finding, {
-      facts,
-      now,
-    });
+    const finding = { status: 'Unknown', reason: 'AdminUnreachable', message: rechecking } as const;
+    return withNotLive(
+      { ...known, members },
+      members,
+      ['Ready', 'QuorumHealthy', 'MembersInSync', 'ScaleDownSafe'],
+      finding,
+      {
+        facts,
+        now,
+      },
+    );
   }
-  const message = `${live} of ${voters} voters are live (quorum: ${quorum}). ${leader} is the leader. ${asking}`;
+  const message = `${live} of ${voters} voters are live (quorum: ${quorum}). ${leader} is the leader. ${rechecking}`;
   const counts = { liveVoters: live, faultTolerance: faultTolerance(voters, live) };
   const isReady = status.conditions?.some(({ type, reason }) => type === 'Ready' && reason === 'Healthy') === true;
   const types: readonly ConditionType[] = isReady ? ['Ready', 'QuorumHealthy'] : ['QuorumHealthy'];
-  return told(
+  return withNotLive(
     { ...status, ...counts, members },
-    went,
+    unavailable,
     types,
     { status: 'True', reason: 'Healthy', message },
     { facts, now },
   );
 }
 
-function isGone({ statefulSet, ordinal }: MemberRow, { pods }: Facts, doubted: ReadonlySet<string>): boolean {
+function isGone({ statefulSet, ordinal }: MemberRow, { pods }: Facts, unverifiedPods: ReadonlySet<string>): boolean {
   if (statefulSet === undefined || ordinal === undefined) return false;
   const pod = podName(statefulSet, ordinal);
-  return pods.get(pod) === 'absent' || doubted.has(pod);
+  return pods.get(pod) === 'absent' || unverifiedPods.has(pod);
 }
 
 /** `status` with `dead` not live any more, in their rows and in those of their sets, and with `finding` as these conditions. */
-function told(
+function withNotLive(
   {
     members,
     statefulSets = [],
@@ -132,9 +140,9 @@ function told(
   dead: readonly MemberRow[],
   types: readonly ConditionType[],
   finding: Finding,
-  scene: { readonly facts: Facts; readonly now: Moment },
+  context: { readonly facts: Facts; readonly now: Moment },
 ): RaftClusterStatus {
-  const since = formatTime(scene.now.wall);
+  const since = formatTime(context.now.wall);
   const rows = members.map((row) => (row.live && dead.includes(row) ? { ...row, live: false, since } : row));
   const liveIn = (set: string) =>
     rows.filter(({ suffrage, live, statefulSet }) => suffrage === 'Voter' && live && statefulSet === set).length;
@@ -142,6 +150,6 @@ function told(
     ...status,
     members: [...rows],
     statefulSets: statefulSets.map((row) => ({ ...row, liveVoters: liveIn(row.name) })),
-    conditions: types.reduce((all, type) => withCondition(all, type, finding, scene), conditions),
+    conditions: types.reduce((all, type) => withCondition(all, type, finding, context), conditions),
   };
 }

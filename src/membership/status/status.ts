@@ -4,24 +4,24 @@ import { formatMilliTime } from '../../ports/wall-time.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
 import { memberAdvice } from '../assess/member-advice.ts';
-import { outlookOf } from '../assess/member-assessment.ts';
+import { describeVerdict } from '../assess/member-assessment.ts';
 import { liveMembers, whyNotLive } from '../assess/member-liveness.ts';
 import { disksAfter } from '../assess/storage.ts';
 import { departureId } from '../checks/data-checks.ts';
-import { isMeantBy, knownMembers, nameOf, placeOf } from '../model/identity.ts';
+import { knownMembers, matchesEntry, nameOf, podOrdinalOf } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { Facts } from '../model/observation.ts';
-import type { Finished } from '../model/records.ts';
+import type { FinishedRemoval } from '../model/records.ts';
 import type { Settings } from '../model/settings.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import type { ScalingPlan } from '../plan/scaling.ts';
 import type { Context } from '../state/context.ts';
-import { remembered, withLateRemovals } from '../state/removal-history.ts';
-import { isProven } from '../state/removal-progress.ts';
+import { trimRemovals, withLateRemovals } from '../state/removal-history.ts';
+import { isVerified } from '../state/removal-progress.ts';
 import { dataCheckAfter } from '../views/history.ts';
 import { faultTolerance } from '../views/quorum.ts';
-import type { Judgement } from '../views/raft-state.ts';
-import { concludeConditions } from './conditions/conditions.ts';
+import type { RaftState } from '../views/raft-state.ts';
+import { renderConditions } from './conditions/conditions.ts';
 
 /** The whole new status, without the record of an action that is yet to begin. */
 export function renderStatus(
@@ -35,7 +35,7 @@ export function renderStatus(
     observedGeneration: cluster.generation,
     ...handled(cluster),
     ...counts(context),
-    ...reignAfter(context),
+    ...leadershipAfter(context),
     members: assessments.map((assessment) => rowOf(assessment, context)),
     statefulSets: setRows.map(({ row }) => row),
     absentees: absentees
@@ -45,9 +45,9 @@ export function renderStatus(
     ...sizeAfter(context, scaling),
     ...(guard.status && { disruptionGuard: guard.status }),
     ...disksAfter(context),
-    ...dataCheckAfter(context.facts, context.settings, context.judgement, context.state.problem),
+    ...dataCheckAfter(context.facts, context.settings, context.raft, context.state.problem),
     ...recordsAfter(context),
-    conditions: concludeConditions({ context, assessments, absentees, setRows, scaling }, guard.finding),
+    conditions: renderConditions({ context, assessments, absentees, setRows, scaling }, guard.finding),
   };
 }
 
@@ -58,7 +58,7 @@ export function handled({ requestedAt, status }: Facts['cluster']): Pick<RaftClu
 }
 
 /** The last leader's, also while there is none: by them the next leader is known to lead the same history. */
-function reignAfter({ state: { leader }, facts }: Context): Pick<RaftClusterStatus, 'term' | 'leaderPodUid'> {
+function leadershipAfter({ state: { leader }, facts }: Context): Pick<RaftClusterStatus, 'term' | 'leaderPodUid'> {
   const { term = '0', leaderPodUid } = facts.cluster.status;
   if (leader) return leader.view.term > 0n ? { term: String(leader.view.term), leaderPodUid: leader.podUid } : {};
   return BigInt(term) > 0n ? { term, ...(leaderPodUid !== undefined && { leaderPodUid }) } : {};
@@ -66,8 +66,8 @@ function reignAfter({ state: { leader }, facts }: Context): Pick<RaftClusterStat
 
 /** Numbers that are known. Without a proven leader nobody knows who lives, unless it is proven that there is none. */
 function counts(context: Context): RaftClusterStatus {
-  const { judgement, state, facts } = context;
-  const { voters, quorum, liveVoters, configuration } = judgement;
+  const { raft, state, facts } = context;
+  const { voters, quorum, liveVoters, configuration } = raft;
   if (voters.length === 0) {
     const { voters: known, quorum: needed } = facts.cluster.status;
     return { ...(known !== undefined && { voters: known }), ...(needed !== undefined && { quorum: needed }) };
@@ -86,12 +86,12 @@ function counts(context: Context): RaftClusterStatus {
   }
   if (state.quorumHealthy !== 'False') return { voters: voters.length, quorum };
   const live = liveMembers(context);
-  const answering = voters.filter((id) => live.has(id)).length;
+  const responding = voters.filter((id) => live.has(id)).length;
   return {
     voters: voters.length,
-    liveVoters: answering,
+    liveVoters: responding,
     quorum,
-    faultTolerance: Math.min(faultTolerance(voters.length, answering), 0),
+    faultTolerance: Math.min(faultTolerance(voters.length, responding), 0),
   };
 }
 
@@ -99,29 +99,41 @@ function counts(context: Context): RaftClusterStatus {
 export function recordsAfter(
   context: Context,
 ): Pick<RaftClusterStatus, 'removal' | 'removals' | 'pendingRemovals' | 'leftovers'> {
-  const { facts, settings, judgement, state, life, pendingRemovals, now } = context;
+  const { facts, settings, raft, state, removalProgress, pendingRemovals, now } = context;
   const { leftovers = [] } = facts.cluster.status;
   const removals = withLateRemovals(context);
-  const removal = life.kind === 'inFlight' ? life.record : undefined;
-  const finished = life.kind === 'removed' || life.kind === 'notRemoved' ? [life.finished] : [];
-  const cleaned = life.kind === 'cleanedUp' ? [{ id: life.record.member, cleanedAt: formatMilliTime(now.wall) }] : [];
+  const removal = removalProgress.kind === 'inFlight' ? removalProgress.record : undefined;
+  const finished =
+    removalProgress.kind === 'removed' || removalProgress.kind === 'notRemoved' ? [removalProgress.finished] : [];
+  const cleaned =
+    removalProgress.kind === 'cleanedUp'
+      ? [{ id: removalProgress.record.member, cleanedAt: formatMilliTime(now.wall) }]
+      : [];
   const isMember = (id: string) =>
-    state.committed !== undefined && judgement.configuration.some((member) => member.id === id);
+    state.committed !== undefined && raft.configuration.some((member) => member.id === id);
   return {
     ...(removal && { removal }),
     ...(pendingRemovals.length > 0 && { pendingRemovals: [...pendingRemovals] }),
-    removals: remembered([...removals.map((known) => withoutHeir(known, judgement, settings)), ...finished], now.wall),
+    removals: trimRemovals(
+      [...removals.map((known) => withoutReusedPod(known, raft, settings)), ...finished],
+      now.wall,
+    ),
     // Of an id that is a member again nothing is left over.
     leftovers: [...leftovers.filter(({ id }) => id !== cleaned[0]?.id), ...cleaned].filter(({ id }) => !isMember(id)),
   };
 }
 
 /** Once a new member has run in the pod, what it holds is not that of the removed one any more. */
-function withoutHeir(removal: Finished, { configuration }: Judgement, settings: Settings): Finished {
+function withoutReusedPod(removal: FinishedRemoval, { configuration }: RaftState, settings: Settings): FinishedRemoval {
   const { pod, ...rest } = removal;
   const isTaken = configuration.some(({ id, name, neverRan = false }) => {
-    const place = placeOf(name, settings);
-    return !neverRan && id !== removal.member && place !== undefined && podName(place.set, place.ordinal) === pod;
+    const podOrdinal = podOrdinalOf(name, settings);
+    return (
+      !neverRan &&
+      id !== removal.member &&
+      podOrdinal !== undefined &&
+      podName(podOrdinal.set, podOrdinal.ordinal) === pod
+    );
   });
   return isTaken ? rest : removal;
 }
@@ -143,13 +155,15 @@ function sizeAfter(
 }
 
 /** An entry is honoured once its id is proven to be no member; it is forgotten when it leaves the spec. */
-function decommissionedAfter({ facts, settings, judgement, state, life }: Context): string[] {
+function decommissionedAfter({ facts, settings, raft, state, removalProgress }: Context): string[] {
   const before = facts.cluster.status.decommissioned ?? [];
-  const flying = knownMembers(facts, []).filter(({ id }) => life.kind === 'inFlight' && life.record.member === id);
+  const removing = knownMembers(facts, []).filter(
+    ({ id }) => removalProgress.kind === 'inFlight' && removalProgress.record.member === id,
+  );
   const isFinished = (entry: string) =>
     state.committed !== undefined &&
-    !isProven(life) &&
-    ![...judgement.configuration, ...flying].some((member) => isMeantBy(entry, member));
+    !isVerified(removalProgress) &&
+    ![...raft.configuration, ...removing].some((member) => matchesEntry(entry, member));
   return settings.decommission.filter((entry) => before.includes(entry) || isFinished(entry));
 }
 
@@ -158,12 +172,12 @@ export type MemberRow = NonNullable<RaftClusterStatus['members']>[number];
 function rowOf(assessment: Assessment, context: Context): MemberRow {
   const { target, suffrage, refusal, live, since, removableAt } = assessment;
   const departure = departureId(target, context);
-  const version = context.judgement.views.find(({ view }) => view.memberId === target.id)?.view.version;
+  const version = context.raft.views.find(({ view }) => view.memberId === target.id)?.view.version;
   return {
     id: target.id,
     ...(target.name !== target.id && target.name !== '' && { name: target.name }),
     suffrage,
-    ...(target.place && { statefulSet: target.place.set, ordinal: target.place.ordinal }),
+    ...(target.podOrdinal && { statefulSet: target.podOrdinal.set, ordinal: target.podOrdinal.ordinal }),
     live,
     ...(version !== undefined && { version }),
     verdict: refusal.verdict,
@@ -180,7 +194,7 @@ function messageOf(assessment: Assessment, context: Context): string {
   const { target, suffrage, refusal } = assessment;
   const { verdict, reason } = refusal;
   // Who settles says so the same way each time: `removableAt` stands beside it, and events count the repeats.
-  const message = reason === 'Settling' ? refusal.message : outlookOf(assessment);
+  const message = reason === 'Settling' ? refusal.message : describeVerdict(assessment);
   const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, context) : undefined;
   return [message, why && `The member ${why}.`, memberAdvice(assessment, context)].filter(Boolean).join(' ');
 }

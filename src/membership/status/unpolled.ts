@@ -12,8 +12,8 @@ import { handled } from './status.ts';
  * A spec that cannot be used (clause `valid`): nobody can be asked, so that nothing is known but what the records say. No
  * step down is safe, and every member known says why nothing happens to it.
  */
-export function blindStatus(invalid: string, scene: Pick<Context, 'facts' | 'now'>): RaftClusterStatus {
-  const { facts, now } = scene;
+export function invalidSpecStatus(invalid: string, context: Pick<Context, 'facts' | 'now'>): RaftClusterStatus {
+  const { facts, now } = context;
   const { status, generation } = facts.cluster;
   const { leader: _leader, liveVoters: _live, faultTolerance: _tolerance, ...known } = status;
   const own = facts.budgets?.kind === 'known' ? facts.budgets.own : undefined;
@@ -46,7 +46,7 @@ export function blindStatus(invalid: string, scene: Pick<Context, 'facts' | 'now
     ...(status.disruptionGuard && own && { disruptionGuard: { ...status.disruptionGuard, ...enforcedBy(own) } }),
     ...(members && { members }),
     ...(statefulSets && { statefulSets }),
-    conditions: found.reduce((all, [type, what]) => withCondition(all, type, what, scene), status.conditions ?? []),
+    conditions: found.reduce((all, [type, what]) => withCondition(all, type, what, context), status.conditions ?? []),
   };
 }
 
@@ -73,7 +73,7 @@ export function suspendedStatus(
   const { generation } = facts.cluster;
   const { disruptionGuard: _, ...status } = facts.cluster.status;
   const wasSuspended = status.conditions?.some(({ type }) => type === 'Suspended') ?? false;
-  const statefulSets = settings.targets.map(({ set: name }) => {
+  const statefulSets = settings.statefulSets.map(({ set: name }) => {
     const set = facts.sets.get(name);
     const known = status.statefulSets?.find((row) => row.name === name);
     const row: SetRow['row'] = known ?? { name, replicas: 0, voters: 0, liveVoters: 0, minSafeReplicas: 0 };

@@ -1,167 +1,176 @@
 import type { Reading, View } from '../model/evidence.ts';
-import { labelIn, namingAdvice, speakerOf } from '../model/identity.ts';
+import { labelIn, namingAdvice, viewLabel } from '../model/identity.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import type { CommitProof } from './commit-proof.ts';
 import { dataProblem, lostHistory } from './history.ts';
-import type { Judgement } from './raft-state.ts';
-import { isBacked, isInOwnConfiguration, newestTerm } from './leadership.ts';
-import type { CountedView } from './leadership.ts';
+import type { RaftState } from './raft-state.ts';
+import { isCredibleClaim, isInOwnConfiguration, newestTerm } from './leadership.ts';
+import type { PodView } from './leadership.ts';
 import { leaderless, problem, whyUnknown } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
 
 /** What is known of the cluster as a whole (clauses `leader` and `agreement`, removal rule §3, and §5 for what is not). */
-export type ClusterState = Led | NotLed;
+export type ClusterState = WithLeader | WithoutLeader;
 
 /** A leader that q(n) live voters follow. */
-interface Led {
-  readonly leader: CountedView;
+interface WithLeader {
+  readonly leader: PodView;
   readonly problem: undefined;
   /** Why no action may rest on these reads: the configuration is not `committed`, or the store is too slow. */
   readonly disagreement: Problem | undefined;
   /** The proof that its configuration is committed, while nobody contradicts. */
   readonly committed: CommitProof | undefined;
   /** Who may take members in: it, once it is committed. */
-  readonly admitting: CountedView | undefined;
+  readonly learnerLeader: PodView | undefined;
   readonly quorumHealthy: 'True';
 }
 
-interface NotLed {
+interface WithoutLeader {
   readonly leader: undefined;
   /** Why there is no proven leader. */
   readonly problem: Problem;
   readonly disagreement: undefined;
   readonly committed: undefined;
   /** A leader that does not count yet may do so for want of the pods that it is to take in. */
-  readonly admitting: CountedView | undefined;
+  readonly learnerLeader: PodView | undefined;
   readonly quorumHealthy: 'False' | 'Unknown';
 }
 
 /** A node that still claims a lower term after so long is a second cluster, not an ex-leader. Milliseconds. */
-export const lesserClaimGrace = 1000;
+export const staleClaimGrace = 1000;
 
 /** Whether a leader is proven, step by step; the first that fails says why there is none, or why it cannot be relied on yet. */
 export function clusterState(
   facts: Facts,
   settings: Settings,
-  judgement: Judgement,
-  lesserClaims: ReadonlyMap<string, number>,
+  raft: RaftState,
+  staleClaims: ReadonlyMap<string, number>,
 ): ClusterState {
   // 1. All that answer are of one cluster, and at most one of them claims to lead.
-  const split = splitBrain(judgement, lesserClaims);
-  if (split) return without(split, split.reason === 'SplitBrain' ? 'False' : 'Unknown');
+  const split = splitBrain(raft, staleClaims);
+  if (split) return withoutLeader(split, split.reason === 'SplitBrain' ? 'False' : 'Unknown');
   // 2. The claim counts: of a pod that is still there, under its own name, and the node names itself.
-  const { leader, claims } = judgement;
-  if (claims.highest && !leader) return without(unusableClaim(claims.highest, judgement), 'Unknown');
+  const { leader, claims } = raft;
+  if (claims.highest && !leader) return withoutLeader(unusableClaim(claims.highest, raft), 'Unknown');
   if (!leader) {
-    const { quorumHealthy, ...why } = leaderless(facts, settings, judgement);
-    return without(why, quorumHealthy);
+    const { quorumHealthy, ...why } = leaderless(facts, settings, raft);
+    return withoutLeader(why, quorumHealthy);
   }
   // 3. A quorum of live voters follows it, itself included.
-  if (!isFollowed(judgement, leader)) return without(notFollowed(facts, settings, judgement, leader), 'Unknown');
+  if (!isFollowed(raft, leader)) return withoutLeader(notFollowed(facts, settings, raft, leader), 'Unknown');
   // 4. Nobody contradicts, and its configuration is proven committed.
-  const disagreement = contradiction(judgement, leader) ?? unproven(judgement, leader);
-  const committed = disagreement ? undefined : judgement.proof;
-  const data = dataProblem(facts, settings, judgement);
-  const admitting = data ? undefined : committed && leader;
-  if (data?.reason === 'SplitBrain') return without(data, 'False');
+  const disagreement = contradiction(raft, leader) ?? uncommitted(raft, leader);
+  const committed = disagreement ? undefined : raft.proof;
+  const data = dataProblem(facts, settings, raft);
+  const learnerLeader = data ? undefined : committed && leader;
+  if (data?.reason === 'SplitBrain') return withoutLeader(data, 'False');
   // 5. It leads the history that was known, or nobody is left who could hold that.
-  const other = lostHistory(facts, settings, judgement, leader);
-  if (other) return without(other, 'Unknown', admitting);
+  const other = lostHistory(facts, settings, raft, leader);
+  if (other) return withoutLeader(other, 'Unknown', learnerLeader);
   // 6. After a sign of another history, the voters hold the same data.
-  if (data) return without(data, 'Unknown');
-  const doubt = disagreement ?? slowStore(facts, judgement.at);
-  return { leader, problem: undefined, disagreement: doubt, committed, admitting, quorumHealthy: 'True' };
+  if (data) return withoutLeader(data, 'Unknown');
+  const unreliable = disagreement ?? slowStore(facts, raft.at);
+  return { leader, problem: undefined, disagreement: unreliable, committed, learnerLeader, quorumHealthy: 'True' };
 }
 
 /** By a quorum of live voters, itself included. */
-export function isFollowed({ liveVoters, quorum }: Judgement, { view }: CountedView): boolean {
+export function isFollowed({ liveVoters, quorum }: RaftState, { view }: PodView): boolean {
   return liveVoters.includes(view.memberId) && liveVoters.length >= quorum;
 }
 
-function without(why: Problem, quorumHealthy: 'False' | 'Unknown', admitting?: CountedView): NotLed {
-  return { leader: undefined, problem: why, disagreement: undefined, committed: undefined, admitting, quorumHealthy };
+function withoutLeader(why: Problem, quorumHealthy: 'False' | 'Unknown', learnerLeader?: PodView): WithoutLeader {
+  return {
+    leader: undefined,
+    problem: why,
+    disagreement: undefined,
+    committed: undefined,
+    learnerLeader,
+    quorumHealthy,
+  };
 }
 
 /** The key under which a lesser claim is remembered. */
-export function claimKey({ pod, podUid, view }: CountedView): string {
+export function claimKey({ pod, podUid, view }: PodView): string {
   return `${pod}/${podUid}/${view.term}`;
 }
 
 /** The claims of lower terms than the highest, which an ex-leader gives up within moments. */
-export function lesserClaimsIn({ claims: { claimants } }: Judgement): readonly CountedView[] {
+export function staleClaimsIn({ claims: { claimants } }: RaftState): readonly PodView[] {
   const [first, ...others] = claimants;
   return others.filter(({ view }) => first !== undefined && view.term < first.view.term);
 }
 
 function splitBrain(
-  { claims, views, strangers, newest }: Judgement,
-  lesserClaims: ReadonlyMap<string, number>,
+  { claims, views, misnamed, newest }: RaftState,
+  staleClaims: ReadonlyMap<string, number>,
 ): Problem | undefined {
-  const clusters = new Set([...views, ...strangers].map(({ view }) => view.clusterName));
+  const clusters = new Set([...views, ...misnamed].map(({ view }) => view.clusterName));
   for (const { result } of newest.values())
     if (result.kind === 'failed' && result.clusterName !== undefined) clusters.add(result.clusterName);
   const names = [...clusters].toSorted();
   if (names.length > 1) {
-    return problem('SplitBrain', `The nodes belong to different clusters: ${names.join(', ')}. ${stopTheWrong}`);
+    return problem('SplitBrain', `The nodes belong to different clusters: ${names.join(', ')}. ${splitBrainRemedy}`);
   }
   if (claims.claimants.length < 2) return undefined;
-  const who = claims.claimants
+  const leaders = claims.claimants
     .map(({ view }) => describeClaim(view))
     .toSorted()
     .join(', ');
-  const backed = claims.claimants.filter(({ view }) => isBacked(view));
+  const backed = claims.claimants.filter(({ view }) => isCredibleClaim(view));
   const highest = backed[0]?.view.term;
-  const stubborn = backed.slice(1).some((claim) => {
-    const since = lesserClaims.get(claimKey(claim));
-    return claim.view.term === highest || (since !== undefined && claim.askedAt >= since + lesserClaimGrace);
+  const isPersistent = backed.slice(1).some((claim) => {
+    const since = staleClaims.get(claimKey(claim));
+    return claim.view.term === highest || (since !== undefined && claim.queriedAt >= since + staleClaimGrace);
   });
-  return stubborn
-    ? problem('SplitBrain', `More than one node is acting as leader: ${who}. ${stopTheWrong}`)
+  return isPersistent
+    ? problem('SplitBrain', `More than one node is acting as leader: ${leaders}. ${splitBrainRemedy}`)
     : problem(
         'ViewsDisagree',
-        `More than one node claims leadership: ${who}. A stale leader normally steps down within seconds.`,
+        `More than one node claims leadership: ${leaders}. A stale leader normally steps down within seconds.`,
       );
 }
 
-const stopTheWrong = 'Stop the pods of the wrong cluster. No member is removed until then.';
+const splitBrainRemedy = 'Stop the pods of the wrong cluster. No member is removed until then.';
 
 /** A first pod that bootstrapped itself is known by its one voter. */
 function describeClaim(view: View): string {
   const { term, configuration } = view;
   const voters = configuration.filter(({ suffrage }) => suffrage === 'Voter').length;
   const when = term > 0n ? `term ${term}, ` : '';
-  return `${speakerOf(view)} (${when}${voters} ${voters === 1 ? 'voter' : 'voters'})`;
+  return `${viewLabel(view)} (${when}${voters} ${voters === 1 ? 'voter' : 'voters'})`;
 }
 
-function unusableClaim(claim: CountedView, { strangers, former }: Judgement): Problem {
+function unusableClaim(claim: PodView, { misnamed, stale }: RaftState): Problem {
   const { pod, view } = claim;
-  if (strangers.includes(claim)) {
+  if (misnamed.includes(claim)) {
     const why = `which does not match spec.members[].memberId. ${namingAdvice(pod, view.name)}`;
     return problem('IdentityMismatch', `Pod ${pod} is the leader, but reports the ID ${view.name}, ${why}`);
   }
-  return former.includes(claim)
+  return stale.includes(claim)
     ? problem('ViewsDisagree', `Pod ${pod} was the leader, but has since been replaced.`)
     : problem(
         'ViewsDisagree',
-        `${speakerOf(view)} claims to be the leader, but reports another leader or is missing from its own ` +
+        `${viewLabel(view)} claims to be the leader, but reports another leader or is missing from its own ` +
           'configuration.',
       );
 }
 
-function notFollowed(facts: Facts, settings: Settings, judgement: Judgement, leader: CountedView): Problem {
+function notFollowed(facts: Facts, settings: Settings, raft: RaftState, leader: PodView): Problem {
   // Slow responses are too old to show a live voter by the time the last one arrives.
-  const slow = slowStore(facts, judgement.at);
+  const slow = slowStore(facts, raft.at);
   if (slow) return slow;
-  const { voters, liveVoters, quorum, dissents, configuration } = judgement;
-  const dissenting = voters.filter((id) => dissents.get(id) !== undefined).map((id) => labelIn(configuration, id));
+  const { voters, liveVoters, quorum, notLiveReasons, configuration } = raft;
+  const disagreeing = voters
+    .filter((id) => notLiveReasons.get(id) !== undefined)
+    .map((id) => labelIn(configuration, id));
   const counts =
-    `${speakerOf(leader.view)} claims to be the leader, but only ${liveVoters.length} of ${voters.length} voters ` +
+    `${viewLabel(leader.view)} claims to be the leader, but only ${liveVoters.length} of ${voters.length} voters ` +
     `are known to follow it (quorum: ${quorum})`;
-  if (liveVoters.length + dissenting.length >= quorum) {
-    return problem('ViewsDisagree', `${counts}. Voters that disagree: ${dissenting.join(', ')}.`);
+  if (liveVoters.length + disagreeing.length >= quorum) {
+    return problem('ViewsDisagree', `${counts}. Voters that disagree: ${disagreeing.join(', ')}.`);
   }
-  const { reason, message } = whyUnknown(facts, settings, judgement);
+  const { reason, message } = whyUnknown(facts, settings, raft);
   return problem(reason, `${counts}. ${message}`);
 }
 
@@ -170,30 +179,30 @@ function notFollowed(facts: Facts, settings: Settings, judgement: Judgement, lea
  * not answer. An empty first pod that bootstrapped itself is a proven leader of one voter, and this is all that tells: this,
  * and a log that holds entries of a later term than the leader's (Raft thesis §3.6: a leader's log is the newest).
  */
-function contradiction({ views, configuration }: Judgement, leader: CountedView): Problem | undefined {
+function contradiction({ views, configuration }: RaftState, leader: PodView): Problem | undefined {
   const others = views.flatMap(({ view }) =>
     view.leaderId !== null &&
     view.leaderId !== leader.view.memberId &&
     (view.configurationInferred === true || isInOwnConfiguration(view))
-      ? `${speakerOf(view)} follows ${labelIn(configuration, view.leaderId)}`
+      ? `${viewLabel(view)} follows ${labelIn(configuration, view.leaderId)}`
       : [],
   );
   if (others.length > 0) {
-    return problem('ViewsDisagree', `${speakerOf(leader.view)} is the leader, but ${others.join(', ')}.`);
+    return problem('ViewsDisagree', `${viewLabel(leader.view)} is the leader, but ${others.join(', ')}.`);
   }
   const newer = views.find(({ view }) => newestTerm(view) > leader.view.term && isInOwnConfiguration(view));
   if (newer === undefined) return undefined;
   const why = `its log reaches term ${newestTerm(newer.view)}, which had a different leader`;
   return problem(
     'ViewsDisagree',
-    `${speakerOf(leader.view)} is the leader in term ${leader.view.term}, but ${speakerOf(newer.view)} has newer ` +
+    `${viewLabel(leader.view)} is the leader in term ${leader.view.term}, but ${viewLabel(newer.view)} has newer ` +
       `data: ${why}.`,
   );
 }
 
-function unproven({ proof, voters }: Judgement, { view }: CountedView): Problem | undefined {
+function uncommitted({ proof, voters }: RaftState, { view }: PodView): Problem | undefined {
   if (proof) return undefined;
-  const message = `The configuration reported by leader ${speakerOf(view)} (${voters.length} voters) is not verified as committed.`;
+  const message = `The configuration reported by leader ${viewLabel(view)} (${voters.length} voters) is not verified as committed.`;
   return problem('ViewsDisagree', message);
 }
 
@@ -213,10 +222,10 @@ export function slowStore(
   const responses = readings.filter(({ result }) => result.kind === 'view');
   const [slowest] = responses.toSorted((a, b) => durationOf(b) - durationOf(a));
   if (!slowest) return undefined;
-  const lastResponse = Math.max(...responses.map(({ answeredAt }) => answeredAt));
+  const lastResponse = Math.max(...responses.map(({ respondedAt }) => respondedAt));
   // The wait for a pod that failed afterwards is not the slowness of those that responded.
-  const end = readings.some(({ answeredAt }) => answeredAt > lastResponse) ? lastResponse : now;
-  const total = end - Math.min(...responses.map(({ askedAt }) => askedAt));
+  const end = readings.some(({ respondedAt }) => respondedAt > lastResponse) ? lastResponse : now;
+  const total = end - Math.min(...responses.map(({ queriedAt }) => queriedAt));
   const [part, duration] =
     placement && end - lastResponse > durationOf(slowest)
       ? ['the shard placement', end - lastResponse]
@@ -231,8 +240,8 @@ export function slowStore(
   );
 }
 
-function durationOf({ askedAt, answeredAt }: Reading): number {
-  return answeredAt - askedAt;
+function durationOf({ queriedAt, respondedAt }: Reading): number {
+  return respondedAt - queriedAt;
 }
 
 function seconds(milliseconds: number): string {

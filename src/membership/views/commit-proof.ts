@@ -1,6 +1,6 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Member, Reading, View } from '../model/evidence.ts';
-import type { CountedView } from './leadership.ts';
+import type { PodView } from './leadership.ts';
 
 /** What showed that a configuration is committed. */
 export interface CommitProof {
@@ -17,22 +17,24 @@ export interface CommitProof {
  * Reads before one that showed another configuration do not count: what a leader shows now it may have appended since.
  * Where a quorum vouched for the answer itself, that one is enough. `hasEarlierRead`: an earlier round was read A.
  */
-export function proveCommit(
+export function verifyCommit(
   readings: readonly Reading[],
   leader: View,
   hasEarlierRead = false,
 ): CommitProof | undefined {
   if (leader.confirmed) return { leader: leader.memberId, term: leader.term, commitIndex: leader.commitIndex };
   const reads = readings
-    .map(({ askedAt, answeredAt, result }) =>
-      result.kind === 'view' && isReignOf(leader, result.view) ? { askedAt, answeredAt, view: result.view } : undefined,
+    .map(({ queriedAt, respondedAt, result }) =>
+      result.kind === 'view' && isSameLeadership(leader, result.view)
+        ? { queriedAt, respondedAt, view: result.view }
+        : undefined,
     )
     .filter((read) => read !== undefined)
-    .toSorted((a, b) => a.askedAt - b.askedAt);
+    .toSorted((a, b) => a.queriedAt - b.queriedAt);
   const since = reads.findLastIndex(({ view }) => !sameConfiguration(view.configuration, leader.configuration)) + 1;
   const usable = reads.slice(since);
   for (const [index, b] of usable.entries()) {
-    const after = (hasEarlierRead && since === 0) || usable.slice(0, index).some((a) => a.answeredAt <= b.askedAt);
+    const after = (hasEarlierRead && since === 0) || usable.slice(0, index).some((a) => a.respondedAt <= b.queriedAt);
     const { lastLogIndex } = b.view;
     if (!after || lastLogIndex === null) continue;
     const c = usable.slice(index).find(({ view }) => view.commitIndex >= lastLogIndex);
@@ -46,7 +48,7 @@ export function proveCommit(
  * term. What a leader has on a quorum of logs, up to an entry of its own term, is committed (Raft thesis §3.6.2). `live` are the
  * views of live voters: they show the leader's configuration. One voter alone proves nothing by one answer.
  */
-export function proveHeld(leader: View, live: readonly View[], quorum: number): CommitProof | undefined {
+export function verifyReplicated(leader: View, live: readonly View[], quorum: number): CommitProof | undefined {
   const ends = live
     .map(({ lastLogTerm, lastLogIndex }) => (lastLogTerm === leader.term ? lastLogIndex : null))
     .filter((index) => index !== null)
@@ -57,7 +59,7 @@ export function proveHeld(leader: View, live: readonly View[], quorum: number): 
 }
 
 /** Whether `view` is one of the same leader in the same term. */
-export function isReignOf(leader: View, view: View): boolean {
+export function isSameLeadership(leader: View, view: View): boolean {
   return view.role === 'Leader' && view.memberId === leader.memberId && view.term === leader.term;
 }
 
@@ -76,7 +78,7 @@ export function sameConfiguration(a: readonly Member[], b: readonly Member[]): b
  * Whether the status tells that this leader showed these members in this term before: a read of its configuration that
  * ended before this round began.
  */
-export function wasShown(status: RaftClusterStatus, { podUid, view }: CountedView): boolean {
+export function wasSeenInEarlierPoll(status: RaftClusterStatus, { podUid, view }: PodView): boolean {
   const { term, leaderPodUid, members = [] } = status;
   const { configuration } = view;
   return (

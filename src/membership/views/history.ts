@@ -1,14 +1,14 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import type { DataComparison } from '../model/evidence.ts';
-import { labelIn, memberIdOf, speakerOf } from '../model/identity.ts';
+import { labelIn, memberNameFor, viewLabel } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { Facts } from '../model/observation.ts';
 import type { MemberSet, Settings } from '../model/settings.ts';
-import type { CountedView } from './leadership.ts';
+import type { PodView } from './leadership.ts';
 import { lastKnownVoters, problem } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
-import type { Judgement } from './raft-state.ts';
+import type { RaftState } from './raft-state.ts';
 import { ordinalIn } from './responses.ts';
 import { outageStart, volumeOf } from './volumes.ts';
 
@@ -21,43 +21,43 @@ import { outageStart, volumeOf } from './volumes.ts';
 export function lostHistory(
   facts: Facts,
   settings: Settings,
-  judgement: Judgement,
-  { view, podUid }: CountedView,
+  raft: RaftState,
+  { view, podUid }: PodView,
 ): Problem | undefined {
   const { term, leaderPodUid = podUid } = facts.cluster.status;
   const known = BigInt(term ?? 0);
   const isOther = view.term < known || (view.term === known && podUid !== leaderPodUid);
   if (view.term === 0n || !isOther) return undefined;
-  const outside = outsider(facts, settings, judgement);
+  const outside = firstPodNotLive(facts, settings, raft);
   if (outside === undefined) return undefined;
   const before =
     view.term < known ? `the cluster already reached term ${known}` : 'another pod was already the leader in that term';
   const message =
-    `${speakerOf(view)} is the leader in term ${view.term}, but ${before}. Its data is outdated or from another ` +
+    `${viewLabel(view)} is the leader in term ${view.term}, but ${before}. Its data is outdated or from another ` +
     `cluster. The operator accepts this leader once every pod is a live member, and ${outside} is not.`;
   return problem('ViewsDisagree', message);
 }
 
 /** The first pod that exists or is wanted, and whose member is not live: it may hold another history. */
-export function outsider(
+export function firstPodNotLive(
   facts: Facts,
-  { targets, namespace }: Settings,
-  { live, configuration }: Judgement,
+  { statefulSets, namespace }: Settings,
+  { live, configuration }: RaftState,
 ): string | undefined {
   const names = new Set(configuration.filter(({ id }) => live.has(id)).map(({ name }) => name));
-  return targets
-    .map((target) => firstOutside(target, facts, (name) => names.has(name), namespace))
+  return statefulSets
+    .map((target) => firstNotLiveIn(target, facts, (name) => names.has(name), namespace))
     .find((pod) => pod !== undefined);
 }
 
 /** The same of one set. */
-function firstOutside(
+function firstNotLiveIn(
   { set, template }: MemberSet,
   { sets, pods }: Facts,
   isLive: (name: string) => boolean,
   namespace: string,
 ): string | undefined {
-  const isOutside = (ordinal: number) => !isLive(memberIdOf(template, { set, ordinal }, namespace));
+  const isOutside = (ordinal: number) => !isLive(memberNameFor(template, { set, ordinal }, namespace));
   const outside = [...pods].flatMap(([pod, found]) => {
     const ordinal = found === 'absent' ? undefined : ordinalIn(set, pod);
     return ordinal !== undefined && isOutside(ordinal) ? ordinal : [];
@@ -79,7 +79,7 @@ interface DataCheck {
 }
 
 /** After these, members may hold different histories under the same cluster ID, member IDs and log positions. */
-const signs: ReadonlySet<string | undefined> = new Set(['QuorumLost', 'SplitBrain', 'ViewsDisagree']);
+const suspectReasons: ReadonlySet<string | undefined> = new Set(['QuorumLost', 'SplitBrain', 'ViewsDisagree']);
 
 /** A member goes live seconds after its PVC is created, and the two times come from different clocks. Milliseconds. */
 const clockSkew = 300_000;
@@ -87,16 +87,16 @@ const clockSkew = 300_000;
 const runbook = 'docs/runbooks/split-brain.md';
 
 /** Why the voters are not known to hold the same data. Undefined if they are, or nothing suggests otherwise. */
-export function dataProblem(facts: Facts, settings: Settings, judgement: Judgement): Problem | undefined {
+export function dataProblem(facts: Facts, settings: Settings, raft: RaftState): Problem | undefined {
   const { comparison } = facts;
   if (!comparison) return undefined;
-  const { liveVoters, configuration } = judgement;
+  const { liveVoters, configuration } = raft;
   const labels = (ids: readonly string[]) => ids.map((id) => labelIn(configuration, id)).join(', ');
   if (comparison.kind === 'different') {
     const who = `The data of ${labels(comparison.members)} differs from that of ${labels([comparison.reference])}`;
     return problem('SplitBrain', `${who}. Do not delete any PVC: either side may hold the only copy (${runbook}).`);
   }
-  const { voters, required } = openCheck(facts, settings, judgement);
+  const { voters, required } = openCheck(facts, settings, raft);
   const open = uncompared(voters, comparison);
   if (open.some((id) => liveVoters.includes(id))) return notCompared(comparison);
   const absent = open.filter((id) => required.includes(id));
@@ -115,21 +115,21 @@ function notCompared(comparison: DataComparison): Problem {
 }
 
 /** Whether to compare the live voters now. A cluster that is seen for the first time is compared too, but need not be. */
-export function isComparisonDue(facts: Facts, settings: Settings, judgement: Judgement): boolean {
-  const { voters } = openCheck(facts, settings, judgement);
-  return facts.cluster.status.term === undefined || voters.some((id) => judgement.liveVoters.includes(id));
+export function isComparisonDue(facts: Facts, settings: Settings, raft: RaftState): boolean {
+  const { voters } = openCheck(facts, settings, raft);
+  return facts.cluster.status.term === undefined || voters.some((id) => raft.liveVoters.includes(id));
 }
 
 /** What the status keeps, so that neither a later problem nor a restart of the operator drops a comparison. */
 export function dataCheckAfter(
   facts: Facts,
   settings: Settings,
-  judgement: Judgement,
+  raft: RaftState,
   found: Problem | undefined,
 ): Pick<RaftClusterStatus, 'dataCheck'> {
   const { comparison } = facts;
   if (!comparison) return {};
-  const open = openCheck(facts, settings, judgement, found);
+  const open = openCheck(facts, settings, raft, found);
   const voters = found ? open.voters : uncompared(open.voters, comparison);
   const required = voters.filter((id) => comparison.kind === 'different' || open.required.includes(id));
   return voters.length > 0 ? { dataCheck: { voters, ...(required.length > 0 && { required }) } } : {};
@@ -151,13 +151,16 @@ export function isSameLeader({ term, leaderPodUid }: RaftClusterStatus, readings
 }
 
 /** The voters that still have to be compared: all of them after a sign of another history, else those on record. */
-function openCheck(facts: Facts, settings: Settings, judgement: Judgement, found?: Problem): DataCheck {
+function openCheck(facts: Facts, settings: Settings, raft: RaftState, found?: Problem): DataCheck {
   const { dataCheck, conditions } = facts.cluster.status;
-  const { voters, quorum } = judgement.voters.length > 0 ? judgement : lastKnownVoters(facts, settings);
+  const { voters, quorum } = raft.voters.length > 0 ? raft : lastKnownVoters(facts, settings);
   const published = conditions?.find(({ type }) => type === 'QuorumHealthy')?.reason;
   const replaced = replacedVolumes(facts, settings).filter((id) => voters.includes(id));
   const isSuspect =
-    signs.has(published) || signs.has(found?.reason) || replaced.length > 0 || isOtherTerm(facts, judgement);
+    suspectReasons.has(published) ||
+    suspectReasons.has(found?.reason) ||
+    replaced.length > 0 ||
+    isOtherTerm(facts, raft);
   return {
     voters: voters.filter((id) => isSuspect || dataCheck?.voters.includes(id)),
     // A quorum on new volumes agrees with itself, whatever the others hold.
@@ -180,7 +183,7 @@ function replacedVolumes(facts: Facts, settings: Settings): readonly string[] {
 }
 
 /** Terms only grow, and each has one leader at most. */
-function isOtherTerm({ cluster }: Facts, { leader }: Judgement): boolean {
+function isOtherTerm({ cluster }: Facts, { leader }: RaftState): boolean {
   const { term, leaderPodUid } = cluster.status;
   if (!leader || term === undefined) return false;
   return leader.view.term < BigInt(term) || (leader.view.term === BigInt(term) && leader.podUid !== leaderPodUid);

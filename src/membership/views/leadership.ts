@@ -2,22 +2,22 @@ import type { View } from '../model/evidence.ts';
 import type { LeaderRequest } from '../model/action.ts';
 
 /** The newest view of one pod. */
-export interface CountedView {
+export interface PodView {
   readonly pod: string;
   readonly podUid: string;
   readonly view: View;
-  readonly askedAt: number;
-  readonly answeredAt: number;
+  readonly queriedAt: number;
+  readonly respondedAt: number;
 }
 
 /** Who claims to lead, the highest term first. */
 export interface Claims {
-  readonly claimants: readonly CountedView[];
+  readonly claimants: readonly PodView[];
   /** The only one of the highest term; undefined if nobody claims, or two do in one term. */
-  readonly highest: CountedView | undefined;
+  readonly highest: PodView | undefined;
 }
 
-export function claimsAmong(views: readonly CountedView[]): Claims {
+export function claimsAmong(views: readonly PodView[]): Claims {
   const claimants = views
     .filter(({ view }) => view.role === 'Leader')
     .toSorted((a, b) => (a.view.term < b.view.term ? 1 : a.view.term > b.view.term ? -1 : 0));
@@ -41,13 +41,13 @@ export function newestIndex({ lastLogIndex, commitIndex }: View): bigint {
 }
 
 /** Only a quorum can vouch for what the node says: it tells nothing of its log by which its answers could be compared. */
-export function needsVouching({ lastLogIndex }: View): boolean {
+export function needsQuorumRead({ lastLogIndex }: View): boolean {
   return lastLogIndex === null;
 }
 
 /** Whether a claim to lead can be held against another. One that no quorum vouches for, though it could, is an old leader's. */
-export function isBacked(view: View): boolean {
-  return view.confirmed || !needsVouching(view);
+export function isCredibleClaim(view: View): boolean {
+  return view.confirmed || !needsQuorumRead(view);
 }
 
 /** Of a node that is not in its own configuration nothing is concluded (removal rule §3, "Never"). */
@@ -56,6 +56,6 @@ export function isInOwnConfiguration(view: View): boolean {
 }
 
 /** The leader as the recipient of an action. */
-export function recipient({ pod, podUid, view }: CountedView): LeaderRequest['leader'] {
+export function recipient({ pod, podUid, view }: PodView): LeaderRequest['leader'] {
   return { pod, podUid, memberId: view.memberId };
 }

@@ -1,13 +1,13 @@
-import { isReignOf, sameConfiguration } from './commit-proof.ts';
+import { isSameLeadership, sameConfiguration } from './commit-proof.ts';
 import type { Reading, View } from '../model/evidence.ts';
 import { newestIndex } from './leadership.ts';
-import type { CountedView } from './leadership.ts';
+import type { PodView } from './leadership.ts';
 
 /** A member whose last contact with the leader, plus the age of its answer, is older than this is not live. Milliseconds. */
 const contactLimit = 2000;
 
 /** Why a member that answers is not live, in words for people. */
-export const dissents = {
+export const notLiveMessages = {
   forwarded: 'only forwards requests to the leader',
   noLeader: 'has no leader',
   otherLeader: 'follows another leader',
@@ -18,19 +18,19 @@ export const dissents = {
   lagging: 'lags behind the leader',
 } as const;
 
-export type Dissent = keyof typeof dissents;
+export type NotLiveReason = keyof typeof notLiveMessages;
 
 /**
  * Judges one member against the leader (removal rule §2, "live voter"); `undefined`: it is live. `reads` are the readings
  * of the leader's pod. A view asked for before any read of this leader ended says nothing of its log yet: `askAgain`.
  */
-export function dissentOf(
-  counted: CountedView,
+export function notLiveReasonOf(
+  counted: PodView,
   leader: View,
   reads: readonly Reading[],
   now: number,
-): Dissent | undefined {
-  const { view, askedAt } = counted;
+): NotLiveReason | undefined {
+  const { view, queriedAt } = counted;
   if (view.forwarded) return 'forwarded';
   if (view.leaderId === null) return 'noLeader';
   if (view.leaderId !== leader.memberId) return 'otherLeader';
@@ -38,7 +38,7 @@ export function dissentOf(
   if (isSilentLearner(view, leader)) return loggedBehind(counted, leader, reads);
   const isInferred = view.configurationInferred === true;
   if (!isInferred && !sameConfiguration(view.configuration, leader.configuration)) return 'otherConfiguration';
-  if (view.leaderContact === null || view.leaderContact + (now - askedAt) > contactLimit) return 'noContact';
+  if (view.leaderContact === null || view.leaderContact + (now - queriedAt) > contactLimit) return 'noContact';
   if (isInferred) return appliedBehind(counted, leader, reads);
   if (view.memberId === leader.memberId || view.confirmed) return undefined;
   return loggedBehind(counted, leader, reads);
@@ -54,42 +54,53 @@ function isSilentLearner({ configuration, memberId }: View, leader: View): boole
  * A node that shows no configuration holds the leader's if it has applied the log up to where a quorum confirmed that
  * configuration. The end of its log does not count: it may hold a former leader's entries.
  */
-function appliedBehind({ view, askedAt }: CountedView, leader: View, reads: readonly Reading[]): Dissent | undefined {
+function appliedBehind(
+  { view, queriedAt }: PodView,
+  leader: View,
+  reads: readonly Reading[],
+): NotLiveReason | undefined {
   const proofs = reads.filter(
     ({ result }) =>
       result.kind === 'view' &&
       result.view.confirmed &&
       sameConfiguration(result.view.configuration, leader.configuration),
   );
-  const committed = committedBefore(askedAt, leader, proofs);
+  const committed = committedBefore(queriedAt, leader, proofs);
   if (committed === undefined) return 'askAgain';
   return view.commitIndex < committed ? 'lagging' : undefined;
 }
 
-function loggedBehind({ view, askedAt }: CountedView, leader: View, reads: readonly Reading[]): Dissent | undefined {
-  const committed = committedBefore(askedAt, leader, reads);
+function loggedBehind(
+  { view, queriedAt }: PodView,
+  leader: View,
+  reads: readonly Reading[],
+): NotLiveReason | undefined {
+  const committed = committedBefore(queriedAt, leader, reads);
   if (committed !== undefined) return newestIndex(view) < committed ? 'lagging' : undefined;
-  return hadReached(newestIndex(view), askedAt, leader, reads) ? undefined : 'askAgain';
+  return hadReached(newestIndex(view), queriedAt, leader, reads) ? undefined : 'askAgain';
 }
 
 /**
  * Whether a log that ended there then had already reached what the leader shows as committed in a read begun since: it had not
  * committed more before.
  */
-function hadReached(index: bigint, askedAt: number, leader: View, reads: readonly Reading[]): boolean {
+function hadReached(index: bigint, queriedAt: number, leader: View, reads: readonly Reading[]): boolean {
   return reads.some(
-    ({ askedAt: since, result }) =>
-      since >= askedAt && result.kind === 'view' && isReignOf(leader, result.view) && result.view.commitIndex <= index,
+    ({ queriedAt: since, result }) =>
+      since >= queriedAt &&
+      result.kind === 'view' &&
+      isSameLeadership(leader, result.view) &&
+      result.view.commitIndex <= index,
   );
 }
 
-/** The commit index in the last read of this leader and term that ended before `askedAt`. */
-function committedBefore(askedAt: number, leader: View, reads: readonly Reading[]): bigint | undefined {
-  let last: { readonly answeredAt: number; readonly commitIndex: bigint } | undefined;
-  for (const { answeredAt, result } of reads) {
-    if (answeredAt > askedAt || answeredAt < (last?.answeredAt ?? -Infinity)) continue;
-    if (result.kind === 'view' && isReignOf(leader, result.view))
-      last = { answeredAt, commitIndex: result.view.commitIndex };
+/** The commit index in the last read of this leader and term that ended before `queriedAt`. */
+function committedBefore(queriedAt: number, leader: View, reads: readonly Reading[]): bigint | undefined {
+  let last: { readonly respondedAt: number; readonly commitIndex: bigint } | undefined;
+  for (const { respondedAt, result } of reads) {
+    if (respondedAt > queriedAt || respondedAt < (last?.respondedAt ?? -Infinity)) continue;
+    if (result.kind === 'view' && isSameLeadership(leader, result.view))
+      last = { respondedAt, commitIndex: result.view.commitIndex };
   }
   return last?.commitIndex;
 }

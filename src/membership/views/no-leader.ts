@@ -1,13 +1,13 @@
 import { labelOf } from '../../api/label.ts';
 import type { Reason } from '../../api/reasons.ts';
 import type { ReadFailure } from '../model/evidence.ts';
-import { knownMembers, labelIn, nameOf, namingAdvice, placeOf } from '../model/identity.ts';
+import { knownMembers, labelIn, nameOf, namingAdvice, podOrdinalOf } from '../model/identity.ts';
 import type { Named } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
-import type { Judgement } from './raft-state.ts';
-import { quorum } from './quorum.ts';
+import type { RaftState } from './raft-state.ts';
+import { quorumOf } from './quorum.ts';
 
 /** Something that keeps the cluster as a whole from being relied on. */
 export interface Problem {
@@ -26,32 +26,32 @@ export function problem(reason: Reason, message: string): Problem {
 export function leaderless(
   facts: Facts,
   settings: Settings,
-  judgement: Judgement,
+  raft: RaftState,
 ): Problem & { readonly quorumHealthy: 'False' | 'Unknown' } {
-  const present = attendance(facts, settings, judgement);
-  const { voters, quorum, gone, sealed, removed, withoutLeader, isShown } = present;
-  const unknown = whyUnknown(facts, settings, judgement);
-  const lost = new Set([...gone, ...sealed, ...removed, ...withoutLeader]).size;
-  const isProven = voters.length > 0 && voters.length - lost < quorum;
+  const present = leaderlessVoters(facts, settings, raft);
+  const { voters, quorum, absentVoters, sealed, removed, withoutLeader, isShown } = present;
+  const unknown = whyUnknown(facts, settings, raft);
+  const lost = new Set([...absentVoters, ...sealed, ...removed, ...withoutLeader]).size;
+  const isVerified = voters.length > 0 && voters.length - lost < quorum;
   // The last known voters may be outdated, so any more specific cause comes first.
-  return isProven && (isShown || unknown.reason === 'AdminUnreachable')
-    ? { ...provenProblem(present), quorumHealthy: 'False' }
+  return isVerified && (isShown || unknown.reason === 'AdminUnreachable')
+    ? { ...verifiedProblem(present), quorumHealthy: 'False' }
     : { ...unknown, quorumHealthy: 'Unknown' };
 }
 
-function provenProblem(present: Attendance): Problem {
-  const { voters, quorum, gone, responding, withoutLeader, missing, isShown } = present;
+function verifiedProblem(present: LeaderlessVoters): Problem {
+  const { voters, quorum, absentVoters, responding, withoutLeader, missing, isShown } = present;
   const counts = `${responding.length} of ${voters.length} voters respond`;
   if (responding.length >= quorum) return problem('NoLeader', `${counts}, but they have no leader.`);
   if (isShown || withoutLeader.length > 0)
-    return problem('QuorumLost', `Quorum is lost: ${counts} (quorum: ${quorum}).${whoIsMissing(present)}`);
+    return problem('QuorumLost', `Quorum is lost: ${counts} (quorum: ${quorum}).${describeMissing(present)}`);
   const left = `${voters.length - missing.length} of the ${voters.length} last known voters`;
-  const able = missing.length === gone.size ? 'have a pod' : 'can vote';
-  return problem('QuorumLost', `Only ${left} ${able}, and quorum requires ${quorum}.${whoIsMissing(present)}`);
+  const able = missing.length === absentVoters.size ? 'have a pod' : 'can vote';
+  return problem('QuorumLost', `Only ${left} ${able}, and quorum requires ${quorum}.${describeMissing(present)}`);
 }
 
 /** ` Missing: a, b. Sealed: c.`, without the empty groups. */
-function whoIsMissing({ configuration, missing, sealed, removed }: Attendance): string {
+function describeMissing({ configuration, missing, sealed, removed }: LeaderlessVoters): string {
   const others = missing.filter((id) => !sealed.includes(id) && !removed.includes(id));
   return Object.entries({ Missing: others, Sealed: sealed, 'Marked as removed': removed })
     .filter(([, ids]) => ids.length > 0)
@@ -63,31 +63,31 @@ function whoIsMissing({ configuration, missing, sealed, removed }: Attendance): 
 }
 
 /** Why nothing can be proven (removal rule §5, "Unknown is not dead"): the cause that a person should look at first. */
-export function whyUnknown(facts: Facts, settings: Settings, judgement: Judgement): Problem {
+export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): Problem {
   const missing = missingSets(facts, settings);
   if (missing !== undefined) return missing;
   if (isHibernating(facts, settings)) return problem('Hibernating', 'All StatefulSets of the cluster are scaled to 0.');
-  const [stranger] = judgement.strangers;
-  if (stranger && judgement.views.length === 0) {
-    const names = judgement.strangers.map(({ pod, view }) => `pod ${pod} reports the ID ${view.name}`);
+  const [stranger] = raft.misnamed;
+  if (stranger && raft.views.length === 0) {
+    const names = raft.misnamed.map(({ pod, view }) => `pod ${pod} reports the ID ${view.name}`);
     return problem(
       'IdentityMismatch',
       `No pod matches spec.members[].memberId: ${names.join(', ')}. ${namingAdvice(stranger.pod, stranger.view.name)}`,
     );
   }
-  const unmanaged = unmanagedLeader(settings, judgement);
+  const unmanaged = unmanagedLeader(settings, raft);
   if (unmanaged !== undefined) {
     return problem(
       'LeaderUnmanaged',
       `The leader ${labelOf(unmanaged)} does not belong to any StatefulSet in spec.members. Add its StatefulSet.`,
     );
   }
-  return firstFailure(judgement) ?? silence(facts, judgement);
+  return firstReadFailure(raft) ?? noResponse(facts, raft);
 }
 
 /** Absence is told before deletion: the one lasts. */
-function missingSets(facts: Facts, { targets, namespace }: Settings): Problem | undefined {
-  const sets = targets.map(({ set }) => ({ set, found: facts.sets.get(set) }));
+function missingSets(facts: Facts, { statefulSets, namespace }: Settings): Problem | undefined {
+  const sets = statefulSets.map(({ set }) => ({ set, found: facts.sets.get(set) }));
   const absent = sets.filter(({ found }) => found === 'absent');
   const deleted = sets.filter(({ found }) => found !== undefined && found !== 'absent' && found.deleting);
   const named = (some: typeof sets) => `StatefulSet ${some.map(({ set }) => set).join(', ')}`;
@@ -102,19 +102,19 @@ function missingSets(facts: Facts, { targets, namespace }: Settings): Problem | 
 
 /** No set of the spec is known to want a pod. One that is being deleted wants none, whatever its spec says. */
 export function isHibernating(facts: Facts, settings: Settings): boolean {
-  return settings.targets.every(({ set: name }) => {
+  return settings.statefulSets.every(({ set: name }) => {
     const set = facts.sets.get(name);
     return set === undefined || set === 'absent' || set.deleting || set.replicas === 0;
   });
 }
 
 /** A leader outside the spec that all but one of a quorum follow: the one is itself. */
-function unmanagedLeader(settings: Settings, { views, quorum, configuration }: Judgement): Named | undefined {
+function unmanagedLeader(settings: Settings, { views, quorum, configuration }: RaftState): Named | undefined {
   return views
     .flatMap(({ view: { leaderId: id, leaderName } }) =>
       id === null ? [] : { id, name: leaderName ?? nameOf(id, configuration) },
     )
-    .filter(({ name }) => placeOf(name, settings) === undefined)
+    .filter(({ name }) => podOrdinalOf(name, settings) === undefined)
     .find(({ id }) => views.filter(({ view }) => view.leaderId === id).length >= quorum - 1);
 }
 
@@ -133,7 +133,7 @@ const reasons = [
   ['timeout', 'AdminUnreachable'],
 ] as const;
 
-function firstFailure({ newest }: Judgement): Problem | undefined {
+function firstReadFailure({ newest }: RaftState): Problem | undefined {
   const failures = [...newest].flatMap(([pod, { result }]) =>
     result.kind === 'view'
       ? []
@@ -160,7 +160,7 @@ function sentence(text: string): string {
   return /[.?!]$/.test(text) ? text : `${text}.`;
 }
 
-function silence(facts: Facts, { views, leader }: Judgement): Problem {
+function noResponse(facts: Facts, { views, leader }: RaftState): Problem {
   if (leader) return problem('AdminUnreachable', 'The other voters do not respond.');
   if (views.some(({ view }) => view.leaderId !== null)) {
     return problem('AdminUnreachable', 'The voters report a leader, but it does not respond.');
@@ -175,7 +175,7 @@ function silence(facts: Facts, { views, leader }: Judgement): Problem {
 }
 
 /** What is known of each voter, by ID, while no node leads. No action rests on this alone. */
-export interface Attendance extends Pick<Judgement, 'configuration' | 'voters' | 'quorum' | 'gone'> {
+export interface LeaderlessVoters extends Pick<RaftState, 'configuration' | 'voters' | 'quorum' | 'absentVoters'> {
   /** A member shows the configuration. Otherwise the voters are the last known ones. */
   readonly isShown: boolean;
   readonly sealed: readonly string[];
@@ -187,25 +187,27 @@ export interface Attendance extends Pick<Judgement, 'configuration' | 'voters' |
   readonly missing: readonly string[];
 }
 
-export function attendance(facts: Facts, settings: Settings, judgement: Judgement): Attendance {
-  const isShown = judgement.voters.length > 0;
-  const { configuration, voters, quorum, gone } = isShown ? judgement : lastKnownVoters(facts, settings);
+export function leaderlessVoters(facts: Facts, settings: Settings, raft: RaftState): LeaderlessVoters {
+  const isShown = raft.voters.length > 0;
+  const { configuration, voters, quorum, absentVoters } = isShown ? raft : lastKnownVoters(facts, settings);
   // Such a pod cannot name its member, so it stands for the voter with its name.
   const reporting = (failure: ReadFailure) =>
     configuration.flatMap(({ id, name }) => {
-      const place = placeOf(name, settings);
-      const result = place && judgement.newest.get(podName(place.set, place.ordinal))?.result;
+      const podOrdinal = podOrdinalOf(name, settings);
+      const result = podOrdinal && raft.newest.get(podName(podOrdinal.set, podOrdinal.ordinal))?.result;
       return voters.includes(id) && result?.kind === 'failed' && result.failure === failure ? id : [];
     });
   const [sealed, removed, cutOff] = [reporting('sealed'), reporting('removed'), reporting('leaderless')];
-  const views = judgement.views.map(({ view }) => view).filter(({ memberId }) => voters.includes(memberId));
+  const views = raft.views.map(({ view }) => view).filter(({ memberId }) => voters.includes(memberId));
   const responding = [...views.map(({ memberId }) => memberId), ...cutOff];
-  const unled = isShown ? views.filter(({ leaderId }) => leaderId === null).map(({ memberId }) => memberId) : [];
-  const withoutLeader = [...unled, ...cutOff];
+  const noLeader = isShown ? views.filter(({ leaderId }) => leaderId === null).map(({ memberId }) => memberId) : [];
+  const withoutLeader = [...noLeader, ...cutOff];
   // If nobody reports on the cluster, silence may only mean that the operator cannot reach the pods.
   const missing =
-    isShown || cutOff.length > 0 ? voters.filter((id) => !responding.includes(id)) : [...gone, ...sealed, ...removed];
-  return { configuration, voters, quorum, gone, isShown, sealed, removed, responding, withoutLeader, missing };
+    isShown || cutOff.length > 0
+      ? voters.filter((id) => !responding.includes(id))
+      : [...absentVoters, ...sealed, ...removed];
+  return { configuration, voters, quorum, absentVoters, isShown, sealed, removed, responding, withoutLeader, missing };
 }
 
 /**
@@ -215,17 +217,17 @@ export function attendance(facts: Facts, settings: Settings, judgement: Judgemen
 export function lastKnownVoters(
   facts: Facts,
   settings: Settings,
-): Pick<Judgement, 'configuration' | 'voters' | 'quorum' | 'gone'> {
+): Pick<RaftState, 'configuration' | 'voters' | 'quorum' | 'absentVoters'> {
   const configuration = knownMembers(facts, []);
   const voters = configuration.filter(({ suffrage }) => suffrage === 'Voter');
   const gone = voters.filter(({ name }) => {
-    const place = placeOf(name, settings);
-    return place !== undefined && facts.pods.get(podName(place.set, place.ordinal)) === 'absent';
+    const podOrdinal = podOrdinalOf(name, settings);
+    return podOrdinal !== undefined && facts.pods.get(podName(podOrdinal.set, podOrdinal.ordinal)) === 'absent';
   });
   return {
     configuration,
     voters: voters.map(({ id }) => id),
-    quorum: quorum(voters.length),
-    gone: new Set(gone.map(({ id }) => id)),
+    quorum: quorumOf(voters.length),
+    absentVoters: new Set(gone.map(({ id }) => id)),
   };
 }

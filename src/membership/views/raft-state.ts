@@ -1,25 +1,25 @@
-import { expectedNames, sortAnswers } from './responses.ts';
-import type { Answers } from './responses.ts';
-import { proveCommit, proveHeld, wasShown } from './commit-proof.ts';
+import { classifyResponses, expectedNames } from './responses.ts';
+import type { Responses } from './responses.ts';
+import { verifyCommit, verifyReplicated, wasSeenInEarlierPoll } from './commit-proof.ts';
 import type { CommitProof } from './commit-proof.ts';
 import type { Member, View } from '../model/evidence.ts';
 import { claimsAmong, isCoherentClaim, newestIndex, newestTerm } from './leadership.ts';
-import type { Claims, CountedView } from './leadership.ts';
-import { dissentOf } from './liveness.ts';
-import type { Dissent } from './liveness.ts';
+import type { Claims, PodView } from './leadership.ts';
+import { notLiveReasonOf } from './liveness.ts';
+import type { NotLiveReason } from './liveness.ts';
 import type { Facts } from '../model/observation.ts';
-import { quorum } from './quorum.ts';
+import { quorumOf } from './quorum.ts';
 import type { Settings } from '../model/settings.ts';
 import { nameOf } from '../model/identity.ts';
 
 /** What the answers of one admin round amount to, before anything is asked about a single member. */
-export interface Judgement extends Answers {
+export interface RaftState extends Responses {
   /** When the responses were judged, in monotonic milliseconds. */
   readonly at: number;
   /** Whoever claims to lead, counted or not: a claim that does not count can still contradict one that does. */
   readonly claims: Claims;
   /** The claim of the highest term, if it counts and holds together; whether voters follow it is another matter. */
-  readonly leader: CountedView | undefined;
+  readonly leader: PodView | undefined;
   /** The leader's, or without one that of the answering voter with the newest log; empty if nobody shows one. */
   readonly configuration: readonly Member[];
   readonly voters: readonly string[];
@@ -27,34 +27,34 @@ export interface Judgement extends Answers {
   /** That the configuration is the leader's, and committed. */
   readonly proof: CommitProof | undefined;
   /** Of every counted view, by member id, why it is not live; `undefined`: it is. Empty without a leader. */
-  readonly dissents: ReadonlyMap<string, Dissent | undefined>;
+  readonly notLiveReasons: ReadonlyMap<string, NotLiveReason | undefined>;
   /** Live members of any suffrage. */
   readonly live: ReadonlySet<string>;
   readonly liveVoters: readonly string[];
   /** L of the rule: live voters whose pod is not Terminating. */
-  readonly lasting: ReadonlySet<string>;
+  readonly stayingVoters: ReadonlySet<string>;
   /** Voters whose pod is 404, by member id. */
-  readonly gone: ReadonlySet<string>;
+  readonly absentVoters: ReadonlySet<string>;
 }
 
-export function judge(facts: Facts, settings: Settings, now: number): Judgement {
+export function buildRaftState(facts: Facts, settings: Settings, now: number): RaftState {
   const expected = expectedNames(facts, settings);
-  const { newest, views, strangers, former } = sortAnswers(facts, expected);
-  const claims = claimsAmong([...views, ...strangers, ...former]);
+  const { newest, views, misnamed, stale } = classifyResponses(facts, expected);
+  const claims = claimsAmong([...views, ...misnamed, ...stale]);
   const leader = views.find((counted) => counted === claims.highest && isCoherentClaim(counted.view));
   const configuration = leader?.view.configuration ?? newestConfiguration(views);
   const voters = configuration.filter(({ suffrage }) => suffrage === 'Voter').map(({ id }) => id);
   const reads = facts.readings.filter(({ pod, podUid }) => pod === leader?.pod && podUid === leader.podUid);
-  const dissents = new Map(
-    leader && views.map((counted) => [counted.view.memberId, dissentOf(counted, leader.view, reads, now)]),
+  const notLiveReasons = new Map(
+    leader && views.map((counted) => [counted.view.memberId, notLiveReasonOf(counted, leader.view, reads, now)]),
   );
   const live = new Set(
-    configuration.map(({ id }) => id).filter((id) => dissents.has(id) && dissents.get(id) === undefined),
+    configuration.map(({ id }) => id).filter((id) => notLiveReasons.has(id) && notLiveReasons.get(id) === undefined),
   );
   const liveVoters = voters.filter((id) => live.has(id));
-  const needed = quorum(voters.length);
+  const needed = quorumOf(voters.length);
   const alive = views.map(({ view }) => view).filter(({ memberId }) => liveVoters.includes(memberId));
-  const wasRead = facts.isCalm === true && leader !== undefined && wasShown(facts.cluster.status, leader);
+  const wasRead = facts.isSteady === true && leader !== undefined && wasSeenInEarlierPoll(facts.cluster.status, leader);
   const leaving = new Set(views.filter(({ pod }) => isTerminating(facts, pod)).map(({ view }) => view.memberId));
   const absent = new Set<string>();
   expected.forEach((name, pod) => {
@@ -64,19 +64,19 @@ export function judge(facts: Facts, settings: Settings, now: number): Judgement 
     at: now,
     newest,
     views,
-    strangers,
-    former,
+    misnamed,
+    stale,
     claims,
     leader,
     configuration,
     voters,
     quorum: needed,
-    proof: leader && (proveCommit(reads, leader.view, wasRead) ?? proveHeld(leader.view, alive, needed)),
-    dissents,
+    proof: leader && (verifyCommit(reads, leader.view, wasRead) ?? verifyReplicated(leader.view, alive, needed)),
+    notLiveReasons,
     live,
     liveVoters,
-    lasting: new Set(liveVoters.filter((id) => !leaving.has(id))),
-    gone: new Set(voters.filter((id) => absent.has(nameOf(id, configuration)))),
+    stayingVoters: new Set(liveVoters.filter((id) => !leaving.has(id))),
+    absentVoters: new Set(voters.filter((id) => absent.has(nameOf(id, configuration)))),
   };
 }
 
@@ -87,7 +87,7 @@ export function isTerminating({ pods }: Pick<Facts, 'pods'>, name: string): bool
 }
 
 /** As the answering voter with the highest (last log term, last log index) sees it. */
-function newestConfiguration(views: readonly CountedView[]): readonly Member[] {
+function newestConfiguration(views: readonly PodView[]): readonly Member[] {
   const [newest] = views
     .map(({ view }) => view)
     .filter(isVoter)

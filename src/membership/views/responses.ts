@@ -1,40 +1,40 @@
 import type { Member, Reading } from '../model/evidence.ts';
-import { memberIdOf, nameOf } from '../model/identity.ts';
-import type { CountedView } from './leadership.ts';
+import { memberNameFor, nameOf } from '../model/identity.ts';
+import type { PodView } from './leadership.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 
 /** The answers of one admin round, sorted by whether they count. In the order of the pods' names, so that texts stay put. */
-export interface Answers {
+export interface Responses {
   /** The newest reading of each pod that still is the one that was asked. */
   readonly newest: ReadonlyMap<string, Reading>;
   /** The views that count: of a pod that still is the one that was asked, under the name that its member should have. */
-  readonly views: readonly CountedView[];
+  readonly views: readonly PodView[];
   /** Views under another name. */
-  readonly strangers: readonly CountedView[];
+  readonly misnamed: readonly PodView[];
   /** Views of pods that are gone or were replaced since they were asked, or whose member was removed: they prove nobody alive, but may contradict. */
-  readonly former: readonly CountedView[];
+  readonly stale: readonly PodView[];
 }
 
 /** `expected`: what `expectedNames` says of these facts. */
-export function sortAnswers(facts: Facts, expected: ReadonlyMap<string, string>): Answers {
+export function classifyResponses(facts: Facts, expected: ReadonlyMap<string, string>): Responses {
   const listed = listedIn(facts.readings);
   const newest = new Map<string, Reading>();
-  const views: CountedView[] = [];
-  const strangers: CountedView[] = [];
-  const former: CountedView[] = [];
+  const views: PodView[] = [];
+  const misnamed: PodView[] = [];
+  const stale: PodView[] = [];
   for (const each of newestOfEachPod(facts.readings)) {
     const reading = withName(each, listed);
-    const { pod, podUid, askedAt, answeredAt, result } = reading;
-    const isCurrent = isSamePod(facts, reading) && !hasLeft(each, listed, facts);
+    const { pod, podUid, queriedAt, respondedAt, result } = reading;
+    const isCurrent = isSamePod(facts, reading) && !wasRemoved(each, listed, facts);
     if (isCurrent) newest.set(pod, reading);
     if (result.kind !== 'view') continue;
     const { view } = result;
-    const isNamesake = expected.get(pod) === view.name;
-    const group = !isCurrent ? former : isNamesake ? views : strangers;
-    group.push({ pod, podUid, view, askedAt, answeredAt });
+    const hasExpectedName = expected.get(pod) === view.name;
+    const group = !isCurrent ? stale : hasExpectedName ? views : misnamed;
+    group.push({ pod, podUid, view, queriedAt, respondedAt });
   }
-  return { newest, views, strangers, former };
+  return { newest, views, misnamed, stale };
 }
 
 /** Pods of the spec's sets, whether they exist or not: pod name to the name that its member has by its set's template. */
@@ -48,11 +48,11 @@ export function expectedNames(facts: Pick<Facts, 'pods'>, settings: Settings): R
 }
 
 /** The same of one pod; undefined: it is named like none of these sets. */
-export function expectedName(pod: string, { targets, namespace }: Settings): string | undefined {
+export function expectedName(pod: string, { statefulSets, namespace }: Settings): string | undefined {
   let name: string | undefined;
-  for (const { set, template } of targets) {
+  for (const { set, template } of statefulSets) {
     const ordinal = ordinalIn(set, pod);
-    if (ordinal !== undefined) name = memberIdOf(template, { set, ordinal }, namespace);
+    if (ordinal !== undefined) name = memberNameFor(template, { set, ordinal }, namespace);
   }
   return name;
 }
@@ -66,7 +66,7 @@ function withName(reading: Reading, listed: readonly Member[]): Reading {
 }
 
 /** A member that was removed may answer until it ends, and nobody can say any more what it was called. */
-function hasLeft({ result }: Reading, listed: readonly Member[], { cluster }: Facts): boolean {
+function wasRemoved({ result }: Reading, listed: readonly Member[], { cluster }: Facts): boolean {
   if (result.kind !== 'view' || result.view.name !== '') return false;
   const { memberId } = result.view;
   const { removal, removals = [] } = cluster.status;
@@ -92,7 +92,7 @@ function newestOfEachPod(readings: readonly Reading[]): readonly Reading[] {
   const newest = new Map<string, Reading>();
   for (const reading of readings) {
     const known = newest.get(reading.pod);
-    if (!known || reading.askedAt >= known.askedAt) newest.set(reading.pod, reading);
+    if (!known || reading.queriedAt >= known.queriedAt) newest.set(reading.pod, reading);
   }
   return [...newest.values()].toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
 }

@@ -1,5 +1,5 @@
 import { parseTime } from '../../ports/wall-time.ts';
-import { placeOf } from '../model/identity.ts';
+import { podOrdinalOf } from '../model/identity.ts';
 import type { Named } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { Facts, PvcFacts, SetFacts } from '../model/observation.ts';
@@ -28,9 +28,9 @@ function stateOf(pvc: PvcFacts | undefined, moment: number | undefined): VolumeS
 
 /** None if the member has no known StatefulSet, or that has no volumeClaimTemplates. */
 export function pvcsOfMember({ name }: Named, { sets }: Pick<Facts, 'sets'>, settings: Settings): readonly string[] {
-  const place = placeOf(name, settings);
-  const set = place && sets.get(place.set);
-  return place && typeof set === 'object' ? pvcsOf(set, podName(place.set, place.ordinal)) : [];
+  const podOrdinal = podOrdinalOf(name, settings);
+  const set = podOrdinal && sets.get(podOrdinal.set);
+  return podOrdinal && typeof set === 'object' ? pvcsOf(set, podName(podOrdinal.set, podOrdinal.ordinal)) : [];
 }
 
 export function pvcsOf({ claims }: SetFacts, pod: string): readonly string[] {

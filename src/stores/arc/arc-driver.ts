@@ -25,7 +25,7 @@ export function createArcDriver(): StoreDriver {
       // request; a cluster that beats more slowly may seem silent, and the quorum never counts whom it removes.
       heartbeatInterval: 5_000,
       // Two bounded waits of 5 s for Raft's queues, then the commit.
-      longestAct: 15_000,
+      maxRequestLifetime: 15_000,
       // The replicated node table, and each node's registry that it feeds.
       leavesRecords: true,
     },

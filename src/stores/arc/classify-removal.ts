@@ -1,4 +1,4 @@
-import type { RemovalAnswer } from '../../membership/model/evidence.ts';
+import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import { decodeOutcome } from './answers.ts';
 import { describeRefusal, lacksRoute } from './refusal.ts';
@@ -11,7 +11,7 @@ import { describeRefusal, lacksRoute } from './refusal.ts';
  * Raft refused and only the registry was cleaned. So `removed` says no more than that Arc saw no objection; whether the
  * member is gone is read, never answered.
  */
-export function classifyRemoval(answer: HttpAnswer, memberId: string, token?: string): RemovalAnswer {
+export function classifyRemoval(answer: HttpAnswer, memberId: string, token?: string): RemovalResponse {
   const { success, enabled, error, node_id } = decodeOutcome(answer.body);
   const message = describeRefusal(answer, token);
   const refused = success !== true && error !== undefined;

@@ -1,4 +1,4 @@
-import type { RemovalAnswer } from '../../membership/model/evidence.ts';
+import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import { describeFailure } from '../describe-failure.ts';
 import type { AdminNode } from '../driver.ts';
@@ -10,7 +10,7 @@ import { describe, meaningOf } from './refusal.ts';
  * counts as one. All others are an unknown outcome: `server stopped` comes after a removal that was done, and what was
  * proposed without a quorum takes effect when the members return.
  */
-export function classifyRemoval(answer: HttpAnswer, memberId: string, node: AdminNode): RemovalAnswer {
+export function classifyRemoval(answer: HttpAnswer, memberId: string, node: AdminNode): RemovalResponse {
   if (answer.status === 200) return classifySuccess(answer, memberId);
   const message = describe(answer, node);
   const refusal = decodeRefusal(answer.body);
@@ -45,7 +45,7 @@ const refusals: Readonly<Record<string, 'absent' | 'notLeader' | 'rejected'>> = 
 };
 
 /** It shows the members that remain. */
-function classifySuccess({ body }: HttpAnswer, memberId: string): RemovalAnswer {
+function classifySuccess({ body }: HttpAnswer, memberId: string): RemovalResponse {
   try {
     const { members } = decodeMembers(body);
     if (members.every(({ ID }) => ID !== memberId)) return { kind: 'removed' };

@@ -28,7 +28,7 @@ export function createEtcdDriver(): StoreDriver {
       // Its sign of life is a connection, not a stamp.
       heartbeatInterval: null,
       // What a leader has proposed it commits within moments, or it loses its quorum, and then no read is confirmed.
-      longestAct: 15_000,
+      maxRequestLifetime: 15_000,
       leavesRecords: false,
       ...advice,
     },

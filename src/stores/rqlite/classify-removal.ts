@@ -1,4 +1,4 @@
-import type { RemovalAnswer } from '../../membership/model/evidence.ts';
+import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import type { AdminNode } from '../driver.ts';
 import { describe, isOwn, reasonOf } from './refusal.ts';
@@ -10,9 +10,9 @@ import { describe, isOwn, reasonOf } from './refusal.ts';
  *
  * rqlite answers an id that it does not have with the same empty success as one that it removed.
  */
-export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalAnswer {
+export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalResponse {
   const message = describe(answer, node);
-  const unknown: RemovalAnswer = { kind: 'unknown', message };
+  const unknown: RemovalResponse = { kind: 'unknown', message };
   if (!isOwn(answer)) return unknown;
   switch (answer.status) {
     case 200:
@@ -35,7 +35,7 @@ export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalAns
   }
 }
 
-function refusalOf(reason: string, message: string): RemovalAnswer | undefined {
+function refusalOf(reason: string, message: string): RemovalResponse | undefined {
   switch (reason) {
     case 'leader not found':
     // It has just started.

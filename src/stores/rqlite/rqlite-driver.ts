@@ -25,7 +25,7 @@ export function createRqliteDriver(): StoreDriver {
       // Its sign of life is a connection, not a stamp.
       heartbeatInterval: null,
       // A leader gives up within its lease, half a second, or commits. One that is frozen meanwhile may do so later.
-      longestAct: 15_000,
+      maxRequestLifetime: 15_000,
       leavesRecords: false,
     },
     read,

@@ -1,4 +1,4 @@
-import type { RemovalAnswer } from '../../membership/model/evidence.ts';
+import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import type { AdminNode } from '../driver.ts';
 import { describe, isUnknownToken, noActiveNode, ownReasonOf } from './refusal.ts';
@@ -10,7 +10,7 @@ import { describe, isUnknownToken, noActiveNode, ownReasonOf } from './refusal.t
  *
  * The same success is given for an id that the node does not list, and for one whose removal is not committed yet.
  */
-export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalAnswer {
+export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalResponse {
   if (answer.status === 204) return { kind: 'removed' };
   // To the active node.
   if (answer.status === 307) return { kind: 'notLeader' };
@@ -34,7 +34,7 @@ export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalAns
   }
 }
 
-function refusalOf(reason: string, message: string): RemovalAnswer | undefined {
+function refusalOf(reason: string, message: string): RemovalResponse | undefined {
   switch (reason) {
     case noActiveNode:
       return { kind: 'notLeader' };

@@ -14,7 +14,7 @@ export const removalApi = {
     // The sign of life is an age, not a stamp.
     heartbeatInterval: null,
     // A leader commits or gives up within its lease of 2.5 s. One that is frozen meanwhile may commit later.
-    longestAct: 15_000,
+    maxRequestLifetime: 15_000,
     // A read of the active node is five requests, and each repeated read of a standby writes to the Raft and audit logs.
     headStart: 600,
     leavesRecords: false,

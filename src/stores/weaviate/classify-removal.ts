@@ -1,4 +1,4 @@
-import type { RemovalAnswer } from '../../membership/model/evidence.ts';
+import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { HttpAnswer } from '../../ports/http.ts';
 import type { AdminNode } from '../driver.ts';
 import { describe, reasonOf } from './refusal.ts';
@@ -13,7 +13,7 @@ const failure = 'node failed to leave cluster: ';
  *
  * Weaviate answers an id that it does not have with the same empty success as one that it removed.
  */
-export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalAnswer {
+export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalResponse {
   const message = describe(answer, node);
   const reason = reasonOf(answer);
   switch (answer.status) {
@@ -40,7 +40,7 @@ export function isWithoutRoute(answer: HttpAnswer): boolean {
   return answer.status === 404 && reasonOf(answer) === '404 page not found';
 }
 
-function refusalOf(reason: string, message: string): RemovalAnswer | undefined {
+function refusalOf(reason: string, message: string): RemovalResponse | undefined {
   switch (reason) {
     case `${failure}leader not found`:
       return { kind: 'notLeader' };

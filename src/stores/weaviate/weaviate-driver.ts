@@ -23,7 +23,7 @@ export function createWeaviateDriver(): StoreDriver {
       heartbeatInterval: null,
       // A leader gives up within its lease, 2.5 s, or commits. One that lost its office passes the removal on at once, or
       // waits for a successor that has died: when that is back it does not lead, and refuses.
-      longestAct: 15_000,
+      maxRequestLifetime: 15_000,
       leavesRecords: false,
       data: { kind: 'shards', removalEffect },
       lacksRemoval: 'Weaviate has no endpoint to remove members while Sentry is enabled. Unset SENTRY_ENABLED.',

@@ -51,14 +51,14 @@ function setUp(clients?: TlsClients) {
 }
 
 const failed = (failure: ReadFailure): readonly Reading[] => [
-  { pod: 'arc-0', podUid: 'u', askedAt: 0, answeredAt: 0, result: { kind: 'failed', failure, message: '' } },
+  { pod: 'arc-0', podUid: 'u', queriedAt: 0, respondedAt: 0, result: { kind: 'failed', failure, message: '' } },
 ];
 const answered: readonly Reading[] = [
   {
     pod: 'arc-0',
     podUid: 'u',
-    askedAt: 0,
-    answeredAt: 0,
+    queriedAt: 0,
+    respondedAt: 0,
     result: { kind: 'view', view: new FakeStore().view('arc-0') },
   },
 ];

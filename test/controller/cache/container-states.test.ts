@@ -20,7 +20,7 @@ test.each([
   ['never ended', { containerStatuses: [{ restartCount: 0, lastState: {} }] }, undefined],
   ['has no status yet', undefined, undefined],
 ])('of a pod whose container %s is kept whether it ends soon after each start', (_, status, expected) => {
-  expect(projectPod({ ...pod('arc-0'), status }).endsSoon).toBe(expected);
+  expect(projectPod({ ...pod('arc-0'), status }).crashLooping).toBe(expected);
 });
 
 const [running, waiting] = [{ running: {} }, { waiting: { reason: 'CrashLoopBackOff' } }];

@@ -20,7 +20,7 @@ const flight = {
   startedAt: 'then',
   seenAt: 0,
   sentAt: 0,
-  answer: undefined,
+  response: undefined,
   isOver: false,
   proof: undefined,
 };
@@ -102,11 +102,11 @@ test('a RaftCluster that was re-created is remembered anew', () => {
 test('what is known of a removal is revised only if it is still the one in flight, of this very RaftCluster', () => {
   const { memories } = setUp();
   memories.startRemoval(cluster, flight);
-  memories.updateRemoval(cluster, 'another', { answer: 'no' });
-  memories.updateRemoval(projectCluster(raftCluster({ uid: 'second' })), 'then', { answer: 'no' });
-  expect(memories.getOrCreate(cluster, 0).flight).toEqual(flight);
-  memories.updateRemoval(cluster, 'then', { answer: 'yes' });
-  expect(memories.getOrCreate(cluster, 0).flight?.answer).toBe('yes');
+  memories.updateRemoval(cluster, 'another', { response: 'no' });
+  memories.updateRemoval(projectCluster(raftCluster({ uid: 'second' })), 'then', { response: 'no' });
+  expect(memories.getOrCreate(cluster, 0).attempt).toEqual(flight);
+  memories.updateRemoval(cluster, 'then', { response: 'yes' });
+  expect(memories.getOrCreate(cluster, 0).attempt?.response).toBe('yes');
 });
 
 test('what is forgotten is begun anew', () => {

@@ -11,7 +11,7 @@ import { projectCluster, projectPod, projectSet } from '../../../src/controller/
 import type { CachedCluster, CachedPod, CachedSet } from '../../../src/controller/cache/projections.ts';
 import type { KubeObject } from '../../../src/kube/kube-object.ts';
 import { ObjectStore } from '../../../src/kube/watch/object-store.ts';
-import { placeOf } from '../../../src/membership/model/identity.ts';
+import { podOrdinalOf } from '../../../src/membership/model/identity.ts';
 import { settingsOf } from '../../../src/membership/model/settings.ts';
 import { World } from '../fakes/world.ts';
 
@@ -50,7 +50,7 @@ test('of thousands of RaftClusters, each with five pods, the caches keep little'
   }
   // What is worked out for each is forgotten again.
   const isRead = ({ name, namespace, spec }: CachedCluster): boolean =>
-    !('invalid' in spec) && placeOf(`${name}-4`, settingsOf(namespace, spec))?.ordinal === 4;
+    !('invalid' in spec) && podOrdinalOf(`${name}-4`, settingsOf(namespace, spec))?.ordinal === 4;
   expect([...caches.clusters()].every(isRead)).toBe(true);
   const each = (heapUsed() - before) / count;
   expect([...sets.list()].every((set) => caches.podsOf(set).length === 5)).toBe(true);

@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
+import type { RemovalResponse } from '../../../src/membership/model/evidence.ts';
 import { raftCluster } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
 describe('whatever the store answers, the proof decides', () => {
-  const answers: readonly RemovalAnswer[] = [
+  const answers: readonly RemovalResponse[] = [
     { kind: 'removed' },
     { kind: 'absent' },
     { kind: 'notClustered' },

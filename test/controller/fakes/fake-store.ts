@@ -1,4 +1,10 @@
-import type { DataPlacement, Member, ReadResult, RemovalAnswer, View } from '../../../src/membership/model/evidence.ts';
+import type {
+  DataPlacement,
+  Member,
+  ReadResult,
+  RemovalResponse,
+  View,
+} from '../../../src/membership/model/evidence.ts';
 import type { HttpClient, HttpClientOptions } from '../../../src/ports/http.ts';
 import type { AdminNode, AdmissionAnswer, RemovalPermission, StoreDriver } from '../../../src/stores/driver.ts';
 
@@ -14,7 +20,7 @@ export class FakeStore implements StoreDriver {
   readonly traits = {
     data: { kind: 'raftLog' } as const,
     heartbeatInterval: null,
-    longestAct: 15_000,
+    maxRequestLifetime: 15_000,
     leavesRecords: false,
     rejoins: true,
     removalRight: 'admin permission in Arc',
@@ -63,7 +69,7 @@ export class FakeStore implements StoreDriver {
   term = 7n;
   permission: RemovalPermission = { kind: 'allowed' };
   /** What a removal answers; it takes effect if `obeys`. */
-  answer: RemovalAnswer = { kind: 'removed' };
+  answer: RemovalResponse = { kind: 'removed' };
   obeys = true;
   /** Runs when a node is read: to fail it, to hang, to change things meanwhile. */
   reading:
@@ -116,7 +122,7 @@ export class FakeStore implements StoreDriver {
     return this.permission;
   }
 
-  async remove(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<RemovalAnswer> {
+  async remove(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<RemovalResponse> {
     this.requests.push(`remove ${memberId}`);
     await this.connecting?.();
     const isOpen = this.connected === 'whenRead' && this.#open.has(connectionOf(node));

@@ -2,17 +2,17 @@ import { expect, test } from '@jest/globals';
 
 import { pollMembers } from '../../../src/controller/observe/poll-members.ts';
 import type { Reading, ReadResult } from '../../../src/membership/model/evidence.ts';
-import type { RoundNeeds } from '../../../src/membership/state/poll.ts';
+import type { PollNeeds } from '../../../src/membership/state/poll.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
 
 const answered: ReadResult = { kind: 'notClustered', message: '' };
-const enough: RoundNeeds = { again: [], patience: 250 };
-const notEnough: RoundNeeds = { again: [], patience: undefined };
+const enough: PollNeeds = { again: [], patience: 250 };
+const notEnough: PollNeeds = { again: [], patience: undefined };
 
 function round(
   names: readonly string[],
   script: Readonly<Record<string, number | 'hangs'>>,
-  needs: (readings: readonly Reading[]) => RoundNeeds,
+  needs: (readings: readonly Reading[]) => PollNeeds,
   first?: string,
   isCalm = false,
   leaderIn: () => string | undefined = () => undefined,
@@ -107,7 +107,7 @@ test.each(['b', 'x'])(
 
 test('weighs answers together that come within 20 ms of each other', async () => {
   const weighed: number[] = [];
-  const count = (readings: readonly Reading[]): RoundNeeds => {
+  const count = (readings: readonly Reading[]): PollNeeds => {
     weighed.push(readings.length);
     return notEnough;
   };
@@ -119,7 +119,7 @@ test('weighs answers together that come within 20 ms of each other', async () =>
 
 test('while all is well all answers are weighed at once, and a leader that is slow has a second', async () => {
   const weighed: number[] = [];
-  const count = (readings: readonly Reading[]): RoundNeeds => {
+  const count = (readings: readonly Reading[]): PollNeeds => {
     weighed.push(readings.length);
     return notEnough;
   };
@@ -154,7 +154,7 @@ test('as long as it does not know enough it waits for everybody', async () => {
 });
 
 test('asks again whom it needs again: at once the second time, after a pause from then on', async () => {
-  const again = (readings: readonly Reading[]): RoundNeeds => ({
+  const again = (readings: readonly Reading[]): PollNeeds => ({
     again: readings.length < 4 ? ['a'] : [],
     patience: undefined,
   });
@@ -203,7 +203,7 @@ test('a defect in what it calls ends it with that error', async () => {
 });
 
 test('what an answer refutes ends no round: it waits again as long as it takes', async () => {
-  const needs = (readings: readonly Reading[]): RoundNeeds => ({
+  const needs = (readings: readonly Reading[]): PollNeeds => ({
     again: [],
     patience: readings.length === 1 ? 1000 : undefined,
   });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { disksOfInterest } from '../../../src/membership/assess/storage.ts';
-import { judge } from '../../../src/membership/views/raft-state.ts';
+import { buildRaftState } from '../../../src/membership/views/raft-state.ts';
 import type { Cluster } from '../cluster.ts';
 import { afterLoss, onDisks } from '../lost-disk.ts';
 
@@ -9,7 +9,7 @@ import { afterLoss, onDisks } from '../lost-disk.ts';
 function interestOf(world: Cluster) {
   const facts = world.observe();
   const settings = world.settings();
-  const { pods, volumes } = disksOfInterest(facts, settings, judge(facts, settings, world.now().monotonic));
+  const { pods, volumes } = disksOfInterest(facts, settings, buildRaftState(facts, settings, world.now().monotonic));
   return [...pods, ...volumes.map(({ name }) => name)];
 }
 

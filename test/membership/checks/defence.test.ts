@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
-import { budget } from '../../../src/membership/checks/pace-checks.ts';
-import { silent } from '../../../src/membership/checks/store-checks.ts';
+import { hourlyLimit } from '../../../src/membership/checks/pace-checks.ts';
+import { noHeartbeat } from '../../../src/membership/checks/store-checks.ts';
 import type { Context } from '../../../src/membership/state/context.ts';
 import { planRemoval } from '../../../src/membership/plan/actions/remove-member.ts';
 import { cluster, scaledDown } from '../cluster.ts';
@@ -24,7 +24,7 @@ test('there is no order without a leader to send it to', () => {
 
 test('nobody is silent who was not sighted', () => {
   const [target, context] = ghost(scaledDown());
-  const refusal = silent(target, { ...context, memory: { ...context.memory, absenceTimers: new Map() } });
+  const refusal = noHeartbeat(target, { ...context, memory: { ...context.memory, absenceTimers: new Map() } });
   expect(refusal).toMatchObject({ verdict: 'Waiting', reason: 'Settling' });
 });
 
@@ -40,9 +40,9 @@ test('a removal that was sent at an unreadable time counts as sent now', () => {
   };
   const status = { removals: Array.from({ length: 8 }, () => unreadable) };
   const facts = { ...context.facts, cluster: { ...context.facts.cluster, status } };
-  expect(budget(target, { ...context, facts })).toMatchObject({ reason: 'BudgetSpent' });
+  expect(hourlyLimit(target, { ...context, facts })).toMatchObject({ reason: 'BudgetSpent' });
   expect(
-    budget(target, { ...context, facts: { ...facts, cluster: { ...facts.cluster, status: {} } } }),
+    hourlyLimit(target, { ...context, facts: { ...facts, cluster: { ...facts.cluster, status: {} } } }),
   ).toBeUndefined();
 });
 

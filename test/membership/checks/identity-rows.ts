@@ -5,7 +5,7 @@ import type { Cases } from './row.ts';
 
 /** Two RaftClusters share a StatefulSet; this one is of 2027-01-01 and is called `arc`. */
 function rival(name: string, createdAt: string, ...sets: string[]): Cluster {
-  return settled().facts({ rivals: [{ name, createdAt, sets }] });
+  return settled().facts({ otherClusters: [{ name, createdAt, sets }] });
 }
 
 export const identityRows: Cases<'valid' | 'identity' | 'unrivalled'> = {
@@ -117,12 +117,12 @@ export const identityRows: Cases<'valid' | 'identity' | 'unrivalled'> = {
       'two older ones name the set',
       'Blocked TargetConflict',
       () => {
-        const rivals = ['2026-02-01', '2026-01-01', '2026-03-01'].map((day) => ({
+        const otherClusters = ['2026-02-01', '2026-01-01', '2026-03-01'].map((day) => ({
           name: day,
           createdAt: `${day}T00:00:00Z`,
           sets: ['arc'],
         }));
-        return settled().facts({ rivals });
+        return settled().facts({ otherClusters });
       },
     ],
     ['a younger RaftCluster names the set', removed, () => rival('younger', '2027-01-02T00:00:00Z', 'arc')],
@@ -145,7 +145,7 @@ export const identityRows: Cases<'valid' | 'identity' | 'unrivalled'> = {
         scaledDown()
           .set('reader', { replicas: 1 })
           .settled()
-          .facts({ rivals: [{ name: 'older', createdAt: '2026-01-01T00:00:00Z', sets: ['reader'] }] }),
+          .facts({ otherClusters: [{ name: 'older', createdAt: '2026-01-01T00:00:00Z', sets: ['reader'] }] }),
     ],
     [
       'an older one names the set of a decommissioned id',

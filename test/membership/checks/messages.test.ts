@@ -1,4 +1,4 @@
-import { misnaming } from '../../../src/membership/checks/identity-checks.ts';
+import { describeMisnamed } from '../../../src/membership/checks/identity-checks.ts';
 import { expect, test } from '@jest/globals';
 
 import { cluster } from '../cluster.ts';
@@ -36,7 +36,7 @@ const messages: readonly (readonly [name: string, expected: string, given: () =>
   [
     'an older RaftCluster',
     'StatefulSet arc is already managed by the older RaftCluster old. Delete one of the two RaftClusters, or remove the StatefulSet from one.',
-    () => settled().facts({ rivals: [{ name: 'old', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
+    () => settled().facts({ otherClusters: [{ name: 'old', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
   ],
   [
     'two nodes that lead',
@@ -91,6 +91,6 @@ test('a set that is being deleted is told as that, not as hibernation', () => {
 });
 
 test('an id that ends in the number of a process asks for a fixed one', () => {
-  expect(misnaming('arc-1', 'arc-1-9', '{pod}')).toContain('set the node ID of the store to the pod name');
-  expect(misnaming('arc-1', 'arc-9', '{pod}')).not.toContain('node ID');
+  expect(describeMisnamed('arc-1', 'arc-1-9', '{pod}')).toContain('set the node ID of the store to the pod name');
+  expect(describeMisnamed('arc-1', 'arc-9', '{pod}')).not.toContain('node ID');
 });

@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, test } from '@jest/globals';
 
-import { clauses } from '../../../src/membership/checks/removal-checks.ts';
+import { removalChecks } from '../../../src/membership/checks/removal-checks.ts';
 import type { Clause } from '../../../src/membership/checks/removal-checks.ts';
 import { removed } from './row.ts';
 import { rowsOf } from './rows.ts';
 
 /** The table itself, writable: a clause is deleted by taking it out. */
-const table = clauses as unknown as (readonly [string, Clause])[];
+const table = removalChecks as unknown as (readonly [string, Clause])[];
 const whole = [...table];
 
 afterEach(() => {
@@ -21,7 +21,7 @@ const doublyGuarded: ReadonlySet<string> = new Set(['outOfRange', 'diskGone', 'd
 
 const proofs = ['compared', 'vouched'] as const;
 
-describe.each(proofs.flatMap((proof) => clauses.map(([name]) => ({ name, proof }))))(
+describe.each(proofs.flatMap((proof) => removalChecks.map(([name]) => ({ name, proof }))))(
   'without clause $name, $proof',
   ({ name, proof }) => {
     const rows = rowsOf(name, proof);

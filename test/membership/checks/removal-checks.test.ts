@@ -1,12 +1,12 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { clauses } from '../../../src/membership/checks/removal-checks.ts';
+import { removalChecks } from '../../../src/membership/checks/removal-checks.ts';
 import { removed } from './row.ts';
 import { rowsOf } from './rows.ts';
 
 const proofs = ['compared', 'vouched'] as const;
 
-describe.each(proofs.flatMap((proof) => clauses.map(([clause]) => ({ clause, proof }))))(
+describe.each(proofs.flatMap((proof) => removalChecks.map(([clause]) => ({ clause, proof }))))(
   'clause $clause, $proof',
   ({ clause, proof }) => {
     const own = rowsOf(clause, proof);

@@ -1,9 +1,9 @@
-import type { clauses } from '../../../src/membership/checks/removal-checks.ts';
+import type { removalChecks } from '../../../src/membership/checks/removal-checks.ts';
 import type { Proof } from '../proof.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
-export type ClauseName = (typeof clauses)[number][0];
+export type ClauseName = (typeof removalChecks)[number][0];
 
 /** One state of the world, and what is thought of one member in it; by default of `arc-4`. */
 export type Case = readonly [

@@ -1,4 +1,4 @@
-import { clauses } from '../../../src/membership/checks/removal-checks.ts';
+import { removalChecks } from '../../../src/membership/checks/removal-checks.ts';
 import { provenBy } from '../proof.ts';
 import type { Proof } from '../proof.ts';
 import { dataRows } from './data-rows.ts';
@@ -20,7 +20,7 @@ const table: Cases<ClauseName> = {
 };
 
 // Types are not looked at when tests run, and rows that nobody asks for would be green.
-const listed: ReadonlySet<string> = new Set(clauses.map(([name]) => name));
+const listed: ReadonlySet<string> = new Set(removalChecks.map(([name]) => name));
 const strays = Object.keys(table).filter((name) => !listed.has(name));
 if (strays.length > 0)
   throw new Error(`rows for ${strays.join(', ')}, which clauses.ts does not list: nothing runs them`);
@@ -38,7 +38,7 @@ export function rowsOf(clause: ClauseName, proof: Proof) {
 
 /** Everything that clauses say of a member that stays: `Waiting Settling`; of one clause, or of all. */
 export function refusals(...names: readonly ClauseName[]): ReadonlySet<string> {
-  const rows = (names.length > 0 ? names : clauses.map(([name]) => name)).flatMap((name) => table[name]);
+  const rows = (names.length > 0 ? names : removalChecks.map(([name]) => name)).flatMap((name) => table[name]);
   const outcomes = rows.flatMap(([, expected]) => (typeof expected === 'string' ? expected : Object.values(expected)));
   return new Set(outcomes.filter((outcome) => outcome !== removed));
 }

@@ -17,7 +17,7 @@ function leaderReadOnce(world: Cluster): Cluster {
   world.round = () =>
     world
       .readings()
-      .toSorted((a, b) => a.askedAt - b.askedAt)
+      .toSorted((a, b) => a.queriedAt - b.queriedAt)
       .slice(0, -1);
   return world;
 }

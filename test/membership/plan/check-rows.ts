@@ -29,7 +29,9 @@ function withBareQuorum(world: Cluster): Cluster {
 }
 
 function transferRequested(world: Cluster, ago: number): Cluster {
-  return remembering(world.leader('arc-4'), { handOver: { from: world.id('arc-4'), at: world.monotonic - ago } });
+  return remembering(world.leader('arc-4'), {
+    leadershipTransfer: { from: world.id('arc-4'), at: world.monotonic - ago },
+  });
 }
 
 function justRemoved(): Cluster {
@@ -48,7 +50,7 @@ export const rows = {
     /^none ScalingBlocked: .*No permission/,
   ],
   soleOwner: [
-    (world) => world.facts({ rivals: [{ name: 'aaa', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
+    (world) => world.facts({ otherClusters: [{ name: 'aaa', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
     /^none ScalingBlocked: .*RaftCluster aaa/,
   ],
   leaderVerified: [(world) => withStatus(world, { term: '99' }).hangs('arc-1'), /^none ScalingWaits: .*term 99/],
@@ -59,7 +61,7 @@ export const rows = {
   noPendingRemoval: [(world) => world.member('arc-7'), /^none ScalingWaits: .*arc-7 \(\w+\) is still a member/],
   setsStable: [(world) => world.event('arc', { generation: 2 }), /^none ScalingWaits: .*is still being updated/],
   noLostDisk: [
-    (world) => world.pod('arc-2', { endsSoon: true }).hangs('arc-2'),
+    (world) => world.pod('arc-2', { crashLooping: true }).hangs('arc-2'),
     /^none ScalingWaits: .*may have lost its volume/,
   ],
   allLive: [(world) => world.hangs('arc-1'), /^none ScalingWaits: .*arc-1 is not a live member/],
@@ -149,5 +151,8 @@ export const rows = {
     },
     /^none ScalingBlocked: .*is not running yet/,
   ],
-  startOverdue: [(world) => remembering(world, { awaited: new Map() }), /^none ScalingWaits: .*is not running yet/],
+  startOverdue: [
+    (world) => remembering(world, { unstartedLearners: new Map() }),
+    /^none ScalingWaits: .*is not running yet/,
+  ],
 } as const satisfies Readonly<Record<string, Row>>;

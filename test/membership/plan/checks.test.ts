@@ -61,10 +61,10 @@ function outcomeIn(world: Cluster): string {
 function call({ table, by }: TableCase, name: string, world: Cluster) {
   const cluster = assess(world.context());
   const { facts, settings } = cluster.context;
-  const [set, [target], { size }] = [facts.sets.get('arc'), settings.targets, settings];
+  const [set, [memberSet], { size }] = [facts.sets.get('arc'), settings.statefulSets, settings];
   const members = cluster.assessments;
   const check = table.find(([each]) => each === name)?.[1];
-  if (typeof set !== 'object' || !target || !size || !check) throw new Error(`cannot call ${name}`);
+  if (typeof set !== 'object' || !memberSet || !size || !check) throw new Error(`cannot call ${name}`);
   const pod = by > 0 ? nextPodOf(set) : lastPodOf(set);
   const member =
     members.find(({ suffrage }) => suffrage !== 'Voter') ??
@@ -75,7 +75,7 @@ function call({ table, by }: TableCase, name: string, world: Cluster) {
   const scaling = {
     ...cluster,
     set,
-    target,
+    memberSet,
     desired: size.replicas,
     record: world.status.scaling ?? found,
     holder: '',

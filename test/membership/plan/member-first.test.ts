@@ -144,7 +144,7 @@ describe('it stays', () => {
     const failure = { count: 1, firstAt: 0, startedAt: '', backoffUntil: world.now().monotonic + 20_000 };
     world.memory = { ...world.memory, failures: new Map([[world.id('arc-4'), failure]]) };
     expect(said(world)).toMatch(/ScalingWaits: .* attempted once and did not take effect/);
-    expect(world.pass().wakeAt).toBeLessThanOrEqual(failure.backoffUntil);
+    expect(world.pass().requeueAt).toBeLessThanOrEqual(failure.backoffUntil);
     expect(next(world.after(20_000))).toBe('vote of arc-4');
   });
 

@@ -103,7 +103,7 @@ describe('on the way down', () => {
     const spent = wanting(3).spec({ removal: { maxPerHour: 1 } });
     spent.status = { ...spent.status, removals: [one] };
     expect(said(spent)).toMatch(/ScalingWaits: .* Hourly limit reached: 1 voter removals in the last hour/);
-    expect(spent.pass().wakeAt).toBeLessThanOrEqual(spent.monotonic + 1_800_000);
+    expect(spent.pass().requeueAt).toBeLessThanOrEqual(spent.monotonic + 1_800_000);
   });
 
   test('nobody goes while too few voters are live', () => {
@@ -170,7 +170,7 @@ describe('no step is taken', () => {
     ['for a set that is being deleted', (world) => world.event('arc', { deleting: true }), /is being deleted/],
     [
       'beside an older RaftCluster of the same set',
-      (world) => world.facts({ rivals: [{ name: 'aaa', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
+      (world) => world.facts({ otherClusters: [{ name: 'aaa', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
       /older RaftCluster aaa/,
     ],
   ])('%s', (_, change, expected) => {
@@ -188,7 +188,7 @@ describe('no step is taken', () => {
   });
 
   test('while a member may have lost its disk', () => {
-    const world = wanting(4).pod('arc-2', { endsSoon: true }).hangs('arc-2');
+    const world = wanting(4).pod('arc-2', { crashLooping: true }).hangs('arc-2');
     const { traits, holder } = world.environment;
     world.environment = { holder, traits: { ...traits, idBoundToVolume: true } };
     expect(said(world)).toMatch(/arc-2 may have lost its volume/);
@@ -199,8 +199,8 @@ describe('no step is taken', () => {
     world.pass();
     const until = world.monotonic + 10_000;
     world.memory = { ...world.memory, refusedStep: { message: 'The operator may not change sizes.', to: 4, until } };
-    const { step, wakeAt } = world.pass();
-    expect([step, wakeAt]).toEqual([undefined, until]);
+    const { step, requeueAt } = world.pass();
+    expect([step, requeueAt]).toEqual([undefined, until]);
     expect(condition(world)).toMatchObject({
       reason: 'ScalingBlocked',
       message: expect.stringMatching(/may not change sizes/),

@@ -98,7 +98,7 @@ describe('taking back a scale-up from one pod whose second pod cannot join', () 
 
   test('is blocked with the command to run, at once if the pod is crash-looping', () => {
     expect(afterDeadline(failed())).toContain(`If it cannot add itself, run ${command}.`);
-    expect(said(failed().pod('arc-1', { endsSoon: true }))).toMatch(/^False ScalingBlocked/);
+    expect(said(failed().pod('arc-1', { crashLooping: true }))).toMatch(/^False ScalingBlocked/);
   });
 
   test('says how to get past the guard', () => {

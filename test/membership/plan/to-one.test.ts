@@ -26,9 +26,9 @@ describe('of two voters', () => {
     const world = wanting(1, 2, toOne);
     world.send();
     world.notMember('arc-1').hangs('arc-1').after(1000);
-    const { wakeAt } = world.pass();
+    const { requeueAt } = world.pass();
     expect(scaled(world)?.message).toMatch(/must reach the scale-down guard/);
-    expect(wakeAt).toBeLessThanOrEqual(world.now().monotonic + 100);
+    expect(requeueAt).toBeLessThanOrEqual(world.now().monotonic + 100);
     expect(next(world)).toBe('2→1');
   });
 });
@@ -40,7 +40,7 @@ function readded(world: Cluster, pod: string): Cluster {
 
 describe('that removed members stay out is never inferred', () => {
   test('from a pod that fails to start after its removal, however often', () => {
-    const world = takeVote(wanting(1, 3).pod('arc-2', { endsSoon: true }), 'arc-2');
+    const world = takeVote(wanting(1, 3).pod('arc-2', { crashLooping: true }), 'arc-2');
     expect(said(lower(world))).toMatch(/ScalingBlocked: .*set spec\.scaling\.removedMembersStayOut to true/);
     expect(world.status.scaling?.removedMembers).toBeUndefined();
   });

@@ -10,14 +10,17 @@ describe('a leader whose pod goes next', () => {
     const world = led(2, 3);
     expect(next(world)).toBe('arc-2 hands over to arc-0');
     expect(scaled(world)?.message).toMatch(/Transferring leadership away from arc-2/);
-    world.memory = { ...world.memory, handOver: { from: world.id('arc-2'), at: world.monotonic } };
+    world.memory = { ...world.memory, leadershipTransfer: { from: world.id('arc-2'), at: world.monotonic } };
     expect(said(world)).toMatch(/ScalingWaits: .* transfer from arc-2 \(\w+\) is in progress/);
     expect(next(world.leader('arc-0'))).toBe('vote of arc-2');
   });
 
   test('goes as it is if it does not hand over, but not of two', () => {
     const stubborn = (world: Cluster) => {
-      world.memory = { ...world.memory, handOver: { from: world.id(world.view('arc-0').leaderId ?? ''), at: 0 } };
+      world.memory = {
+        ...world.memory,
+        leadershipTransfer: { from: world.id(world.view('arc-0').leaderId ?? ''), at: 0 },
+      };
       return world;
     };
     const late = stubborn(led(2, 3));

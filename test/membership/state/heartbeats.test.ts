@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 
-import { hear, signOfLife } from '../../../src/membership/state/heartbeats.ts';
-import type { Heard } from '../../../src/membership/state/heartbeats.ts';
-import type { CountedView } from '../../../src/membership/views/leadership.ts';
+import { recordHeartbeats, signOfLife } from '../../../src/membership/state/heartbeats.ts';
+import type { Heartbeats } from '../../../src/membership/state/heartbeats.ts';
+import type { PodView } from '../../../src/membership/views/leadership.ts';
 import { scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { provenBy } from '../proof.ts';
@@ -10,15 +10,18 @@ import { provenBy } from '../proof.ts';
 const interval = 5_000;
 const world = scaledDown();
 
-function answer(at: number, lastHeard: string | null | undefined, term = 7n): CountedView {
+function answer(at: number, lastHeard: string | null | undefined, term = 7n): PodView {
   const records = new Map(lastHeard === undefined ? [] : [['arc-4', { lastHeard }]]);
   const view = { ...world.view('arc-0'), records, term };
-  return { pod: 'arc-0', podUid: 'arc-0-uid', view, askedAt: at, answeredAt: at + 5 };
+  return { pod: 'arc-0', podUid: 'arc-0-uid', view, queriedAt: at, respondedAt: at + 5 };
 }
 
 /** The leader's answers at these moments, and what the last of them says of `arc-4`, sighted since 0. */
-function signAfter(...answers: readonly CountedView[]) {
-  const heard = answers.reduce<Heard | undefined>((known, each) => hear(known, each, interval, 0), undefined);
+function signAfter(...answers: readonly PodView[]) {
+  const heard = answers.reduce<Heartbeats | undefined>(
+    (known, each) => recordHeartbeats(known, each, interval, 0),
+    undefined,
+  );
   const newest = answers.at(-1);
   return newest && signOfLife('arc-4', newest, heard, 0, interval);
 }
@@ -44,7 +47,7 @@ test('a connection says at once whether somebody is there, whatever other record
     const records = new Map([['arc-4', { isConnected }]]);
     return { ...rest, view: { ...view, records } };
   };
-  expect(signAfter(answer(0, 'a'), connected(true))).toEqual({ kind: 'seen', askAgainAt: 15_010 });
+  expect(signAfter(answer(0, 'a'), connected(true))).toEqual({ kind: 'seen', recheckAt: 15_010 });
   expect(signAfter(connected(false))).toEqual({ kind: 'notSeen' });
 });
 
@@ -52,13 +55,15 @@ test.each([
   ['it has been silent for over 10 s', 20_000, 10_001, false, 0, { kind: 'notSeen' }],
   ['it was last heard before its pod was deleted', 4_995, 6_000, false, 0, { kind: 'notYetKnown', at: 9_000 }],
   ['the report may be from before that', 9_995, 9_900, false, 0, { kind: 'notYetKnown', at: 11_250 }],
-  ['it was heard since', 4_995, 2_500, false, 0, { kind: 'seen', askAgainAt: 10_000 }],
+  ['it was heard since', 4_995, 2_500, false, 0, { kind: 'seen', recheckAt: 10_000 }],
   ['a new leader has not heard it yet', 59_995, 1_000, true, 0, { kind: 'notYetKnown', at: 69_000 }],
-  ['it is heard, and no pod is known', 4_995, 1_000, false, Infinity, { kind: 'seen', askAgainAt: 10_000 }],
+  ['it is heard, and no pod is known', 4_995, 1_000, false, Infinity, { kind: 'seen', recheckAt: 10_000 }],
 ])('by the age of the last contact: %s', (_, at, silentFor, isPresumed, absentSince, sign) => {
   const { view, ...rest } = answer(at, undefined);
   const leader = { ...rest, view: { ...view, records: new Map([['arc-4', { silentFor, isPresumed }]]) } };
-  expect(signOfLife('arc-4', leader, hear(undefined, leader, interval, 0), absentSince, null)).toEqual(sign);
+  expect(signOfLife('arc-4', leader, recordHeartbeats(undefined, leader, interval, 0), absentSince, null)).toEqual(
+    sign,
+  );
 });
 
 test('a connection over which nothing comes is none, however the store counts it', () => {
@@ -76,7 +81,7 @@ test('a connection over which nothing comes is none, however the store counts it
 test('one late heartbeat is forgiven two intervals later', () => {
   const [before, late] = [answer(0, 'a'), answer(20_000, 'b')];
   const seen = signAfter(before, late);
-  expect(seen).toEqual({ kind: 'seen', askAgainAt: 30_005 });
+  expect(seen).toEqual({ kind: 'seen', recheckAt: 30_005 });
   expect(signAfter(before, late, answer(30_005, 'b'))?.kind).toBe('notSeen');
   expect(signAfter(before, late, answer(30_005, 'c'))?.kind).toBe('seen');
 });
@@ -92,23 +97,23 @@ test('it says when it will be known', () => {
 });
 
 test('few answers are kept, however often the leader is asked', () => {
-  let heard: Heard | undefined;
-  for (let at = 0; at < 120_000; at += 20) heard = hear(heard, answer(at, 'a'), interval, 0);
-  expect(heard?.answers.length).toBeLessThan(45);
+  let heard: Heartbeats | undefined;
+  for (let at = 0; at < 120_000; at += 20) heard = recordHeartbeats(heard, answer(at, 'a'), interval, 0);
+  expect(heard?.samples.length).toBeLessThan(45);
 });
 
 test('the first answer after a sighting is kept, however soon it follows another', () => {
-  const before = hear(undefined, answer(0, 'a'), interval, -Infinity);
-  const after = [20, 40].reduce((heard, at) => hear(heard, answer(at, 'a'), interval, 10), before);
-  expect(after.answers.map(({ askedAt }) => askedAt)).toEqual([0, 20]);
+  const before = recordHeartbeats(undefined, answer(0, 'a'), interval, -Infinity);
+  const after = [20, 40].reduce((heard, at) => recordHeartbeats(heard, answer(at, 'a'), interval, 10), before);
+  expect(after.samples.map(({ queriedAt }) => queriedAt)).toEqual([0, 20]);
 });
 
 /** How long it takes until a removal is suggested, looking whenever the operator does. Milliseconds. */
 function untilSuggested(ghost: Cluster): number {
   const began = ghost.now().monotonic;
   for (let pass = 0; pass < 40 && ghost.pass().removal === undefined; pass++) {
-    const { wakeAt } = ghost.pass();
-    ghost.after(wakeAt - ghost.now().monotonic);
+    const { requeueAt } = ghost.pass();
+    ghost.after(requeueAt - ghost.now().monotonic);
   }
   return ghost.now().monotonic - began;
 }

@@ -8,8 +8,8 @@ import type { Cluster } from '../cluster.ts';
 function unanswered(): Cluster {
   const world = cluster().set('arc', { replicas: 5 }).voters(7).settled();
   world.send();
-  if (!world.memory.flight) throw new Error('nothing is in flight');
-  world.memory = { ...world.memory, flight: { ...world.memory.flight, isOver: false } };
+  if (!world.memory.attempt) throw new Error('nothing is in flight');
+  world.memory = { ...world.memory, attempt: { ...world.memory.attempt, isOver: false } };
   return world;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { roundNeeds } from '../../../src/membership/state/poll.ts';
+import { pollNeeds } from '../../../src/membership/state/poll.ts';
 import { scaledDown } from '../cluster.ts';
 import { provenBy } from '../proof.ts';
 import type { Cluster } from '../cluster.ts';
@@ -8,7 +8,7 @@ import type { Reading } from '../../../src/membership/model/evidence.ts';
 
 function needs(world: Cluster, readings: readonly Reading[]) {
   const facts = { ...world.observe(), readings };
-  const { again, patience } = roundNeeds(facts, world.settings(), world.memory, world.now().monotonic);
+  const { again, patience } = pollNeeds(facts, world.settings(), world.memory, world.now().monotonic);
   return { again, patience };
 }
 

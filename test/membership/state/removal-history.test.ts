@@ -2,14 +2,14 @@ import { expect, test } from '@jest/globals';
 
 import { limits } from '../../../src/api/limits.ts';
 import { statusEventsBetween } from '../../../src/controller/report/status-events.ts';
-import type { Finished } from '../../../src/membership/model/records.ts';
-import { hour, remembered } from '../../../src/membership/state/removal-history.ts';
+import type { FinishedRemoval } from '../../../src/membership/model/records.ts';
+import { hour, trimRemovals } from '../../../src/membership/state/removal-history.ts';
 import { scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
 const wall = Date.parse('2027-01-31T12:00:00Z');
 
-function finished(member: string, given: Partial<Finished> = {}): Finished {
+function finished(member: string, given: Partial<FinishedRemoval> = {}): FinishedRemoval {
   const startedAt = '2027-01-31T11:30:00Z';
   return { member, startedAt, finishedAt: startedAt, result: 'Removed', answer: '', evidence: '', ...given };
 }
@@ -19,7 +19,7 @@ const nonvoter = finished('reader', { suffrage: 'Nonvoter' });
 const old = finished('old', { startedAt: '2027-01-31T10:00:00Z' });
 
 test('all are kept that there is room for', () => {
-  expect(remembered([...voters, old], wall)).toEqual([...voters, old]);
+  expect(trimRemovals([...voters, old], wall)).toEqual([...voters, old]);
 });
 
 test.each([
@@ -29,7 +29,7 @@ test.each([
 ])('%s makes room for the newest', (_, known, gone) => {
   const newest = finished('newest', { suffrage: 'Nonvoter' });
   const rest = known.filter((removal) => JSON.stringify(removal) !== JSON.stringify(gone));
-  expect(remembered([...known, newest], wall)).toEqual([...rest, newest]);
+  expect(trimRemovals([...known, newest], wall)).toEqual([...rest, newest]);
 });
 
 /** The removal of `arc-4` was sent, and has been recorded as `NotRemoved`. */

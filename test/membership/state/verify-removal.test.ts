@@ -15,8 +15,8 @@ function sent(world: Cluster = scaledDown()): Cluster {
 /** The same, and the store has not answered. */
 function unanswered(before?: Cluster): Cluster {
   const world = sent(before);
-  if (!world.memory.flight) throw new Error('nothing is in flight');
-  world.memory = { ...world.memory, flight: { ...world.memory.flight, isOver: false } };
+  if (!world.memory.attempt) throw new Error('nothing is in flight');
+  world.memory = { ...world.memory, attempt: { ...world.memory.attempt, isOver: false } };
   return world;
 }
 
@@ -94,7 +94,8 @@ describe('a removal', () => {
 
   test('tells what the store answered', () => {
     const world = sent();
-    if (world.memory.flight) world.memory = { ...world.memory, flight: { ...world.memory.flight, answer: 'removed' } };
+    if (world.memory.attempt)
+      world.memory = { ...world.memory, attempt: { ...world.memory.attempt, response: 'removed' } };
     expect(world.notMember('arc-4').pass().status.removals?.[0]?.answer).toBe('removed');
   });
 
@@ -172,7 +173,7 @@ describe('a removal', () => {
 
   test('waits for the store where that may act longer than removeTimeout', () => {
     const world = scaledDown();
-    world.environment = { ...world.environment, traits: { ...world.environment.traits, longestAct: 60_000 } };
+    world.environment = { ...world.environment, traits: { ...world.environment.traits, maxRequestLifetime: 60_000 } };
     sent(world).after(59_999);
     expect(world.pass().status.removal?.member).toBe('arc-4');
     expect(world.after(11).pass().status.removal).toBeUndefined();

@@ -193,7 +193,7 @@ describe('conditions', () => {
     ],
     [
       'stalled: an older RaftCluster',
-      () => well().facts({ rivals: [{ name: 'old', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
+      () => well().facts({ otherClusters: [{ name: 'old', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
       { ...healthy, Ready: 'False TargetConflict', Stalled: 'True TargetConflict' },
     ],
     [

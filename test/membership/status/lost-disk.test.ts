@@ -12,7 +12,7 @@ function ending(proof: Proof = 'vouched'): Cluster {
       .set('etcd', { startup: { kind: 'addsItself' } })
       .voters(3),
   );
-  return world.hangs('etcd-2').pod('etcd-2', { endsSoon: true });
+  return world.hangs('etcd-2').pod('etcd-2', { crashLooping: true });
 }
 
 function rowOf(world: Cluster) {
@@ -55,7 +55,7 @@ test('it is said since when that is so, pass after pass', () => {
 
 test('a learner whose pod crash-looped until it was added is not advised to be removed', () => {
   const world = provenBy('vouched', () => cluster().set('etcd').voters(2).member('etcd-2', 'Nonvoter'));
-  const row = rowOf(world.hangs('etcd-2').pod('etcd-2', { endsSoon: true }));
+  const row = rowOf(world.hangs('etcd-2').pod('etcd-2', { crashLooping: true }));
   expect(row).toMatchObject({
     reason: 'InRange',
     message: expect.stringMatching(/restarted repeatedly\. Check its log\.$/),
@@ -63,9 +63,12 @@ test('a learner whose pod crash-looped until it was added is not advised to be r
 });
 
 const others: readonly (readonly [when: string, world: () => Cluster])[] = [
-  ['its pod runs', () => ending().pod('etcd-2', { endsSoon: false })],
+  ['its pod runs', () => ending().pod('etcd-2', { crashLooping: false })],
   ['it has no pod', () => ending().pod('etcd-2', 'absent')],
-  ['it is live', () => provenBy('vouched', () => cluster().set('etcd').voters(3)).pod('etcd-2', { endsSoon: true })],
+  [
+    'it is live',
+    () => provenBy('vouched', () => cluster().set('etcd').voters(3)).pod('etcd-2', { crashLooping: true }),
+  ],
   ['the others have no quorum without it', () => ending().hangs('etcd-1')],
   ['the store takes it in again with an empty disk', () => ending('compared')],
   [

@@ -129,7 +129,7 @@ describe('a PVC is not named', () => {
   });
 
   test('if another member has run in the pod since', () => {
-    const world = scaledBackUp().pod('etcd-3', { endsSoon: true });
+    const world = scaledBackUp().pod('etcd-3', { crashLooping: true });
     world.configuration.push({ id: 'again', name: 'etcd-3', suffrage: 'Voter', address: '' });
     world.pass();
     expect(absentee(world.notMember('again'))).toMatch(/^CrashLooping: .* back up its volume before you replace it/);
@@ -187,11 +187,11 @@ describe('a desired pod whose member something else removed', () => {
     expect(syncOf(world)).toMatchObject({ status: 'True' });
     world.configuration.push(added);
     expect(rowMessage(world, 'again')).not.toContain('back up');
-    expect(rowMessage(world.pod('etcd-3', { endsSoon: true }), 'again')).toContain('back up');
+    expect(rowMessage(world.pod('etcd-3', { crashLooping: true }), 'again')).toContain('back up');
   });
 
   test.each(['vouched', 'compared'] as const)('makes the cluster not Ready once it crash-loops (%s)', (proof) => {
-    const world = provenBy(proof, removedByOthers).pod('etcd-3', { endsSoon: true });
+    const world = provenBy(proof, removedByOthers).pod('etcd-3', { crashLooping: true });
     expect(absentee(world)).toContain(crashLooping);
     expect(absentee(world)).not.toContain('delete');
     expect(world.status.conditions?.[0]).toMatchObject({ type: 'Ready', status: 'False', reason: 'MemberMissing' });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { raisedStatus } from '../../../src/membership/status/provisional.ts';
+import { provisionalStatus } from '../../../src/membership/status/provisional.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
@@ -12,7 +12,7 @@ function told(): Cluster {
 }
 
 function raised(world: Cluster, ...doubted: readonly string[]) {
-  return raisedStatus(world.observe(), world.settings(), new Set(doubted), world.now());
+  return provisionalStatus(world.observe(), world.settings(), new Set(doubted), world.now());
 }
 
 const floors = (status: ReturnType<typeof raised>) =>

@@ -65,7 +65,7 @@ describe('the case of a lost quorum', () => {
   });
 
   test('a crash-looping pod may be on an empty volume, however old its PVC', () => {
-    const world = cutToOne([old, old, old]).scale('arc', 2).hangs('arc-1').pod('arc-1', { endsSoon: true });
+    const world = cutToOne([old, old, old]).scale('arc', 2).hangs('arc-1').pod('arc-1', { crashLooping: true });
     world.pvcs.set('data-arc-2', 'absent');
     expect(adviceIn(world)).toMatch(/Cannot determine .* volumes of arc-1 predate/);
   });
@@ -86,8 +86,8 @@ describe('the case of a lost quorum', () => {
 
 describe('the PVCs of the voters', () => {
   const read = (world: Cluster, comparesData: boolean) => {
-    const { facts, settings, judgement } = world.context();
-    return pvcsOfVoters(facts, settings, judgement, comparesData).length;
+    const { facts, settings, raft } = world.context();
+    return pvcsOfVoters(facts, settings, raft, comparesData).length;
   };
   const silent = (world: Cluster) => world.hangs('arc-0', 'arc-1', 'arc-2');
 
@@ -96,7 +96,7 @@ describe('the PVCs of the voters', () => {
     ['under a new leader', (world) => world.leader('arc-1'), 0, 3],
     ['when the leader has just gone', silent, 0, 3],
     ['without quorum', (world) => world.scale('arc', 1).leader(undefined), 3, 3],
-    ['while a pod crash-loops and none responds', (world) => silent(world).pod('arc-1', { endsSoon: true }), 3, 3],
+    ['while a pod crash-loops and none responds', (world) => silent(world).pod('arc-1', { crashLooping: true }), 3, 3],
     ['in hibernation', (world) => world.scale('arc', 0), 0, 0],
   ])('%s', (_, change, otherwise, ifCompared) => {
     const world = cluster()

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
-import { withoutGone } from '../../../src/membership/status/provisional.ts';
+import { withoutUnavailable } from '../../../src/membership/status/provisional.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
@@ -13,7 +13,7 @@ function lost(change: (status: RaftClusterStatus) => RaftClusterStatus): Cluster
   return world.pod('arc-4', 'absent');
 }
 
-const shown = (world: Cluster) => withoutGone(world.observe(), new Set(), world.now());
+const shown = (world: Cluster) => withoutUnavailable(world.observe(), new Set(), world.now());
 const reasonsIn = ({ conditions = [] }: RaftClusterStatus) =>
   Object.fromEntries(conditions.map(({ type, reason, message }) => [type, `${reason}: ${message}`]));
 

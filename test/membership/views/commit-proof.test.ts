@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { Member, Reading, View } from '../../../src/membership/model/evidence.ts';
-import { proveCommit, proveHeld, sameConfiguration } from '../../../src/membership/views/commit-proof.ts';
+import { sameConfiguration, verifyCommit, verifyReplicated } from '../../../src/membership/views/commit-proof.ts';
 import { cluster } from '../cluster.ts';
 
 const world = cluster().set('arc').voters(3);
@@ -18,9 +18,9 @@ function reads(
 }
 
 function proven(readings: readonly Reading[]): bigint | undefined {
-  const newest = readings.toSorted((a, b) => a.askedAt - b.askedAt).at(-1);
+  const newest = readings.toSorted((a, b) => a.queriedAt - b.queriedAt).at(-1);
   const leader = newest?.result.kind === 'view' ? newest.result.view : before;
-  return proveCommit(readings, leader)?.commitIndex;
+  return verifyCommit(readings, leader)?.commitIndex;
 }
 
 describe('proven', () => {
@@ -86,7 +86,7 @@ describe('by a quorum that holds it', () => {
     ['nor does one of which nobody knows the end', [leader, { ...follower(10n), lastLogIndex: null }], 2, undefined],
     ['one voter alone is asked twice', [leader], 1, undefined],
   ])('%s', (_, live, quorum, index) => {
-    expect(proveHeld(leader, live, quorum)?.commitIndex).toBe(index);
+    expect(verifyReplicated(leader, live, quorum)?.commitIndex).toBe(index);
   });
 });
 

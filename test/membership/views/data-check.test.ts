@@ -43,8 +43,8 @@ function health(world: Cluster, comparison: DataComparison): string {
 }
 
 function isDue(world: Cluster): boolean {
-  const { facts, settings, judgement } = world.facts({ comparison: skipped }).context();
-  return isComparisonDue(facts, settings, judgement);
+  const { facts, settings, raft } = world.facts({ comparison: skipped }).context();
+  return isComparisonDue(facts, settings, raft);
 }
 
 test.each<[DataComparison, RegExp]>([
@@ -147,5 +147,5 @@ test('no member is removed from a cluster whose data differs', () => {
   const world = cluster().set('arc').voters(4).facts({ comparison: skipped }).settled();
   expect(world.pass().removal).toBeDefined();
   expect(world.facts({ comparison: different }).freshPass().action).toBeUndefined();
-  expect(world.context().state.admitting).toBeUndefined();
+  expect(world.context().state.learnerLeader).toBeUndefined();
 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { View } from '../../../src/membership/model/evidence.ts';
-import { judge } from '../../../src/membership/views/raft-state.ts';
+import { buildRaftState } from '../../../src/membership/views/raft-state.ts';
 import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
-import { isCalm } from '../../../src/membership/state/memory.ts';
+import { isSteady } from '../../../src/membership/state/memory.ts';
 
 const pod = { ready: true, terminating: false };
 const pods = [pod, pod, pod];
@@ -19,9 +19,9 @@ function looked(): Cluster {
 describe('calm', () => {
   test('is a RaftCluster whose members all live, as its pods do', () => {
     const { status, memory } = looked();
-    expect(isCalm({ status, generation: 1 }, memory, pods)).toBe(true);
+    expect(isSteady({ status, generation: 1 }, memory, pods)).toBe(true);
     const handled = { ...status, lastHandledReconcileAt: 'now' };
-    expect(isCalm({ status: handled, generation: 1, requestedAt: 'now' }, memory, pods)).toBe(true);
+    expect(isSteady({ status: handled, generation: 1, requestedAt: 'now' }, memory, pods)).toBe(true);
   });
 
   test.each([
@@ -30,35 +30,37 @@ describe('calm', () => {
     ['a pod that is gone', [pod, pod]],
   ])('not with %s', (_, found) => {
     const { status, memory } = looked();
-    expect(isCalm({ status, generation: 1 }, memory, found)).toBe(false);
+    expect(isSteady({ status, generation: 1 }, memory, found)).toBe(false);
   });
 
   test('not before the first look', () => {
     const { status, memory } = cluster();
-    expect(isCalm({ status, generation: 1 }, memory, pods)).toBe(false);
+    expect(isSteady({ status, generation: 1 }, memory, pods)).toBe(false);
   });
 
   test('not after another wish, or while somebody asks for a look', () => {
     const { status, memory } = looked();
-    expect(isCalm({ status, generation: 2 }, memory, pods)).toBe(false);
-    expect(isCalm({ status, generation: 1, requestedAt: 'now' }, memory, pods)).toBe(false);
+    expect(isSteady({ status, generation: 2 }, memory, pods)).toBe(false);
+    expect(isSteady({ status, generation: 1, requestedAt: 'now' }, memory, pods)).toBe(false);
   });
 
   test('not while somebody is sighted to be gone, is to go, or is being removed', () => {
     const world = scaledDown();
     world.pass();
     const { memory, status } = looked();
-    expect(isCalm({ status, generation: 1 }, { ...memory, absenceTimers: world.memory.absenceTimers }, pods)).toBe(
+    expect(isSteady({ status, generation: 1 }, { ...memory, absenceTimers: world.memory.absenceTimers }, pods)).toBe(
       false,
     );
-    expect(isCalm({ status: world.status, generation: 1 }, memory, [...pods, pod, pod])).toBe(false);
+    expect(isSteady({ status: world.status, generation: 1 }, memory, [...pods, pod, pod])).toBe(false);
     const removal = { member: 'arc-4', holder: 'operator-1', phase: 'Removing', startedAt: '', attempts: 1 } as const;
-    expect(isCalm({ status: { ...status, removal }, generation: 1 }, memory, pods)).toBe(false);
+    expect(isSteady({ status: { ...status, removal }, generation: 1 }, memory, pods)).toBe(false);
   });
 
   test('not while something looks wrong', () => {
     const { status, memory } = looked();
-    expect(isCalm({ status, generation: 1 }, { ...memory, unsettled: { what: 'arc-2', since: 0 } }, pods)).toBe(false);
+    expect(isSteady({ status, generation: 1 }, { ...memory, unsettled: { what: 'arc-2', since: 0 } }, pods)).toBe(
+      false,
+    );
   });
 
   const at = '2027-01-31T12:00:00Z';
@@ -71,7 +73,7 @@ describe('calm', () => {
     ['not while a new pod is taken in', false, { ...reached, admission: { pod: 'arc-2', startedAt: at } }],
   ])('%s', (_, expected, scaling) => {
     const { status, memory } = looked();
-    expect(isCalm({ status: { ...status, scaling }, generation: 1 }, memory, pods)).toBe(expected);
+    expect(isSteady({ status: { ...status, scaling }, generation: 1 }, memory, pods)).toBe(expected);
   });
 });
 
@@ -79,7 +81,9 @@ describe('one answer of the leader', () => {
   function isProven(change: Partial<View> = {}, calm = true, world = looked()): boolean {
     const { monotonic } = world.now();
     const readings = [world.reading('arc-0', monotonic, monotonic, change)];
-    return judge({ ...world.observe(), readings, isCalm: calm }, world.settings(), monotonic).proof !== undefined;
+    return (
+      buildRaftState({ ...world.observe(), readings, isSteady: calm }, world.settings(), monotonic).proof !== undefined
+    );
   }
 
   test('proves the configuration that the last look showed, while all is calm', () => {
@@ -117,6 +121,8 @@ describe('one answer of the leader', () => {
       world.reading('arc-0', monotonic, monotonic, { configuration: [first, second] }),
       world.reading('arc-0', monotonic + 1, monotonic + 1),
     ];
-    expect(judge({ ...world.observe(), readings, isCalm: true }, world.settings(), monotonic).proof).toBeUndefined();
+    expect(
+      buildRaftState({ ...world.observe(), readings, isSteady: true }, world.settings(), monotonic).proof,
+    ).toBeUndefined();
   });
 });

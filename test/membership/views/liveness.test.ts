@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import type { View } from '../../../src/membership/model/evidence.ts';
-import { dissentOf } from '../../../src/membership/views/liveness.ts';
+import { notLiveReasonOf } from '../../../src/membership/views/liveness.ts';
 import { cluster, scaledDown } from '../cluster.ts';
 
 const world = cluster().set('arc').voters(3);
@@ -10,15 +10,15 @@ const read = (asked: number, answered: number, view: Partial<View> = {}) =>
   world.reading('arc-0', asked, answered, view);
 
 function dissent(view: Partial<View>, reads = [read(0, 1)], age = 10) {
-  const askedAt = world.monotonic + 1;
+  const queriedAt = world.monotonic + 1;
   const counted = {
     pod: 'arc-1',
     podUid: 'arc-1-uid',
     view: { ...world.view('arc-1'), ...view },
-    askedAt,
-    answeredAt: askedAt,
+    queriedAt,
+    respondedAt: queriedAt,
   };
-  return dissentOf(counted, leader, reads, askedAt + age);
+  return notLiveReasonOf(counted, leader, reads, queriedAt + age);
 }
 
 test.each([
@@ -45,7 +45,7 @@ test('nobody but the leader itself is judged before a read of the leader has end
   expect(dissent({}, [read(0, 1, { term: 6n })])).toBe('askAgain');
   expect(dissent({}, [read(0, 1, { role: 'Follower' })])).toBe('askAgain');
   expect(dissent({}, [world.hangs('arc-0').reading('arc-0', 0, 1)])).toBe('askAgain');
-  expect(dissentOf({ ...read(0, 1), view: leader }, leader, [], world.monotonic)).toBeUndefined();
+  expect(notLiveReasonOf({ ...read(0, 1), view: leader }, leader, [], world.monotonic)).toBeUndefined();
 });
 
 test('whoever was asked before the leader is live if its log had reached what the leader shows since', () => {

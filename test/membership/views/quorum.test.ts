@@ -1,21 +1,21 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 
-import { faultTolerance, quorum } from '../../../src/membership/views/quorum.ts';
+import { faultTolerance, quorumOf } from '../../../src/membership/views/quorum.ts';
 
 const voters = fc.integer({ min: 1, max: 64 });
 
 test('a quorum is a majority, and no smaller number is', () => {
   fc.assert(
     fc.property(voters, (n) => {
-      expect(2 * quorum(n)).toBeGreaterThan(n);
-      expect(2 * (quorum(n) - 1)).toBeLessThanOrEqual(n);
+      expect(2 * quorumOf(n)).toBeGreaterThan(n);
+      expect(2 * (quorumOf(n) - 1)).toBeLessThanOrEqual(n);
     }),
   );
 });
 
 test('two quorums always meet', () => {
-  fc.assert(fc.property(voters, (n) => expect(2 * quorum(n) - n).toBeGreaterThanOrEqual(1)));
+  fc.assert(fc.property(voters, (n) => expect(2 * quorumOf(n) - n).toBeGreaterThanOrEqual(1)));
 });
 
 test('removing a dead voter never lowers fault tolerance', () => {
@@ -30,8 +30,8 @@ test('removing a dead voter never lowers fault tolerance', () => {
 test('removing dead voters one after another keeps a quorum that was there', () => {
   fc.assert(
     fc.property(voters, fc.nat(), (n, seed) => {
-      const live = Math.max(seed % (n + 1), quorum(n));
-      for (let left = n; left >= live; left--) expect(live).toBeGreaterThanOrEqual(quorum(left));
+      const live = Math.max(seed % (n + 1), quorumOf(n));
+      for (let left = n; left >= live; left--) expect(live).toBeGreaterThanOrEqual(quorumOf(left));
     }),
   );
 });

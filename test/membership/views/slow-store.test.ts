@@ -52,14 +52,14 @@ test('a pod that does not respond is not slow', () => {
 
 test('responses that have grown too old by the time they are judged are reported as slow', () => {
   const last = settled().reading('arc-0', 0, 1700);
-  expect(slowStore({ readings: [last] }, last.answeredAt + 290)).toBeUndefined();
-  expect(slowStore({ readings: [last] }, last.answeredAt + 400)?.message).toContain('its members took 2.1s');
+  expect(slowStore({ readings: [last] }, last.respondedAt + 290)).toBeUndefined();
+  expect(slowStore({ readings: [last] }, last.respondedAt + 400)?.message).toContain('its members took 2.1s');
 });
 
 test('the wait for a pod that hangs is not added to the time of those that respond', () => {
   const world = settled().hangs('arc-1');
   const hung = world.reading('arc-1', 0, 5000);
-  expect(slowStore({ readings: [world.reading('arc-0', 0, 450), hung] }, hung.answeredAt)).toBeUndefined();
+  expect(slowStore({ readings: [world.reading('arc-0', 0, 450), hung] }, hung.respondedAt)).toBeUndefined();
 });
 
 test('a slow read of the shard placement is named', () => {
@@ -69,7 +69,7 @@ test('a slow read of the shard placement is named', () => {
     readings: [world.reading('arc-0', 0, 300), last],
     placement: { kind: 'known', shards: new Map() },
   } as const;
-  expect(slowStore(facts, last.answeredAt + 1400)?.message).toContain(
+  expect(slowStore(facts, last.respondedAt + 1400)?.message).toContain(
     'took 2.1s, and the shard placement alone took 1.4s',
   );
 });

@@ -1,4 +1,4 @@
-import type { ReadResult, RemovalAnswer } from '../../../src/membership/model/evidence.ts';
+import type { ReadResult, RemovalResponse } from '../../../src/membership/model/evidence.ts';
 import type { HttpClient, HttpRequest } from '../../../src/ports/http.ts';
 import { createArcDriver } from '../../../src/stores/arc/arc-driver.ts';
 import { Network } from '../engine/network.ts';
@@ -142,7 +142,7 @@ export class FormedCluster {
   }
 
   /** Through the operator's driver, which needs a connection that is open. */
-  async removeByDriver(member: string, by = this.leader ?? ''): Promise<RemovalAnswer> {
+  async removeByDriver(member: string, by = this.leader ?? ''): Promise<RemovalResponse> {
     const node = { http: this.#http, origin: originOf(by), token: adminToken, timeout: 3_000 };
     return this.#awaited(this.#driver.remove(node, member, () => true));
   }

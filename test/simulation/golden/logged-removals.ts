@@ -1,4 +1,4 @@
-import type { Grounds } from '../../../src/membership/model/action.ts';
+import type { RemovalEvidence } from '../../../src/membership/model/action.ts';
 import type { Recording } from './recording.ts';
 
 /** One removal request, reconstructed from the log alone. */
@@ -10,7 +10,7 @@ export interface LoggedRemoval {
   readonly attempt: number;
   readonly phase: string;
   /** Why it was allowed. */
-  readonly grounds: Grounds;
+  readonly grounds: RemovalEvidence;
   /** The pod that received it. */
   readonly asked: string;
   /** Undefined if the operator stopped before the response. */

@@ -23,7 +23,7 @@ test('is registered under its store type, with the times that a removal rests on
   expect(drivers.Arc.traits).toMatchObject({
     data: { kind: 'files', retention: 86_400_000 },
     heartbeatInterval: 5_000,
-    longestAct: 15_000,
+    maxRequestLifetime: 15_000,
     leavesRecords: true,
     rejoins: true,
     removalRight: 'admin permission in Arc',

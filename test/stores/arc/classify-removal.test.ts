@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
+import type { RemovalResponse } from '../../../src/membership/model/evidence.ts';
 import { classifyRemoval } from '../../../src/stores/arc/classify-removal.ts';
 import { answered } from '../scripted-http.ts';
 
@@ -12,7 +12,7 @@ const state = 'failed to remove node from cluster state: failed to apply command
 const standalone = { enabled: false, mode: 'standalone', reason: 'Enterprise license not configured' };
 const html = '<html><body>404 Not Found</body></html>';
 
-type Row = [situation: string, status: number, body: unknown, kind: RemovalAnswer['kind']];
+type Row = [situation: string, status: number, body: unknown, kind: RemovalResponse['kind']];
 
 describe('what Arc answers', () => {
   test.each<Row>([

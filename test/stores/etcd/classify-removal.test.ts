@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
+import type { RemovalResponse } from '../../../src/membership/model/evidence.ts';
 import { classifyRemoval } from '../../../src/stores/etcd/classify-removal.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
@@ -9,7 +9,7 @@ import { recordings } from './recordings.ts';
 const node = nodeOf();
 
 /** Every removal that was recorded, by the beginning of its name: what etcd did is known of each. */
-const recorded: readonly [string, RemovalAnswer['kind']][] = [
+const recorded: readonly [string, RemovalResponse['kind']][] = [
   ['03-remove-unknown-id, viaLeader', 'absent'],
   ['03-remove-unknown-id, viaFollower', 'absent'],
   ['03-remove-unknown-id, emptyBody', 'absent'],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
+import type { RemovalResponse } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
 import { classifyRemoval } from '../../../src/stores/vault-api/classify-removal.ts';
 import { createOpenBaoDriver } from '../../../src/stores/openbao/openbao-driver.ts';
@@ -13,7 +13,7 @@ const removal = 'sys/storage/raft/remove-peer';
 const node = nodeOf();
 
 /** Every removal that was recorded with anything but a success, by the beginning of its name: what OpenBao did is known of each. */
-const recorded: readonly [string, RemovalAnswer['kind']][] = [
+const recorded: readonly [string, RemovalResponse['kind']][] = [
   ['05-remove-unknown-id-and-bad-input, unknownIdStandbyNoForwarding', 'notLeader'],
   ['05-remove-unknown-id-and-bad-input, DELETE', 'unsupported'],
   ['05-remove-unknown-id-and-bad-input, GET', 'unsupported'],

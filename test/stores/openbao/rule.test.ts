@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Reading } from '../../../src/membership/model/evidence.ts';
-import { judge } from '../../../src/membership/views/raft-state.ts';
+import { buildRaftState } from '../../../src/membership/views/raft-state.ts';
 import { createOpenBaoDriver } from '../../../src/stores/openbao/openbao-driver.ts';
 import { World } from '../../membership/world.ts';
 import { answered } from '../scripted-http.ts';
@@ -16,7 +16,7 @@ async function readingOf(ordinal: number, time: number, script: Script): Promise
   const result = await createOpenBaoDriver().read(nodeOf({ ...script, ...own }));
   const facts = world.observe().pods.get(pod);
   const podUid = typeof facts === 'object' ? facts.uid : '';
-  return { pod, podUid, askedAt: time, answeredAt: time + 1, result };
+  return { pod, podUid, queriedAt: time, respondedAt: time + 1, result };
 }
 
 test('without terms and contacts the rule still finds a leader, its quorum, and the proof', async () => {
@@ -26,16 +26,20 @@ test('without terms and contacts the rule still finds a leader, its quorum, and 
     // It has not heard from the leader since it was asked.
     await readingOf(2, 2, { ...standby, 'sys/leader 1': at(38) }),
   ];
-  const { leader, liveVoters, quorum, proof, dissents } = judge({ ...world.observe(), readings }, world.settings(), 4);
+  const { leader, liveVoters, quorum, proof, notLiveReasons } = buildRaftState(
+    { ...world.observe(), readings },
+    world.settings(),
+    4,
+  );
   expect(leader?.view.memberId).toBe('openbao-0');
   expect([quorum, liveVoters]).toEqual([2, ['openbao-0', 'openbao-1']]);
   expect(proof).toMatchObject({ leader: 'openbao-0', commitIndex: 38n });
-  expect(dissents.get('openbao-2')).toBe('noContact');
+  expect(notLiveReasons.get('openbao-2')).toBe('noContact');
 });
 
 test('an active node whose writes fail proves nothing', async () => {
   const script = { 'auth/token/renew-self': answered(500, { errors: ['leadership lost while committing log'] }) };
   const readings = [await readingOf(0, 0, script), await readingOf(0, 2, script)];
-  const { liveVoters, proof } = judge({ ...world.observe(), readings }, world.settings(), 4);
+  const { liveVoters, proof } = buildRaftState({ ...world.observe(), readings }, world.settings(), 4);
   expect([liveVoters, proof]).toEqual([[], undefined]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
+import type { RemovalResponse } from '../../../src/membership/model/evidence.ts';
 import { classifyRemoval } from '../../../src/stores/rqlite/classify-removal.ts';
 import { nodeOf } from '../node-with-user.ts';
 import { answered } from '../scripted-http.ts';
@@ -10,7 +10,7 @@ import { recordings } from './recordings.ts';
 const node = nodeOf();
 
 /** Every removal that was recorded, by the beginning of its name: what rqlite did is known of each. */
-const recorded: readonly [string, RemovalAnswer['kind']][] = [
+const recorded: readonly [string, RemovalResponse['kind']][] = [
   ['04-remove-unknown-id-and-bad-input, unknownIdViaFollowerRedirect', 'notLeader'],
   ['04-remove-unknown-id-and-bad-input, unknownId', 'removed'],
   ['04-remove-unknown-id-and-bad-input, idWith', 'removed'],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Reading } from '../../../src/membership/model/evidence.ts';
-import { judge } from '../../../src/membership/views/raft-state.ts';
+import { buildRaftState } from '../../../src/membership/views/raft-state.ts';
 import { createVaultDriver } from '../../../src/stores/vault/vault-driver.ts';
 import { World } from '../../membership/world.ts';
 import { nodeOf, paths, type Script, versions } from './recordings.ts';
@@ -14,13 +14,17 @@ async function judged(...scripts: readonly (readonly [pod: string, Script])[]) {
     const result = await createVaultDriver().read(nodeOf(script, { pod }));
     const facts = world.observe().pods.get(pod);
     const podUid = typeof facts === 'object' ? facts.uid : '';
-    readings.push({ pod, podUid, askedAt: 2 * index, answeredAt: 2 * index + 1, result });
+    readings.push({ pod, podUid, queriedAt: 2 * index, respondedAt: 2 * index + 1, result });
   }
-  const { configuration, dissents, proof } = judge({ ...world.observe(), readings }, world.settings(), 20);
-  const asked = configuration.filter(({ id }) => dissents.has(id));
+  const { configuration, notLiveReasons, proof } = buildRaftState(
+    { ...world.observe(), readings },
+    world.settings(),
+    20,
+  );
+  const asked = configuration.filter(({ id }) => notLiveReasons.has(id));
   return {
     isProven: proof !== undefined,
-    ...Object.fromEntries(asked.map(({ id, name }) => [name, dissents.get(id) ?? 'live'])),
+    ...Object.fromEntries(asked.map(({ id, name }) => [name, notLiveReasons.get(id) ?? 'live'])),
   };
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import type { RemovalAnswer } from '../../../src/membership/model/evidence.ts';
-import { mayNotRemove } from '../../../src/membership/checks/store-checks.ts';
+import type { RemovalResponse } from '../../../src/membership/model/evidence.ts';
+import { cannotRemoveMessages } from '../../../src/membership/checks/store-checks.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
 import { classifyRemoval } from '../../../src/stores/weaviate/classify-removal.ts';
 import { createWeaviateDriver } from '../../../src/stores/weaviate/weaviate-driver.ts';
@@ -14,7 +14,7 @@ const node = nodeOf();
 const path = '/v1/cluster/remove';
 
 /** Every removal that was recorded, by the beginning of its name: what Weaviate did is known of each. */
-const recorded: readonly [string, RemovalAnswer['kind']][] = [
+const recorded: readonly [string, RemovalResponse['kind']][] = [
   ['02b-public-statistics-with-a-dead-member', 'removed'],
   ['03-remove-unknown-id, via', 'removed'],
   ['03-remove-unknown-id, authIgnored', 'removed'],
@@ -48,7 +48,7 @@ describe('what Weaviate answered', () => {
   });
 });
 
-test.each<[string, number, unknown, RemovalAnswer['kind']]>([
+test.each<[string, number, unknown, RemovalResponse['kind']]>([
   ['with its cluster API’s password, should it ask for one', 401, '', 'unauthorized'],
   ['that reports to Sentry', 404, '404 page not found\n', 'unsupported'],
   ['behind a proxy that knows no such page', 404, '<html>', 'unknown'],
@@ -114,8 +114,8 @@ test.each([
 
 test('where it cannot, the cure is named', () => {
   const { lacksRemoval } = driver.traits;
-  expect(mayNotRemove.unsupported(driver.traits)).toBe(lacksRemoval);
+  expect(cannotRemoveMessages.unsupported(driver.traits)).toBe(lacksRemoval);
   expect(lacksRemoval).toMatch(/Unset SENTRY_ENABLED/);
   const { lacksRemoval: _, ...others } = driver.traits;
-  expect(mayNotRemove.unsupported(others)).toMatch(/upgrade the store/);
+  expect(cannotRemoveMessages.unsupported(others)).toMatch(/upgrade the store/);
 });

@@ -1,10 +1,10 @@
 import type { Refusal } from '../../checks/check.ts';
 import { recipient } from '../../views/leadership.ts';
-import type { CountedView } from '../../views/leadership.ts';
+import type { PodView } from '../../views/leadership.ts';
 import { blocked, firstFailure } from '../step/context.ts';
 import type { CheckTable, Outcome, ScalingContext, Step } from '../step/context.ts';
 import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
-import { oldClaims, scaleUpChecks } from './scale-up.ts';
+import { oldPvcs, scaleUpChecks } from './scale-up.ts';
 import { peerUrlOf } from '../../model/peer-address.ts';
 import { withLearnerChange } from '../step/record.ts';
 
@@ -27,14 +27,14 @@ export const addNextLearnerChecks = [
 ] as const satisfies CheckTable<LearnerStep>;
 
 /** Adds a pod's member as a learner before the pod first starts, so that the pod finds itself in the member list. */
-export function planAddLearner(step: LearnerStep, leader: CountedView, scaling: ScalingContext): Outcome {
+export function planAddLearner(step: LearnerStep, leader: PodView, scaling: ScalingContext): Outcome {
   const { pod, to } = step;
   const { set } = scaling;
   const isNext = to > set.replicas;
   const refusal = firstFailure(isNext ? addNextLearnerChecks : addLearnerChecks, step, scaling);
   if (refusal) return refusal;
   const peerUrl = peerUrlIn(pod, scaling);
-  const preflight = { set: set.name, to, oldData: isNext ? oldClaims(scaling) : undefined };
+  const preflight = { set: set.name, to, oldData: isNext ? oldPvcs(scaling) : undefined };
   const request = { pod, to, leader: recipient(leader), record: withLearnerChange({ pod }, scaling), preflight };
   return {
     action: peerUrl === undefined ? undefined : { kind: 'AddLearner', ...request, peerUrl },
@@ -47,6 +47,6 @@ function peerUrlKnown({ pod }: LearnerStep, scaling: ScalingContext): Refusal | 
   return blocked(`The peer URL of ${pod} cannot be derived from those of the other members. Add its member manually.`);
 }
 
-function peerUrlIn(pod: string, { set, context: { judgement, settings } }: ScalingContext): string | undefined {
-  return peerUrlOf(pod, set.name, judgement.configuration, settings);
+function peerUrlIn(pod: string, { set, context: { raft, settings } }: ScalingContext): string | undefined {
+  return peerUrlOf(pod, set.name, raft.configuration, settings);
 }

@@ -1,7 +1,7 @@
 import { labelOf } from '../../../api/label.ts';
 import type { Refusal } from '../../checks/check.ts';
 import { recipient } from '../../views/leadership.ts';
-import type { CountedView } from '../../views/leadership.ts';
+import type { PodView } from '../../views/leadership.ts';
 import { firstFailure, waiting } from '../step/context.ts';
 import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
 import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
@@ -15,11 +15,7 @@ export const promoteLearnerChecks = [
   ['quorumAfterJoin', quorumAfterJoin],
 ] as const satisfies CheckTable<MemberStep>;
 
-export function planPromoteLearner(
-  step: MemberStep & LearnerStep,
-  leader: CountedView,
-  scaling: ScalingContext,
-): Outcome {
+export function planPromoteLearner(step: MemberStep & LearnerStep, leader: PodView, scaling: ScalingContext): Outcome {
   const refusal = firstFailure(promoteLearnerChecks, step, scaling);
   if (refusal) return refusal;
   const { pod, to } = step;
@@ -40,8 +36,8 @@ export function planPromoteLearner(
 }
 
 /** The learner itself responds. etcd promotes any learner that was caught up a moment ago, dead or alive. */
-function learnerLive(step: MemberStep, { context: { judgement } }: ScalingContext): Refusal | undefined {
-  return judgement.live.has(step.member.target.id) ? undefined : awaitingStart(step);
+function learnerLive(step: MemberStep, { context: { raft } }: ScalingContext): Refusal | undefined {
+  return raft.live.has(step.member.target.id) ? undefined : awaitingStart(step);
 }
 
 export function awaitingStart({ member }: MemberStep, until?: number): Refusal {

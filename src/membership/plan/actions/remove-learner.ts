@@ -1,4 +1,4 @@
-import { budget } from '../../checks/pace-checks.ts';
+import { hourlyLimit } from '../../checks/pace-checks.ts';
 import type { Refusal } from '../../checks/check.ts';
 import { blocked, firstFailure, lastPodOf } from '../step/context.ts';
 import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
@@ -7,7 +7,7 @@ import { awaitingStart } from './promote-learner.ts';
 import { ofMember, removableChecks, removalIn } from './remove-live-member.ts';
 
 /** How long a pod may take to start for the first time. Milliseconds. */
-const startPatience = 600_000;
+const startTimeout = 600_000;
 
 export const removeLearnerChecks = [
   ['lastPod', lastPod],
@@ -16,7 +16,7 @@ export const removeLearnerChecks = [
   ['leaderVerified', leaderVerified],
   ['nothingInFlight', nothingInFlight],
   ...removableChecks,
-  ['budget', ofMember(budget)],
+  ['budget', ofMember(hourlyLimit)],
 ] as const satisfies CheckTable<MemberStep>;
 
 /** Removes a learner that never started. etcd allows one learner at a time, and another pod may need to be one. */
@@ -24,7 +24,7 @@ export function planRemoveLearner(step: MemberStep, scaling: ScalingContext): Ou
   return (
     firstFailure(removeLearnerChecks, step, scaling) ?? {
       action: removalIn(step, scaling),
-      message: `Removing learner ${lastPodOf(scaling.set)}, which did not start within ${startPatience / 60_000} minutes.`,
+      message: `Removing learner ${lastPodOf(scaling.set)}, which did not start within ${startTimeout / 60_000} minutes.`,
     }
   );
 }
@@ -38,7 +38,7 @@ function lastPod(step: MemberStep, { set }: ScalingContext): Refusal | undefined
 function startOverdue(step: MemberStep, { context }: ScalingContext): Refusal | undefined {
   const { facts, settings, memory, now } = context;
   const { id, pod } = step.member.target;
-  const until = Number(memory.awaited.get(id)) + startPatience;
+  const until = Number(memory.unstartedLearners.get(id)) + startTimeout;
   if (now.monotonic >= until) return undefined;
   const refusal = awaitingStart(step, until);
   const earlier = facts.cluster.status.removals?.findLast((removal) => removal.pod === pod);

@@ -4,9 +4,9 @@ import { identity } from '../../checks/identity-checks.ts';
 import { backoff } from '../../checks/pace-checks.ts';
 import type { Refusal } from '../../checks/check.ts';
 import type { Clause } from '../../checks/removal-checks.ts';
-import { led } from '../../checks/store-checks.ts';
+import { leaderAccepts } from '../../checks/store-checks.ts';
 import type { RemoveMember } from '../../model/action.ts';
-import { quorum } from '../../views/quorum.ts';
+import { quorumOf } from '../../views/quorum.ts';
 import { firstFailure, fromRemoval, lastPodOf, waiting } from '../step/context.ts';
 import type { Check, CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
 import { stepDownChecks } from '../step/checks.ts';
@@ -15,7 +15,7 @@ import { planRemoval } from './remove-member.ts';
 /** The removal checks that do not ask for the pod to be gone. They apply to every removal. */
 export const removableChecks = [
   ['identity', ofMember(identity)],
-  ['leaderAccepts', ofMember(led)],
+  ['leaderAccepts', ofMember(leaderAccepts)],
   ['backoff', ofMember(backoff)],
 ] as const satisfies CheckTable<MemberStep>;
 
@@ -51,7 +51,7 @@ export function ofMember(check: Clause): Check<MemberStep> {
 function quorumWithoutMember({ member }: MemberStep, { context }: ScalingContext): Refusal | undefined {
   if (member.suffrage !== 'Voter') return undefined;
   const margin = safeMargin(context);
-  if (margin && margin.live.size - 1 >= quorum(margin.voters.length - 1 + margin.joining) + margin.rolling)
+  if (margin && margin.live.size - 1 >= quorumOf(margin.voters.length - 1 + margin.joining) + margin.rolling)
     return undefined;
   return waiting(`Too few voters are live to remove ${labelOf(member.target)} safely.`);
 }

@@ -1,10 +1,10 @@
 import { formatMilliTime, formatTime } from '../../../ports/wall-time.ts';
 import type { CommitProof } from '../../views/commit-proof.ts';
 import type { View } from '../../model/evidence.ts';
-import { isWanted } from '../../model/observation.ts';
+import { isDesired } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
 import type { Target } from '../../state/target.ts';
-import type { Grounds, RemoveMember } from '../../model/action.ts';
+import type { RemovalEvidence, RemoveMember } from '../../model/action.ts';
 import { recipient } from '../../views/leadership.ts';
 
 /** The removal of `target` through the verified leader. `holder` is the identity of this process. */
@@ -23,7 +23,7 @@ export function planRemoval(target: Target, context: Context, holder: string): R
       phase: target.kind === 'leftover' ? 'CleaningUp' : 'Removing',
       ...(target.kind === 'nonvoter' && { suffrage: 'Nonvoter' }),
       // The pod of all others is gone.
-      ...(isWanted(target.place, context.facts) && (target.formerDisk ? { lostDisk: true } : { planned: true })),
+      ...(isDesired(target.podOrdinal, context.facts) && (target.formerDisk ? { lostDisk: true } : { planned: true })),
       ...expiryOfUnpublished(target, leader.view, context),
       startedAt: formatMilliTime(now.wall),
       receiverUid: leader.podUid,
@@ -32,7 +32,7 @@ export function planRemoval(target: Target, context: Context, holder: string): R
       ...(committed.term > 0n && { term: String(committed.term) }),
       commitIndex: String(committed.commitIndex),
     },
-    grounds: groundsOf(target, committed, context),
+    grounds: evidenceFor(target, committed, context),
   };
 }
 
@@ -42,12 +42,12 @@ function expiryOfUnpublished({ id }: Target, leader: View, { traits: { data }, n
   return isAtRisk && { dataExpiresAt: formatTime(now.wall + data.retention) };
 }
 
-function groundsOf(
-  { kind, pod, place, absenceKey, formerDisk }: Target,
+function evidenceFor(
+  { kind, pod, podOrdinal, absenceKey, formerDisk }: Target,
   { leader, term, commitIndex }: CommitProof,
-  { facts, judgement, memory, now }: Pick<Context, 'facts' | 'judgement' | 'memory' | 'now'>,
-): Grounds {
-  const set = place && facts.sets.get(place.set);
+  { facts, raft, memory, now }: Pick<Context, 'facts' | 'raft' | 'memory' | 'now'>,
+): RemovalEvidence {
+  const set = podOrdinal && facts.sets.get(podOrdinal.set);
   const absenceTimer = memory.absenceTimers.get(absenceKey);
   return {
     kind,
@@ -61,8 +61,8 @@ function groundsOf(
     leader,
     term: String(term),
     commitIndex: String(commitIndex),
-    voters: judgement.voters,
-    live: judgement.liveVoters,
-    quorum: judgement.quorum,
+    voters: raft.voters,
+    live: raft.liveVoters,
+    quorum: raft.quorum,
   };
 }

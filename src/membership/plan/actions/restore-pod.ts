@@ -1,11 +1,11 @@
 import type { Assessment } from '../../assess/assessment.ts';
 import type { Refusal } from '../../checks/check.ts';
-import { isTakenByUs } from '../../state/planned-removal.ts';
+import { isDeletedByLastStep } from '../../state/planned-removal.ts';
 import { outageStart, volumeOf } from '../../views/volumes.ts';
 import { firstFailure, nextPodOf, waiting } from '../step/context.ts';
 import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
 import { nothingInFlight, permissionChecks } from '../step/checks.ts';
-import { oldClaims } from './scale-up.ts';
+import { oldPvcs } from './scale-up.ts';
 import { stepTo } from '../step/record.ts';
 
 /** When the next pod can return as the member that is still listed for it. Otherwise that member is removed first. */
@@ -31,7 +31,7 @@ export function planRestorePod(scaling: ScalingContext): Outcome | undefined {
   );
   if (!member) return undefined;
   // A member that never ran has no data of its own, so an existing PVC is that of an earlier member.
-  const oldData = neverRan(member, scaling) && !isUndoDue(scaling) ? oldClaims(scaling) : undefined;
+  const oldData = neverRan(member, scaling) && !isUndoDue(scaling) ? oldPvcs(scaling) : undefined;
   return (
     firstFailure(restorePodChecks, { to }, scaling) ?? {
       action: { ...stepTo(to, scaling), oldData },
@@ -43,13 +43,14 @@ export function planRestorePod(scaling: ScalingContext): Outcome | undefined {
 /** The operator's last step deleted a pod that has since become one of two voters. Without that pod there is no quorum. */
 export function isUndoDue(scaling: ScalingContext): boolean {
   const { set, record, context } = scaling;
-  const { facts, settings, judgement, traits } = context;
-  if (judgement.voters.length !== 2 || !isTakenByUs(set, set.start + set.replicas, settings.size, record)) return false;
+  const { facts, settings, raft, traits } = context;
+  if (raft.voters.length !== 2 || !isDeletedByLastStep(set, set.start + set.replicas, settings.size, record))
+    return false;
   // A removed member may still list itself while it stops.
   const isRemoved = (id: string) =>
     !traits.rejoins &&
     facts.cluster.status.removals?.some(({ member, result }) => member === id && result === 'Removed');
-  return membersOfNextPod(scaling).some(({ target: { id } }) => judgement.voters.includes(id) && !isRemoved(id));
+  return membersOfNextPod(scaling).some(({ target: { id } }) => raft.voters.includes(id) && !isRemoved(id));
 }
 
 function membersOfNextPod({ set, assessments }: ScalingContext): readonly Assessment[] {
@@ -57,8 +58,8 @@ function membersOfNextPod({ set, assessments }: ScalingContext): readonly Assess
 }
 
 /** The last known members are not enough. After a restore from backup, the old pods would form a second cluster. */
-function listedNow({ member }: MemberStep, { context: { judgement } }: ScalingContext): Refusal | undefined {
-  const isListed = judgement.configuration.some(({ id }) => id === member.target.id);
+function listedNow({ member }: MemberStep, { context: { raft } }: ScalingContext): Refusal | undefined {
+  const isListed = raft.configuration.some(({ id }) => id === member.target.id);
   return isListed ? undefined : waiting('No pod that responds lists the member.');
 }
 
@@ -67,7 +68,7 @@ function setNotDeleting(_: MemberStep, { set }: ScalingContext): Refusal | undef
 }
 
 function notDecommissioned({ member }: MemberStep): Refusal | undefined {
-  return member.target.intent === 'open' ? waiting('The member is listed in spec.decommission.') : undefined;
+  return member.target.decommission === 'open' ? waiting('The member is listed in spec.decommission.') : undefined;
 }
 
 /** A learner that was added ahead of its pod belongs to an ordinary step up. */
@@ -85,6 +86,6 @@ function volumeRetained({ member }: MemberStep, scaling: ScalingContext): Refusa
   return waiting('The volume of the member was deleted or replaced.');
 }
 
-function neverRan({ target }: Assessment, { context: { judgement } }: ScalingContext): boolean {
-  return judgement.configuration.some((member) => member.id === target.id && member.neverRan === true);
+function neverRan({ target }: Assessment, { context: { raft } }: ScalingContext): boolean {
+  return raft.configuration.some((member) => member.id === target.id && member.neverRan === true);
 }

@@ -33,15 +33,15 @@ export function planScaleDown(step: PodStep, scaling: ScalingContext): Outcome {
 /** Once one of two voters stops, the other has no quorum to remove it. A member that is down may still recover. */
 function notOneOfTwo(step: PodStep, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
-  if (member?.suffrage !== 'Voter' || scaling.context.judgement.voters.length !== 2) return undefined;
+  if (member?.suffrage !== 'Voter' || scaling.context.raft.voters.length !== 2) return undefined;
   return allLive(step, scaling) ?? blocked(`${labelOf(member.target)} is one of two voters. ${step.whyPodFirst}`);
 }
 
 /** A pod without a member may add itself at any moment, even while it terminates. Only the user can rule that out. */
 function notJoining(step: Step, scaling: ScalingContext): Refusal | undefined {
   const { set, context } = scaling;
-  const { facts, settings, judgement } = context;
-  if (judgement.voters.length > 1 || lastMember(scaling) || !minSafeReplicas(step, scaling)) return undefined;
+  const { facts, settings, raft } = context;
+  if (raft.voters.length > 1 || lastMember(scaling) || !minSafeReplicas(step, scaling)) return undefined;
   const pod = lastPodOf(set);
   const namespace = `-n ${settings.namespace}`;
   const scale = `\`kubectl scale statefulset/${set.name} ${namespace} --replicas=${step.to}\``;
@@ -49,7 +49,7 @@ function notJoining(step: Step, scaling: ScalingContext): Refusal | undefined {
     `Pod ${pod} has not joined the cluster. If it adds itself while it is being deleted, quorum is lost. ` +
     `If it cannot add itself, ${settings.isGuarded ? `set spec.scaleDownGuard to Warn, run ${scale}, and set Enforce again` : `run ${scale}`}.`;
   const found = facts.pods.get(pod);
-  return typeof found === 'object' && found.endsSoon ? blocked(message) : waiting(message);
+  return typeof found === 'object' && found.crashLooping ? blocked(message) : waiting(message);
 }
 
 /** The limit that the guard enforces for others applies to the operator too. */

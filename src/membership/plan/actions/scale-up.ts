@@ -1,7 +1,7 @@
 import { memberNameOf, templateProblem, unknownStartup } from '../../assess/rejoin-advice.ts';
-import { ageOf, oldDataGuide, removalIn } from '../../assess/storage.ts';
+import { ageOf, lastRemovalIn, oldDataGuide } from '../../assess/storage.ts';
 import type { Refusal } from '../../checks/check.ts';
-import type { OldClaims } from '../../model/action.ts';
+import type { OldPvcs } from '../../model/action.ts';
 import { pvcsOf } from '../../views/volumes.ts';
 import { blocked, firstFailure, nextPodOf } from '../step/context.ts';
 import type { CheckTable, Outcome, ScalingContext, Step } from '../step/context.ts';
@@ -22,18 +22,18 @@ export function planScaleUp(scaling: ScalingContext): Outcome {
   const to = scaling.set.replicas + 1;
   return (
     firstFailure(scaleUpChecks, { to }, scaling) ?? {
-      action: { ...stepTo(to, scaling), oldData: oldClaims(scaling) },
+      action: { ...stepTo(to, scaling), oldData: oldPvcs(scaling) },
       message: `Creating pod ${nextPodOf(scaling.set)}.`,
     }
   );
 }
 
 /** The PVCs that must be gone before the next pod is created. They are named for deletion only if that loses nothing. */
-export function oldClaims({ set, context: { facts, settings, traits } }: ScalingContext): OldClaims | undefined {
+export function oldPvcs({ set, context: { facts, settings, traits } }: ScalingContext): OldPvcs | undefined {
   if (traits.rejoins || set.claims.length === 0 || set.startup?.kind === 'repairsItself') return undefined;
   const pod = nextPodOf(set);
   const claims = pvcsOf(set, pod);
-  const removal = removalIn(pod, facts);
+  const removal = lastRemovalIn(pod, facts);
   const message =
     removal && ageOf(claims, removal, facts) === 'older'
       ? `Pod ${pod} cannot start on the data of its removed member. Run \`kubectl delete pvc ${claims.join(' ')} -n ${settings.namespace}\`.`
@@ -45,8 +45,7 @@ export function oldClaims({ set, context: { facts, settings, traits } }: Scaling
 export function templateCanJoin(_: Step, { set, context }: ScalingContext): Refusal | undefined {
   const ordinal = set.start + set.replicas;
   const name = memberNameOf(set, ordinal, context);
-  if (context.judgement.configuration.some((member) => member.name === name && member.neverRan !== true))
-    return undefined;
+  if (context.raft.configuration.some((member) => member.name === name && member.neverRan !== true)) return undefined;
   const message = templateProblem(set, ordinal, context);
   return message === undefined ? undefined : blocked(message);
 }

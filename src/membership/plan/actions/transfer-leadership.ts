@@ -2,7 +2,7 @@ import { labelOf } from '../../../api/label.ts';
 import type { Refusal } from '../../checks/check.ts';
 import type { TransferLeadership } from '../../model/action.ts';
 import { recipient } from '../../views/leadership.ts';
-import type { CountedView } from '../../views/leadership.ts';
+import type { PodView } from '../../views/leadership.ts';
 import { blocked, firstFailure, lastPodOf, waiting } from '../step/context.ts';
 import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
 import { removeLiveMemberChecks } from './remove-live-member.ts';
@@ -15,7 +15,7 @@ export const transferLeadershipChecks = [
 ] as const satisfies CheckTable<MemberStep>;
 
 /** Moves leadership away from the last pod, so that its member can be removed. */
-export function planTransferLeadership(step: MemberStep, leader: CountedView, scaling: ScalingContext): Outcome {
+export function planTransferLeadership(step: MemberStep, leader: PodView, scaling: ScalingContext): Outcome {
   const refusal = firstFailure(transferLeadershipChecks, step, scaling);
   if (refusal) return refusal;
   const preflight = { set: scaling.set.name, to: step.to };
@@ -30,10 +30,10 @@ export function planTransferLeadership(step: MemberStep, leader: CountedView, sc
 
 /** The member is not the leader, or another voter can take over and no recent transfer has failed. */
 export function leadershipMovable(step: MemberStep, scaling: ScalingContext): Refusal | undefined {
-  const { judgement, memory, now } = scaling.context;
+  const { raft, memory, now } = scaling.context;
   const { id } = step.member.target;
   const age = now.monotonic - transferRequestedAt(id, memory);
-  if (judgement.leader?.view.memberId !== id || age < electionTime) return undefined;
+  if (raft.leader?.view.memberId !== id || age < electionTime) return undefined;
   if (age >= transferRetryAfter && successorsOf(id, scaling).length > 0) return undefined;
   return blocked('The member is the leader, and transferring leadership failed. The operator retries every 5 minutes.');
 }

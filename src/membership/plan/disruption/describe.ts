@@ -6,7 +6,7 @@ import type { Assessment } from '../../assess/assessment.ts';
 import { isSameBudget } from '../../model/budget.ts';
 import type { Budget } from '../../model/budget.ts';
 import type { ReadFailure } from '../../model/evidence.ts';
-import { isWanted } from '../../model/observation.ts';
+import { isDesired } from '../../model/observation.ts';
 import type { Finding } from '../../model/records.ts';
 import { futureQuorum, joiningPods, strayedPods } from './desired-budget.ts';
 import { desiredPodsOf, evictionsAllowed, isVoter, runningPod, votingSets } from './guard-context.ts';
@@ -69,28 +69,30 @@ function joined(sentences: readonly Sentence[]): string {
     .reduce((text, sentence) => (text.length + sentence.length < limits.text ? `${text} ${sentence}` : text));
 }
 
-function counts({ pods, minAvailable }: Budget, { desired, context: { judgement } }: GuardContext): string {
-  const counting = desired ? `${pods.size} of ${counted(judgement.voters.length, 'voter')}` : counted(pods.size, 'pod');
+function counts({ pods, minAvailable }: Budget, { desired, context: { raft } }: GuardContext): string {
+  const counting = desired ? `${pods.size} of ${counted(raft.voters.length, 'voter')}` : counted(pods.size, 'pod');
   return `it counts ${counting}, and ${minAvailable} must stay available.`;
 }
 
 /** Each cause with a remedy that keeps quorum. */
 function whyBlocked(rollout: RolloutPlan | undefined, guarded: GuardContext): readonly Sentence[] {
   const { desired, guard, assessments, context } = guarded;
-  const { facts, settings, judgement } = context;
+  const { facts, settings, raft } = context;
   if (!desired) return whyClosed(rollout, guarded);
   const isAvailable = ({ target: { pod } }: Assessment) =>
     desired.pods.has(String(pod)) && runningPod(String(pod), facts)?.ready === true;
   const missing = assessments.filter((member) => isVoter(member) && !isAvailable(member));
   const missingWhere = (isInSpec: boolean) =>
-    missing.filter(({ target }) => isWanted(target.place, facts) === isInSpec).map(({ target }) => labelOf(target));
+    missing
+      .filter(({ target }) => isDesired(target.podOrdinal, facts) === isInSpec)
+      .map(({ target }) => labelOf(target));
   const remedy = settings.automatic ? '' : ' (set spec.removal.mode to Automatic)';
   return [
     listed('Not live or not Ready, and to be restored first', missingWhere(true)),
     listed(`Scaled away, but counted toward quorum until removed${remedy}`, missingWhere(false)),
-    ...(futureQuorum(guarded) > judgement.quorum ? describeJoining(guarded) : []),
+    ...(futureQuorum(guarded) > raft.quorum ? describeJoining(guarded) : []),
     guard.spareVoters > 0 && `spec.disruptionGuard.spareVoters is ${guard.spareVoters}: lower it, or add voters.`,
-    judgement.voters.length < 3 && 'A cluster needs three voters to spare one: scale it up.',
+    raft.voters.length < 3 && 'A cluster needs three voters to spare one: scale it up.',
   ];
 }
 
@@ -119,7 +121,7 @@ function describeJoining(guarded: GuardContext): readonly Sentence[] {
     listed('Not voters yet, but counted toward the future quorum', joining),
     listed(
       'Crash-looping',
-      joining.filter((pod) => runningPod(pod, facts)?.endsSoon === true),
+      joining.filter((pod) => runningPod(pod, facts)?.crashLooping === true),
     ),
     commands.length > 0 && `If they cannot join, scale back (${commands.join(' && ')}).`,
   ];
@@ -162,9 +164,8 @@ function describeOnDelete(guarded: GuardContext, canEvict: boolean): string | un
  */
 function describeByHand({ step, releaseTimer }: RolloutPlan, { context }: GuardContext): string | undefined {
   const { set, pod: next } = step;
-  const { facts, settings, judgement } = context;
-  if (releaseTimer || judgement.claims.claimants.length > 0 || set.claims.length === 0 || set.strategy)
-    return undefined;
+  const { facts, settings, raft } = context;
+  if (releaseTimer || raft.claims.claimants.length > 0 || set.claims.length === 0 || set.strategy) return undefined;
   const holdsUpOthers = (name: string) => set.isParallel !== true && runningPod(name, facts)?.ready !== true;
   const name = String(desiredPodsOf(set).find((each) => each === next.name || holdsUpOthers(each)));
   const pod = runningPod(name, facts);
@@ -188,12 +189,12 @@ function describeStranded({ set, pod }: RolloutStep, { context: { settings } }: 
 const connectionFailures: ReadonlySet<ReadFailure> = new Set(['tls', 'unreachable', 'invalid']);
 
 /** Every Ready pod of one template refuses the operator's connection, and every Ready pod of the other accepts it. */
-function changesAccess({ set }: RolloutStep, { context: { facts, judgement } }: GuardContext): boolean {
+function changesAccess({ set }: RolloutStep, { context: { facts, raft } }: GuardContext): boolean {
   const pods = desiredPodsOf(set)
     .flatMap((name) => runningPod(name, facts) ?? [])
     .filter(({ ready }) => ready === true)
     .map(({ name, revision }) => {
-      const result = judgement.newest.get(name)?.result;
+      const result = raft.newest.get(name)?.result;
       const isRefused = result?.kind === 'failed' && connectionFailures.has(result.failure);
       return { isUpdated: revision === set.revision, isRefused };
     });

@@ -3,11 +3,11 @@ import { knownSet } from '../../assess/min-safe-replicas.ts';
 import { isSameBudget, unverified, votersIn } from '../../model/budget.ts';
 import type { Budget, BudgetChange, KnownBudgets } from '../../model/budget.ts';
 import { knownMembers } from '../../model/identity.ts';
-import { isWanted } from '../../model/observation.ts';
+import { isDesired } from '../../model/observation.ts';
 import type { Facts } from '../../model/observation.ts';
 import type { Settings } from '../../model/settings.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
-import { quorum } from '../../views/quorum.ts';
+import { quorumOf } from '../../views/quorum.ts';
 import { desiredPodsOf, isVoter, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { isScaledAway, podsOfMembers, protectedPods, voterPods } from './protected-pods.ts';
@@ -22,16 +22,16 @@ type Undecided = Omit<GuardContext, 'desired' | 'held'>;
  */
 export function desiredBudget(guarded: Undecided): Budget | undefined {
   const { guard, own, labels, isActive, assessments, context } = guarded;
-  const { facts, state, judgement } = context;
+  const { facts, state, raft } = context;
   if (!state.committed || state.disagreement || strayedPods(guarded).length > 0) return undefined;
   const pods = new Map(
-    assessments.flatMap(({ target: { id, pod: name, place } }) => {
-      const pod = judgement.lasting.has(id) && isWanted(place, facts) && runningPod(String(name), facts);
+    assessments.flatMap(({ target: { id, pod: name, podOrdinal } }) => {
+      const pod = raft.stayingVoters.has(id) && isDesired(podOrdinal, facts) && runningPod(String(name), facts);
       return pod ? [[pod.name, pod.uid] as const] : [];
     }),
   );
   const selected = [...pods.keys()].filter((name) => !isActive || own?.pods.has(name));
-  if (selected.length < judgement.quorum) return undefined;
+  if (selected.length < raft.quorum) return undefined;
   return { pods, minAvailable: futureQuorum(guarded) + guard.spareVoters, labels };
 }
 
@@ -39,19 +39,19 @@ export function desiredBudget(guarded: Undecided): Budget | undefined {
  * The selected voters that the leader does not list, if they are a majority. The leader may then be a stray cluster, and they the
  * real one, out of the operator's reach.
  */
-export function strayedPods({ own, context: { facts, settings, judgement } }: Undecided): readonly string[] {
-  const members = podsOfMembers(judgement.configuration, settings);
+export function strayedPods({ own, context: { facts, settings, raft } }: Undecided): readonly string[] {
+  const members = podsOfMembers(raft.configuration, settings);
   const selected = votersIn(own);
   const others = selected.filter((pod) => !members.includes(pod) && !isScaledAway(pod, facts, settings));
-  return others.length >= quorum(selected.length) ? others : [];
+  return others.length >= quorumOf(selected.length) ? others : [];
 }
 
 /**
  * The labels that the pods have and that every StatefulSet selects by. Selectors are immutable, so no rollout can take a pod out of
  * the budget. The stored labels stand in for a missing StatefulSet.
  */
-export function sharedLabels({ own, podLabels }: KnownBudgets, facts: Facts, { targets }: Settings): string {
-  const selectors = targets.map((target) => (knownSet(target, facts)?.selector ?? own?.labels ?? '').split(','));
+export function sharedLabels({ own, podLabels }: KnownBudgets, facts: Facts, { statefulSets }: Settings): string {
+  const selectors = statefulSets.map((target) => (knownSet(target, facts)?.selector ?? own?.labels ?? '').split(','));
   return [...selectors, ...(podLabels ?? [])]
     .reduce((shared, labels) => shared.filter((label) => labels.includes(label)))
     .filter((label) => label.includes('='))
@@ -61,7 +61,7 @@ export function sharedLabels({ own, podLabels }: KnownBudgets, facts: Facts, { t
 
 /** The quorum once the joining pods, and `more` others, have become voters. */
 export function futureQuorum(cluster: ClusterAssessment, more = 0): number {
-  return quorum(cluster.context.judgement.voters.length + joiningPods(cluster).length + more);
+  return quorumOf(cluster.context.raft.voters.length + joiningPods(cluster).length + more);
 }
 
 /** Desired pods that may become voters at any moment, without the operator having a say or noticing in time. */
@@ -86,11 +86,11 @@ export function tightened(budget: Budget, desired: Budget): Budget {
  */
 export function closed(guarded: GuardContext, released: string | undefined): Budget | undefined {
   const { own, labels, context } = guarded;
-  const { facts, settings, judgement, state } = context;
-  const members = knownMembers(facts, judgement.configuration);
+  const { facts, settings, raft, state } = context;
+  const members = knownMembers(facts, raft.configuration);
   const kept = own && own.pods.size > 0 ? [...own.pods.keys()] : (facts.cluster.status.disruptionGuard?.heldPods ?? []);
   // The guard may have become active on a stray cluster. A verified one that is at least as large is protected too.
-  const isTrusted = state.committed !== undefined && judgement.voters.length >= Math.max(votersIn(own).length, 2);
+  const isTrusted = state.committed !== undefined && raft.voters.length >= Math.max(votersIn(own).length, 2);
   const before = [...kept, ...(isTrusted ? podsOfMembers(members.filter(isVoter), settings) : [])];
   const voters = voterPods(before, members, facts, settings);
   const uidOf = (name: string): string => {
@@ -109,7 +109,7 @@ export function closed(guarded: GuardContext, released: string | undefined): Bud
 function isReplaceable(name: string, { context }: GuardContext): boolean {
   const pod = runningPod(name, context.facts);
   const set = knownSet({ set: name.slice(0, name.lastIndexOf('-')) }, context.facts);
-  return pod?.endsSoon === true && isStopped(pod, context) && set !== undefined && set.claims.length > 0;
+  return pod?.crashLooping === true && isStopped(pod, context) && set !== undefined && set.claims.length > 0;
 }
 
 /**

@@ -23,10 +23,10 @@ export interface GuardContext extends ClusterAssessment {
 
 /** The StatefulSets that have a voter, or no member yet. The others hold only non-voters, such as read replicas. */
 export function votingSets({ context: { facts, settings }, assessments }: ClusterAssessment): readonly SetFacts[] {
-  return settings.targets
+  return settings.statefulSets
     .flatMap((target) => knownSet(target, facts) ?? [])
     .filter(({ name }) => {
-      const members = assessments.filter(({ target }) => target.place?.set === name);
+      const members = assessments.filter(({ target }) => target.podOrdinal?.set === name);
       return members.length === 0 || members.some(isVoter);
     });
 }

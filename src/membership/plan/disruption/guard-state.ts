@@ -7,7 +7,7 @@ import type { Member } from '../../model/evidence.ts';
 import type { Facts } from '../../model/observation.ts';
 import type { Finding } from '../../model/records.ts';
 import type { GuardSettings, Settings } from '../../model/settings.ts';
-import { quorum } from '../../views/quorum.ts';
+import { quorumOf } from '../../views/quorum.ts';
 import { ordinalIn } from '../../views/responses.ts';
 import { evictionsAllowed, isVoter } from './guard-context.ts';
 import { podsOfMembers, protectedPods } from './protected-pods.ts';
@@ -166,7 +166,7 @@ function budgetConflict(
   const guarded = new Set([...podsOfMembers(voters, settings), ...(own?.pods.keys() ?? [])]);
   const other = others.find(({ pods }) => pods.some((pod) => voters.length === 0 || guarded.has(pod)));
   if (!other) return undefined;
-  const advice = adviceOn(other, quorum(voters.length), facts, settings, isActive || canTakeOver());
+  const advice = adviceOn(other, quorumOf(voters.length), facts, settings, isActive || canTakeOver());
   return isActive
     ? `PodDisruptionBudget ${other.name} also selects the voters, and a pod with two budgets cannot be evicted. ` +
         `Drains and guarded rollouts wait until one is gone. ${advice}`
@@ -176,10 +176,10 @@ function budgetConflict(
 
 /** Never advises disabling a budget that protects data better than the operator's would, or that the operator cannot replace. */
 function adviceOn(other: OtherBudget, needed: number, facts: Facts, settings: Settings, isReplaced: boolean): string {
-  const { store, targets, disruptionGuard } = settings;
+  const { store, statefulSets, disruptionGuard } = settings;
   if (store.chartBudget === undefined)
     return `Keep it: ${store.name} pods also hold data outside the Raft log, which a budget for quorum does not protect.`;
-  const replicas = targets
+  const replicas = statefulSets
     .filter(({ set }) => other.pods.some((pod) => ordinalIn(set, pod) !== undefined))
     .reduce((sum, target) => sum + (knownSet(target, facts)?.replicas ?? 0), 0);
   if (other.expectedPods > Math.max(replicas, other.pods.length))

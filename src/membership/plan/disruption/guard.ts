@@ -5,7 +5,7 @@ import type { Budget, Reservation } from '../../model/budget.ts';
 import { knownMembers } from '../../model/identity.ts';
 import { podName } from '../../model/observation.ts';
 import type { Memory } from '../../state/memory.ts';
-import { quorum } from '../../views/quorum.ts';
+import { quorumOf } from '../../views/quorum.ts';
 import { describeGuard } from './describe.ts';
 import {
   changeOf,
@@ -41,9 +41,9 @@ const waitsForBudget = 'The step has to wait for the disruption budget (conditio
 
 /** Maintains the budget, and charges `step` and rollouts to it. While the guard is inactive, `step` passes as it is. */
 export function planGuard(cluster: ClusterAssessment, step: Action | undefined): GuardPlan {
-  const { facts, settings, judgement } = cluster.context;
+  const { facts, settings, raft } = cluster.context;
   const canTakeOver = (state: Enabled) => contextOf(cluster, state).desired !== undefined;
-  const state = guardState(knownMembers(facts, judgement.configuration), facts, settings, canTakeOver);
+  const state = guardState(knownMembers(facts, raft.configuration), facts, settings, canTakeOver);
   if (state.kind === 'enabled') return maintain(contextOf(cluster, state), state, step);
   if (state.kind === 'inactive') return { ...state.report, action: step };
   return { ...state.report, action: undefined, stepWaits: facts.budgets ? waitsForBudget : notRead };
@@ -52,12 +52,12 @@ export function planGuard(cluster: ClusterAssessment, step: Action | undefined):
 const notRead = 'PodDisruptionBudgets have not been read yet.';
 
 function contextOf(cluster: ClusterAssessment, { guard, budgets, isActive }: Enabled): GuardContext {
-  const { facts, settings, judgement } = cluster.context;
+  const { facts, settings, raft } = cluster.context;
   const { own } = budgets;
   const labels = sharedLabels(budgets, facts, settings);
   const base = { ...cluster, guard, own, labels, isActive };
   const desired = desiredBudget(base);
-  const held = isActive || desired ? heldPods(knownMembers(facts, judgement.configuration), facts, settings) : [];
+  const held = isActive || desired ? heldPods(knownMembers(facts, raft.configuration), facts, settings) : [];
   if (!desired) return { ...base, desired, held };
   // A StatefulSet that is verified to have only non-voters rolls out by itself.
   const voting = new Set(votingSets(cluster).flatMap(desiredPodsOf));
@@ -146,11 +146,11 @@ interface Needed {
 }
 
 function neededFor(action: Action, { pods }: Budget, guarded: GuardContext): Needed | undefined {
-  const { facts, judgement } = guarded.context;
-  const voters = judgement.voters.length;
+  const { facts, raft } = guarded.context;
+  const voters = raft.voters.length;
   if (action.kind === 'PromoteLearner') return { voters: futureQuorum(guarded), orAll: voters };
   if (action.kind === 'RemoveMember' && pods.has(String(action.pod))) {
-    const afterwards = quorum(voters + joiningPods(guarded).length - 1);
+    const afterwards = quorumOf(voters + joiningPods(guarded).length - 1);
     return { voters: afterwards + 1, orAll: voters };
   }
   const set = action.kind === 'Scale' && knownSet(action, facts);

@@ -1,7 +1,7 @@
 import { limits } from '../../../api/limits.ts';
 import { knownSet } from '../../assess/min-safe-replicas.ts';
 import type { Member } from '../../model/evidence.ts';
-import { placeOf } from '../../model/identity.ts';
+import { podOrdinalOf } from '../../model/identity.ts';
 import { inRange, podName } from '../../model/observation.ts';
 import type { Facts } from '../../model/observation.ts';
 import type { Settings } from '../../model/settings.ts';
@@ -21,7 +21,7 @@ export function protectedPods(
 ): readonly string[] {
   const known = [...voterPods(before, members, facts, settings), ...before];
   const nonVoters = settings.store.capabilities.promotesLearners ? [] : podsOfMembers(members, settings);
-  const joining = settings.targets
+  const joining = settings.statefulSets
     .filter(({ set }) => known.some((pod) => ordinalIn(set, pod) !== undefined))
     .flatMap((target) => knownSet(target, facts) ?? [])
     .flatMap(desiredPodsOf)
@@ -45,21 +45,25 @@ export function voterPods(
 }
 
 export function podsOfMembers(members: readonly Member[], settings: Settings): readonly string[] {
-  return members.flatMap(({ name }) => placeOf(name, settings) ?? []).map(({ set, ordinal }) => podName(set, ordinal));
+  return members
+    .flatMap(({ name }) => podOrdinalOf(name, settings) ?? [])
+    .map(({ set, ordinal }) => podName(set, ordinal));
 }
 
 /**
  * Whether the user has scaled the pod away, or taken its StatefulSet out of the spec. A missing StatefulSet shows neither: its
  * pods keep running after `--cascade=orphan`.
  */
-export function isScaledAway(pod: string, facts: Facts, { targets }: Settings): boolean {
-  return !targets.some((target) => {
+export function isScaledAway(pod: string, facts: Facts, { statefulSets }: Settings): boolean {
+  return !statefulSets.some((target) => {
     const set = knownSet(target, facts);
     const ordinal = ordinalIn(target.set, pod);
     return ordinal !== undefined && (set === undefined || inRange(set, ordinal));
   });
 }
 
-export function isInKnownSet(pod: string, facts: Facts, { targets }: Settings): boolean {
-  return targets.some((target) => ordinalIn(target.set, pod) !== undefined && knownSet(target, facts) !== undefined);
+export function isInKnownSet(pod: string, facts: Facts, { statefulSets }: Settings): boolean {
+  return statefulSets.some(
+    (target) => ordinalIn(target.set, pod) !== undefined && knownSet(target, facts) !== undefined,
+  );
 }

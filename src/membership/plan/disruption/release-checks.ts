@@ -3,8 +3,8 @@ import { votersIn } from '../../model/budget.ts';
 import type { ReadResult } from '../../model/evidence.ts';
 import type { PodFacts } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
-import { judge } from '../../views/raft-state.ts';
-import { quorum } from '../../views/quorum.ts';
+import { buildRaftState } from '../../views/raft-state.ts';
+import { quorumOf } from '../../views/quorum.ts';
 import { isDown } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 
@@ -46,30 +46,30 @@ function isNotLive({ name }: PodFacts, { desired }: GuardContext): boolean {
  * clusters of one. Otherwise the stray pod would count as a quorum.
  */
 function isOutsideQuorum({ name }: PodFacts, { desired, own, context }: GuardContext): boolean {
-  const { facts, settings, judgement, now } = context;
+  const { facts, settings, raft, now } = context;
   if (desired) return false;
   const voters = votersIn(own);
   const alone = new Set(
-    judgement.claims.claimants.filter(({ view }) => view.configuration.length === 1).map(({ pod }) => pod),
+    raft.claims.claimants.filter(({ view }) => view.configuration.length === 1).map(({ pod }) => pod),
   );
   const electorates = [voters, voters.filter((pod) => !alone.has(pod))];
-  return judgement.claims.claimants.some(({ view: { memberId, clusterName } }) => {
-    const follows = ({ view }: (typeof judgement.views)[number]) =>
+  return raft.claims.claimants.some(({ view: { memberId, clusterName } }) => {
+    const follows = ({ view }: (typeof raft.views)[number]) =>
       view.leaderId === memberId && view.clusterName === clusterName;
-    const followers = new Set(judgement.views.filter(follows).map(({ pod }) => pod));
+    const followers = new Set(raft.views.filter(follows).map(({ pod }) => pod));
     const readings = facts.readings.filter(({ pod }) => followers.has(pod));
-    const side = judge({ ...facts, readings }, settings, now.monotonic);
+    const side = buildRaftState({ ...facts, readings }, settings, now.monotonic);
     const isMajority = electorates.some(
-      (pods) => pods.filter((pod) => followers.has(pod)).length >= quorum(pods.length),
+      (pods) => pods.filter((pod) => followers.has(pod)).length >= quorumOf(pods.length),
     );
-    return !followers.has(name) && isMajority && side.lasting.size >= side.quorum && side.leader !== undefined;
+    return !followers.has(name) && isMajority && side.stayingVoters.size >= side.quorum && side.leader !== undefined;
   });
 }
 
 /** Too many voters are out for a quorum to exist anywhere, and this pod says itself that it is in none. */
-function hasNoQuorum({ name }: PodFacts, { context: { state, judgement } }: GuardContext): boolean {
-  const isProven = state.problem?.reason === 'QuorumLost' || state.problem?.reason === 'NoLeader';
-  return isProven && reportsNoLeader(judgement.newest.get(name)?.result);
+function hasNoQuorum({ name }: PodFacts, { context: { state, raft } }: GuardContext): boolean {
+  const isVerified = state.problem?.reason === 'QuorumLost' || state.problem?.reason === 'NoLeader';
+  return isVerified && reportsNoLeader(raft.newest.get(name)?.result);
 }
 
 function reportsNoLeader(result: ReadResult | undefined): boolean {

@@ -81,10 +81,10 @@ function specObserved({ set }: RolloutStep): Wait | undefined {
 const unsettled = { message: 'The StatefulSet is still being scaled or updated.' };
 
 function updatedPodsReady(_: RolloutStep, guarded: GuardContext): Wait | undefined {
-  const { facts, judgement } = guarded.context;
+  const { facts, raft } = guarded.context;
   const pod = updatedPods(guarded).find((name) => runningPod(name, facts)?.ready !== true);
   if (pod === undefined) return undefined;
-  const result = judgement.newest.get(pod)?.result;
+  const result = raft.newest.get(pod)?.result;
   const isSealed = result?.kind === 'failed' && result.failure === 'sealed';
   return { message: isSealed ? `Pod ${pod} is sealed. Unseal it.` : `Pod ${pod} is not Ready yet. ${fixOrRevert}` };
 }
@@ -167,8 +167,8 @@ function updateWorks(step: RolloutStep, guarded: GuardContext): Wait | undefined
   return updatedPodsReady(step, guarded) ?? (desired && updatedPodsLive(step, guarded));
 }
 
-function isStray({ pod, release }: RolloutStep, { context: { judgement } }: GuardContext): boolean {
-  return release === 'outsideQuorum' && judgement.claims.claimants.some((claim) => claim.pod === pod.name);
+function isStray({ pod, release }: RolloutStep, { context: { raft } }: GuardContext): boolean {
+  return release === 'outsideQuorum' && raft.claims.claimants.some((claim) => claim.pod === pod.name);
 }
 
 function notSelected({ pod }: RolloutStep, { own }: GuardContext): Wait | undefined {

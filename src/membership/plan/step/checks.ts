@@ -1,17 +1,17 @@
 import { labelOf } from '../../../api/label.ts';
-import { outlookOf } from '../../assess/member-assessment.ts';
-import { isToReturn } from '../../assess/member-liveness.ts';
+import { describeVerdict } from '../../assess/member-assessment.ts';
+import { isExpectedBack } from '../../assess/member-liveness.ts';
 import { isShrinking, knownSet, rollingIn } from '../../assess/min-safe-replicas.ts';
 import type { Refusal } from '../../checks/check.ts';
 import { dataBlocksScaleDown } from '../../checks/data-checks.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { conflictIn } from '../../checks/identity-checks.ts';
-import { budget, quietness } from '../../checks/pace-checks.ts';
+import { hourlyLimit, waitForInFlight } from '../../checks/pace-checks.ts';
 import { podName } from '../../model/observation.ts';
 import type { SetFacts } from '../../model/observation.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
 import type { Target } from '../../state/target.ts';
-import { quorum } from '../../views/quorum.ts';
+import { quorumOf } from '../../views/quorum.ts';
 import { blocked, fromRemoval, lastMember, lastPodOf, nextPodOf, podsNotLive, waiting } from './context.ts';
 import type { CheckTable, ScalingContext, Step } from './context.ts';
 
@@ -60,27 +60,25 @@ export function leaderVerified(_: Step, { context: { state } }: ScalingContext):
 }
 
 export function nothingInFlight(_: Step, { context }: ScalingContext): Refusal | undefined {
-  return fromRemoval(quietness(context));
+  return fromRemoval(waitForInFlight(context));
 }
 
 /** One change at a time: a member that is to be removed counts until it is gone. */
 export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal | undefined {
   const { assessments, next, set, context } = scaling;
-  const { facts, settings, judgement } = context;
+  const { facts, settings, raft } = context;
   if (next?.kind === 'leftover') return waiting(`The store's leftover records of ${next.id} must be cleaned up first.`);
   // The learner that was added for the pod of this step has no pod yet, and is not leaving.
   const coming = to > set.replicas && settings.size?.addsMembers === true ? nextPodOf(set) : undefined;
-  const learners = judgement.configuration.filter(
-    ({ neverRan, suffrage }) => neverRan === true && suffrage !== 'Voter',
-  );
+  const learners = raft.configuration.filter(({ neverRan, suffrage }) => neverRan === true && suffrage !== 'Voter');
   const isComing = ({ id, pod }: Target) => pod === coming && learners.some((learner) => learner.id === id);
   const leaving = assessments.find(
     ({ target, refusal: { verdict } }) =>
       (verdict === 'Waiting' || verdict === 'Removing') &&
-      !isToReturn(target, { facts, settings }) &&
+      !isExpectedBack(target, { facts, settings }) &&
       !isComing(target),
   );
-  return leaving && waiting(`${labelOf(leaving.target)} is still a member. ${outlookOf(leaving)}`);
+  return leaving && waiting(`${labelOf(leaving.target)} is still a member. ${describeVerdict(leaving)}`);
 }
 
 /** With `addMembers` a pod cannot become a member by itself, and the operator adds none to a recreated StatefulSet. */
@@ -96,11 +94,11 @@ function notAccepted({ name }: SetFacts, { set, assessments, context }: ScalingC
 
 /** No StatefulSet of the spec is shrinking or rolling, and its controller has observed its spec. */
 function setsStable({ to }: Step, scaling: ScalingContext): Refusal | undefined {
-  const { facts, settings, trust } = scaling.context;
-  for (const target of settings.targets) {
+  const { facts, settings, acceptedSets } = scaling.context;
+  for (const target of settings.statefulSets) {
     const set = knownSet(target, facts);
     if (!set || set.deleting) return waiting(`StatefulSet ${target.set} does not exist or is being deleted.`);
-    if (trust.get(set.name)?.uid !== set.uid) return notAccepted(set, scaling);
+    if (acceptedSets.get(set.name)?.uid !== set.uid) return notAccepted(set, scaling);
     const isSeen = set.observedGeneration >= set.generation;
     // A pod without a vote never becomes Ready. It holds up a rolling update until it is deleted, or added and promoted.
     const unblocksRollout =
@@ -129,9 +127,9 @@ export function allLive(_: Step, scaling: ScalingContext): Refusal | undefined {
 }
 
 /** Quorum holds even if the new voter never starts. A single voter cannot meet that, so it is exempt. */
-export function quorumAfterJoin(_: Step, { context: { judgement } }: ScalingContext): Refusal | undefined {
-  const { voters, liveVoters } = judgement;
-  const needed = quorum(voters.length + 1);
+export function quorumAfterJoin(_: Step, { context: { raft } }: ScalingContext): Refusal | undefined {
+  const { voters, liveVoters } = raft;
+  const needed = quorumOf(voters.length + 1);
   if (voters.length === 1 || liveVoters.length >= needed) return undefined;
   return waiting(`Only ${liveVoters.length} of ${voters.length} voters are live. Adding a voter requires ${needed}.`);
 }
@@ -146,26 +144,27 @@ export const stepDownChecks = [
   ['minVotersKept', minVotersKept],
   ['dataKept', dataKept],
   ['leaderCanStop', leaderCanStop],
-  ['budget', withinBudget],
+  ['budget', withinHourlyLimit],
 ] as const satisfies CheckTable;
 
 /** Below `minVoters`, `minSafeReplicas` keeps every pod, even one without a vote. */
-function minVotersMet(_: Step, { context: { judgement, settings } }: ScalingContext): Refusal | undefined {
-  const { length: voters } = judgement.voters;
+function minVotersMet(_: Step, { context: { raft, settings } }: ScalingContext): Refusal | undefined {
+  const { length: voters } = raft.voters;
   if (voters >= settings.minVoters) return undefined;
   return blocked(`The cluster has ${voters} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
 }
 
 function unprotected({ to }: Step, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
-  if (member?.suffrage !== 'Voter' || !scaling.target.protectedOrdinals.has(scaling.set.start + to)) return undefined;
+  if (member?.suffrage !== 'Voter' || !scaling.memberSet.protectedOrdinals.has(scaling.set.start + to))
+    return undefined;
   return blocked(`${labelOf(member.target)} is protected (spec.members[].protectedOrdinals).`);
 }
 
 function minVotersKept(_: Step, scaling: ScalingContext): Refusal | undefined {
-  const { judgement, settings } = scaling.context;
+  const { raft, settings } = scaling.context;
   const member = lastMember(scaling);
-  const left = judgement.voters.length - 1;
+  const left = raft.voters.length - 1;
   if (member?.suffrage !== 'Voter' || left >= settings.minVoters) return undefined;
   const who = labelOf(member.target);
   return blocked(`Removing ${who} would leave ${left} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
@@ -183,13 +182,13 @@ function dataKept(_: Step, scaling: ScalingContext): Refusal | undefined {
  * writes. So the leader is stopped only while no member is missing.
  */
 function leaderCanStop(step: Step, scaling: ScalingContext): Refusal | undefined {
-  const { traits, judgement } = scaling.context;
-  const isLeader = judgement.leader?.view.memberId === lastMember(scaling)?.target.id;
+  const { traits, raft } = scaling.context;
+  const isLeader = raft.leader?.view.memberId === lastMember(scaling)?.target.id;
   return traits.idBoundToVolume && isLeader ? allLive(step, scaling) : undefined;
 }
 
 /** The member must be removable right away. Otherwise it would count as a dead voter until the budget allows. */
-function withinBudget(_: Step, scaling: ScalingContext): Refusal | undefined {
+function withinHourlyLimit(_: Step, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
-  return member && fromRemoval(budget(member.target, scaling.context));
+  return member && fromRemoval(hourlyLimit(member.target, scaling.context));
 }

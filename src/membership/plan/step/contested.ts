@@ -1,38 +1,42 @@
 import { counted } from '../../../api/counted.ts';
 import { requestCommand } from '../../../api/request.ts';
 import type { Context } from '../../state/context.ts';
-import { knownMembers, placeOf } from '../../model/identity.ts';
+import { knownMembers, podOrdinalOf } from '../../model/identity.ts';
 import type { SetFacts } from '../../model/observation.ts';
-import { quorum } from '../../views/quorum.ts';
-import type { Finding, SizeRecord } from '../../model/records.ts';
+import { quorumOf } from '../../views/quorum.ts';
+import type { Finding, ScalingRecord } from '../../model/records.ts';
 
 /**
  * With who else gives this set a size, again and again. Once the operator has changed the size, managed fields do not show
  * it any more. It is forgotten when that tool writes the set and leaves the size as it is, or when a person asks for a look:
  * one that has been given the same number may have nothing to write.
  */
-export function withRelease(record: SizeRecord, { release, replicas }: SetFacts, isAsked = false): SizeRecord {
+export function withRelease(
+  record: ScalingRecord,
+  { release, replicas }: SetFacts,
+  isRequested = false,
+): ScalingRecord {
   if (release?.isOfSize) return { ...record, released: { manager: release.manager, replicas, at: release.at } };
   const { released, ...rest } = record;
   if (!released) return record;
   const hasWritten = release?.manager === released.manager && release.at > released.at;
-  return isAsked || hasWritten ? rest : record;
+  return isRequested || hasWritten ? rest : record;
 }
 
 /** That a tool may put its own, smaller size back in one step, where no quorum would be left and no guard stops it. */
 export function contestOf(
   set: SetFacts,
-  { released }: SizeRecord,
-  { facts, settings, judgement }: Pick<Context, 'facts' | 'settings' | 'judgement'>,
+  { released }: ScalingRecord,
+  { facts, settings, raft }: Pick<Context, 'facts' | 'settings' | 'raft'>,
 ): Finding | undefined {
   if (!released || settings.isGuarded || released.replicas >= set.replicas) return undefined;
   const { manager, replicas } = released;
-  const voters = knownMembers(facts, judgement.configuration).filter(({ suffrage }) => suffrage === 'Voter');
+  const voters = knownMembers(facts, raft.configuration).filter(({ suffrage }) => suffrage === 'Voter');
   const left = voters.filter(({ name }) => {
-    const place = placeOf(name, settings);
-    return place?.set !== set.name || place.ordinal < set.start + replicas;
+    const podOrdinal = podOrdinalOf(name, settings);
+    return podOrdinal?.set !== set.name || podOrdinal.ordinal < set.start + replicas;
   });
-  const needed = quorum(voters.length);
+  const needed = quorumOf(voters.length);
   if (left.length >= needed) return undefined;
   const message =
     `${nameOf(manager)} previously scaled StatefulSet ${set.name} to ${counted(replicas, 'replica')} and may do so again in one step. ` +

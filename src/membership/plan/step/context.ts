@@ -6,17 +6,17 @@ import type { Refusal } from '../../checks/check.ts';
 import type { Action } from '../../model/action.ts';
 import { podName } from '../../model/observation.ts';
 import type { SetFacts } from '../../model/observation.ts';
-import type { SizeRecord } from '../../model/records.ts';
+import type { ScalingRecord } from '../../model/records.ts';
 import type { MemberSet } from '../../model/settings.ts';
 
 /** Everything that a scaling check may read. */
 export interface ScalingContext extends ClusterAssessment {
   /** The StatefulSet that `spec.replicas` applies to. */
   readonly set: SetFacts;
-  readonly target: MemberSet;
+  readonly memberSet: MemberSet;
   /** `spec.replicas`. */
   readonly desired: number;
-  readonly record: SizeRecord;
+  readonly record: ScalingRecord;
   /** The identity of this process. */
   readonly holder: string;
 }
@@ -33,8 +33,8 @@ export function nextPodOf({ name, start, replicas }: SetFacts): string {
 
 /** The member of the last pod, if it has one. Of several with its name, the live one. */
 export function lastMember({ set, assessments }: ScalingContext): Assessment | undefined {
-  const own = assessments.filter(({ target: { place } }) => {
-    return place?.set === set.name && podName(place.set, place.ordinal) === lastPodOf(set);
+  const own = assessments.filter(({ target: { podOrdinal } }) => {
+    return podOrdinal?.set === set.name && podName(podOrdinal.set, podOrdinal.ordinal) === lastPodOf(set);
   });
   return own.find(({ live }) => live) ?? own[0];
 }
@@ -42,7 +42,7 @@ export function lastMember({ set, assessments }: ScalingContext): Assessment | u
 /** The pods that the StatefulSets of the spec should have, and that are not live members. */
 export function podsNotLive({ context: { facts, settings }, assessments }: ScalingContext): readonly string[] {
   const live = new Set(assessments.filter((member) => member.live).map(({ target }) => target.pod));
-  return settings.targets
+  return settings.statefulSets
     .flatMap((target) => knownSet(target, facts) ?? [])
     .flatMap(({ name, start, replicas }) =>
       Array.from({ length: replicas }, (_, index) => podName(name, start + index)),

@@ -1,17 +1,17 @@
 import { formatMilliTime } from '../../../ports/wall-time.ts';
 import type { Scale } from '../../model/action.ts';
 import type { SetFacts } from '../../model/observation.ts';
-import type { Finished, SizeRecord } from '../../model/records.ts';
-import type { Size } from '../../model/settings.ts';
+import type { FinishedRemoval, ScalingRecord } from '../../model/records.ts';
+import type { DesiredSize } from '../../model/settings.ts';
 import type { Context } from '../../state/context.ts';
-import { isTakenByUs, plannedRemoval } from '../../state/planned-removal.ts';
+import { isDeletedByLastStep, plannedRemoval } from '../../state/planned-removal.ts';
 import { withRelease } from './contested.ts';
 import { lastPodOf, nextPodOf } from './context.ts';
 import type { ScalingContext } from './context.ts';
 
 /** The scaling record after an observation. */
 interface Continued {
-  readonly record: SizeRecord;
+  readonly record: ScalingRecord;
   /** Another client set the replicas, to neither the result of the last step nor `spec.replicas`. */
   readonly isForeign: boolean;
 }
@@ -19,14 +19,14 @@ interface Continued {
 /** After a change of `spec.replicas`, a new StatefulSet or a requested reconcile, scaling starts from the current size. */
 export function continueRecord(
   set: SetFacts,
-  { replicas: wanted }: Size,
+  { replicas: wanted }: DesiredSize,
   context: Pick<Context, 'facts' | 'memory' | 'now'>,
 ): Continued {
   const { cluster } = context.facts;
   const { scaling, lastHandledReconcileAt } = cluster.status;
-  const isAsked = cluster.requestedAt !== undefined && cluster.requestedAt !== lastHandledReconcileAt;
+  const isRequested = cluster.requestedAt !== undefined && cluster.requestedAt !== lastHandledReconcileAt;
   const isKnown = scaling?.statefulSet === set.name && scaling.uid === set.uid;
-  const known = isKnown ? withRelease(current(scaling, context), set, isAsked) : undefined;
+  const known = isKnown ? withRelease(current(scaling, context), set, isRequested) : undefined;
   const at = formatMilliTime(context.now.wall);
   if (known?.replicas === set.replicas) return ours({ ...known, wanted, finishedAt: known.finishedAt ?? at });
   if (known?.finishedAt === undefined && known?.from === set.replicas) {
@@ -35,20 +35,20 @@ export function continueRecord(
     const { from: replicas, ...closed } = known;
     return ours({ ...closed, wanted, replicas, finishedAt: at });
   }
-  if (known?.wanted === wanted && set.replicas !== wanted && !isAsked) {
+  if (known?.wanted === wanted && set.replicas !== wanted && !isRequested) {
     // Should the set return to where our step led, then by somebody else's doing.
     const { from: _, ...record } = known;
     return { record, isForeign: true };
   }
   const { name: statefulSet, uid, replicas } = set;
-  const found = { statefulSet, uid, wanted, replicas, startedAt: at, finishedAt: at, ...learntIn(known) };
+  const found = { statefulSet, uid, wanted, replicas, startedAt: at, finishedAt: at, ...carriedOver(known) };
   return ours(withRelease(found, set));
 }
 
 /** Without `stopsAt`, which is worked out anew, and without a learner change that can no longer take effect. */
-function current(stored: SizeRecord, { memory }: Pick<Context, 'memory'>): SizeRecord {
+function current(stored: ScalingRecord, { memory }: Pick<Context, 'memory'>): ScalingRecord {
   const { admission, stopsAt: _, ...record } = stored;
-  return admission && memory.admission?.isOver === false ? { ...record, admission } : record;
+  return admission && memory.learnerChange?.isOver === false ? { ...record, admission } : record;
 }
 
 /** How long a withdrawn step may take to show in the StatefulSet. Covers the fence and a stale cache. Milliseconds. */
@@ -56,7 +56,7 @@ const stepLifetime = 30_000;
 
 /** Whether a step that has not shown in the StatefulSet was neither refused nor withdrawn some time ago. */
 function mayStillApply(
-  { replicas: to, startedAt }: SizeRecord,
+  { replicas: to, startedAt }: ScalingRecord,
   { replicas: from }: SetFacts,
   desired: number,
   { memory: { refusedStep }, now }: Pick<Context, 'memory' | 'now'>,
@@ -66,12 +66,12 @@ function mayStillApply(
 }
 
 /** What the next record takes over. */
-function learntIn(record: SizeRecord | undefined): Pick<SizeRecord, 'removedMembers' | 'released'> {
+function carriedOver(record: ScalingRecord | undefined): Pick<ScalingRecord, 'removedMembers' | 'released'> {
   const { removedMembers, released } = record ?? {};
   return { ...(removedMembers && { removedMembers }), ...(released && { released }) };
 }
 
-function ours(record: SizeRecord): Continued {
+function ours(record: ScalingRecord): Continued {
   return { record, isForeign: false };
 }
 
@@ -87,7 +87,7 @@ export function stepTo(to: number, { set, record: known, context }: ScalingConte
     from,
     replicas: to,
     startedAt,
-    ...learntIn(known),
+    ...carriedOver(known),
     ...(stopsAt !== undefined && { stopsAt }),
   };
   return { kind: 'Scale', set: statefulSet, from, to, record };
@@ -97,7 +97,7 @@ export function stepTo(to: number, { set, record: known, context }: ScalingConte
 export function withLearnerChange(
   learner: { readonly pod: string; readonly member?: string },
   { context, record }: ScalingContext,
-): SizeRecord {
+): ScalingRecord {
   return { ...record, admission: { ...learner, startedAt: formatMilliTime(context.now.wall) } };
 }
 
@@ -113,7 +113,7 @@ export function wasReadded({ set, record: { removedMembers }, context: { facts }
 }
 
 /** The record, with a note if the member that a step down removed is listed again under a new id. */
-export function withReaddedMember(scaling: ScalingContext): SizeRecord {
+export function withReaddedMember(scaling: ScalingContext): ScalingRecord {
   const revision = revisionThatReadded(scaling);
   return revision === undefined ? scaling.record : { ...scaling.record, removedMembers: { revision, comeBack: true } };
 }
@@ -121,11 +121,11 @@ export function withReaddedMember(scaling: ScalingContext): SizeRecord {
 function revisionThatReadded(scaling: ScalingContext): string | undefined {
   const { set, desired, record, assessments, context } = scaling;
   const { facts, settings } = context;
-  const successorOf = ({ member, pod }: Finished) =>
+  const successorOf = ({ member, pod }: FinishedRemoval) =>
     assessments.find(({ target }) => target.pod === pod && target.id !== member);
   // The pod may add itself while it terminates. A learner there may be one that the operator added.
   const deleted = facts.cluster.status.removals?.findLast(({ planned, pod }) => planned && pod === nextPodOf(set));
-  const isDeletedByUs = isTakenByUs(set, set.start + set.replicas, settings.size, record);
+  const isDeletedByUs = isDeletedByLastStep(set, set.start + set.replicas, settings.size, record);
   if (deleted && isDeletedByUs && successorOf(deleted)?.suffrage === 'Voter') return set.revision;
   const removal = plannedRemoval(facts, settings);
   const pod = facts.pods.get(lastPodOf(set));

@@ -5,30 +5,31 @@ import { clipped } from '../../../api/limits.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Findings } from './findings.ts';
 import { membersSync, quorumHealth, readiness, scaleDownSafety } from './health.ts';
-import { blindness, blockage, dataAtRisk, reconciliation, stall } from './progress.ts';
+import { dataAtRisk, disksUnseen, reconciliation, removalBlocked, stall } from './progress.ts';
 import type { Context } from '../../state/context.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
 import type { Finding } from '../../model/records.ts';
 
-export function concludeConditions(findings: Findings, guard: Finding | undefined): Condition[] {
+export function renderConditions(findings: Findings, guard: Finding | undefined): Condition[] {
   const { context } = findings;
   const health = quorumHealth(findings);
   const sync = membersSync(findings);
   const failing = stall(context);
-  const going = failing
+  const ongoing = failing
     ? undefined
     : (overdue(findings.scaling) ?? reconciliation(findings) ?? resizing(findings.scaling));
   // Of a size that cannot be reached a person has to hear, but the cluster is well.
-  const isStuck = going !== undefined && (going.reason === 'ScalingBlocked' || going.reason === 'ScalingOverruled');
+  const isStuck =
+    ongoing !== undefined && (ongoing.reason === 'ScalingBlocked' || ongoing.reason === 'ScalingOverruled');
   const [reconciling, stalled] = isStuck
-    ? [undefined, going]
-    : [going, failing ?? (going ? undefined : (dataAtRisk(findings) ?? blindness(context)))];
+    ? [undefined, ongoing]
+    : [ongoing, failing ?? (ongoing ? undefined : (dataAtRisk(findings) ?? disksUnseen(context)))];
   const found: Record<ConditionType, Finding | undefined> = {
-    Ready: readiness(findings, { health, sync, stalled: failing, reconciling: going }),
+    Ready: readiness(findings, { health, sync, stalled: failing, reconciling: ongoing }),
     QuorumHealthy: health,
     MembersInSync: sync,
     ScaleDownSafe: scaleDownSafety(findings),
-    RemovalBlocked: blockage(findings),
+    RemovalBlocked: removalBlocked(findings),
     Scaled: findings.scaling?.finding,
     SizeContested: findings.scaling?.contested,
     DisruptionGuarded: guard,

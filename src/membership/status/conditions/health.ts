@@ -4,13 +4,13 @@ import { isTested } from '../../../api/stores.ts';
 import { tokenExpiryNote } from '../../../api/token-expiry-note.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Assessment } from '../../assess/assessment.ts';
-import { outlookOf } from '../../assess/member-assessment.ts';
-import { isToReturn, notLive } from '../../assess/member-liveness.ts';
+import { describeVerdict } from '../../assess/member-assessment.ts';
+import { isExpectedBack, notLive } from '../../assess/member-liveness.ts';
 import { dataLossAdvice, lockoutAdvice, quorumLostAdvice } from '../../assess/quorum-advice.ts';
-import { speakerOf } from '../../model/identity.ts';
+import { viewLabel } from '../../model/identity.ts';
 import type { Finding } from '../../model/records.ts';
 import type { Context } from '../../state/context.ts';
-import { isFlying } from '../../state/removal-progress.ts';
+import { isBeingRemoved } from '../../state/removal-progress.ts';
 import type { Findings } from './findings.ts';
 
 interface Parts {
@@ -34,9 +34,9 @@ function expiringToken({ context: { facts } }: Findings): string | undefined {
   return facts.tokenExpiresAt === undefined ? undefined : tokenExpiryNote(formatTime(facts.tokenExpiresAt));
 }
 
-function untestedVersions({ context: { judgement, settings } }: Findings): string | undefined {
+function untestedVersions({ context: { raft, settings } }: Findings): string | undefined {
   const { store } = settings;
-  const versions = new Set(judgement.views.flatMap(({ view }) => view.version ?? []));
+  const versions = new Set(raft.views.flatMap(({ view }) => view.version ?? []));
   const untested = [...versions].filter((version) => !isTested(store, version)).toSorted();
   if (untested.length === 0) return undefined;
   const range = `${store.versions.oldest} to ${store.versions.newest}`;
@@ -45,10 +45,10 @@ function untestedVersions({ context: { judgement, settings } }: Findings): strin
 
 function summary(findings: Findings, { health, sync, stalled, reconciling }: Parts): Finding {
   const missing = missingVoters(findings);
-  const unwell = [health, sync].find(({ status }) => status !== 'True');
-  const finding = unwell ?? (stalled && ({ ...stalled, status: 'False' } as const)) ?? reconciling;
+  const unhealthy = [health, sync].find(({ status }) => status !== 'True');
+  const finding = unhealthy ?? (stalled && ({ ...stalled, status: 'False' } as const)) ?? reconciling;
   if (finding) return { ...finding, message: finding.message + notLive(missing, findings.context) };
-  const { liveVoters, quorum } = findings.context.judgement;
+  const { liveVoters, quorum } = findings.context.raft;
   if (missing.length === 0 || liveVoters.length > quorum) return health;
   return { ...health, reason: 'VoterNotLive', message: `${health.message} Losing one more voter will break quorum.` };
 }
@@ -57,20 +57,20 @@ function summary(findings: Findings, { health, sync, stalled, reconciling }: Par
 function missingVoters({ context, assessments }: Findings): readonly Assessment[] {
   if (!context.state.leader) return [];
   return assessments.filter(
-    ({ suffrage, live, target }) => suffrage === 'Voter' && !live && isToReturn(target, context),
+    ({ suffrage, live, target }) => suffrage === 'Voter' && !live && isExpectedBack(target, context),
   );
 }
 
 /** A leader, and live voters ≥ q(n). */
 export function quorumHealth({ context, assessments }: Findings): Finding {
-  const { judgement, state } = context;
+  const { raft, state } = context;
   if (state.leader) {
-    const { liveVoters, voters, quorum } = judgement;
+    const { liveVoters, voters, quorum } = raft;
     const counts = `${liveVoters.length} of ${voters.length} voters are live (quorum: ${quorum})`;
     return {
       status: 'True',
       reason: 'Healthy',
-      message: `${counts}. ${speakerOf(state.leader.view)} is the leader.${notLive(assessments, context)}`,
+      message: `${counts}. ${viewLabel(state.leader.view)} is the leader.${notLive(assessments, context)}`,
     };
   }
   const { reason, message } = state.problem;
@@ -78,10 +78,10 @@ export function quorumHealth({ context, assessments }: Findings): Finding {
 }
 
 /** What a person can do that the problem itself does not say. */
-function adviceOn(reason: Reason, { facts, settings, judgement }: Context): string {
-  if (reason === 'QuorumLost') return ` ${quorumLostAdvice(facts, settings, judgement)}`;
+function adviceOn(reason: Reason, { facts, settings, raft }: Context): string {
+  if (reason === 'QuorumLost') return ` ${quorumLostAdvice(facts, settings, raft)}`;
   if (reason === 'AdminUnauthorized' || reason === 'AdminForbidden') return ` ${lockoutAdvice(facts, settings)}`;
-  const loss = judgement.claims.highest ? undefined : dataLossAdvice(facts, settings, judgement);
+  const loss = raft.claims.highest ? undefined : dataLossAdvice(facts, settings, raft);
   return loss === undefined ? '' : ` ${loss}`;
 }
 
@@ -90,13 +90,13 @@ const strayReasons: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldDat
 
 /** No member is gone for good, and every in-range pod that says it is clustered is a member. */
 export function membersSync({ context, assessments, absentees }: Findings): Finding {
-  const { state, life } = context;
+  const { state, removalProgress } = context;
   if (!state.leader) return { status: 'Unknown', ...state.problem };
-  const isPlanned = life.kind === 'inFlight' && life.record.planned === true;
-  const flying = assessments.filter(({ target }) => isFlying(target.id, life) && !isPlanned);
-  const dead = assessments.filter((assessment) => assessment.goneForGood || flying.includes(assessment));
+  const isPlanned = removalProgress.kind === 'inFlight' && removalProgress.record.planned === true;
+  const removing = assessments.filter(({ target }) => isBeingRemoved(target.id, removalProgress) && !isPlanned);
+  const dead = assessments.filter((assessment) => assessment.goneForGood || removing.includes(assessment));
   if (dead.length > 0) {
-    const reason = flying.length > 0 ? 'RemovingVoter' : 'DeadVoterPending';
+    const reason = removing.length > 0 ? 'RemovingVoter' : 'DeadVoterPending';
     const names = dead.map(({ target }) => labelOf(target)).join(', ');
     return { status: 'False', reason, message: `Dead members not yet removed: ${names}. ${nextStep(dead)}` };
   }
@@ -120,15 +120,15 @@ const progress: readonly string[] = ['Waiting', 'Removing'];
 function nextStep(dead: readonly Assessment[]): string {
   const steps = dead
     .toSorted((a, b) => progress.indexOf(b.refusal.verdict) - progress.indexOf(a.refusal.verdict))
-    .map((each) => (dead.length > 1 ? `${labelOf(each.target)}: ${outlookOf(each)}` : outlookOf(each)));
+    .map((each) => (dead.length > 1 ? `${labelOf(each.target)}: ${describeVerdict(each)}` : describeVerdict(each)));
   return steps.slice(0, 1).join('');
 }
 
 /** Every set whose highest in-range ordinal exists and is not protected may lose one pod. */
-export function scaleDownSafety({ context: { state, judgement }, setRows }: Findings): Finding {
+export function scaleDownSafety({ context: { state, raft }, setRows }: Findings): Finding {
   if (!state.leader) return { status: 'Unknown', ...state.problem };
   const tight = setRows.filter(({ row, mayShrink }) => mayShrink && row.minSafeReplicas >= row.replicas);
-  const { voters, liveVoters, quorum } = judgement;
+  const { voters, liveVoters, quorum } = raft;
   const counts = `${liveVoters.length} of ${voters.length} voters are live (quorum: ${quorum})`;
   const finding: Finding =
     tight.length > 0

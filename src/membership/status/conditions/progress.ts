@@ -1,16 +1,16 @@
 import { lockoutAdvice } from '../../assess/quorum-advice.ts';
-import { misnaming, conflictIn } from '../../checks/identity-checks.ts';
+import { conflictIn, describeMisnamed } from '../../checks/identity-checks.ts';
 import type { StalledReason } from '../../../api/stalled-reasons.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
-import { mayNotRemove } from '../../checks/store-checks.ts';
+import { cannotRemoveMessages } from '../../checks/store-checks.ts';
 import { ordinalIn } from '../../views/responses.ts';
 import type { Findings } from './findings.ts';
-import { isWanted } from '../../model/observation.ts';
+import { isDesired } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
-import { isProven } from '../../state/removal-progress.ts';
+import { isVerified } from '../../state/removal-progress.ts';
 import type { InFlight } from '../../state/removal-progress.ts';
 import type { Verdict } from '../../checks/check.ts';
-import { outlookOf } from '../../assess/member-assessment.ts';
+import { describeVerdict } from '../../assess/member-assessment.ts';
 import { knownMembers, labelIn } from '../../model/identity.ts';
 import { labelOf } from '../../../api/label.ts';
 import type { Finding } from '../../model/records.ts';
@@ -20,10 +20,10 @@ import type { Assessment } from '../../assess/assessment.ts';
  * A member should go, or cannot be judged, and a clause forbids it. One whose pod is wanted is not meant to go, unless its disk
  * is lost.
  */
-export function blockage({ context, assessments }: Findings): Finding {
+export function removalBlocked({ context, assessments }: Findings): Finding {
   const [first, ...others] = assessments.filter(
     ({ refusal, target }) =>
-      refusal.verdict === 'Blocked' && (!isWanted(target.place, context.facts) || hasLostDisk(target, context)),
+      refusal.verdict === 'Blocked' && (!isDesired(target.podOrdinal, context.facts) || hasLostDisk(target, context)),
   );
   if (!first) return { status: 'False', reason: 'NotBlocked', message: 'No removal is blocked by a safety check.' };
   const more = others.length > 0 ? ` Also blocked: ${idsOf(others)}.` : '';
@@ -42,10 +42,10 @@ export function stall(context: Context): Finding | undefined {
   const alarm = context.state.leader?.view.alarm;
   if (alarm !== undefined) return stalled('StoreAlarm', alarm);
   if (facts.mayRemove === 'unsupported') {
-    return stalled('StoreUnsupported', mayNotRemove.unsupported(traits));
+    return stalled('StoreUnsupported', cannotRemoveMessages.unsupported(traits));
   }
   if (facts.mayRemove === 'forbidden') {
-    return stalled('AdminForbidden', `${mayNotRemove.forbidden(traits)} ${lockoutAdvice(facts, settings)}`);
+    return stalled('AdminForbidden', `${cannotRemoveMessages.forbidden(traits)} ${lockoutAdvice(facts, settings)}`);
   }
   const misnamed = misnamedSet(context);
   if (misnamed !== undefined) return stalled('IdentityMismatch', misnamed);
@@ -54,24 +54,24 @@ export function stall(context: Context): Finding | undefined {
   const [id, { count }] = failing;
   return stalled(
     'RemovalUnconfirmed',
-    `The removal of ${labelIn(context.judgement.configuration, id)} was attempted ${count} times and never took ` +
+    `The removal of ${labelIn(context.raft.configuration, id)} was attempted ${count} times and never took ` +
       'effect. Check the logs of the leader.',
   );
 }
 
 /** A set of whose pods none that answers has the id that its template gives: the template is wrong. */
-function misnamedSet({ settings: { targets }, judgement: { views, strangers } }: Context): string | undefined {
-  for (const { set, template } of targets) {
-    const stranger = strangers.find(({ pod }) => ordinalIn(set, pod) !== undefined);
+function misnamedSet({ settings: { statefulSets }, raft: { views, misnamed } }: Context): string | undefined {
+  for (const { set, template } of statefulSets) {
+    const stranger = misnamed.find(({ pod }) => ordinalIn(set, pod) !== undefined);
     const isConfirmed = views.some(({ pod }) => ordinalIn(set, pod) !== undefined);
     if (!stranger || isConfirmed) continue;
-    return misnaming(stranger.pod, stranger.view.name, template);
+    return describeMisnamed(stranger.pod, stranger.view.name, template);
   }
   return undefined;
 }
 
 /** Lost disks are to be noticed, and of one nobody can ever know. The cluster is well, but a person has to hear of it. */
-export function blindness({ facts: { disks } }: Context): Finding | undefined {
+export function disksUnseen({ facts: { disks } }: Context): Finding | undefined {
   const unseen = [...(disks?.pods.values() ?? [])].find((disk) => 'unknown' in disk && disk.isLasting);
   if (!unseen || !('unknown' in unseen)) return undefined;
   return stalled('DisksUnseen', `Cannot detect volume loss: ${unseen.unknown}.`);
@@ -88,22 +88,22 @@ function stalled(reason: StalledReason, message: string): Finding {
 }
 
 /** Something goes on that will end by itself. */
-export function reconciliation({ context: { life, facts }, assessments }: Findings): Finding | undefined {
+export function reconciliation({ context: { removalProgress, facts }, assessments }: Findings): Finding | undefined {
   const having = (verdict: Verdict) => assessments.filter(({ refusal }) => refusal.verdict === verdict);
   const [first, ...others] = [...having('Removing'), ...having('Waiting')];
   if (first) {
     const more = others.length > 0 ? ` Also waiting: ${idsOf(others)}.` : '';
-    const message = `${labelOf(first.target)}: ${outlookOf(first)}${more}`;
+    const message = `${labelOf(first.target)}: ${describeVerdict(first)}${more}`;
     return { status: 'True', reason: first.refusal.reason, message };
   }
-  if (life.kind !== 'inFlight') return undefined;
-  const member = labelIn(knownMembers(facts, []), life.record.member);
-  return { status: 'True', reason: 'RemovingVoter', message: inFlightInWords(life, member) };
+  if (removalProgress.kind !== 'inFlight') return undefined;
+  const member = labelIn(knownMembers(facts, []), removalProgress.record.member);
+  return { status: 'True', reason: 'RemovingVoter', message: describeInFlight(removalProgress, member) };
 }
 
-function inFlightInWords(life: InFlight, member: string): string {
-  if (life.record.phase === 'CleaningUp') return `Cleaning up leftover records of ${member}.`;
-  return isProven(life)
+function describeInFlight(removalProgress: InFlight, member: string): string {
+  if (removalProgress.record.phase === 'CleaningUp') return `Cleaning up leftover records of ${member}.`;
+  return isVerified(removalProgress)
     ? `${member} was removed. Waiting for the request to expire before making another change.`
     : `The removal of ${member} is being verified.`;
 }

@@ -115,7 +115,7 @@ describe('with verified live voters', () => {
     [{ replicas: 5 }, 'raft/arc'],
   ])('pods that cannot join are named, and with %j scaling %s back is offered before the lift', (spec, object) => {
     const guard = guarded();
-    const crashLooping = { ready: false, endsSoon: true };
+    const crashLooping = { ready: false, crashLooping: true };
     guard.world.spec(spec).scale('arc', 5).pod('arc-3', crashLooping).pod('arc-4', crashLooping);
     guard.settle();
     expect(guard.condition).toContain(
@@ -146,7 +146,7 @@ describe('with verified live voters', () => {
     ['30s', '1h', 30_000],
   ])('with pollInterval %s in the guard and %s in admin, the next poll is in %i ms', (pollInterval, admin, next) => {
     const guard = guarded(3, { pollInterval }, cluster().spec({ admin: { pollInterval: admin } }));
-    expect(guard.pass().wakeAt - guard.world.now().monotonic).toBe(next);
+    expect(guard.pass().requeueAt - guard.world.now().monotonic).toBe(next);
   });
 
   test.each([

@@ -12,7 +12,7 @@ function crashLoop(world: Cluster, pod: Partial<PodFacts> = {}): Cluster {
     .set('arc', { claims: ['data'] })
     .leader(undefined)
     .hangs('arc-2');
-  return world.pod('arc-2', { ready: false, endsSoon: true, stopped: 'all', ...pod });
+  return world.pod('arc-2', { ready: false, crashLooping: true, stopped: 'all', ...pod });
 }
 
 describe('without verified live voters', () => {
@@ -32,9 +32,9 @@ describe('without verified live voters', () => {
     ['the StatefulSet was orphaned', (world) => world.missing('arc').pod('arc-0').pod('arc-1').leader(undefined)],
     ['a pod is not Ready', (world) => world.hangs('arc-0', 'arc-1', 'arc-2').pod('arc-2', { ready: false })],
     ['a pod that crash-looped runs now', (world) => crashLoop(world, { stopped: [] })],
-    ['a pod has stopped once', (world) => crashLoop(world, { endsSoon: false })],
+    ['a pod has stopped once', (world) => crashLoop(world, { crashLooping: false })],
     ['a crash-looping pod has no PVC', (world) => crashLoop(world).set('arc', { claims: [] })],
-    ['a restarted pod responds', (world) => world.leader(undefined).pod('arc-2', { ready: false, endsSoon: true })],
+    ['a restarted pod responds', (world) => world.leader(undefined).pod('arc-2', { ready: false, crashLooping: true })],
   ])('the budget closes and keeps every pod if %s', (_, change) => {
     const guard = guarded();
     change(guard.world);

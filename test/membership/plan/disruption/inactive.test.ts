@@ -175,7 +175,7 @@ describe('beside another budget', () => {
 
   test('the younger of two RaftClusters has none', () => {
     const guard = enabled();
-    guard.world.facts({ rivals: [{ name: 'older', createdAt: '2020-01-01T00:00:00Z', sets: ['arc'] }] });
+    guard.world.facts({ otherClusters: [{ name: 'older', createdAt: '2020-01-01T00:00:00Z', sets: ['arc'] }] });
     guard.settle();
     expect(guard.budget).toBe('none');
     expect(guard.condition).toContain('the older RaftCluster older');

@@ -205,6 +205,6 @@ test.each<[string, Partial<SetFacts>, Partial<PodFacts> | 'absent', string | und
 test('the eviction of a stopped pod is not fenced by responses that other pods delay', () => {
   const guard = after((world) => stop(world.hangs(...all), 'arc-0'));
   guard.settle();
-  const answeredAt = Math.max(...guard.world.observe().readings.map((reading) => reading.answeredAt));
+  const answeredAt = Math.max(...guard.world.observe().readings.map((reading) => reading.respondedAt));
   expect(guard.publish().freshPass().action?.firstReadAt).toBe(answeredAt);
 });

@@ -171,8 +171,8 @@ describe('when the leader is next', () => {
     const guard = leaderNext(true);
     const { world } = guard;
     expect(guard.settle()).toMatchObject({ kind: 'TransferLeadership', leader: { pod: 'arc-1' }, to: 'arc-2' });
-    world.memory = { ...world.memory, handOver: { from: 'arc-1', at: world.monotonic } };
-    expect(guard.pass()).toMatchObject({ action: undefined, wakeAt: world.monotonic + 5000 });
+    world.memory = { ...world.memory, leadershipTransfer: { from: 'arc-1', at: world.monotonic } };
+    expect(guard.pass()).toMatchObject({ action: undefined, requeueAt: world.monotonic + 5000 });
     world.after(5000);
     expect(guard.settle()).toMatchObject({ kind: 'EvictPod', pod: 'arc-1' });
   });

@@ -58,7 +58,7 @@ export class AdminServer implements Host {
       hasToken: tokenOf(arrival) !== undefined,
       fault: 'ok',
       status: undefined,
-      answeredAt: undefined,
+      respondedAt: undefined,
     };
     this.#node.cluster.removals.push(request);
     return request;
@@ -113,7 +113,7 @@ export class AdminServer implements Host {
 
   #send(arrival: Arrival, removal: RemovalRequest | undefined, answer: Answer): void {
     if (answer.kind === 'hang' || !this.#open.delete(arrival) || this.#node.runtime.hasEnded) return;
-    if (removal !== undefined) removal.answeredAt = this.#node.now;
+    if (removal !== undefined) removal.respondedAt = this.#node.now;
     if (answer.kind === 'reset') return arrival.reset();
     if (removal !== undefined) removal.status = answer.status;
     if (answer.kind === 'json') arrival.answer(answer.status, answer.body);

@@ -1,5 +1,5 @@
 import { raftClusterSpec } from '../../../../src/api/raftcluster.ts';
-import { contextOf } from '../../../../src/membership/assess/build-context.ts';
+import { buildContext } from '../../../../src/membership/assess/build-context.ts';
 import type { Reading, Suffrage } from '../../../../src/membership/model/evidence.ts';
 import { newMemory } from '../../../../src/membership/state/memory.ts';
 import type { CachedObservation, PodFacts, SetFacts } from '../../../../src/membership/model/observation.ts';
@@ -19,7 +19,7 @@ const environment = {
   traits: {
     data: { kind: 'raftLog' } as const,
     heartbeatInterval: 5000,
-    longestAct: 15_000,
+    maxRequestLifetime: 15_000,
     leavesRecords: true,
     rejoins: true,
     removalRight: 'admin permission in Arc',
@@ -33,15 +33,19 @@ type Pods = readonly (readonly [name: string, kind: string])[];
 /** What the product says of `a`, with the terms that are asked about one situation. */
 export function floorsIn(situation: Situation): (terms: Terms) => number {
   const facts = factsOf(situation);
-  const context = contextOf(facts, settings, newMemory('uid', 0, 0), now, environment);
+  const context = buildContext(facts, settings, newMemory('uid', 0, 0), now, environment);
   return ({ rolling, protectedOrdinal, minVoters }) => {
     const protectedOrdinals = new Set(protectedOrdinal === undefined ? [] : [protectedOrdinal]);
-    const targets = settings.targets.map((target) => ({ ...target, protectedOrdinals }));
+    const statefulSets = settings.statefulSets.map((target) => ({ ...target, protectedOrdinals }));
     const sets = new Map([
       ['a', setFacts('a', situation.a.length, rolling.a)],
       ['b', setFacts('b', situation.b.length, rolling.b)],
     ]);
-    const [row] = setRows({ ...context, facts: { ...facts, sets }, settings: { ...settings, targets, minVoters } });
+    const [row] = setRows({
+      ...context,
+      facts: { ...facts, sets },
+      settings: { ...settings, statefulSets, minVoters },
+    });
     if (!row) throw new Error('no row');
     return row.row.minSafeReplicas;
   };
@@ -63,7 +67,7 @@ function factsOf({ a, b, ghosts }: Situation): CachedObservation {
       settings,
       status: {},
     },
-    rivals: [],
+    otherClusters: [],
     sets: new Map([
       ['a', setFacts('a', a.length, false)],
       ['b', setFacts('b', b.length, false)],
@@ -116,8 +120,8 @@ function readings(pods: Pods, ghosts: number): readonly Reading[] {
   const reading = (pod: string, askedAt: number): Reading => ({
     pod,
     podUid: pod,
-    askedAt: now.monotonic - 10 + askedAt,
-    answeredAt: now.monotonic - 9 + askedAt,
+    queriedAt: now.monotonic - 10 + askedAt,
+    respondedAt: now.monotonic - 9 + askedAt,
     result: {
       kind: 'view',
       view: {

@@ -36,7 +36,7 @@ export class Decisions {
     this.#environment = {
       traits: {
         heartbeatInterval,
-        longestAct: 15_000,
+        maxRequestLifetime: 15_000,
         leavesRecords: false,
         data: { kind: 'raftLog' } as const,
         rejoins: true,

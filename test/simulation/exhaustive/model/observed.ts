@@ -8,7 +8,7 @@ import type {
   SetFacts,
 } from '../../../../src/membership/model/observation.ts';
 import { settingsOf } from '../../../../src/membership/model/settings.ts';
-import { quorum } from '../../../../src/membership/views/quorum.ts';
+import { quorumOf } from '../../../../src/membership/views/quorum.ts';
 import { has, minus, ordinalsIn } from './ordinals.ts';
 import { asking, clusterUid, current, setUid, startedAt, term, tick } from './recalled.ts';
 import type { PodPhase } from './state.ts';
@@ -76,7 +76,7 @@ export function cachedObservation(
         ...(removal !== undefined && { removal: record }),
       },
     },
-    rivals: [],
+    otherClusters: [],
     sets: new Map([['arc', setFacts(replicas, observed, 2)]]),
     pods: new Map(
       Array.from(pods).map((phase, ordinal) => [podName('arc', ordinal), podFacts(ordinal, phase as PodPhase)]),
@@ -89,7 +89,7 @@ export function cachedObservation(
 export function freshObservation(look: Look, vouched: boolean): FreshObservation {
   return {
     ...cachedObservation(look, vouched),
-    isCalm: false,
+    isSteady: false,
     freshness: 'fresh',
     firstReadAt: look.answers.late ? asking - tick : asking,
   };
@@ -128,12 +128,12 @@ export function podFacts(ordinal: number, phase: PodPhase): PodFacts | 'absent' 
 /** One round: the leader before and after all others. */
 function readings({ late, leader, members, pending, answering }: Answers, vouched: boolean): readonly Reading[] {
   const reading = (ordinal: number, after: number): Reading => {
-    const askedAt = asking + after - (late ? tick : 0);
+    const queriedAt = asking + after - (late ? tick : 0);
     return {
       pod: podName('arc', ordinal),
       podUid: podName('uid', ordinal),
-      askedAt,
-      answeredAt: askedAt + 1,
+      queriedAt,
+      respondedAt: queriedAt + 1,
       result: { kind: 'view', view: viewOf(ordinal) },
     };
   };
@@ -141,7 +141,7 @@ function readings({ late, leader, members, pending, answering }: Answers, vouche
   // a moment away, and the store answers for nothing before.
   const shown = vouched ? members : minus(members, pending);
   const holders = ordinalsIn(shown).filter((ordinal) => ordinal !== leader);
-  holders.length = pending === undefined ? holders.length : Math.max(quorum(holders.length + 1) - 2, 0);
+  holders.length = pending === undefined ? holders.length : Math.max(quorumOf(holders.length + 1) - 2, 0);
   const confirmed = vouched && pending === undefined;
   const configurationOf = (those: number) =>
     ordinalsIn(those).map((ordinal) => ({

@@ -1,8 +1,8 @@
 import { newMemory } from '../../../../src/membership/state/memory.ts';
 import type { Memory } from '../../../../src/membership/state/memory.ts';
-import type { Flight as KnownFlight } from '../../../../src/membership/state/removal-progress.ts';
+import type { RemovalAttempt as KnownFlight } from '../../../../src/membership/state/removal-progress.ts';
 import { podName } from '../../../../src/membership/model/observation.ts';
-import { placeKey } from '../../../../src/membership/state/absence-timers.ts';
+import { ordinalKey } from '../../../../src/membership/state/absence-timers.ts';
 import type { AbsenceTimer } from '../../../../src/membership/state/absence-timers.ts';
 import type { Flight, State } from './state.ts';
 
@@ -31,7 +31,7 @@ export function recallSightings(absenceTimers: string): ReadonlyMap<string, Abse
   for (const [ordinal, seen] of Array.from(absenceTimers).entries()) {
     if (seen === '-') continue;
     const since = seen === 'y' ? deciding : deciding - 2 * tick;
-    recalled.set(placeKey('arc', ordinal), { pod: podName('arc', ordinal), set: 'arc', setUid, ordinal, since });
+    recalled.set(ordinalKey('arc', ordinal), { pod: podName('arc', ordinal), set: 'arc', setUid, ordinal, since });
   }
   return recalled;
 }
@@ -39,7 +39,7 @@ export function recallSightings(absenceTimers: string): ReadonlyMap<string, Abse
 /** Puts the code of each sighting that is left in its place. */
 export function keepSightings(codes: string, left: ReadonlyMap<string, unknown>): string {
   return Array.from(codes)
-    .map((seen, ordinal) => (left.has(placeKey('arc', ordinal)) ? seen : '-'))
+    .map((seen, ordinal) => (left.has(ordinalKey('arc', ordinal)) ? seen : '-'))
     .join('');
 }
 
@@ -54,10 +54,10 @@ export function recall(recalled: Recalled, removal: number | undefined, heardFro
       ]),
     );
   const answer = (ticks: number, good: number) => {
-    const askedAt = asking - ticks * tick + 4;
-    return { askedAt, answeredAt: askedAt + 1, lastHeard: stamps(good) };
+    const queriedAt = asking - ticks * tick + 4;
+    return { queriedAt, respondedAt: queriedAt + 1, lastHeard: stamps(good) };
   };
-  const answers = heardNow ? [answer(1, 2), answer(0, 1)] : [answer(1, 1)];
+  const samples = heardNow ? [answer(1, 2), answer(0, 1)] : [answer(1, 1)];
   const failed = Array.from(failures).flatMap((code, ordinal) => {
     const backoffUntil = deciding + Math.max(Number(code) - 1, 0) * tick;
     return code === '0'
@@ -67,9 +67,9 @@ export function recall(recalled: Recalled, removal: number | undefined, heardFro
   return {
     ...newMemory(clusterUid, 0, 0),
     absenceTimers: recallSightings(absenceTimers),
-    heard: { leader: podName('arc', heardFrom), term, answers },
+    heartbeats: { leader: podName('arc', heardFrom), term, samples },
     failures: new Map(failed),
-    flight: removal === undefined ? undefined : recallFlight(podName('arc', removal), recalled),
+    attempt: removal === undefined ? undefined : recallFlight(podName('arc', removal), recalled),
   };
 }
 
@@ -82,7 +82,7 @@ function recallFlight(member: string, { flight, isProven, isAnswered }: Recalled
   const proof = isProven
     ? { member, startedAt, finishedAt: startedAt, result: 'Removed' as const, answer: '', evidence: '' }
     : undefined;
-  const known = { member, startedAt, answer: undefined, proof };
+  const known = { member, startedAt, response: undefined, proof };
   const sent = (at: number) => ({ ...known, seenAt: at, sentAt: at, isOver: isAnswered });
   const found = (at: number) => ({ ...known, seenAt: at, sentAt: undefined, isOver: false });
   switch (flight) {
@@ -103,25 +103,25 @@ function recallFlight(member: string, { flight, isProven, isAnswered }: Recalled
 }
 
 export function condense(memory: Memory, before: Recalled): Omit<Recalled, 'isAnswered'> {
-  const { absenceTimers, heard, failures, flight } = memory;
-  const [newest, older] = heard?.answers.toReversed() ?? [];
-  const heardNow = newest !== undefined && newest.askedAt >= asking;
+  const { absenceTimers, heartbeats, failures, attempt } = memory;
+  const [newest, older] = heartbeats?.samples.toReversed() ?? [];
+  const heardNow = newest !== undefined && newest.queriedAt >= asking;
   return {
     absenceTimers: Array.from(before.absenceTimers)
       .map((_, ordinal) => {
-        const absenceTimer = absenceTimers.get(placeKey('arc', ordinal));
+        const absenceTimer = absenceTimers.get(ordinalKey('arc', ordinal));
         if (!absenceTimer) return '-';
         if (deciding - absenceTimer.since < tick) return 'y';
         const isGood = (answer: typeof newest) =>
           answer !== undefined &&
-          answer.askedAt >= absenceTimer.since &&
+          answer.queriedAt >= absenceTimer.since &&
           answer.lastHeard.get(podName('arc', ordinal)) === current;
         return String((isGood(newest) ? 1 : 0) + (heardNow && isGood(older) ? 2 : 0));
       })
       .join(''),
     heardNow,
-    flight: condenseFlight(flight),
-    isProven: flight?.proof !== undefined,
+    flight: condenseFlight(attempt),
+    isProven: attempt?.proof !== undefined,
     failures: Array.from(before.failures)
       .map((_, ordinal) => {
         const failure = failures.get(podName('arc', ordinal));

@@ -17,8 +17,8 @@ export const admissions: readonly Defect[] = [
       // A learner that has not published its name yet never reaches that check.
       {
         file: 'src/membership/plan/learners.ts',
-        find: 'if (neverStarted && !judgement.live.has(id))',
-        replace: 'if (neverStarted && judgement.live === undefined)',
+        find: 'if (neverStarted && !raft.live.has(id))',
+        replace: 'if (neverStarted && raft.live === undefined)',
       },
     ],
     likely: '47l',
@@ -29,8 +29,8 @@ export const admissions: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/checks/pace-checks.ts',
-        find: 'if (admission?.isOver === false)',
-        replace: 'if (admission?.startedAt === "")',
+        find: 'if (learnerChange?.isOver === false)',
+        replace: 'if (learnerChange?.startedAt === "")',
       },
     ],
     likely: '47m',
@@ -48,7 +48,7 @@ export const admissions: readonly Defect[] = [
       {
         file: removeLearner,
         find: 'now.monotonic >= until',
-        replace: 'now.wall >= Date.parse(step.member.since) + startPatience',
+        replace: 'now.wall >= Date.parse(step.member.since) + startTimeout',
       },
     ],
     likely: '47y',

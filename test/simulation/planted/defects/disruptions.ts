@@ -22,12 +22,12 @@ const budgetDefects = [
   defect('quorum of live voters only', 'dead voters count toward quorum', '50a', {
     file: 'src/membership/plan/disruption/desired-budget.ts',
     find: 'minAvailable: futureQuorum(guarded) + guard.spareVoters',
-    replace: 'minAvailable: quorum(pods.size) + guard.spareVoters',
+    replace: 'minAvailable: quorumOf(pods.size) + guard.spareVoters',
   }),
   defect('selects voters that are not live', 'a Ready pod may be cut off', '50b', {
     file: 'src/membership/plan/disruption/desired-budget.ts',
-    find: 'judgement.lasting.has(id) && isWanted',
-    replace: 'isWanted',
+    find: 'raft.stayingVoters.has(id) && isDesired',
+    replace: 'isDesired',
   }),
   defect('ignores spareVoters', 'users ask for voters above quorum', '50j', {
     file: 'src/membership/plan/disruption/desired-budget.ts',
@@ -197,7 +197,7 @@ const rolloutDefects = [
   defect('holds a fix while quorum is lost', 'a new template may restore quorum', '52g', withoutRelease('noQuorum')),
   defect('takes a split brain for an outage', 'one side may have a quorum', '55a', {
     file: 'src/membership/plan/disruption/release-checks.ts',
-    find: 'return isProven && reportsNoLeader(judgement.newest.get(name)?.result);',
+    find: 'return isVerified && reportsNoLeader(raft.newest.get(name)?.result);',
     replace: "return state.quorumHealthy === 'False';",
   }),
   defect('takes a stray pod for a quorum', 'it is a quorum of its own configuration', '55a', {
@@ -207,7 +207,7 @@ const rolloutDefects = [
   }),
   defect('takes silence for an outage', 'the operator may be the one that is cut off', '55h', {
     file: 'src/membership/plan/disruption/release-checks.ts',
-    find: 'return isProven && reportsNoLeader(judgement.newest.get(name)?.result);',
+    find: 'return isVerified && reportsNoLeader(raft.newest.get(name)?.result);',
     replace: 'return !state.leader;',
   }),
   defect('releases a pod at once without a leader', 'an election is no outage', '52j', {

@@ -103,12 +103,12 @@ export const factDefects: readonly Defect[] = [
       {
         file: 'src/membership/checks/identity-checks.ts',
         find: '  if (stranger) {',
-        replace: '  if (stranger && stranger.pod === place.set) {',
+        replace: '  if (stranger && stranger.pod === podOrdinal.set) {',
       },
       {
         file: 'src/membership/checks/identity-checks.ts',
-        find: 'trust.get(place.set)?.confirmedMemberId === template',
-        replace: 'trust.has(place.set)',
+        find: 'acceptedSets.get(podOrdinal.set)?.confirmedMemberId === template',
+        replace: 'acceptedSets.has(podOrdinal.set)',
       },
     ],
     likely: '40b',
@@ -119,8 +119,8 @@ export const factDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/checks/identity-checks.ts',
-        find: 'trust.get(place.set)?.confirmedMemberId === template',
-        replace: 'trust.has(place.set)',
+        find: 'acceptedSets.get(podOrdinal.set)?.confirmedMemberId === template',
+        replace: 'acceptedSets.has(podOrdinal.set)',
       },
     ],
     likely: '40c',

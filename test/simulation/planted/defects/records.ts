@@ -13,7 +13,7 @@ export const recordDefects: readonly Defect[] = [
         file: record,
         find: 'if (configuration.some(({ id }) => id === record.member)) return undefined;',
         replace:
-          "if (flight.answer !== 'removed' && configuration.some(({ id }) => id === record.member)) return undefined;",
+          "if (attempt.response !== 'removed' && configuration.some(({ id }) => id === record.member)) return undefined;",
       },
     ],
     likely: '15',
@@ -24,8 +24,8 @@ export const recordDefects: readonly Defect[] = [
     edits: [
       {
         file: record,
-        find: '!isListed || leader.askedAt < until',
-        replace: '!isListed || leader.askedAt < Infinity * until',
+        find: '!isListed || leader.queriedAt < until',
+        replace: '!isListed || leader.queriedAt < Infinity * until',
       },
     ],
     likely: '42',
@@ -36,8 +36,8 @@ export const recordDefects: readonly Defect[] = [
     edits: [
       {
         file: record,
-        find: '!isListed || leader.askedAt < until',
-        replace: '!isListed || leader.askedAt < Math.min(flight.sentAt ?? flight.seenAt, until)',
+        find: '!isListed || leader.queriedAt < until',
+        replace: '!isListed || leader.queriedAt < Math.min(attempt.sentAt ?? attempt.seenAt, until)',
       },
     ],
     likely: '17a',
@@ -45,7 +45,7 @@ export const recordDefects: readonly Defect[] = [
   {
     name: 'NotRemoved by a look from before the end',
     why: 'only who is asked after the longest that the store may act can say that it did not',
-    edits: [{ file: record, find: 'from + longestAct(settings, traits) +', replace: 'from +' }],
+    edits: [{ file: record, find: 'from + maxRequestLifetime(settings, traits) +', replace: 'from +' }],
     likely: '17a',
   },
   {
@@ -54,8 +54,8 @@ export const recordDefects: readonly Defect[] = [
     edits: [
       {
         file: record,
-        find: 'return !flight.isOver && now.monotonic < until;',
-        replace: 'return flight.isOver && now.monotonic < -until;',
+        find: 'return !attempt.isOver && now.monotonic < until;',
+        replace: 'return attempt.isOver && now.monotonic < -until;',
       },
     ],
     likely: '17b',
@@ -66,13 +66,13 @@ export const recordDefects: readonly Defect[] = [
     edits: [
       {
         file: record,
-        find: 'return !flight.isOver && now.monotonic < until;',
-        replace: 'return !flight.isOver && flight.sentAt !== undefined && now.monotonic < until;',
+        find: 'return !attempt.isOver && now.monotonic < until;',
+        replace: 'return !attempt.isOver && attempt.sentAt !== undefined && now.monotonic < until;',
       },
       {
         file: record,
-        find: "return life.kind === 'inFlight' && life.flight.sentAt === undefined ? life.until : 0;",
-        replace: 'return 0 * Number(life.kind.length);',
+        find: "return removalProgress.kind === 'inFlight' && removalProgress.attempt.sentAt === undefined\n    ? removalProgress.until\n    : 0;",
+        replace: 'return 0 * Number(removalProgress.kind.length);',
       },
     ],
     likely: '20g',
@@ -84,7 +84,7 @@ export const recordDefects: readonly Defect[] = [
       {
         file: record,
         find: "if (!record) return { kind: 'none' };",
-        replace: "if (!record || memory.flight?.startedAt !== record.startedAt) return { kind: 'none' };",
+        replace: "if (!record || memory.attempt?.startedAt !== record.startedAt) return { kind: 'none' };",
       },
     ],
     likely: '19h',
@@ -100,8 +100,8 @@ export const recordDefects: readonly Defect[] = [
       },
       {
         file: 'src/membership/decide.ts',
-        find: 'fenceWindow + environment.traits.longestAct',
-        replace: '0 * environment.traits.longestAct',
+        find: 'fenceWindow + environment.traits.maxRequestLifetime',
+        replace: '0 * environment.traits.maxRequestLifetime',
       },
     ],
     likely: '34a',
@@ -109,7 +109,7 @@ export const recordDefects: readonly Defect[] = [
   {
     name: 'absence shown by a leader that is behind',
     why: 'a first pod that bootstrapped itself leads a cluster without the member, too',
-    edits: [{ file: record, find: ' || isBehind(committed, record, scene)) return', replace: ') return' }],
+    edits: [{ file: record, find: ' || isBehind(committed, record, context)) return', replace: ') return' }],
     likely: '23e',
   },
   {
@@ -142,8 +142,8 @@ export const recordDefects: readonly Defect[] = [
     edits: [
       {
         file: order,
-        find: '(b.place?.ordinal ?? -1) - (a.place?.ordinal ?? -1)',
-        replace: '(a.place?.ordinal ?? -1) - (b.place?.ordinal ?? -1)',
+        find: '(b.podOrdinal?.ordinal ?? -1) - (a.podOrdinal?.ordinal ?? -1)',
+        replace: '(a.podOrdinal?.ordinal ?? -1) - (b.podOrdinal?.ordinal ?? -1)',
       },
     ],
     likely: '1',
@@ -154,9 +154,9 @@ export const recordDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/checks/pace-checks.ts',
-        find: 'export function budget({ kind }: Target, { facts, settings, now }: Context): Refusal | undefined {',
+        find: 'export function hourlyLimit({ kind }: Target, { facts, settings, now }: Context): Refusal | undefined {',
         replace:
-          'export function budget({ kind }: Target, { facts, settings, now, memory }: Context): Refusal | undefined {\n  if (memory.flight === undefined) return undefined;',
+          'export function hourlyLimit({ kind }: Target, { facts, settings, now, memory }: Context): Refusal | undefined {\n  if (memory.attempt === undefined) return undefined;',
       },
     ],
     likely: '31b',

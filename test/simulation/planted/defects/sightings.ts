@@ -35,8 +35,8 @@ export const sightingDefects: readonly Defect[] = [
     edits: [
       {
         file: absenceTimers,
-        find: '  return new Map(\n    [...sighted].map(([key, found]) => {',
-        replace: '  return new Map(\n    [...before, ...sighted].map(([key, found]) => {',
+        find: '  return new Map(\n    [...absences].map(([key, found]) => {',
+        replace: '  return new Map(\n    [...before, ...absences].map(([key, found]) => {',
       },
       {
         file: absenceTimers,
@@ -52,8 +52,8 @@ export const sightingDefects: readonly Defect[] = [
     edits: [
       {
         file: absenceTimers,
-        find: 'set !== name || (goesOn',
-        replace: 'set !== name || absenceTimers.size > 0 || (goesOn',
+        find: 'set !== name || (continues',
+        replace: 'set !== name || absenceTimers.size > 0 || (continues',
       },
     ],
     likely: '29e',
@@ -90,8 +90,9 @@ export const sightingDefects: readonly Defect[] = [
     edits: [
       {
         file: clauses,
-        find: 'const set = facts.sets.get(place.set);\n  if (set === undefined)',
-        replace: 'const set = facts.sets.get(settings.targets[0]?.set ?? place.set);\n  if (set === undefined)',
+        find: 'const set = facts.sets.get(podOrdinal.set);\n  if (set === undefined)',
+        replace:
+          'const set = facts.sets.get(settings.statefulSets[0]?.set ?? podOrdinal.set);\n  if (set === undefined)',
       },
     ],
     likely: '12',
@@ -107,7 +108,7 @@ export const sightingDefects: readonly Defect[] = [
       },
       {
         file: 'src/membership/model/identity.ts',
-        find: ' && memberIdOf(template, place, namespace) === name',
+        find: ' && memberNameFor(template, podOrdinal, namespace) === name',
         replace: '',
       },
     ],

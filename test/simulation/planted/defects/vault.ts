@@ -65,7 +65,13 @@ export const vaultDefects: readonly Defect[] = [
   {
     name: 'Vault: a sealed voter may still vote',
     why: 'a quorum that is lost to sealed pods is reported as unknown',
-    edits: [{ file: 'src/membership/views/no-leader.ts', find: '([...gone, ...sealed, ', replace: '([...gone, ' }],
+    edits: [
+      {
+        file: 'src/membership/views/no-leader.ts',
+        find: '([...absentVoters, ...sealed, ',
+        replace: '([...absentVoters, ',
+      },
+    ],
     likely: 'v5',
   },
   {

@@ -35,7 +35,7 @@ export const viewDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/views/cluster-state.ts',
-        find: "if (other) return without(other, 'Unknown', admitting);",
+        find: "if (other) return withoutLeader(other, 'Unknown', learnerLeader);",
         replace: '',
       },
     ],
@@ -59,7 +59,7 @@ export const viewDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/views/cluster-state.ts',
-        find: 'claim.view.term === highest || (since !== undefined && claim.askedAt >= since + lesserClaimGrace)',
+        find: 'claim.view.term === highest || (since !== undefined && claim.queriedAt >= since + staleClaimGrace)',
         replace: 'since === undefined && claim.view.term === highest',
       },
     ],
@@ -118,8 +118,8 @@ export const viewDefects: readonly Defect[] = [
     edits: [
       {
         file: judgement,
-        find: 'lasting: new Set(liveVoters.filter((id) => !leaving.has(id))),',
-        replace: 'lasting: new Set(liveVoters.filter((id) => !leaving.has(id) || true)),',
+        find: 'stayingVoters: new Set(liveVoters.filter((id) => !leaving.has(id))),',
+        replace: 'stayingVoters: new Set(liveVoters.filter((id) => !leaving.has(id) || true)),',
       },
     ],
     likely: '9b',
@@ -153,20 +153,14 @@ export const viewDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/checks/store-checks.ts',
-        find: '{ facts, state, judgement, memory, traits }: Context)',
-        replace: '{ facts, state, judgement, memory, traits, now }: Context)',
+        find: '{ facts, state, raft, memory, traits }: Context)',
+        replace: '{ facts, state, raft, memory, traits, now }: Context)',
       },
       {
         file: 'src/membership/checks/store-checks.ts',
-        find: '  const sign = signOfLife(id, leader, memory.heard, absentSince, traits.heartbeatInterval);',
-        replace: `  const record = leader.view.records.get(id);
-  const age = now.wall - Date.parse((record && 'lastHeard' in record && record.lastHeard) || '');
-  const sign: ReturnType<typeof signOfLife> =
-    traits.heartbeatInterval === null || absentSince === Infinity || age !== age
-      ? signOfLife(id, leader, memory.heard, absentSince, traits.heartbeatInterval)
-      : age > 2 * traits.heartbeatInterval
-        ? { kind: 'notSeen' }
-        : { kind: 'seen', askAgainAt: now.monotonic + 1000 };`,
+        find: '  const sign = signOfLife(id, leader, memory.heartbeats, absentSince, traits.heartbeatInterval);',
+        replace:
+          "  const record = leader.view.records.get(id);\n  const age = now.wall - Date.parse((record && 'lastHeard' in record && record.lastHeard) || '');\n  const sign: ReturnType<typeof signOfLife> =\n    traits.heartbeatInterval === null || absentSince === Infinity || age !== age\n      ? signOfLife(id, leader, memory.heartbeats, absentSince, traits.heartbeatInterval)\n      : age > 2 * traits.heartbeatInterval\n        ? { kind: 'notSeen' }\n        : { kind: 'seen', recheckAt: now.monotonic + 1000 };",
       },
     ],
     likely: '44',

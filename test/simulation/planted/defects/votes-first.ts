@@ -34,7 +34,7 @@ export const votesFirst: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/plan/actions/remove-live-member.ts',
-        find: 'if (margin && margin.live.size - 1 >= quorum(margin.voters.length - 1 + margin.joining) + margin.rolling)',
+        find: 'if (margin && margin.live.size - 1 >= quorumOf(margin.voters.length - 1 + margin.joining) + margin.rolling)',
         replace: 'if (margin)',
       },
     ],

@@ -66,7 +66,7 @@ export abstract class AdminServer implements AdminHost {
     const wasLeader = raft.isLeader;
     const hasToken = arrival.headers[this.#tokenHeader] !== undefined;
     const asked = { at, node, process, member, from: arrival.from, wasLeader, hasToken };
-    const request: RemovalRequest = { ...asked, fault: 'ok', status: undefined, answeredAt: undefined };
+    const request: RemovalRequest = { ...asked, fault: 'ok', status: undefined, respondedAt: undefined };
     cluster.removals.push(request);
     return request;
   }
@@ -74,7 +74,7 @@ export abstract class AdminServer implements AdminHost {
   #send(arrival: Arrival, removal: RemovalRequest | undefined, answer: Answer): void {
     if (answer.kind === 'hang') return void this.#swallowed.add(arrival);
     if (this.#swallowed.has(arrival) || !this.#open.delete(arrival) || this.#node.runtime.hasEnded) return;
-    if (removal !== undefined) removal.answeredAt = this.#node.now;
+    if (removal !== undefined) removal.respondedAt = this.#node.now;
     if (answer.kind === 'reset') return arrival.reset();
     if (removal !== undefined) removal.status = answer.status;
     if (answer.kind === 'json') arrival.answer(answer.status, answer.body);

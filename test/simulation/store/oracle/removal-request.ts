@@ -15,5 +15,5 @@ export interface RemovalRequest {
   fault: DeleteFault;
   /** Undefined until it is answered, and for ever where no answer was sent. */
   status: number | undefined;
-  answeredAt: number | undefined;
+  respondedAt: number | undefined;
 }

@@ -1,4 +1,4 @@
-import type { RemovalAnswer } from '../../../../src/membership/model/evidence.ts';
+import type { RemovalResponse } from '../../../../src/membership/model/evidence.ts';
 import type { AdminNode } from '../../../../src/stores/driver.ts';
 import type { Ground } from './ground.ts';
 import { type Access, driver, Server } from './server.ts';
@@ -61,7 +61,7 @@ export class Cluster {
   }
 
   /** Asks `by` to remove a member, over a connection that a read has opened, as the operator does. */
-  async remove(id: string, by = this.at(0), more: Partial<AdminNode> = {}): Promise<RemovalAnswer> {
+  async remove(id: string, by = this.at(0), more: Partial<AdminNode> = {}): Promise<RemovalResponse> {
     const node = by.node(more);
     await driver.mayRemove(node);
     return driver.remove(node, id, () => true);
