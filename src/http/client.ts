@@ -1,12 +1,12 @@
 import type { Dispatcher } from 'undici';
 import { AbortWatch } from '../ports/abort-watch.ts';
 import { HttpError } from '../ports/http-error.ts';
-import type { HttpAnswer, HttpClient, HttpClientOptions, HttpRequest, HttpStream, NotSent } from '../ports/http.ts';
+import type { HttpClient, HttpClientOptions, HttpRequest, HttpResponse, HttpStream, NotSent } from '../ports/http.ts';
 import { createClock } from '../ports/real-clock.ts';
 import { createAgent } from './agent.ts';
 import { ConnectionPool } from './connection-pool.ts';
 import { Connector } from './connector.ts';
-import { failure, toHttpError } from './errors.ts';
+import { httpError, toHttpError } from './errors.ts';
 import { Exchange, firstValues, toDispatchOptions } from './exchange.ts';
 
 /** The `HttpClient` of production, on undici. Clients that share a `pool` share its memory budget. */
@@ -29,7 +29,7 @@ class UndiciClient implements HttpClient {
     this.#pool = options.connections === 1 && options.proxy === undefined ? pool : undefined;
   }
 
-  async send(request: HttpRequest): Promise<HttpAnswer> {
+  async send(request: HttpRequest): Promise<HttpResponse> {
     this.#checkUsable(request);
     if (!this.#pool) return this.#run(new Exchange(request), this.#sharedAgent(), request.timeout);
     const connection = this.#pool.connectionFor(this.#connector, request);
@@ -49,7 +49,7 @@ class UndiciClient implements HttpClient {
     }
   }
 
-  async sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpAnswer | NotSent> {
+  async sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpResponse | NotSent> {
     if (!this.#pool) throw new TypeError('sendNow needs a client with one direct connection per origin');
     const connection = this.#pool.find(this.#connector, request);
     const socket = connection?.socket;
@@ -93,8 +93,8 @@ class UndiciClient implements HttpClient {
   }
 
   #checkUsable(request: HttpRequest): void {
-    if (request.signal?.aborted === true) throw failure('aborted', this.#described(request));
-    if (this.#isClosed) throw failure('closed', this.#described(request));
+    if (request.signal?.aborted === true) throw httpError('aborted', this.#described(request));
+    if (this.#isClosed) throw httpError('closed', this.#described(request));
   }
 
   #isReadOnly({ method }: HttpRequest): boolean {
@@ -105,7 +105,7 @@ class UndiciClient implements HttpClient {
     return (this.#agent ??= createAgent(this.#connector));
   }
 
-  async #run(exchange: Exchange, dispatcher: Pick<Dispatcher, 'dispatch'>, timeout: number): Promise<HttpAnswer> {
+  async #run(exchange: Exchange, dispatcher: Pick<Dispatcher, 'dispatch'>, timeout: number): Promise<HttpResponse> {
     const { request } = exchange;
     const timer = clock.after(timeout, () => exchange.fail(new DOMException('Deadline exceeded', 'TimeoutError')));
     const watch = new AbortWatch(request.signal, () => exchange.fail(request.signal?.reason));
@@ -152,7 +152,8 @@ async function* chunksOf(body: AsyncIterable<Uint8Array>, request: HttpRequest):
   try {
     for await (const chunk of body) {
       size += chunk.length;
-      if (size > request.maxBytes) throw failure('tooLarge', request, undefined, `more than ${request.maxBytes} bytes`);
+      if (size > request.maxBytes)
+        throw httpError('tooLarge', request, undefined, `more than ${request.maxBytes} bytes`);
       yield chunk;
     }
   } catch (error) {

@@ -7,15 +7,15 @@ import type { HttpRequest } from '../ports/http.ts';
  */
 export function toHttpError(thrown: unknown, request: HttpRequest, written: boolean): HttpError {
   if (thrown instanceof HttpError) return thrown;
-  if (request.signal?.aborted === true) return failure('aborted', request, thrown);
+  if (request.signal?.aborted === true) return httpError('aborted', request, thrown);
   const codes = codesOf(thrown);
   const known = codes.map((each) => classify(each, written)).find((each) => each !== undefined);
   const code = known ?? (isUnreadableCertificate(thrown) ? 'tls' : written ? 'reset' : 'protocol');
-  return failure(code, request, thrown, codes[0]);
+  return httpError(code, request, thrown, codes[0]);
 }
 
 function classify(code: string, written: boolean): HttpErrorCode | undefined {
-  const known = always[code] ?? (written ? undefined : beforeWriting[code]);
+  const known = errorCodes[code] ?? (written ? undefined : codesBeforeWrite[code]);
   if (known !== undefined) return known;
   if (/^HPE_|^UND_ERR_(INVALID_ARG|HEADERS_OVERFLOW|RE[QS]_CONTENT_LENGTH)/.test(code)) return 'protocol';
   // A TLS 1.3 server verifies the client certificate after the client has written its request.
@@ -24,7 +24,7 @@ function classify(code: string, written: boolean): HttpErrorCode | undefined {
   return undefined;
 }
 
-const always: Readonly<Record<string, HttpErrorCode>> = {
+const errorCodes: Readonly<Record<string, HttpErrorCode>> = {
   TimeoutError: 'timeout',
   HTTPParserError: 'protocol',
   UND_ERR_CONNECT_TIMEOUT: 'timeout',
@@ -37,7 +37,7 @@ const always: Readonly<Record<string, HttpErrorCode>> = {
   EPIPE: 'reset',
 };
 
-const beforeWriting: Readonly<Record<string, HttpErrorCode>> = {
+const codesBeforeWrite: Readonly<Record<string, HttpErrorCode>> = {
   ENOTFOUND: 'unresolved',
   EAI_AGAIN: 'unresolved',
   ECONNREFUSED: 'refused',
@@ -50,16 +50,16 @@ const beforeWriting: Readonly<Record<string, HttpErrorCode>> = {
 
 /** The codes of an error, then of the errors that it wraps: several addresses of one name fail as an `AggregateError`. */
 function codesOf(thrown: unknown): string[] {
-  const code = field(thrown, 'code');
-  const own = typeof code === 'string' ? code : field(thrown, 'name');
-  const errors = field(thrown, 'errors');
+  const code = propertyOf(thrown, 'code');
+  const own = typeof code === 'string' ? code : propertyOf(thrown, 'name');
+  const errors = propertyOf(thrown, 'errors');
   const wrapped = Array.isArray(errors) ? errors.flatMap(codesOf) : [];
   return typeof own === 'string' ? [own, ...wrapped] : wrapped;
 }
 
 /** What Node says of a client certificate or a CA that is no PEM has no code. */
 function isUnreadableCertificate(thrown: unknown): boolean {
-  return String(field(thrown, 'message')).startsWith('SSL_CTX_');
+  return String(propertyOf(thrown, 'message')).startsWith('SSL_CTX_');
 }
 
 type Diagnosis = Exclude<TlsProblem, 'mayRequireTls'>;
@@ -100,7 +100,7 @@ const descriptions: Readonly<Record<HttpErrorCode | Diagnosis, string>> = {
 };
 
 /** Creates an error whose message is safe for logs and status: method, origin, description and a bare code. */
-export function failure(code: HttpErrorCode, request: HttpRequest, cause?: unknown, detail = 'Error'): HttpError {
+export function httpError(code: HttpErrorCode, request: HttpRequest, cause?: unknown, detail = 'Error'): HttpError {
   const problem = code === 'tls' ? tlsProblemOf(detail) : undefined;
   const suffix = detail === 'Error' ? '' : ` (${detail})`;
   const message = `${request.method} ${request.origin}: ${descriptions[problem ?? code]}${suffix}`;
@@ -110,12 +110,12 @@ export function failure(code: HttpErrorCode, request: HttpRequest, cause?: unkno
 
 /** undici's parser error carries the bytes that it could not parse: what a server sent must not reach a log by way of `cause`. */
 function withoutData(cause: unknown): unknown {
-  return field(cause, 'data') === undefined
+  return propertyOf(cause, 'data') === undefined
     ? cause
-    : new Error('The data is withheld', { cause: field(cause, 'code') });
+    : new Error('The data is withheld', { cause: propertyOf(cause, 'code') });
 }
 
 /** Not `instanceof Error`: errors of Node's own modules come from another realm under Jest. */
-function field(thrown: unknown, name: string): unknown {
+function propertyOf(thrown: unknown, name: string): unknown {
   return typeof thrown === 'object' && thrown !== null ? Reflect.get(thrown, name) : undefined;
 }

@@ -1,6 +1,6 @@
 import type { Dispatcher } from 'undici';
-import type { HttpAnswer, HttpRequest } from '../ports/http.ts';
-import { failure } from './errors.ts';
+import type { HttpRequest, HttpResponse } from '../ports/http.ts';
+import { httpError } from './errors.ts';
 
 type Headers = Readonly<Record<string, string | string[] | undefined>>;
 
@@ -8,10 +8,10 @@ type Headers = Readonly<Record<string, string | string[] | undefined>>;
 export class Exchange implements Dispatcher.DispatchHandler {
   readonly request: HttpRequest;
   readonly #mayWrite: (() => boolean) | undefined;
-  readonly #result = Promise.withResolvers<HttpAnswer>();
+  readonly #result = Promise.withResolvers<HttpResponse>();
   readonly #chunks: Uint8Array[] = [];
   #size = 0;
-  #head: Omit<HttpAnswer, 'body'> | undefined;
+  #head: Omit<HttpResponse, 'body'> | undefined;
   #controller: Dispatcher.DispatchController | undefined;
   #hasFailed = false;
   #isWritten = false;
@@ -22,7 +22,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
     this.#mayWrite = mayWrite;
   }
 
-  get response(): Promise<HttpAnswer> {
+  get response(): Promise<HttpResponse> {
     return this.#result.promise;
   }
 
@@ -56,7 +56,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
   onResponseData(_: Dispatcher.DispatchController, chunk: Uint8Array): void {
     const { maxBytes } = this.request;
     this.#size += chunk.length;
-    if (this.#size > maxBytes) throw failure('tooLarge', this.request, undefined, `more than ${maxBytes} bytes`);
+    if (this.#size > maxBytes) throw httpError('tooLarge', this.request, undefined, `more than ${maxBytes} bytes`);
     this.#chunks.push(chunk);
   }
 

@@ -15,9 +15,9 @@ const costs = {
 /** The share of the memory limit that is planned for. The rest absorbs garbage and the connections of a mass scale-down. */
 const plannedShare = 0.6;
 /** Enough for a dozen RaftClusters under any limit. */
-const smallestBudget = 4 * MiB;
+const minBudget = 4 * MiB;
 /** A plain connection is cheap to reopen, so more of them are not worth their memory. */
-const mostPlainSockets = 5000;
+const maxPlainSockets = 5000;
 /** The limit of the manifests, assumed where the process has none. */
 const defaultLimit = 512 * MiB;
 
@@ -29,7 +29,7 @@ export function containerMemoryLimit(reported = process.constrainedMemory()): nu
 /** Bytes for idle sockets and TLS sessions: what the memory limit leaves after the operator's other needs. */
 export function bytesForConnections(memoryLimit: number | undefined, raftClusters: number): number {
   const left = plannedShare * (memoryLimit ?? defaultLimit) - costs.process - raftClusters * costs.raftCluster;
-  return Math.max(left, smallestBudget);
+  return Math.max(left, minBudget);
 }
 
 /**
@@ -52,7 +52,7 @@ export class MemoryBudget {
     const cost = isPlain ? costs.plainSocket : costs.tlsSocket;
     const fits =
       this.#socketBytes + this.#sessionBytes + cost <= this.#limit() &&
-      !(isPlain && this.#plainSockets >= mostPlainSockets);
+      !(isPlain && this.#plainSockets >= maxPlainSockets);
     if (!fits && when === 'ifItFits') return false;
     this.#socketBytes += cost;
     if (isPlain) this.#plainSockets++;

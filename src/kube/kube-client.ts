@@ -1,7 +1,7 @@
 import type { Clock } from '../ports/clock.ts';
 import { noMetrics } from '../ports/metrics.ts';
 import type { Metrics } from '../ports/metrics.ts';
-import type { CreateHttpClient, HttpAnswer, HttpRequest } from '../ports/http.ts';
+import type { CreateHttpClient, HttpRequest, HttpResponse } from '../ports/http.ts';
 import type { KubeConnection } from './kube-config.ts';
 import { KubeError } from './kube-error.ts';
 import { field, isVersioned, type KubeObject } from './kube-object.ts';
@@ -214,7 +214,7 @@ export class KubeClient {
     resource: Resource,
     target: Target,
     { options, query, body }: Call,
-  ): Promise<HttpAnswer> {
+  ): Promise<HttpResponse> {
     return this.#transport.send({
       what,
       method,

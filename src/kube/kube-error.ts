@@ -1,5 +1,5 @@
 import { HttpError } from '../ports/http-error.ts';
-import type { HttpAnswer } from '../ports/http.ts';
+import type { HttpResponse } from '../ports/http.ts';
 import { field } from './kube-object.ts';
 
 export type KubeErrorCode =
@@ -52,7 +52,7 @@ export class KubeError extends Error {
   }
 
   /** Makes an error of an answer that is no success. */
-  static fromAnswer(answer: HttpAnswer, what: string): KubeError {
+  static fromAnswer(answer: HttpResponse, what: string): KubeError {
     const status = parseStatus(answer.body);
     return fromStatus(status, answer.status, what, toMilliseconds(answer.headers['retry-after']) ?? status?.retryAfter);
   }

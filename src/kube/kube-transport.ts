@@ -1,6 +1,6 @@
 import type { Clock } from '../ports/clock.ts';
 import { HttpError } from '../ports/http-error.ts';
-import type { CreateHttpClient, HttpAnswer, HttpClient, HttpRequest } from '../ports/http.ts';
+import type { CreateHttpClient, HttpClient, HttpRequest, HttpResponse } from '../ports/http.ts';
 import type { Metrics } from '../ports/metrics.ts';
 import { ApiClients } from './api-clients.ts';
 import type { ApiClientPair } from './api-clients.ts';
@@ -57,7 +57,7 @@ export class KubeTransport {
   }
 
   /** Answers with a 2xx; anything else is an error. */
-  async send(request: KubeRequest): Promise<HttpAnswer> {
+  async send(request: KubeRequest): Promise<HttpResponse> {
     try {
       const answer = await this.#authorized(request, ({ requests }, authorized) => requests.send(authorized));
       if (answer.status >= 200 && answer.status <= 299) return answer;
@@ -161,7 +161,7 @@ export class KubeTransport {
   async #open(
     watches: HttpClient,
     request: HttpRequest,
-  ): Promise<HttpAnswer & { readonly stream?: AsyncIterable<Uint8Array> }> {
+  ): Promise<HttpResponse & { readonly stream?: AsyncIterable<Uint8Array> }> {
     const giveUp = new AbortController();
     const signals = request.signal === undefined ? [giveUp.signal] : [request.signal, giveUp.signal];
     const signal = AbortSignal.any(signals);

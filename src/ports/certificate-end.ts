@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 
 /** When the first certificate in `pem` ends, in wall-clock milliseconds; `undefined`: there is none that can be read. */
-export function certificateEnd(pem: string): number | undefined {
+export function certificateExpiry(pem: string): number | undefined {
   try {
     return new X509Certificate(pem).validToDate.getTime();
   } catch {

@@ -5,12 +5,12 @@
  */
 export interface HttpClient {
   /** Sends and reads the whole body. Errors: `HttpError`. Any status is an answer, not an error. */
-  send(request: HttpRequest): Promise<HttpAnswer>;
+  send(request: HttpRequest): Promise<HttpResponse>;
   /**
    * Sends only over an idle connection that is already open, and only if `mayStillSend` says so; both are checked in
    * the same turn of the event loop that hands the request to the connection. Otherwise nothing is sent: `notSent`.
    */
-  sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpAnswer | NotSent>;
+  sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpResponse | NotSent>;
   /** Sends and hands over the body piece by piece. The request's deadline ends when the headers are there. */
   stream(request: HttpRequest): Promise<HttpStream>;
   /** Ends all connections; requests under way fail with code `closed`. */
@@ -35,7 +35,7 @@ export interface HttpRequest {
   readonly signal?: AbortSignal;
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   /** Names in lower case; of a repeated header the first. */
   readonly headers: Readonly<Record<string, string>>;

@@ -3,7 +3,7 @@ import type { Clock, Moment, Timer } from './clock.ts';
 import { TimerClock } from './timer-clock.ts';
 
 /** `setTimeout` takes a longer delay for 1 ms. */
-const longestTimeout = 2 ** 31 - 1;
+const maxTimeout = 2 ** 31 - 1;
 
 /** The clock of this machine. Its monotonic half stands still while the machine is suspended (CLOCK_MONOTONIC). */
 export function createClock(): Clock {
@@ -29,5 +29,5 @@ class RealClock extends TimerClock {
 }
 
 function start(delay: number, action: () => void): NodeJS.Timeout {
-  return setTimeout(action, delay > 0 ? Math.min(Math.ceil(delay), longestTimeout) : 0).unref();
+  return setTimeout(action, delay > 0 ? Math.min(Math.ceil(delay), maxTimeout) : 0).unref();
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 /** An id or a name: nothing that a terminal would act on or that is no text (U+FFFD). May hold spaces. */
-export const shownText = z
+export const printableText = z
   .string()
   .max(256)
   .regex(/^[^\p{C}\uFFFD]*$/u, 'contains unprintable characters');
@@ -14,7 +14,7 @@ export const uint64 = z
   .refine((value) => value < 2n ** 64n, 'exceeds 64 bits');
 
 /** A store's version, without a leading `v`. It is only informative, so one that cannot be shown is left out. */
-export const version = shownText
+export const versionSchema = printableText
   .max(64)
   .transform((text) => text.replace(/^v(?=\d)/, '') || undefined)
   .optional()

@@ -1,15 +1,15 @@
 import type { Member } from '../membership/model/evidence.ts';
-import { InvalidAnswer } from './invalid-answer.ts';
+import { InvalidResponse } from './invalid-answer.ts';
 
 /**
- * What hashicorp/raft lets into no configuration (`checkConfiguration`) says that `where` was misread, or is not the
- * store's. Throws `InvalidAnswer`.
+ * What hashicorp/raft lets into no configuration (`checkConfiguration`) says that `field` was misread, or is not the
+ * store's. Throws `InvalidResponse`.
  */
-export function checkMembers(members: readonly Member[], where: string): void {
-  const refuse = (why: string): never => {
-    throw new InvalidAnswer(`${where} ${why}`);
+export function checkMembers(members: readonly Member[], field: string): void {
+  const fail = (problem: string): never => {
+    throw new InvalidResponse(`${field} ${problem}`);
   };
-  if (new Set(members.map(({ id }) => id)).size < members.length) refuse('lists an ID twice');
-  if (new Set(members.map(({ address }) => address)).size < members.length) refuse('lists an address twice');
-  if (!members.some(({ suffrage }) => suffrage === 'Voter')) refuse('has no voter');
+  if (new Set(members.map(({ id }) => id)).size < members.length) fail('lists an ID twice');
+  if (new Set(members.map(({ address }) => address)).size < members.length) fail('lists an address twice');
+  if (!members.some(({ suffrage }) => suffrage === 'Voter')) fail('has no voter');
 }

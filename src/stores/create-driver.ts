@@ -1,8 +1,8 @@
 import { stores, type StoreCapabilities, type StoreType } from '../api/stores.ts';
 import type { RemovalResponse } from '../membership/model/evidence.ts';
 import type { DataLocation } from '../membership/model/observation.ts';
-import type { HttpAnswer, HttpRequest } from '../ports/http.ts';
-import { describeFailure } from './describe-failure.ts';
+import type { HttpRequest, HttpResponse } from '../ports/http.ts';
+import { describeError } from './describe-failure.ts';
 import type { AdminNode, StoreDriver } from './driver.ts';
 import { classifyReadError, failed } from './read-failure.ts';
 
@@ -14,7 +14,7 @@ interface AdminApi extends Omit<StoreDriver, 'traits' | 'remove'> {
   };
   /** The request that removes a member; `undefined` if the API cannot carry this ID unchanged. */
   readonly removal: (node: AdminNode, memberId: string) => HttpRequest | undefined;
-  readonly classifyRemoval: (answer: HttpAnswer, memberId: string, node: AdminNode) => RemovalResponse;
+  readonly classifyRemoval: (response: HttpResponse, memberId: string, node: AdminNode) => RemovalResponse;
 }
 
 /** A store whose row puts data outside the Raft log must say what a removal does to it. */
@@ -35,15 +35,16 @@ export function createDriver<Type extends StoreType>(
   return {
     ...shared,
     traits: { data: { kind: 'raftLog' }, ...shared.traits, ...capabilities, removalRight: auth.removalRight },
-    read: async (node, closely) =>
-      isSendable(node) ? api.read(node, closely).catch(classifyReadError) : failed('unauthorized', invalidToken),
-    mayRemove: async (node) => (isSendable(node) ? api.mayRemove(node).catch(unknown) : { kind: 'unauthorized' }),
+    read: async (node, withLiveness) =>
+      isSendable(node) ? api.read(node, withLiveness).catch(classifyReadError) : failed('unauthorized', invalidToken),
+    mayRemove: async (node) =>
+      isSendable(node) ? api.mayRemove(node).catch(unknownOutcome) : { kind: 'unauthorized' },
     remove: async (node, memberId, mayStillSend) => {
       // Go decodes a lone surrogate as U+FFFD, which would name another member.
       const request = memberId !== '' && memberId.isWellFormed() ? removal(node, memberId) : undefined;
       if (request === undefined) return { kind: 'rejected', message: invalidId };
       if (!isSendable(node)) return { kind: 'unauthorized' };
-      return sendOnce(node, request, mayStillSend, (answer) => classifyRemoval(answer, memberId, node));
+      return sendOnce(node, request, mayStillSend, (response) => classifyRemoval(response, memberId, node));
     },
   };
 }
@@ -53,18 +54,18 @@ export async function sendOnce<Outcome>(
   node: AdminNode,
   request: HttpRequest,
   mayStillSend: () => boolean,
-  classify: (answer: HttpAnswer) => Outcome,
+  classify: (response: HttpResponse) => Outcome,
 ): Promise<Outcome | Extract<RemovalResponse, { kind: 'notSent' | 'unknown' }>> {
   try {
-    const answer = await node.http.sendNow(request, mayStillSend);
-    return 'notSent' in answer ? { kind: 'notSent', why: answer.notSent } : classify(answer);
+    const response = await node.http.sendNow(request, mayStillSend);
+    return 'notSent' in response ? { kind: 'notSent', why: response.notSent } : classify(response);
   } catch (error) {
-    return unknown(error);
+    return unknownOutcome(error);
   }
 }
 
-function unknown(error: unknown) {
-  return { kind: 'unknown', message: describeFailure(error) } as const;
+function unknownOutcome(error: unknown) {
+  return { kind: 'unknown', message: describeError(error) } as const;
 }
 
 function isSendable({ token }: AdminNode): boolean {

@@ -10,10 +10,10 @@ import type { Session } from './session.ts';
 export interface StoreDriver {
   readonly traits: StoreTraits;
   /**
-   * Asks one node for its view. `closely`: somebody may have to be removed, so that a sign of life is worth a request more.
+   * Asks one node for its view. `withLiveness`: somebody may have to be removed, so that a sign of life is worth a request more.
    * Never throws: what goes wrong is a `ReadResult`.
    */
-  read(node: AdminNode, closely?: boolean): Promise<ReadResult>;
+  read(node: AdminNode, withLiveness?: boolean): Promise<ReadResult>;
   /**
    * Reads which members hold shards, from the leader's admin API and its REST API for clients. Never throws. Only for a store
    * whose `traits.data` is `shards`; without it, removals that could destroy data need a user's consent.
@@ -32,12 +32,20 @@ export interface StoreDriver {
    * Asks `node`, which leads, to hand the leadership to the voter `memberId`, in the same way. Whether it did only a look
    * tells. Never throws. Absent: this store moves it in no way that can be asked for.
    */
-  readonly handOver?: (node: AdminNode, memberId: string, mayStillSend: () => boolean) => Promise<HandOverAnswer>;
+  readonly transferLeadership?: (
+    node: AdminNode,
+    memberId: string,
+    mayStillSend: () => boolean,
+  ) => Promise<TransferResult>;
   /**
    * Asks `node`, which leads, to give a newcomer its place without a vote, or its vote, in the same way. Absent: members of
    * this store come by themselves (`StoreTraits.admits`).
    */
-  readonly admit?: (node: AdminNode, what: Admitted, mayStillSend: () => boolean) => Promise<AdmissionAnswer>;
+  readonly changeLearner?: (
+    node: AdminNode,
+    change: LearnerChange,
+    mayStillSend: () => boolean,
+  ) => Promise<LearnerChangeResult>;
   /** Only for a store that supports `spec.admin.kubernetesAuth`. */
   readonly login?: LoginApi;
 }
@@ -45,15 +53,15 @@ export interface StoreDriver {
 export type DataMatch = { readonly kind: 'same' | 'different' } | Extract<DataComparison, { kind: 'failed' }>;
 
 /** By the peer URL that it will have, or by its id. */
-export type Admitted = { readonly peerUrl: string } | { readonly member: string };
+export type LearnerChange = { readonly peerUrl: string } | { readonly member: string };
 
 /** `refused`: nothing of it can take effect later. */
-export interface AdmissionAnswer {
+export interface LearnerChangeResult {
   readonly kind: 'done' | 'refused' | 'unknown' | 'notSent';
   readonly message: string;
 }
 
-export interface HandOverAnswer {
+export interface TransferResult {
   readonly kind: 'done' | 'failed' | 'notSent';
   readonly message: string;
 }

@@ -1,6 +1,6 @@
-const longest = 100;
+const maxExcerptLength = 100;
 /** HTML within JSON, or JSON within JSON. */
-const deepestEscape = 2;
+const maxEscapeDepth = 2;
 
 /**
  * The beginning of a store's text, fit for a message: one line of at most 100 printable ASCII characters, without `secrets`
@@ -9,8 +9,8 @@ const deepestEscape = 2;
 export function excerpt(text: string, ...secrets: readonly (string | undefined)[]): string {
   // The longest first: one may be a part of another. Before the cut: half of a token would not be found any more.
   const forms = secrets.flatMap((secret = '') => formsOf(secret)).toSorted((a, b) => b.length - a.length);
-  const harmless = mask(printable(maskEscaped(text, forms, deepestEscape)), forms);
-  return harmless.length <= longest ? harmless : `${harmless.slice(0, longest - 3)}...`;
+  const redacted = mask(printable(maskEscaped(text, forms, maxEscapeDepth)), forms);
+  return redacted.length <= maxExcerptLength ? redacted : `${redacted.slice(0, maxExcerptLength - 3)}...`;
 }
 
 /** Encoders differ in what they escape, so the text is decoded instead. It stays decoded only if that revealed a secret. */

@@ -1,7 +1,7 @@
 import type { ReadFailure, ReadResult } from '../membership/model/evidence.ts';
 import { HttpError, type HttpErrorCode, type TlsProblem } from '../ports/http-error.ts';
-import { describeFailure } from './describe-failure.ts';
-import { InvalidAnswer } from './invalid-answer.ts';
+import { describeError } from './describe-failure.ts';
+import { InvalidResponse } from './invalid-answer.ts';
 
 export function failed(failure: ReadFailure, message: string): ReadResult & { readonly kind: 'failed' } {
   return { kind: 'failed', failure, message };
@@ -9,10 +9,10 @@ export function failed(failure: ReadFailure, message: string): ReadResult & { re
 
 /** Why no answer came, or none that can be read. */
 export function classifyReadError(error: unknown): ReadResult & { readonly kind: 'failed' } {
-  if (error instanceof InvalidAnswer) return failed('invalid', error.message);
-  if (!(error instanceof HttpError)) return failed('unreachable', describeFailure(error));
+  if (error instanceof InvalidResponse) return failed('invalid', error.message);
+  if (!(error instanceof HttpError)) return failed('unreachable', describeError(error));
   const advice = error.tlsProblem ? tlsAdvice[error.tlsProblem] : error.code === 'reset' ? resetCauses : undefined;
-  return failed(failures[error.code], advice === undefined ? error.message : `${error.message}. ${advice}`);
+  return failed(failureByCode[error.code], advice === undefined ? error.message : `${error.message}. ${advice}`);
 }
 
 /** A sidecar with strict mTLS closes connections from outside its mesh without a response. */
@@ -31,7 +31,7 @@ const tlsAdvice: Readonly<Record<TlsProblem, string>> = {
     'Check the certificate and private key in the Secret of spec.admin.clientCertificateSecretRef',
 };
 
-const failures: Readonly<Record<HttpErrorCode, ReadFailure>> = {
+const failureByCode: Readonly<Record<HttpErrorCode, ReadFailure>> = {
   unresolved: 'unreachable',
   refused: 'unreachable',
   reset: 'unreachable',

@@ -1,6 +1,6 @@
 import type { View } from '../membership/model/evidence.ts';
-import type { HttpAnswer } from '../ports/http.ts';
-import { describeFailure } from './describe-failure.ts';
+import type { HttpResponse } from '../ports/http.ts';
+import { describeError } from './describe-failure.ts';
 
 export type Records = Pick<View, 'records' | 'recordsError'>;
 
@@ -10,7 +10,7 @@ export type Records = Pick<View, 'records' | 'recordsError'>;
  */
 export async function readRecordsAt(
   path: string,
-  response: Promise<HttpAnswer>,
+  response: Promise<HttpResponse>,
   decode: (body: Uint8Array) => View['records'],
 ): Promise<Records> {
   const failed = (cause: string): Records => ({ records: new Map(), recordsError: `GET ${path} failed: ${cause}` });
@@ -19,6 +19,6 @@ export async function readRecordsAt(
     if (status === 200) return { records: decode(body) };
     return status === 404 ? { records: new Map() } : failed(`HTTP ${status}`);
   } catch (error) {
-    return failed(describeFailure(error));
+    return failed(describeError(error));
   }
 }

@@ -1,12 +1,12 @@
-import type { HttpAnswer } from '../ports/http.ts';
+import type { HttpResponse } from '../ports/http.ts';
 
 /** Thrown within a driver for any answer but a success. */
-export class Refused extends Error {
-  override readonly name = 'Refused';
-  readonly answer: HttpAnswer;
+export class StatusError extends Error {
+  override readonly name = 'StatusError';
+  readonly response: HttpResponse;
 
-  constructor(answer: HttpAnswer) {
-    super(`HTTP ${answer.status}`);
-    this.answer = answer;
+  constructor(response: HttpResponse) {
+    super(`HTTP ${response.status}`);
+    this.response = response;
   }
 }

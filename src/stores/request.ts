@@ -2,17 +2,20 @@ import type { HttpRequest } from '../ports/http.ts';
 import type { AdminNode } from './driver.ts';
 
 /** 64 members take at most 130 kB in any store's response. */
-const largestResponse = 1_048_576;
+const maxResponseBytes = 1_048_576;
 
-type Parts = Pick<HttpRequest, 'method' | 'path'> &
+type RequestParts = Pick<HttpRequest, 'method' | 'path'> &
   Partial<Pick<HttpRequest, 'headers' | 'timeout' | 'maxBytes'>> & { readonly json?: unknown };
 
 /** A request to one pod, with the node's timeout unless another is given. */
-export function requestTo({ origin, timeout, signal }: AdminNode, { json, headers, ...parts }: Parts): HttpRequest {
+export function requestTo(
+  { origin, timeout, signal }: AdminNode,
+  { json, headers, ...parts }: RequestParts,
+): HttpRequest {
   return {
     origin,
     timeout,
-    maxBytes: largestResponse,
+    maxBytes: maxResponseBytes,
     ...parts,
     headers: { ...headers, ...(json !== undefined && { 'content-type': 'application/json' }) },
     ...(json !== undefined && { body: JSON.stringify(json) }),
@@ -21,7 +24,12 @@ export function requestTo({ origin, timeout, signal }: AdminNode, { json, header
 }
 
 /** The same with HTTP Basic authentication. */
-export function toBasicRequest(node: AdminNode, method: Parts['method'], path: string, json?: unknown): HttpRequest {
+export function basicAuthRequest(
+  node: AdminNode,
+  method: RequestParts['method'],
+  path: string,
+  json?: unknown,
+): HttpRequest {
   const { session } = node;
   const pair = session && Buffer.from(`${session.username}:${session.password}`).toString('base64');
   return requestTo(node, { method, path, json, headers: pair === undefined ? {} : { authorization: `Basic ${pair}` } });

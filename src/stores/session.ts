@@ -5,11 +5,11 @@ export interface Session {
   /** The last one, though it may have ended; `undefined`: there is none, or none is needed. */
   readonly token: string | undefined;
   /** Whether it is time to ask for another one, so that none ends while it is used. */
-  readonly isDue: boolean;
+  readonly needsRefresh: boolean;
   /** Takes note of what the node gave. */
-  keep(token: string | undefined): void;
+  setToken(token: string | undefined): void;
   /** Keeps the current token for a while, because the node could not issue a new one. */
-  postpone(): void;
+  postponeRefresh(): void;
   /** Takes the last token that any other node of the cluster gave, for one that gives none but knows those of the others. */
-  borrow(): void;
+  borrowToken(): void;
 }

@@ -5,7 +5,7 @@
 export function parseStrictJson(body: Uint8Array): unknown {
   const text = utf8.decode(body);
   const value: unknown = JSON.parse(text);
-  if (writtenKeys(body) !== keptKeys(value)) throw new SyntaxError('A key appears twice');
+  if (countKeysInText(body) !== countParsedKeys(value)) throw new SyntaxError('A key appears twice');
   return value;
 }
 
@@ -13,7 +13,7 @@ const utf8 = new TextDecoder('utf-8', { fatal: true });
 const [colon, quote, backslash] = [0x3a, 0x22, 0x5c];
 
 /** In JSON, outside of its strings, a colon follows a key and nothing else does. In UTF-8 no other character has these bytes. */
-function writtenKeys(body: Uint8Array): number {
+function countKeysInText(body: Uint8Array): number {
   let keys = 0;
   for (let at = 0; at < body.length; at++) {
     if (body[at] === colon) keys++;
@@ -30,7 +30,7 @@ function endOfString(body: Uint8Array, start: number): number {
 }
 
 /** `JSON.parse` keeps of each key one. Without recursion: how deep an answer is nested is not ours to say. */
-function keptKeys(value: unknown): number {
+function countParsedKeys(value: unknown): number {
   let keys = 0;
   const found = [value];
   const find = (one: unknown): void => {

@@ -2,8 +2,8 @@ import { describe, expect, test } from '@jest/globals';
 
 import { stores, storeTypes } from '../../src/api/stores.ts';
 import { HttpError } from '../../src/ports/http-error.ts';
-import type { HttpAnswer, NotSent } from '../../src/ports/http.ts';
-import { describeFailure } from '../../src/stores/describe-failure.ts';
+import type { HttpResponse, NotSent } from '../../src/ports/http.ts';
+import { describeError } from '../../src/stores/describe-failure.ts';
 import type { AdminNode } from '../../src/stores/driver.ts';
 import { drivers } from '../../src/stores/drivers.ts';
 import { answered, ScriptedHttp } from './scripted-http.ts';
@@ -12,7 +12,7 @@ import { answered, ScriptedHttp } from './scripted-http.ts';
 const id = 'abc';
 const always = () => true;
 
-function nodeThat(answer: HttpAnswer | NotSent | Error, token?: string) {
+function nodeThat(answer: HttpResponse | NotSent | Error, token?: string) {
   const http = new ScriptedHttp(answer);
   const node: AdminNode = { http, origin: 'http://127.0.0.1:1', timeout: 5_000, ...(token !== undefined && { token }) };
   return { http, node };
@@ -24,9 +24,9 @@ describe.each(storeTypes)('the driver for %s', (type) => {
   test('has the methods that its capabilities need', () => {
     const { admits, endsWhenRemoved, transfersLeadership } = stores[type].capabilities;
     expect(driver.traits).toMatchObject({ ...stores[type].capabilities, data: { kind: stores[type].data } });
-    expect(driver.admit !== undefined).toBe(admits);
+    expect(driver.changeLearner !== undefined).toBe(admits);
     expect(driver.readPlacement !== undefined).toBe(stores[type].data === 'shards');
-    expect(driver.handOver !== undefined).toBe(transfersLeadership);
+    expect(driver.transferLeadership !== undefined).toBe(transfersLeadership);
     // A leader that is removed while it runs has to step down first.
     expect(transfersLeadership || !endsWhenRemoved).toBe(true);
   });
@@ -74,5 +74,5 @@ describe.each(storeTypes)('the driver for %s', (type) => {
 test('a response to a removal that is too large, or a thrown value that is no error, is an unknown outcome', async () => {
   const { node } = nodeThat(new HttpError('tooLarge', 'why'));
   expect(await drivers.Arc.remove(node, id, always)).toEqual({ kind: 'unknown', message: 'why' });
-  expect(describeFailure('Bearer canary')).not.toContain('canary');
+  expect(describeError('Bearer canary')).not.toContain('canary');
 });

@@ -1,11 +1,11 @@
-import type { HttpAnswer, HttpRequest } from '../../src/ports/http.ts';
+import type { HttpRequest, HttpResponse } from '../../src/ports/http.ts';
 import type { AdminNode } from '../../src/stores/driver.ts';
 import type { Session } from '../../src/stores/session.ts';
 import { PlayedHttp } from './played-http.ts';
 
 /** One node of a store that has users, which answers as `play` says. */
 export function nodeOf(
-  play: (request: HttpRequest) => HttpAnswer | Error = () => new Error('asked'),
+  play: (request: HttpRequest) => HttpResponse | Error = () => new Error('asked'),
   more: Partial<AdminNode> = {},
 ): AdminNode & { readonly http: PlayedHttp } {
   return { origin: 'http://10.0.0.7:4001', timeout: 2_000, ...more, http: new PlayedHttp(play) };
@@ -15,8 +15,8 @@ export const session: Session = {
   username: 'operator',
   password: 'pass word',
   token: undefined,
-  isDue: true,
-  keep: () => {},
-  postpone: () => {},
-  borrow: () => {},
+  needsRefresh: true,
+  setToken: () => {},
+  postponeRefresh: () => {},
+  borrowToken: () => {},
 };

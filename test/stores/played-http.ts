@@ -1,11 +1,11 @@
-import type { HttpAnswer, HttpClient, HttpRequest, HttpStream, NotSent } from '../../src/ports/http.ts';
+import type { HttpClient, HttpRequest, HttpResponse, HttpStream, NotSent } from '../../src/ports/http.ts';
 
 /** An `HttpClient` that answers as `play` says and remembers what it was asked. */
 export class PlayedHttp implements HttpClient {
   readonly sent: HttpRequest[] = [];
-  readonly #play: (request: HttpRequest) => HttpAnswer | Error;
+  readonly #play: (request: HttpRequest) => HttpResponse | Error;
 
-  constructor(play: (request: HttpRequest) => HttpAnswer | Error) {
+  constructor(play: (request: HttpRequest) => HttpResponse | Error) {
     this.#play = play;
   }
 
@@ -13,14 +13,14 @@ export class PlayedHttp implements HttpClient {
     return this.sent.map(({ path }) => path);
   }
 
-  async send(request: HttpRequest): Promise<HttpAnswer> {
+  async send(request: HttpRequest): Promise<HttpResponse> {
     this.sent.push(request);
     const answer = this.#play(request);
     if (answer instanceof Error) throw answer;
     return answer;
   }
 
-  async sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpAnswer | NotSent> {
+  async sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpResponse | NotSent> {
     return mayStillSend() ? this.send(request) : { notSent: 'tooLate' };
   }
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { HttpAnswer } from '../../src/ports/http.ts';
+import type { HttpResponse } from '../../src/ports/http.ts';
 import { answered } from './scripted-http.ts';
 
 /** What a real server was asked and answered; the name says in which situation. */
@@ -15,7 +15,7 @@ export interface Recording {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: unknown;
-  readonly answer: HttpAnswer;
+  readonly answer: HttpResponse;
 }
 
 /** One line of JSON a recording. */

@@ -1,21 +1,21 @@
-import type { HttpAnswer, HttpClient, HttpRequest, HttpStream, NotSent } from '../../src/ports/http.ts';
+import type { HttpClient, HttpRequest, HttpResponse, HttpStream, NotSent } from '../../src/ports/http.ts';
 
 /** An `HttpClient` that gives one prepared answer to everything and remembers what it was asked. */
 export class ScriptedHttp implements HttpClient {
   readonly sent: HttpRequest[] = [];
-  readonly #answer: HttpAnswer | NotSent | Error;
+  readonly #answer: HttpResponse | NotSent | Error;
 
-  constructor(answer: HttpAnswer | NotSent | Error) {
+  constructor(answer: HttpResponse | NotSent | Error) {
     this.#answer = answer;
   }
 
-  async send(request: HttpRequest): Promise<HttpAnswer> {
+  async send(request: HttpRequest): Promise<HttpResponse> {
     const answer = await this.sendNow(request, () => true);
     if ('notSent' in answer) throw new Error('send() always sends');
     return answer;
   }
 
-  async sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpAnswer | NotSent> {
+  async sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpResponse | NotSent> {
     if (!mayStillSend()) return { notSent: 'tooLate' };
     this.sent.push(request);
     if (this.#answer instanceof Error) throw this.#answer;
@@ -30,7 +30,7 @@ export class ScriptedHttp implements HttpClient {
 }
 
 /** An answer with `body` as JSON, or as it is where it is text or bytes. */
-export function answered(status: number, body: unknown, headers: HttpAnswer['headers'] = {}): HttpAnswer {
+export function answered(status: number, body: unknown, headers: HttpResponse['headers'] = {}): HttpResponse {
   const bytes = body instanceof Uint8Array ? body : new TextEncoder().encode(textOf(body));
   return { status, headers, body: bytes };
 }

@@ -35,14 +35,14 @@ export class Container {
 
   /** Whether the command line, including an inline script, matches. */
   runs(pattern: RegExp): boolean {
-    return pattern.test(this.spec.words.join(' '));
+    return pattern.test(this.spec.argv.join(' '));
   }
 
   /** The last value of `-name` or `--name`, also in an inline script. `true` if it has none. */
   flag(name: string): string | undefined {
     const value = String.raw`(?:(?:=|[ \t]+(?![-\\\s]))(?:'([^']*)'|"([^"]*)"|([^\s;]*)))?`;
     const pattern = new RegExp(String.raw`(?<![\w-])--?${RegExp.escape(name)}(?![\w-])${value}`, 'g');
-    const found = [...this.spec.words.join(' ').matchAll(pattern)].at(-1);
+    const found = [...this.spec.argv.join(' ').matchAll(pattern)].at(-1);
     return found && (found[1] ?? found[2] ?? found[3] ?? 'true');
   }
 

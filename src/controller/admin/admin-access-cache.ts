@@ -9,7 +9,7 @@ import { longestLockout } from '../../membership/model/settings.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Drivers } from '../../stores/drivers.ts';
-import { certificateEnd } from '../../ports/certificate-end.ts';
+import { certificateExpiry } from '../../ports/certificate-end.ts';
 import { AdminAccess, isPerPodName } from './admin-access.ts';
 import { readCredentials } from './credentials.ts';
 import type { Credentials } from './credentials.ts';
@@ -152,7 +152,8 @@ export class AdminAccessCache {
    */
   #renewalOf(credentials: Credentials): number {
     const { monotonic, wall } = this.#clock.now();
-    const end = credentials.kind === 'read' && credentials.client ? certificateEnd(credentials.client.cert) : undefined;
+    const end =
+      credentials.kind === 'read' && credentials.client ? certificateExpiry(credentials.client.cert) : undefined;
     return end === undefined ? Infinity : monotonic + Math.max((end - wall) / 2, shortestRenewal);
   }
 

@@ -14,7 +14,7 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     metrics.time('raftcluster_admin_request_duration_seconds', { store, operation, result: result.kind }, duration);
     return result;
   };
-  const { handOver, admit, readPlacement, login } = driver;
+  const { transferLeadership, changeLearner, readPlacement, login } = driver;
   return {
     ...driver,
     read: (node, closely) => timed('read', () => driver.read(node, closely)),
@@ -26,11 +26,13 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     ...(login && {
       login: { ...login, logIn: async (node, request) => timed('logIn', async () => login.logIn(node, request)) },
     }),
-    ...(handOver && {
-      handOver: async (node, id, mayStillSend) => timed('handOver', async () => handOver(node, id, mayStillSend)),
+    ...(transferLeadership && {
+      transferLeadership: async (node, id, mayStillSend) =>
+        timed('handOver', async () => transferLeadership(node, id, mayStillSend)),
     }),
-    ...(admit && {
-      admit: async (node, what, mayStillSend) => timed('admit', async () => admit(node, what, mayStillSend)),
+    ...(changeLearner && {
+      changeLearner: async (node, what, mayStillSend) =>
+        timed('admit', async () => changeLearner(node, what, mayStillSend)),
     }),
   };
 }

@@ -54,21 +54,21 @@ export class Sessions {
       get token() {
         return token;
       },
-      get isDue() {
+      get needsRefresh() {
         return needsRenewal();
       },
-      keep: (given) => {
+      setToken: (given) => {
         refused = given === undefined ? token : undefined;
         token = given;
         this.#latest = given ?? this.#latest;
         since = now();
         dueAt = since + renewAfter;
       },
-      postpone: () => {
+      postponeRefresh: () => {
         since = now();
         dueAt = since + retryAfter;
       },
-      borrow: () => {
+      borrowToken: () => {
         since = now();
         // One that started after a token was given does not know it, but knows the next.
         if (refused !== undefined && refused === this.#latest) {

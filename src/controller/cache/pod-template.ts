@@ -28,7 +28,7 @@ export function specOf(container: unknown): ContainerSpec {
   }
   const words = [...listIn(field(container, 'command')), ...listIn(field(container, 'args'))];
   return {
-    words: words.map((word) => expand(String(word), env)),
+    argv: words.map((word) => expand(String(word), env)),
     env,
     hasEnvFrom: listIn(field(container, 'envFrom')).length > 0,
   };

@@ -21,7 +21,7 @@ export class LeadershipTransferrer {
     const { memberId: from } = action.leader;
     const { to } = action;
     const node = { ...access.removeNode(leader, signal), timeout: transferTimeout };
-    const response = await access.driver.handOver?.(node, to, mayStillSend);
+    const response = await access.driver.transferLeadership?.(node, to, mayStillSend);
     if (response?.kind !== 'notSent') this.#memories.recordTransfer(cluster, { from, at: this.#clock.now().monotonic });
     const outcome =
       response?.kind === 'done'

@@ -25,12 +25,12 @@ export class LearnerManager {
   async change(execution: StoreExecution<AddLearner | PromoteLearner>): Promise<void> {
     const { action, cluster, access, leader, mayStillSend, signal, log } = execution;
     const { pod, to } = action;
-    const { admit, traits } = access.driver;
-    if (!admit) return this.settle(cluster, action, true);
+    const { changeLearner, traits } = access.driver;
+    if (!changeLearner) return this.settle(cluster, action, true);
     const until = this.#clock.now().monotonic + requestTimeout + traits.maxRequestLifetime;
     this.settle(cluster, action, false, until);
     const node = { ...access.removeNode(leader, signal), timeout: requestTimeout };
-    const { kind, message } = await admit(node, action, mayStillSend);
+    const { kind, message } = await changeLearner(node, action, mayStillSend);
     this.settle(cluster, action, kind !== 'unknown', until);
     log.info(
       { pod, admission: loggedAs[action.kind], answer: kind },

@@ -10,11 +10,11 @@ import { unpublishedRetention } from './unpublished.ts';
 
 const clusterPath = '/api/v1/cluster';
 /** Before 26.06.2 Arc does not know the limit, and writes out all files: tens of megabytes in a large store. */
-const oneFile = `${clusterPath}/files?limit=1`;
+const oneFilePath = `${clusterPath}/files?limit=1`;
 /** A node of 64 members answers with some 40 kB. */
-const largestView = 1_048_576;
+const maxViewBytes = 1_048_576;
 /** A refusal has some 100 bytes; a proxy's page a few thousand. */
-const largestRefusal = 65_536;
+const maxErrorBytes = 65_536;
 
 /** Arc (Basekick-Labs/arc) from v26.05.1 on, the first release with `DELETE /api/v1/cluster/nodes/:id`. */
 export function createArcDriver(): StoreDriver {
@@ -30,17 +30,17 @@ export function createArcDriver(): StoreDriver {
       leavesRecords: true,
     },
     read: async (node) =>
-      classifyRead(await node.http.send(request(node, 'GET', clusterPath, largestView)), node.token),
+      classifyRead(await node.http.send(request(node, 'GET', clusterPath, maxViewBytes)), node.token),
     mayRemove,
     removal: (node, id) =>
-      isCarriedUnchanged(id) ? request(node, 'DELETE', `${clusterPath}/nodes/${id}`, largestRefusal) : undefined,
-    classifyRemoval: (answer, id, { token }) => classifyRemoval(answer, id, token),
+      isPathSafe(id) ? request(node, 'DELETE', `${clusterPath}/nodes/${id}`, maxErrorBytes) : undefined,
+    classifyRemoval: (response, id, { token }) => classifyRemoval(response, id, token),
   });
 }
 
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   try {
-    return classifyPermission(await node.http.send(request(node, 'GET', oneFile, largestRefusal)), node.token);
+    return classifyPermission(await node.http.send(request(node, 'GET', oneFilePath, maxErrorBytes)), node.token);
   } catch (error) {
     // Too large for a refusal: it is the list of files, which only an admin gets.
     if (error instanceof HttpError && error.code === 'tooLarge') return { kind: 'allowed' };
@@ -57,6 +57,6 @@ function request(node: AdminNode, method: 'GET' | 'DELETE', path: string, maxByt
  * Arc does not decode path parameters: an id that arrives encoded is another id, answered with success, and even a
  * node's own slips through so. Names of Kubernetes objects are of these characters and of this length.
  */
-function isCarriedUnchanged(memberId: string): boolean {
+function isPathSafe(memberId: string): boolean {
   return /^[A-Za-z0-9._~-]{1,253}$/.test(memberId) && memberId !== '.' && memberId !== '..';
 }

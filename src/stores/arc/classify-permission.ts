@@ -1,10 +1,10 @@
-import type { HttpAnswer } from '../../ports/http.ts';
+import type { HttpResponse } from '../../ports/http.ts';
 import type { RemovalPermission } from '../driver.ts';
-import { describeRefusal } from './refusal.ts';
+import { describeResponse } from './refusal.ts';
 
 /** What an answer to `GET /api/v1/cluster/files` says: apart from the DELETE, the one route that wants permission `admin`. */
-export function classifyPermission(answer: HttpAnswer, token?: string): RemovalPermission {
-  switch (answer.status) {
+export function classifyPermission(response: HttpResponse, token?: string): RemovalPermission {
+  switch (response.status) {
     case 200:
       return { kind: 'allowed' };
     case 401:
@@ -12,6 +12,6 @@ export function classifyPermission(answer: HttpAnswer, token?: string): RemovalP
     case 403:
       return { kind: 'forbidden' };
     default:
-      return { kind: 'unknown', message: describeRefusal(answer, token) };
+      return { kind: 'unknown', message: describeResponse(response, token) };
   }
 }

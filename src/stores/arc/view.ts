@@ -1,21 +1,21 @@
 import type { Member, MemberRecord, RaftRole, View } from '../../membership/model/evidence.ts';
-import type { ClusteredAnswer, RaftAnswer } from './answers.ts';
+import type { ClusteredResponse, RaftStatus } from './answers.ts';
 import { parseConfiguration } from './configuration.ts';
-import { InvalidAnswer } from '../invalid-answer.ts';
+import { InvalidResponse } from '../invalid-answer.ts';
 import { parseLastContact } from '../last-contact.ts';
 import { mayHoldUnpublished } from './unpublished.ts';
 
-/** What an Arc node with Raft says of itself and the cluster. Throws `InvalidAnswer` where it contradicts itself. */
-export function toView(answer: ClusteredAnswer, raft: RaftAnswer): View {
+/** What an Arc node with Raft says of itself and the cluster. Throws `InvalidResponse` where it contradicts itself. */
+export function toView(response: ClusteredResponse, raft: RaftStatus): View {
   const { stats } = raft;
   const configuration = parseConfiguration(stats.latest_configuration);
-  checkPeers(configuration, answer.local_node_id, stats.num_peers);
+  checkPeers(configuration, response.local_node_id, stats.num_peers);
   checkMembership(configuration, raft);
-  const version = answer.nodes.find(({ id }) => id === answer.local_node_id)?.version;
+  const version = response.nodes.find(({ id }) => id === response.local_node_id)?.version;
   return {
-    memberId: answer.local_node_id,
-    name: answer.local_node_id,
-    clusterName: answer.cluster_name,
+    memberId: response.local_node_id,
+    name: response.local_node_id,
+    clusterName: response.cluster_name,
     ...(version !== undefined && { version }),
     role: roleOf(raft),
     leaderId: raft.leader_id === '' ? null : raft.leader_id,
@@ -27,8 +27,8 @@ export function toView(answer: ClusteredAnswer, raft: RaftAnswer): View {
     leaderContact: parseLastContact(stats.last_contact, 'raft.stats.last_contact'),
     confirmed: false,
     forwarded: false,
-    records: recordsOf(answer),
-    ...(raft.is_leader && mayHoldUnpublished(configuration, answer.nodes, answer.local_node_id)),
+    records: recordsOf(response),
+    ...(raft.is_leader && mayHoldUnpublished(configuration, response.nodes, response.local_node_id)),
   };
 }
 
@@ -36,10 +36,10 @@ export function toView(answer: ClusteredAnswer, raft: RaftAnswer): View {
  * Arc asks Raft for each of these at a moment of its own, the term between them. Where they differ, leadership changed
  * meanwhile, and a node could seem to lead in a term in which it does not.
  */
-function roleOf({ state, is_leader, stats }: RaftAnswer): RaftRole {
+function roleOf({ state, is_leader, stats }: RaftStatus): RaftRole {
   const leads = state === 'Leader';
   if (state !== stats.state || is_leader !== leads || (stats.last_contact === '0') !== leads)
-    throw new InvalidAnswer('raft: state, is_leader, stats.state and stats.last_contact disagree on the role');
+    throw new InvalidResponse('raft: state, is_leader, stats.state and stats.last_contact disagree on the role');
   return state;
 }
 
@@ -50,24 +50,24 @@ function roleOf({ state, is_leader, stats }: RaftAnswer): RaftRole {
 function checkPeers(configuration: readonly Member[], self: string, peers: bigint): void {
   const voters = configuration.filter(({ suffrage }) => suffrage === 'Voter');
   const expected = voters.some(({ id }) => id === self) ? voters.length - 1 : 0;
-  if (peers !== BigInt(expected)) throw new InvalidAnswer('raft.stats: num_peers contradicts latest_configuration');
+  if (peers !== BigInt(expected)) throw new InvalidResponse('raft.stats: num_peers contradicts latest_configuration');
 }
 
 /** Generation B (known from Arc's source only) shows the members a second time, without addresses. */
-function checkMembership(configuration: readonly Member[], { membership }: RaftAnswer): void {
+function checkMembership(configuration: readonly Member[], { membership }: RaftStatus): void {
   const servers = membership?.servers;
   if (servers === undefined || servers === null) return;
   const suffrages = new Map(servers.map(({ id, suffrage }) => [id, suffrage]));
   const equal =
     servers.length === configuration.length &&
     configuration.every(({ id, suffrage }) => suffrages.get(id) === suffrage.toLowerCase());
-  if (!equal) throw new InvalidAnswer('raft: membership.servers contradicts stats.latest_configuration');
+  if (!equal) throw new InvalidResponse('raft: membership.servers contradicts stats.latest_configuration');
 }
 
 /** The node's own registry: not consensus, but the only sign of life. */
-function recordsOf({ nodes }: ClusteredAnswer): ReadonlyMap<string, MemberRecord> {
+function recordsOf({ nodes }: ClusteredResponse): ReadonlyMap<string, MemberRecord> {
   const records = new Map<string, MemberRecord>();
   for (const { id, last_heartbeat } of nodes) records.set(id, { lastHeard: last_heartbeat });
-  if (records.size < nodes.length) throw new InvalidAnswer('nodes: lists an ID twice');
+  if (records.size < nodes.length) throw new InvalidResponse('nodes: lists an ID twice');
   return records;
 }

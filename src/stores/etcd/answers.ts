@@ -1,31 +1,31 @@
 import { z } from 'zod';
-import { shownText, uint64 } from '../answer-fields.ts';
-import { decodeAnswer } from '../decode-answer.ts';
+import { printableText, uint64 } from '../answer-fields.ts';
+import { decodeResponse } from '../decode-answer.ts';
 
 // The parts of etcd's answers that are used, as protobuf's JSON has them: 64-bit numbers as decimal text, and no field that
 // is zero, false or empty.
 
 /** As `etcdctl member list` shows it. */
-const id = uint64.refine((value) => value > 0n, 'is zero').transform((value) => value.toString(16));
+const idSchema = uint64.refine((value) => value > 0n, 'is zero').transform((value) => value.toString(16));
 
-const header = z.object({ cluster_id: id, member_id: id, raft_term: uint64.default(0n) });
+const headerSchema = z.object({ cluster_id: idSchema, member_id: idSchema, raft_term: uint64.default(0n) });
 
-const urls = z.array(z.string().max(2048)).max(64).default([]);
+const urlsSchema = z.array(z.string().max(2048)).max(64).default([]);
 
-const member = z.object({
-  ID: id,
-  name: shownText.default(''),
-  peerURLs: urls,
-  clientURLs: urls,
+const memberSchema = z.object({
+  ID: idSchema,
+  name: printableText.default(''),
+  peerURLs: urlsSchema,
+  clientURLs: urlsSchema,
   isLearner: z.boolean().default(false),
 });
-export type MemberAnswer = z.output<typeof member>;
+export type EtcdMember = z.output<typeof memberSchema>;
 
-const status = z.object({
-  header,
-  version: shownText,
+const statusSchema = z.object({
+  header: headerSchema,
+  version: printableText,
   /** Absent: it knows none. */
-  leader: id.optional(),
+  leader: idSchema.optional(),
   /** Of the newest entry that it has applied. */
   raftTerm: uint64.default(0n),
   /** Of the newest entry that it knows to be committed. */
@@ -34,13 +34,13 @@ const status = z.object({
   /** Includes every active alarm, as protobuf's text format: `memberID:7 alarm:NOSPACE`. */
   errors: z.array(z.string()).default([]),
 });
-export type StatusAnswer = z.output<typeof status>;
+export type StatusResponse = z.output<typeof statusSchema>;
 
-const members = z.object({ header, members: z.array(member).min(1).max(64) });
-export type MembersAnswer = z.output<typeof members>;
+const membersSchema = z.object({ header: headerSchema, members: z.array(memberSchema).min(1).max(64) });
+export type MemberListResponse = z.output<typeof membersSchema>;
 
 /** A token goes into a header as it is. */
-const token = z.object({
+const tokenSchema = z.object({
   token: z
     .string()
     .max(16_384)
@@ -48,27 +48,27 @@ const token = z.object({
 });
 
 /** 3.5 passes some reasons on as its inner parts word them. */
-const reason = z.string().transform((text) => text.replace(/^auth: /, 'etcdserver: '));
+const reasonSchema = z.string().transform((text) => text.replace(/^auth: /, 'etcdserver: '));
 
-const refusal = z.object({ code: z.int(), message: reason });
+const errorSchema = z.object({ code: z.int(), message: reasonSchema });
 
-export function decodeStatus(body: Uint8Array): StatusAnswer {
-  return decodeAnswer(status, body);
+export function decodeStatus(body: Uint8Array): StatusResponse {
+  return decodeResponse(statusSchema, body);
 }
 
 /** What the list of members and a removal answer. */
-export function decodeMembers(body: Uint8Array): MembersAnswer {
-  return decodeAnswer(members, body);
+export function decodeMembers(body: Uint8Array): MemberListResponse {
+  return decodeResponse(membersSchema, body);
 }
 
 export function decodeToken(body: Uint8Array): string {
-  return decodeAnswer(token, body).token;
+  return decodeResponse(tokenSchema, body).token;
 }
 
 /** gRPC's code and text; `undefined`: the body is nothing of the kind, so it was not etcd's API that refused. */
-export function decodeRefusal(body: Uint8Array): z.output<typeof refusal> | undefined {
+export function decodeError(body: Uint8Array): z.output<typeof errorSchema> | undefined {
   try {
-    return decodeAnswer(refusal, body);
+    return decodeResponse(errorSchema, body);
   } catch {
     return undefined;
   }

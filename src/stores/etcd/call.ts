@@ -9,7 +9,7 @@ export interface Call {
   /** Milliseconds after which etcd itself gives up; without it a member that has lost its quorum lets wait for 7 s or ever. */
   readonly deadline?: number;
   /** Refused at once by a member that knows no leader. */
-  readonly wantsLeader?: boolean;
+  readonly requireLeader?: boolean;
 }
 
 export function toRequest(node: AdminNode, call: Call, token: string | undefined): HttpRequest {
@@ -18,7 +18,7 @@ export function toRequest(node: AdminNode, call: Call, token: string | undefined
     accept: 'application/json',
     ...(token !== undefined && { authorization: token }),
     ...(call.deadline !== undefined && { 'grpc-timeout': `${Math.ceil(call.deadline)}m` }),
-    ...(call.wantsLeader === true && { 'grpc-metadata-hasleader': 'true' }),
+    ...(call.requireLeader === true && { 'grpc-metadata-hasleader': 'true' }),
   };
   return requestTo(node, { method: 'POST', path: call.path, headers, json: call.body });
 }

@@ -1,16 +1,16 @@
-import type { HttpAnswer } from '../../ports/http.ts';
-import type { AdminNode, AdmissionAnswer } from '../driver.ts';
-import { describe, meaningOf, reasonOf } from './refusal.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import type { AdminNode, LearnerChangeResult } from '../driver.ts';
+import { describeResponse, errorKindOf, reasonOf } from './refusal.ts';
 
 /** What the answer to a learner that is added or promoted means: only what etcd refuses before it proposes anything is over. */
-export function classifyAdmission(answer: HttpAnswer, node: AdminNode): AdmissionAnswer {
-  if (answer.status === 200) return { kind: 'done', message: '200' };
-  const message = describe(answer, node);
-  const isRefused = refusals.has(reasonOf(answer)) || refusedFor.has(meaningOf(answer));
+export function classifyLearnerChange(response: HttpResponse, node: AdminNode): LearnerChangeResult {
+  if (response.status === 200) return { kind: 'done', message: '200' };
+  const message = describeResponse(response, node);
+  const isRefused = learnerRejections.has(reasonOf(response)) || rejectingKinds.has(errorKindOf(response));
   return { kind: isRefused ? 'refused' : 'unknown', message };
 }
 
-const refusals: ReadonlySet<string> = new Set([
+const learnerRejections: ReadonlySet<string> = new Set([
   'etcdserver: too many learner members in cluster',
   'etcdserver: Peer URLs already exists',
   'etcdserver: can only promote a learner member which is in sync with leader',
@@ -21,4 +21,4 @@ const refusals: ReadonlySet<string> = new Set([
   'etcdserver: no leader',
 ]);
 
-const refusedFor: ReadonlySet<string> = new Set(['unauthorized', 'forbidden', 'noGateway', 'invalidArgument']);
+const rejectingKinds: ReadonlySet<string> = new Set(['unauthorized', 'forbidden', 'noGateway', 'invalidArgument']);

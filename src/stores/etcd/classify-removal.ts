@@ -1,26 +1,26 @@
 import type { RemovalResponse } from '../../membership/model/evidence.ts';
-import type { HttpAnswer } from '../../ports/http.ts';
-import { describeFailure } from '../describe-failure.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import { describeError } from '../describe-failure.ts';
 import type { AdminNode } from '../driver.ts';
-import { decodeMembers, decodeRefusal } from './answers.ts';
-import { describe, meaningOf } from './refusal.ts';
+import { decodeError, decodeMembers } from './answers.ts';
+import { describeResponse, errorKindOf } from './refusal.ts';
 
 /**
  * What the answer to a removal of `memberId` means. Only a refusal that etcd is known to give before it proposes anything
  * counts as one. All others are an unknown outcome: `server stopped` comes after a removal that was done, and what was
  * proposed without a quorum takes effect when the members return.
  */
-export function classifyRemoval(answer: HttpAnswer, memberId: string, node: AdminNode): RemovalResponse {
-  if (answer.status === 200) return classifySuccess(answer, memberId);
-  const message = describe(answer, node);
-  const refusal = decodeRefusal(answer.body);
-  const known = refusal && refusals[refusal.message];
+export function classifyRemoval(response: HttpResponse, memberId: string, node: AdminNode): RemovalResponse {
+  if (response.status === 200) return classifySuccess(response, memberId);
+  const message = describeResponse(response, node);
+  const error = decodeError(response.body);
+  const known = error && removalErrors[error.message];
   if (known !== undefined) return known === 'rejected' ? { kind: known, message } : { kind: known };
-  const meaning = meaningOf(answer);
-  switch (meaning) {
+  const kind = errorKindOf(response);
+  switch (kind) {
     case 'unauthorized':
     case 'forbidden':
-      return { kind: meaning };
+      return { kind };
     case 'noGateway':
       return { kind: 'unsupported' };
     // The id is no number to it: a defect of ours.
@@ -34,7 +34,7 @@ export function classifyRemoval(answer: HttpAnswer, memberId: string, node: Admi
   }
 }
 
-const refusals: Readonly<Record<string, 'absent' | 'notLeader' | 'rejected'>> = {
+const removalErrors: Readonly<Record<string, 'absent' | 'notLeader' | 'rejected'>> = {
   // It says the same to a request whose field is misspelt: that ours is not shows in every removal that succeeds.
   'etcdserver: member not found': 'absent',
   'etcdserver: no leader': 'notLeader',
@@ -45,12 +45,12 @@ const refusals: Readonly<Record<string, 'absent' | 'notLeader' | 'rejected'>> = 
 };
 
 /** It shows the members that remain. */
-function classifySuccess({ body }: HttpAnswer, memberId: string): RemovalResponse {
+function classifySuccess({ body }: HttpResponse, memberId: string): RemovalResponse {
   try {
     const { members } = decodeMembers(body);
     if (members.every(({ ID }) => ID !== memberId)) return { kind: 'removed' };
     return { kind: 'unknown', message: 'HTTP 200, but the response still lists the member' };
   } catch (error) {
-    return { kind: 'unknown', message: `HTTP 200: ${describeFailure(error)}` };
+    return { kind: 'unknown', message: `HTTP 200: ${describeError(error)}` };
   }
 }

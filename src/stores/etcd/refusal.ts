@@ -1,10 +1,10 @@
-import type { HttpAnswer } from '../../ports/http.ts';
-import { describeRefusal } from '../describe-failure.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import { describeStatus } from '../describe-failure.ts';
 import type { AdminNode } from '../driver.ts';
-import { decodeRefusal } from './answers.ts';
+import { decodeError } from './answers.ts';
 
 /** What a refusal means, whatever was asked for. */
-export type Refusal =
+export type ErrorKind =
   | 'unauthorized'
   | 'forbidden'
   /** There is no JSON API at this port. */
@@ -18,14 +18,14 @@ export type Refusal =
   | 'other';
 
 /** The text by which etcd refuses, or what was answered instead. */
-export function reasonOf({ body }: HttpAnswer): string {
-  return decodeRefusal(body)?.message ?? new TextDecoder().decode(body);
+export function reasonOf({ body }: HttpResponse): string {
+  return decodeError(body)?.message ?? new TextDecoder().decode(body);
 }
 
-export function meaningOf(answer: HttpAnswer): Refusal {
-  const refusal = decodeRefusal(answer.body);
-  if (refusal === undefined) return foreignMeaning(answer);
-  const known = meanings[refusal.message];
+export function errorKindOf(response: HttpResponse): ErrorKind {
+  const refusal = decodeError(response.body);
+  if (refusal === undefined) return nonGrpcKindOf(response);
+  const known = kindByMessage[refusal.message];
   if (known !== undefined) return known;
   switch (refusal.code) {
     case grpc.invalidArgument:
@@ -46,7 +46,7 @@ export function meaningOf(answer: HttpAnswer): Refusal {
 /** https://grpc.io/docs/guides/status-codes/ */
 const grpc = { invalidArgument: 3, deadlineExceeded: 4, permissionDenied: 7, unavailable: 14, unauthenticated: 16 };
 
-const meanings: Readonly<Record<string, Refusal>> = {
+const kindByMessage: Readonly<Record<string, ErrorKind>> = {
   'etcdserver: user name is empty': 'unauthorized',
   'etcdserver: authentication failed, invalid user ID or password': 'unauthorized',
   'etcdserver: user name not found': 'unauthorized',
@@ -56,26 +56,26 @@ const meanings: Readonly<Record<string, Refusal>> = {
 };
 
 /** Not by etcd's API: by the HTTP server before it, by another program, or by a proxy. */
-function foreignMeaning(answer: HttpAnswer): Refusal {
-  const reason = reasonOf(answer);
-  if (answer.status === 400 && reason.startsWith('CommonName of client')) return 'unauthorized';
-  if (answer.status === 404 && reason.trim() === '404 page not found') return 'noGateway';
-  if (answer.status === 502 || answer.status === 503) return 'unavailable';
-  return answer.status === 504 ? 'timeout' : 'other';
+function nonGrpcKindOf(response: HttpResponse): ErrorKind {
+  const reason = reasonOf(response);
+  if (response.status === 400 && reason.startsWith('CommonName of client')) return 'unauthorized';
+  if (response.status === 404 && reason.trim() === '404 page not found') return 'noGateway';
+  if (response.status === 502 || response.status === 503) return 'unavailable';
+  return response.status === 504 ? 'timeout' : 'other';
 }
 
 /** A refusal in words, with its cure where one is known, and without anything that a Secret holds. */
-export function describe(answer: HttpAnswer, { token, session }: AdminNode): string {
+export function describeResponse(response: HttpResponse, { token, session }: AdminNode): string {
   const secrets = [token, session?.username, session?.password, session?.token];
-  const refusal = describeRefusal(answer.status, reasonOf(answer), ...secrets);
-  const cure = cureOf(answer);
-  return cure === undefined ? refusal : `${refusal}. ${cure}`;
+  const refusal = describeStatus(response.status, reasonOf(response), ...secrets);
+  const remedy = remedyFor(response);
+  return remedy === undefined ? refusal : `${refusal}. ${remedy}`;
 }
 
-function cureOf(answer: HttpAnswer): string | undefined {
-  const reason = reasonOf(answer);
-  const known = cures.find(([beginning]) => reason.startsWith(beginning))?.[1];
-  return known ?? (meaningOf(answer) === 'brokenGateway' ? brokenGateway : undefined);
+function remedyFor(response: HttpResponse): string | undefined {
+  const reason = reasonOf(response);
+  const known = remedies.find(([prefix]) => reason.startsWith(prefix))?.[1];
+  return known ?? (errorKindOf(response) === 'brokenGateway' ? brokenGateway : undefined);
 }
 
 const brokenGateway =
@@ -83,7 +83,7 @@ const brokenGateway =
   'gateway uses as its client certificate';
 
 /** What a person can do about it, by how the reason begins. */
-const cures: readonly (readonly [string, string])[] = [
+const remedies: readonly (readonly [string, string])[] = [
   ['etcdserver: user name is empty', 'Authentication is enabled in etcd: set spec.admin.passwordSecretRef'],
   ['etcdserver: authentication failed', 'Check the password in the Secret, and the username (spec.admin.username)'],
   ['etcdserver: permission denied', 'Grant the user the root role in etcd'],

@@ -7,7 +7,7 @@ import type { ContainerSpec } from '../container-spec.ts';
  */
 export function etcdStartup(container: ContainerSpec): Startup | undefined {
   if (!runsEtcd(container)) return undefined;
-  const text = container.words.join(' ');
+  const text = container.argv.join(' ');
   if (/\bmember\s+add\b/.test(text)) return { kind: /\brm\s+-\w*r/i.test(text) ? 'repairsItself' : 'addsItself' };
   if (overriding.some((name) => settingOf(name, container) !== undefined)) return undefined;
   const state = settingOf('initial-cluster-state', container);
@@ -44,15 +44,15 @@ const bitnamiMarker = 'ETCD_ON_K8S';
 /** With any of these, etcd takes its peers from elsewhere. */
 const overriding = ['config-file', 'discovery', 'discovery-srv', 'discovery-token'];
 
-function isEtcdItself({ words: [program = '', subcommand = '-'] }: ContainerSpec): boolean {
+function isEtcdItself({ argv: [program = '', subcommand = '-'] }: ContainerSpec): boolean {
   // `etcd gateway` and `etcd grpc-proxy` are not members.
   return /(?:^|\/)etcd$/.test(program) && subcommand.startsWith('-');
 }
 
 /** The last value of a flag, else that of its environment variable. */
-function settingOf(name: string, { words, env }: ContainerSpec): string | undefined {
+function settingOf(name: string, { argv, env }: ContainerSpec): string | undefined {
   const flag = new RegExp(String.raw`(?<![\w-])--?${name}(?:=|\s+)["']?([^\s"';]*)`, 'g');
-  const fromFlag = [...words.join(' ').matchAll(flag)].at(-1)?.[1];
+  const fromFlag = [...argv.join(' ').matchAll(flag)].at(-1)?.[1];
   return fromFlag ?? env.get(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`);
 }
 

@@ -1,23 +1,23 @@
 import type { Member, View } from '../../membership/model/evidence.ts';
 import { firstLabel } from '../first-label.ts';
-import { InvalidAnswer } from '../invalid-answer.ts';
+import { InvalidResponse } from '../invalid-answer.ts';
 import { describeAlarms } from './alarms.ts';
-import type { MemberAnswer, MembersAnswer, StatusAnswer } from './answers.ts';
+import type { EtcdMember, MemberListResponse, StatusResponse } from './answers.ts';
 
 /** What one member answered. */
-export interface Answers {
-  readonly status: StatusAnswer;
-  readonly members: readonly MemberAnswer[];
-  /** The list came by way of a linearizable read, in the term of the status (`isOneTerm`). */
+export interface ViewInput {
+  readonly status: StatusResponse;
+  readonly members: readonly EtcdMember[];
+  /** The list came by way of a linearizable read, in the term of the status (`isSameTerm`). */
   readonly isConfirmed: boolean;
 }
 
-/** What an etcd member says of itself and the cluster. Throws `InvalidAnswer` where it contradicts itself. */
-export function toView({ status, members, isConfirmed }: Answers): View {
+/** What an etcd member says of itself and the cluster. Throws `InvalidResponse` where it contradicts itself. */
+export function toView({ status, members, isConfirmed }: ViewInput): View {
   const { header, leader = null, raftTerm, raftIndex, version, errors } = status;
   const configuration = members.map(toMember);
   if (new Set(configuration.map(({ id }) => id)).size < configuration.length)
-    throw new InvalidAnswer('members: lists an ID twice');
+    throw new InvalidResponse('members: lists an ID twice');
   return {
     memberId: header.member_id,
     name: configuration.find(({ id }) => id === header.member_id)?.name ?? '',
@@ -40,10 +40,10 @@ export function toView({ status, members, isConfirmed }: Answers): View {
 }
 
 /** Another member answers where something balances the load between them. */
-export function checkSender({ header }: StatusAnswer, answer: MembersAnswer): void {
-  const { cluster_id, member_id } = answer.header;
+export function checkResponder({ header }: StatusResponse, response: MemberListResponse): void {
+  const { cluster_id, member_id } = response.header;
   if (header.member_id !== member_id || header.cluster_id !== cluster_id)
-    throw new InvalidAnswer(
+    throw new InvalidResponse(
       'several members respond at the address of one pod. Set spec.admin.port to a port without a load-balancing proxy',
     );
 }
@@ -53,11 +53,11 @@ export function checkSender({ header }: StatusAnswer, answer: MembersAnswer): vo
  * newest entry that it has applied, and a leader confirms a read only after an entry of its own term is committed, which the
  * member asked applies before it answers: a new leader shows as a new term.
  */
-export function isOneTerm({ raftTerm, header }: StatusAnswer, answer: MembersAnswer): boolean {
-  return header.raft_term === raftTerm && raftTerm === answer.header.raft_term;
+export function isSameTerm({ raftTerm, header }: StatusResponse, response: MemberListResponse): boolean {
+  return header.raft_term === raftTerm && raftTerm === response.header.raft_term;
 }
 
-function toMember({ ID, name, peerURLs, clientURLs, isLearner }: MemberAnswer): Member {
+function toMember({ ID, name, peerURLs, clientURLs, isLearner }: EtcdMember): Member {
   const hosts = [...peerURLs, ...clientURLs].map((url) => URL.parse(url)?.host ?? '');
   return {
     id: ID,

@@ -1,23 +1,23 @@
 import type { MemberRecord, View } from '../../membership/model/evidence.ts';
-import type { IndexesAnswer, ServerAnswer } from '../vault-api/answers.ts';
+import type { Indexes, RaftServer } from '../vault-api/answers.ts';
 import { toMembers } from '../vault-api/members.ts';
 
 /** What one node answered. */
-export interface Answers {
+export interface ViewInput {
   readonly clusterId: string;
   readonly version: string | undefined;
-  readonly servers: readonly ServerAnswer[];
+  readonly servers: readonly RaftServer[];
   readonly memberId: string;
   readonly leaderId: string | null;
-  readonly indexes: IndexesAnswer;
+  readonly indexes: Indexes;
   /** It was asked to write after all that it shows, and its log has grown by that. */
   readonly hasWritten: boolean;
   readonly records: ReadonlyMap<string, MemberRecord>;
 }
 
 /** What an OpenBao node says of itself and the cluster. Throws `InvalidAnswer` where it contradicts itself. */
-export function toView(answers: Answers): View {
-  const { clusterId, version, servers, memberId, leaderId, indexes, hasWritten, records } = answers;
+export function toView(input: ViewInput): View {
+  const { clusterId, version, servers, memberId, leaderId, indexes, hasWritten, records } = input;
   const members = toMembers(servers);
   const isLeader = leaderId === memberId;
   return {

@@ -1,7 +1,7 @@
 import type { RemovalResponse } from '../../membership/model/evidence.ts';
-import type { HttpAnswer } from '../../ports/http.ts';
+import type { HttpResponse } from '../../ports/http.ts';
 import type { AdminNode } from '../driver.ts';
-import { describe, isOwn, reasonOf } from './refusal.ts';
+import { describeResponse, isFromRqlite, reasonOf } from './refusal.ts';
 
 /**
  * What the answer to a removal means that the node was told not to pass on. Only a refusal that rqlite is known to give
@@ -10,13 +10,13 @@ import { describe, isOwn, reasonOf } from './refusal.ts';
  *
  * rqlite answers an id that it does not have with the same empty success as one that it removed.
  */
-export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalResponse {
-  const message = describe(answer, node);
+export function classifyRemoval(response: HttpResponse, node: AdminNode): RemovalResponse {
+  const message = describeResponse(response, node);
   const unknown: RemovalResponse = { kind: 'unknown', message };
-  if (!isOwn(answer)) return unknown;
-  switch (answer.status) {
+  if (!isFromRqlite(response)) return unknown;
+  switch (response.status) {
     case 200:
-      return answer.body.length === 0 ? { kind: 'removed' } : unknown;
+      return response.body.length === 0 ? { kind: 'removed' } : unknown;
     // To the leader.
     case 301:
       return { kind: 'notLeader' };
@@ -29,13 +29,13 @@ export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalRes
       return { kind: 'unsupported' };
     case 500:
     case 503:
-      return refusalOf(reasonOf(answer), message) ?? unknown;
+      return classifyReason(reasonOf(response), message) ?? unknown;
     default:
       return unknown;
   }
 }
 
-function refusalOf(reason: string, message: string): RemovalResponse | undefined {
+function classifyReason(reason: string, message: string): RemovalResponse | undefined {
   switch (reason) {
     case 'leader not found':
     // It has just started.

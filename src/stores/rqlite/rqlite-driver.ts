@@ -1,15 +1,15 @@
 import type { ReadResult, View } from '../../membership/model/evidence.ts';
-import type { HttpAnswer } from '../../ports/http.ts';
-import { version } from '../answer-fields.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import { versionSchema } from '../answer-fields.ts';
 import { createDriver } from '../create-driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
 import { failed } from '../read-failure.ts';
 import { readRecordsAt, type Records } from '../read-records.ts';
-import { toBasicRequest } from '../request.ts';
+import { basicAuthRequest } from '../request.ts';
 import { decodeReachability, decodeStore } from './answers.ts';
-import { classifyRefusedRead } from './classify-read.ts';
+import { classifyReadFailure } from './classify-read.ts';
 import { classifyRemoval } from './classify-removal.ts';
-import { describe, isOwn } from './refusal.ts';
+import { describeResponse, isFromRqlite } from './refusal.ts';
 import { toRecords, toView } from './view.ts';
 
 const statusPath = '/status?key=store';
@@ -30,38 +30,38 @@ export function createRqliteDriver(): StoreDriver {
     },
     read,
     mayRemove,
-    removal: (node, id) => toBasicRequest(node, 'DELETE', removalPath, { id }),
-    classifyRemoval: (answer, _, node) => classifyRemoval(answer, node),
+    removal: (node, id) => basicAuthRequest(node, 'DELETE', removalPath, { id }),
+    classifyRemoval: (response, _, node) => classifyRemoval(response, node),
   });
 }
 
-async function read(node: AdminNode, closely = false): Promise<ReadResult> {
+async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
   const { secondHttp } = node;
-  const parallel = closely ? secondHttp?.send(toBasicRequest(node, 'GET', reachabilityPath)) : undefined;
+  const parallel = withLiveness ? secondHttp?.send(basicAuthRequest(node, 'GET', reachabilityPath)) : undefined;
   // It is awaited only if this node leads.
   parallel?.catch(() => {});
-  const answer = await node.http.send(toBasicRequest(node, 'GET', statusPath));
-  if (answer.status !== 200) return classifyRefusedRead(answer, node);
-  const store = decodeStore(answer.body);
+  const response = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
+  if (response.status !== 200) return classifyReadFailure(response, node);
+  const store = decodeStore(response.body);
   if (store === undefined) return failed('unreachable', 'rqlite is still starting');
   const view = toView(store);
   // Only whom the leader reaches counts.
-  const records = closely && view.role === 'Leader' ? await readRecords(node, view, parallel) : {};
-  const reported = version.parse(answer.headers['x-rqlite-version']);
+  const records = withLiveness && view.role === 'Leader' ? await readRecords(node, view, parallel) : {};
+  const reported = versionSchema.parse(response.headers['x-rqlite-version']);
   return { kind: 'view', view: { ...view, ...(reported !== undefined && { version: reported }), ...records } };
 }
 
-function readRecords(node: AdminNode, { memberId }: View, sent: Promise<HttpAnswer> | undefined): Promise<Records> {
-  const response = sent ?? node.http.send(toBasicRequest(node, 'GET', reachabilityPath));
+function readRecords(node: AdminNode, { memberId }: View, sent: Promise<HttpResponse> | undefined): Promise<Records> {
+  const response = sent ?? node.http.send(basicAuthRequest(node, 'GET', reachabilityPath));
   return readRecordsAt('/nodes', response, (body) => toRecords(decodeReachability(body), memberId));
 }
 
 /** Whoever may remove learns that GET is the wrong method; all others are refused before that. */
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
-  const answer = await node.http.send(toBasicRequest(node, 'GET', '/remove'));
-  if (isOwn(answer) && answer.status === 405) return { kind: 'allowed' };
-  if (answer.status !== 401) return { kind: 'unknown', message: describe(answer, node) };
+  const response = await node.http.send(basicAuthRequest(node, 'GET', '/remove'));
+  if (isFromRqlite(response) && response.status === 405) return { kind: 'allowed' };
+  if (response.status !== 401) return { kind: 'unknown', message: describeResponse(response, node) };
   // A wrong password is refused in the same way: whether this one is good shows where less is wanted.
-  const { status } = await node.http.send(toBasicRequest(node, 'GET', statusPath));
+  const { status } = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
   return { kind: status === 200 ? 'forbidden' : 'unauthorized' };
 }

@@ -1,12 +1,12 @@
 import type { z } from 'zod';
 import type { HttpRequest } from '../../ports/http.ts';
-import { decodeAnswer } from '../decode-answer.ts';
+import { decodeResponse } from '../decode-answer.ts';
 import type { AdminNode } from '../driver.ts';
-import { Refused } from '../refused.ts';
+import { StatusError } from '../refused.ts';
 import { requestTo } from '../request.ts';
-import { ownReasonOf } from './refusal.ts';
+import { apiErrorOf } from './refusal.ts';
 
-export interface Question {
+export interface Call {
   readonly method?: 'GET' | 'POST';
   readonly path: string;
   readonly body?: Readonly<Record<string, unknown>>;
@@ -18,8 +18,8 @@ export interface Question {
   readonly timeout?: number;
 }
 
-export function toRequest(node: AdminNode, question: Question): HttpRequest {
-  const { method = 'GET', path, body, mayBeForwarded = false, isPublic = false, timeout = node.timeout } = question;
+export function toRequest(node: AdminNode, call: Call): HttpRequest {
+  const { method = 'GET', path, body, mayBeForwarded = false, isPublic = false, timeout = node.timeout } = call;
   const headers = {
     ...(node.token !== undefined && !isPublic && { 'x-vault-token': node.token }),
     ...(!mayBeForwarded && { 'x-vault-no-request-forwarding': 'true' }),
@@ -27,17 +27,17 @@ export function toRequest(node: AdminNode, question: Question): HttpRequest {
   return requestTo(node, { method, path: `/v1/${path}`, headers, json: body, timeout });
 }
 
-/** The answer, and as which member the node answered if it tells. Throws `Refused`, `InvalidAnswer` or `HttpError`. */
-export async function ask<Schema extends z.ZodType>(
+/** The answer, and as which member the node answered if it tells. Throws `StatusError`, `InvalidAnswer` or `HttpError`. */
+export async function query<Schema extends z.ZodType>(
   node: AdminNode,
-  question: Question,
+  call: Call,
   schema: Schema,
-  good: readonly number[] = [200],
-): Promise<{ readonly answer: z.output<Schema>; readonly nodeId: string | undefined; readonly status: number }> {
-  const received = await node.http.send(toRequest(node, question));
+  okStatuses: readonly number[] = [200],
+): Promise<{ readonly parsed: z.output<Schema>; readonly nodeId: string | undefined; readonly status: number }> {
+  const response = await node.http.send(toRequest(node, call));
   // 429 is the health of a standby, and also a rate limit.
-  const isLimited = received.status === 429 && ownReasonOf(received) !== undefined;
-  if (!good.includes(received.status) || isLimited) throw new Refused(received);
-  const { body, headers, status } = received;
-  return { answer: decodeAnswer(schema, body), nodeId: headers['x-vault-raft-node-id'], status };
+  const isRateLimited = response.status === 429 && apiErrorOf(response) !== undefined;
+  if (!okStatuses.includes(response.status) || isRateLimited) throw new StatusError(response);
+  const { body, headers, status } = response;
+  return { parsed: decodeResponse(schema, body), nodeId: headers['x-vault-raft-node-id'], status };
 }

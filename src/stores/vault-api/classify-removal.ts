@@ -1,7 +1,7 @@
 import type { RemovalResponse } from '../../membership/model/evidence.ts';
-import type { HttpAnswer } from '../../ports/http.ts';
+import type { HttpResponse } from '../../ports/http.ts';
 import type { AdminNode } from '../driver.ts';
-import { describe, isUnknownToken, noActiveNode, ownReasonOf } from './refusal.ts';
+import { apiErrorOf, describeResponse, isUnknownToken, noActiveNode } from './refusal.ts';
 
 /**
  * What the answer to a removal means that the node was told not to pass on. Only a refusal that the server is known to give
@@ -10,31 +10,31 @@ import { describe, isUnknownToken, noActiveNode, ownReasonOf } from './refusal.t
  *
  * The same success is given for an id that the node does not list, and for one whose removal is not committed yet.
  */
-export function classifyRemoval(answer: HttpAnswer, node: AdminNode): RemovalResponse {
-  if (answer.status === 204) return { kind: 'removed' };
+export function classifyRemoval(response: HttpResponse, node: AdminNode): RemovalResponse {
+  if (response.status === 204) return { kind: 'removed' };
   // To the active node.
-  if (answer.status === 307) return { kind: 'notLeader' };
-  const message = describe(answer, node);
-  const reason = ownReasonOf(answer);
+  if (response.status === 307) return { kind: 'notLeader' };
+  const message = describeResponse(response, node);
+  const reason = apiErrorOf(response);
   if (reason === undefined) return { kind: 'unknown', message };
-  switch (answer.status) {
+  switch (response.status) {
     case 400:
     // A rate limit applies before the request is handled.
     case 429:
       return { kind: 'rejected', message };
     case 403:
-      return { kind: isUnknownToken(answer) ? 'unauthorized' : 'forbidden' };
+      return { kind: isUnknownToken(response) ? 'unauthorized' : 'forbidden' };
     case 404:
     case 405:
       return { kind: 'unsupported' };
     case 500:
-      return refusalOf(reason, message) ?? { kind: 'unknown', message };
+      return classifyReason(reason, message) ?? { kind: 'unknown', message };
     default:
       return { kind: 'unknown', message };
   }
 }
 
-function refusalOf(reason: string, message: string): RemovalResponse | undefined {
+function classifyReason(reason: string, message: string): RemovalResponse | undefined {
   switch (reason) {
     case noActiveNode:
       return { kind: 'notLeader' };

@@ -1,13 +1,13 @@
-import type { HttpAnswer } from '../../ports/http.ts';
-import { decodeAnswer } from '../decode-answer.ts';
-import { describeRefusal } from '../describe-failure.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import { decodeResponse } from '../decode-answer.ts';
+import { describeStatus } from '../describe-failure.ts';
 import type { AdminNode } from '../driver.ts';
-import { refusal, sealedHealth } from './answers.ts';
+import { errorSchema, sealedHealthSchema } from './answers.ts';
 
 /** The server's reason for refusing; `undefined` if the response is not one of its errors. */
-export function ownReasonOf({ body }: HttpAnswer): string | undefined {
+export function apiErrorOf({ body }: HttpResponse): string | undefined {
   try {
-    const { errors } = decodeAnswer(refusal, body);
+    const { errors } = decodeResponse(errorSchema, body);
     // Those that come from a backend stand in a list: "1 error occurred:\n\t* permission denied\n\n".
     return errors.map((error) => /^1 error occurred:\n\t\* ([\s\S]*?)\s*$/.exec(error)?.[1] ?? error).join('; ');
   } catch {
@@ -16,27 +16,27 @@ export function ownReasonOf({ body }: HttpAnswer): string | undefined {
 }
 
 /** A refusal in words, without the token. */
-export function describe(answer: HttpAnswer, { token }: AdminNode): string {
-  return describeRefusal(answer.status, ownReasonOf(answer) ?? new TextDecoder().decode(answer.body), token);
+export function describeResponse(response: HttpResponse, { token }: AdminNode): string {
+  return describeStatus(response.status, apiErrorOf(response) ?? new TextDecoder().decode(response.body), token);
 }
 
 /**
  * The token is missing, expired or revoked. A token that only lacks a permission gets "permission denied" inside a list,
  * without Vault's "invalid token".
  */
-export function isUnknownToken({ status, body }: HttpAnswer): boolean {
+export function isUnknownToken({ status, body }: HttpResponse): boolean {
   return status === 403 && /"permission denied"|\* invalid token/.test(new TextDecoder().decode(body));
 }
 
 /** The auth method refuses to renew the token, for example because its role was deleted. The status is 500 all the same. */
-export function isRenewalDenied(answer: HttpAnswer): boolean {
-  return answer.status === 500 && ownReasonOf(answer)?.startsWith('failed to renew entry') === true;
+export function isRenewalDenied(response: HttpResponse): boolean {
+  return response.status === 500 && apiErrorOf(response)?.startsWith('failed to renew entry') === true;
 }
 
 /** Only the health of a node says so for certain: the error of another request may have been forwarded. */
-export function isSealed(answer: HttpAnswer): boolean {
+export function isSealed(response: HttpResponse): boolean {
   try {
-    return decodeAnswer(sealedHealth, answer.body).sealed;
+    return decodeResponse(sealedHealthSchema, response.body).sealed;
   } catch {
     return false;
   }

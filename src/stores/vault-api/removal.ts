@@ -1,12 +1,12 @@
-import type { HttpAnswer } from '../../ports/http.ts';
+import type { HttpResponse } from '../../ports/http.ts';
 import type { AdminNode, RemovalPermission } from '../driver.ts';
-import { Refused } from '../refused.ts';
-import { capabilities } from './answers.ts';
-import { ask, toRequest } from './ask.ts';
+import { StatusError } from '../refused.ts';
+import { capabilitiesSchema } from './answers.ts';
+import { query, toRequest } from './ask.ts';
 import { classifyRemoval } from './classify-removal.ts';
-import { describe, isUnknownToken } from './refusal.ts';
+import { describeResponse, isUnknownToken } from './refusal.ts';
 
-const path = 'sys/storage/raft/remove-peer';
+const removalPath = 'sys/storage/raft/remove-peer';
 
 /** Everything but `read` for `createDriver`: Vault and OpenBao remove members in the same way. */
 export const removalApi = {
@@ -20,21 +20,22 @@ export const removalApi = {
     leavesRecords: false,
   },
   mayRemove,
-  removal: (node: AdminNode, id: string) => toRequest(node, { method: 'POST', path, body: { server_id: id } }),
-  classifyRemoval: (answer: HttpAnswer, _: string, node: AdminNode) => classifyRemoval(answer, node),
+  removal: (node: AdminNode, id: string) =>
+    toRequest(node, { method: 'POST', path: removalPath, body: { server_id: id } }),
+  classifyRemoval: (answer: HttpResponse, _: string, node: AdminNode) => classifyRemoval(answer, node),
 };
 
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   try {
-    const question = { method: 'POST', path: 'sys/capabilities-self', body: { paths: [path] } } as const;
-    const { answer } = await ask(node, question, capabilities);
-    const isAllowed = answer.capabilities.some((capability) => capability === 'update' || capability === 'root');
+    const call = { method: 'POST', path: 'sys/capabilities-self', body: { paths: [removalPath] } } as const;
+    const { parsed } = await query(node, call, capabilitiesSchema);
+    const isAllowed = parsed.capabilities.some((capability) => capability === 'update' || capability === 'root');
     return { kind: isAllowed ? 'allowed' : 'forbidden' };
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
+    if (!(error instanceof StatusError)) throw error;
     // A token that may not query its capabilities may still remove members.
-    return isUnknownToken(error.answer)
+    return isUnknownToken(error.response)
       ? { kind: 'unauthorized' }
-      : { kind: 'unknown', message: describe(error.answer, node) };
+      : { kind: 'unknown', message: describeResponse(error.response, node) };
   }
 }

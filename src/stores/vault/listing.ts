@@ -1,6 +1,6 @@
 import type { Member } from '../../membership/model/evidence.ts';
-import { InvalidAnswer } from '../invalid-answer.ts';
-import type { ServerAnswer } from '../vault-api/answers.ts';
+import { InvalidResponse } from '../invalid-answer.ts';
+import type { RaftServer } from '../vault-api/answers.ts';
 import { toMembers } from '../vault-api/members.ts';
 
 export interface Listing {
@@ -9,12 +9,12 @@ export interface Listing {
   readonly responder: Member;
 }
 
-/** Throws `InvalidAnswer`. */
-export function toListing(servers: readonly ServerAnswer[]): Listing {
+/** Throws `InvalidResponse`. */
+export function toListing(servers: readonly RaftServer[]): Listing {
   const members = toMembers(servers);
   const [responder, another] = members.filter(({ id }) =>
     servers.some(({ node_id, leader }) => leader && node_id === id),
   );
-  if (!responder || another) throw new InvalidAnswer('servers does not mark exactly one active node');
+  if (!responder || another) throw new InvalidResponse('servers does not mark exactly one active node');
   return { members, responder };
 }

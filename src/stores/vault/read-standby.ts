@@ -1,8 +1,8 @@
 import type { AdminNode } from '../driver.ts';
 import { failed } from '../read-failure.ts';
-import { configuration } from '../vault-api/answers.ts';
-import { ask } from '../vault-api/ask.ts';
-import { hasGrown, readGrown, readIndexes, write } from '../vault-api/write-probe.ts';
+import { configurationSchema } from '../vault-api/answers.ts';
+import { query } from '../vault-api/ask.ts';
+import { hasGrown, probeWrite, readIndexes, readIndexesAfterWrite } from '../vault-api/write-probe.ts';
 import { toListing } from './listing.ts';
 import type { NodeView } from './node-view.ts';
 import { findStandby } from './standby-identity.ts';
@@ -16,13 +16,13 @@ export async function readStandby(
   node: AdminNode,
   nodeId: string | undefined,
 ): Promise<NodeView | ReturnType<typeof failed>> {
-  const question = { path: 'sys/storage/raft/configuration', mayBeForwarded: true };
-  const { answer } = await ask(node, question, configuration);
-  const { members, responder } = toListing(answer.data.config.servers);
+  const call = { path: 'sys/storage/raft/configuration', mayBeForwarded: true };
+  const { parsed } = await query(node, call, configurationSchema);
+  const { members, responder } = toListing(parsed.data.config.servers);
   const self = nodeId === undefined ? await findStandby(node, members) : members.find(({ id }) => id === nodeId);
-  if (!self) return failed('unreachable', unlisted);
+  if (!self) return failed('unreachable', unlistedStandby);
   const before = await readIndexes(node);
-  const after = (await write(node, true)) ? await readGrown(node, before) : before;
+  const after = (await probeWrite(node, true)) ? await readIndexesAfterWrite(node, before) : before;
   return {
     memberId: self.id,
     name: self.name,
@@ -40,5 +40,5 @@ export async function readStandby(
   };
 }
 
-const unlisted =
+const unlistedStandby =
   'The active node does not list this standby. If it is a member, set enable_response_header_raft_node_id = true in Vault';

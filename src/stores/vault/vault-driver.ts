@@ -1,14 +1,14 @@
 import type { ReadResult } from '../../membership/model/evidence.ts';
-import type { HttpAnswer } from '../../ports/http.ts';
+import type { HttpResponse } from '../../ports/http.ts';
 import { createDriver } from '../create-driver.ts';
 import type { AdminNode, StoreDriver } from '../driver.ts';
 import { failed } from '../read-failure.ts';
-import { Refused } from '../refused.ts';
-import { health } from '../vault-api/answers.ts';
-import { ask } from '../vault-api/ask.ts';
-import { classifyRefusal, inCluster } from '../vault-api/classify-read.ts';
+import { StatusError } from '../refused.ts';
+import { healthSchema } from '../vault-api/answers.ts';
+import { query } from '../vault-api/ask.ts';
+import { classifyReadFailure, withClusterName } from '../vault-api/classify-read.ts';
 import { login } from '../vault-api/login.ts';
-import { noActiveNode, ownReasonOf } from '../vault-api/refusal.ts';
+import { apiErrorOf, noActiveNode } from '../vault-api/refusal.ts';
 import { removalApi } from '../vault-api/removal.ts';
 import { readActive } from './read-active.ts';
 import { readStandby } from './read-standby.ts';
@@ -18,39 +18,43 @@ export function createVaultDriver(): StoreDriver {
   return createDriver('Vault', { ...removalApi, read, login });
 }
 
-async function read(node: AdminNode, closely = false): Promise<ReadResult> {
+async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
   let clusterName: string | undefined;
   try {
-    const { answer, nodeId, status } = await ask(node, { path: 'sys/health', isPublic: true }, health, [200, 429]);
-    clusterName = answer.cluster_id;
+    const {
+      parsed: response,
+      nodeId,
+      status,
+    } = await query(node, { path: 'sys/health', isPublic: true }, healthSchema, [200, 429]);
+    clusterName = response.cluster_id;
     const common = {
       clusterName,
-      ...(answer.version !== undefined && { version: answer.version }),
+      ...(response.version !== undefined && { version: response.version }),
       // Vault reports no term.
       term: 0n,
       lastLogTerm: null,
       forwarded: false,
     };
-    if (status === 200) return { kind: 'view', view: { ...common, ...(await readActive(node, closely)) } };
+    if (status === 200) return { kind: 'view', view: { ...common, ...(await readActive(node, withLiveness)) } };
     const standby = await readStandby(node, nodeId);
     return 'failure' in standby ? standby : { kind: 'view', view: { ...common, ...standby } };
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
-    return inCluster(classify(error.answer, node), clusterName);
+    if (!(error instanceof StatusError)) throw error;
+    return withClusterName(classifyFailure(error.response, node), clusterName);
   }
 }
 
-function classify(answer: HttpAnswer, node: AdminNode): ReadResult {
+function classifyFailure(response: HttpResponse, node: AdminNode): ReadResult {
   // After 474 a standby keeps naming its last leader, dead or not. 307 is what it says when forwarding fails.
-  if (answer.status === 474 || answer.status === 307 || ownReasonOf(answer) === noActiveNode)
+  if (response.status === 474 || response.status === 307 || apiErrorOf(response) === noActiveNode)
     return failed('leaderless', 'The standby has no connection to an active node');
-  switch (answer.status) {
+  switch (response.status) {
     case 472:
     case 473:
       return failed('unsupported', 'Performance standbys and DR secondaries of Vault Enterprise are not supported');
     case 530:
       return failed('removed', 'Vault reports that this node was removed. It cannot be unsealed on its current data');
     default:
-      return classifyRefusal(answer, node, 'Vault');
+      return classifyReadFailure(response, node, 'Vault');
   }
 }

@@ -1,17 +1,17 @@
 import { z } from 'zod';
-import { shownText, uint64 } from '../answer-fields.ts';
-import { decodeAnswer } from '../decode-answer.ts';
+import { printableText, uint64 } from '../answer-fields.ts';
+import { decodeResponse } from '../decode-answer.ts';
 
 // The parts of Weaviate's answers that are used.
 
-const member = z.object({
-  id: shownText.min(1),
-  address: shownText.min(1),
+const memberSchema = z.object({
+  id: printableText.min(1),
+  address: printableText.min(1),
   /** hashicorp/raft's own numbers: voter, nonvoter, staging. */
   suffrage: z.literal([0, 1, 2]),
 });
 
-const raft = z.object({
+const raftSchema = z.object({
   state: z.enum(['Leader', 'Follower', 'Candidate', 'Shutdown']),
   term: uint64,
   lastLogTerm: uint64,
@@ -20,31 +20,31 @@ const raft = z.object({
   lastContact: z.string().max(64),
   /** `null`: it could not be read. */
   latestConfiguration: z
-    .array(member)
+    .array(memberSchema)
     .max(64)
     .nullable()
     .transform((members) => members ?? []),
 });
 
-const statistics = z.object({
-  name: shownText.min(1),
-  leaderId: shownText,
+const statisticsSchema = z.object({
+  name: printableText.min(1),
+  leaderId: printableText,
   /** Absent until its Raft has started. */
-  raft: raft.optional(),
+  raftSchema: raftSchema.optional(),
 });
 
-type Statistics = z.output<typeof statistics>;
-export type StatisticsAnswer = Statistics & { readonly raft: z.output<typeof raft> };
+type Statistics = z.output<typeof statisticsSchema>;
+export type StartedStatistics = Statistics & { readonly raftSchema: z.output<typeof raftSchema> };
 
 /** `GET /nodes/statistics` with status 200; `undefined`: the node is starting. Throws `InvalidAnswer`. */
-export function decodeStatistics(body: Uint8Array): StatisticsAnswer | undefined {
-  const answer = decodeAnswer(statistics, body);
-  return answer.raft && { ...answer, raft: answer.raft };
+export function decodeStatistics(body: Uint8Array): StartedStatistics | undefined {
+  const statistics = decodeResponse(statisticsSchema, body);
+  return statistics.raftSchema && { ...statistics, raftSchema: statistics.raftSchema };
 }
 
-const nodeStatus = z.object({ version: shownText.min(1).max(64) });
+const nodeStatusSchema = z.object({ version: printableText.min(1).max(64) });
 
 /** The version in a 200 response to `GET /nodes/status`. Throws `InvalidAnswer`. */
 export function decodeVersion(body: Uint8Array): string {
-  return decodeAnswer(nodeStatus, body).version;
+  return decodeResponse(nodeStatusSchema, body).version;
 }

@@ -1,22 +1,22 @@
 import type { ReadResult } from '../../membership/model/evidence.ts';
-import type { HttpAnswer } from '../../ports/http.ts';
+import type { HttpResponse } from '../../ports/http.ts';
 import type { AdminNode } from '../driver.ts';
 import { failed } from '../read-failure.ts';
-import { describe } from './refusal.ts';
+import { describeResponse } from './refusal.ts';
 
 /** Classifies a response to `GET /nodes/statistics` whose status is not 200. */
-export function classifyRefusedRead(answer: HttpAnswer, node: AdminNode): ReadResult {
-  const refusal = describe(answer, node);
-  switch (answer.status) {
+export function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResult {
+  const message = describeResponse(response, node);
+  switch (response.status) {
     case 401:
-      return failed('unauthorized', `${refusal}. ${remedyFor(node)}`);
+      return failed('unauthorized', `${message}. ${remedyFor(node)}`);
     case 500:
     case 502:
     case 503:
     case 504:
-      return failed('unreachable', refusal);
+      return failed('unreachable', message);
     default:
-      return failed('invalid', `${refusal}. Set spec.admin.port to Weaviate’s CLUSTER_DATA_BIND_PORT`);
+      return failed('invalid', `${message}. Set spec.admin.port to Weaviate’s CLUSTER_DATA_BIND_PORT`);
   }
 }
 

@@ -1,25 +1,25 @@
 import { z } from 'zod';
 import type { DataPlacement } from '../../membership/model/evidence.ts';
 import { uint64 } from '../answer-fields.ts';
-import { decodeAnswer } from '../decode-answer.ts';
-import { describeFailure } from '../describe-failure.ts';
+import { decodeResponse } from '../decode-answer.ts';
+import { describeError } from '../describe-failure.ts';
 import type { AdminNode } from '../driver.ts';
-import { InvalidAnswer } from '../invalid-answer.ts';
-import { requestTo, toBasicRequest } from '../request.ts';
+import { InvalidResponse } from '../invalid-answer.ts';
+import { basicAuthRequest, requestTo } from '../request.ts';
 
 const schemaPath = '/v1/schema';
 const shardsPath = '/v1/replication/sharding-state?collection=';
 /** A tenant takes some 80 bytes of a sharding state, so this covers about 200,000 of them. */
-const largestResponse = 16_777_216;
+const maxResponseBytes = 16_777_216;
 
-const appliedLog = z.object({
+const appliedLogSchema = z.object({
   ready: z.boolean().default(false),
   raft: z.object({ state: z.string(), commitIndex: uint64, appliedIndex: uint64, fsmPending: uint64 }),
 });
 
-const schema = z.object({ classes: z.array(z.object({ class: z.string().min(1) })).nullable() });
+const collectionsSchema = z.object({ classes: z.array(z.object({ class: z.string().min(1) })).nullable() });
 
-const shardingState = z.object({
+const shardingStateSchema = z.object({
   shardingState: z.object({ shards: z.array(z.object({ replicas: z.array(z.string()).nullable() })) }),
 });
 
@@ -32,9 +32,9 @@ export async function readPlacement(leader: AdminNode, restApi: AdminNode): Prom
     await requireAppliedLog(leader);
     await requireFullAccess(restApi);
     const shards = new Map<string, number>();
-    const { classes } = decodeAnswer(schema, await get(restApi, schemaPath, 200));
+    const { classes } = decodeResponse(collectionsSchema, await get(restApi, schemaPath, 200));
     for (const { class: name } of classes ?? []) {
-      const state = decodeAnswer(shardingState, await get(restApi, shardsPath + encodeURIComponent(name), 200));
+      const state = decodeResponse(shardingStateSchema, await get(restApi, shardsPath + encodeURIComponent(name), 200));
       for (const member of state.shardingState.shards.flatMap(({ replicas }) => replicas ?? []))
         shards.set(member, (shards.get(member) ?? 0) + 1);
     }
@@ -42,7 +42,7 @@ export async function readPlacement(leader: AdminNode, restApi: AdminNode): Prom
   } catch (error) {
     return {
       kind: 'unknown',
-      cause: describeFailure(error),
+      cause: describeError(error),
       ...(error instanceof KeyRejected && { isUnauthorized: true }),
     };
   }
@@ -50,11 +50,11 @@ export async function readPlacement(leader: AdminNode, restApi: AdminNode): Prom
 
 /** A leader that is still replaying its log would report an old schema, or an empty one. */
 async function requireAppliedLog(leader: AdminNode): Promise<void> {
-  const response = await leader.http.send(toBasicRequest(leader, 'GET', '/nodes/statistics'));
-  if (response.status !== 200) throw new InvalidAnswer(`/nodes/statistics returned HTTP ${response.status}`);
-  const { ready, raft } = decodeAnswer(appliedLog, response.body);
+  const response = await leader.http.send(basicAuthRequest(leader, 'GET', '/nodes/statistics'));
+  if (response.status !== 200) throw new InvalidResponse(`/nodes/statistics returned HTTP ${response.status}`);
+  const { ready, raft } = decodeResponse(appliedLogSchema, response.body);
   if (!ready || raft.state !== 'Leader' || raft.appliedIndex < raft.commitIndex || raft.fsmPending > 0n)
-    throw new InvalidAnswer('the leader has not applied its whole log yet');
+    throw new InvalidResponse('the leader has not applied its whole log yet');
 }
 
 /**
@@ -70,7 +70,7 @@ async function get(restApi: AdminNode, path: string, expected: number): Promise<
   const { http, token } = restApi;
   const headers = { consistency: 'true', ...(token !== undefined && { authorization: `Bearer ${token}` }) };
   const { status, body } = await http.send(
-    requestTo(restApi, { method: 'GET', path, headers, maxBytes: largestResponse }),
+    requestTo(restApi, { method: 'GET', path, headers, maxBytes: maxResponseBytes }),
   );
   switch (status) {
     case expected:
@@ -82,10 +82,10 @@ async function get(restApi: AdminNode, path: string, expected: number): Promise<
         'the API key in spec.admin.restApi needs read_collections and read_replicate on all collections',
       );
     case 501:
-      throw new InvalidAnswer('Weaviate reports it only with REPLICA_MOVEMENT_ENABLED=true');
+      throw new InvalidResponse('Weaviate reports it only with REPLICA_MOVEMENT_ENABLED=true');
     default:
-      throw new InvalidAnswer(`the REST API returned HTTP ${status}; check spec.admin.restApi.port`);
+      throw new InvalidResponse(`the REST API returned HTTP ${status}; check spec.admin.restApi.port`);
   }
 }
 
-class KeyRejected extends InvalidAnswer {}
+class KeyRejected extends InvalidResponse {}

@@ -1,14 +1,14 @@
-import type { HttpAnswer } from '../../ports/http.ts';
-import { describeRefusal } from '../describe-failure.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import { describeStatus } from '../describe-failure.ts';
 import type { AdminNode } from '../driver.ts';
 
 /** The text by which Weaviate refuses, without the line break after it. */
-export function reasonOf({ body }: HttpAnswer): string {
+export function reasonOf({ body }: HttpResponse): string {
   return new TextDecoder().decode(body).trim();
 }
 
 /** A refusal in words, without anything that a Secret holds: the chart makes the user's name up, too. */
-export function describe(answer: HttpAnswer, { session }: AdminNode): string {
+export function describeResponse(response: HttpResponse, { session }: AdminNode): string {
   const pair = session && `${session.username}:${session.password}`;
-  return describeRefusal(answer.status, reasonOf(answer), session?.username, session?.password, pair);
+  return describeStatus(response.status, reasonOf(response), session?.username, session?.password, pair);
 }

@@ -2,12 +2,12 @@ import type { ReadResult } from '../../membership/model/evidence.ts';
 import { createDriver } from '../create-driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../driver.ts';
 import { failed } from '../read-failure.ts';
-import { toBasicRequest } from '../request.ts';
+import { basicAuthRequest } from '../request.ts';
 import { decodeStatistics, decodeVersion } from './answers.ts';
-import { classifyRefusedRead } from './classify-read.ts';
-import { classifyRemoval, isWithoutRoute } from './classify-removal.ts';
+import { classifyReadFailure } from './classify-read.ts';
+import { classifyRemoval, lacksRoute } from './classify-removal.ts';
 import { readPlacement } from './placement.ts';
-import { describe, reasonOf } from './refusal.ts';
+import { describeResponse, reasonOf } from './refusal.ts';
 import { removalEffect } from './versions.ts';
 import { toView } from './view.ts';
 
@@ -31,15 +31,15 @@ export function createWeaviateDriver(): StoreDriver {
     read,
     readPlacement,
     mayRemove,
-    removal: (node, id) => toBasicRequest(node, 'POST', removalPath, { node: id }),
-    classifyRemoval: (answer, _, node) => classifyRemoval(answer, node),
+    removal: (node, id) => basicAuthRequest(node, 'POST', removalPath, { node: id }),
+    classifyRemoval: (response, _, node) => classifyRemoval(response, node),
   });
 }
 
 async function read(node: AdminNode): Promise<ReadResult> {
-  const answer = await node.http.send(toBasicRequest(node, 'GET', statisticsPath));
-  if (answer.status !== 200) return classifyRefusedRead(answer, node);
-  const statistics = decodeStatistics(answer.body);
+  const response = await node.http.send(basicAuthRequest(node, 'GET', statisticsPath));
+  if (response.status !== 200) return classifyReadFailure(response, node);
+  const statistics = decodeStatistics(response.body);
   if (statistics === undefined) return failed('unreachable', 'Weaviate is starting and Raft is not running yet');
   return { kind: 'view', view: { ...toView(statistics), ...(await readVersion(node)) } };
 }
@@ -47,7 +47,7 @@ async function read(node: AdminNode): Promise<ReadResult> {
 /** A failure leaves the version unknown, which blocks removals; the Raft state is still worth reporting. */
 async function readVersion(node: AdminNode): Promise<{ version?: string }> {
   try {
-    const response = await node.http.send(toBasicRequest(node, 'GET', statusPath));
+    const response = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
     return response.status === 200 ? { version: decodeVersion(response.body) } : {};
   } catch {
     return {};
@@ -56,8 +56,10 @@ async function readVersion(node: AdminNode): Promise<{ version?: string }> {
 
 /** A request without a body removes nothing, and shows whether the endpoint exists and accepts the credentials. */
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
-  const answer = await node.http.send(toBasicRequest(node, 'GET', removalPath));
-  if (answer.status === 400 && reasonOf(answer) === 'request body is empty') return { kind: 'allowed' };
-  if (isWithoutRoute(answer)) return { kind: 'unsupported' };
-  return answer.status === 401 ? { kind: 'unauthorized' } : { kind: 'unknown', message: describe(answer, node) };
+  const response = await node.http.send(basicAuthRequest(node, 'GET', removalPath));
+  if (response.status === 400 && reasonOf(response) === 'request body is empty') return { kind: 'allowed' };
+  if (lacksRoute(response)) return { kind: 'unsupported' };
+  return response.status === 401
+    ? { kind: 'unauthorized' }
+    : { kind: 'unknown', message: describeResponse(response, node) };
 }

@@ -12,29 +12,29 @@ const pod = { name: 'etcd-0', uid: 'a' };
 test('a token is used until it is about to end', async () => {
   const { clock, sessions } = setUp();
   const session = sessions.of(pod);
-  expect(session.isDue).toBe(true);
-  session.keep('one');
+  expect(session.needsRefresh).toBe(true);
+  session.setToken('one');
   await clock.advance(239_999);
-  expect([session.token, session.isDue]).toEqual(['one', false]);
+  expect([session.token, session.needsRefresh]).toEqual(['one', false]);
   await clock.advance(1);
-  expect([session.token, session.isDue]).toEqual(['one', true]);
+  expect([session.token, session.needsRefresh]).toEqual(['one', true]);
 });
 
 test('a failed renewal is retried after five seconds', async () => {
   const { clock, sessions } = setUp();
   const session = sessions.of(pod);
-  session.keep('one');
+  session.setToken('one');
   await clock.advance(240_000);
-  session.postpone();
+  session.postponeRefresh();
   await clock.advance(4999);
-  expect([session.token, session.isDue]).toEqual(['one', false]);
+  expect([session.token, session.needsRefresh]).toEqual(['one', false]);
   await clock.advance(1);
-  expect(session.isDue).toBe(true);
+  expect(session.needsRefresh).toBe(true);
 });
 
 test('a pod keeps its session, and its successor has another one', () => {
   const { sessions } = setUp();
-  sessions.of(pod).keep('one');
+  sessions.of(pod).setToken('one');
   expect(sessions.of(pod).token).toBe('one');
   expect(sessions.of({ ...pod, uid: 'b' }).token).toBeUndefined();
 });
@@ -42,25 +42,25 @@ test('a pod keeps its session, and its successor has another one', () => {
 test('the last token of any pod can be borrowed; while there is none, one is still due', () => {
   const { sessions } = setUp();
   const learner = sessions.of({ name: 'etcd-3', uid: 'c' });
-  learner.borrow();
-  expect([learner.token, learner.isDue]).toEqual([undefined, true]);
-  sessions.of(pod).keep('one');
-  learner.borrow();
-  expect([learner.token, learner.isDue]).toEqual(['one', false]);
+  learner.borrowToken();
+  expect([learner.token, learner.needsRefresh]).toEqual([undefined, true]);
+  sessions.of(pod).setToken('one');
+  learner.borrowToken();
+  expect([learner.token, learner.needsRefresh]).toEqual(['one', false]);
 });
 
 test('a token that a learner does not know is replaced by all, for it knows those that are given from now on', async () => {
   const { clock, sessions } = setUp();
   const voter = sessions.of(pod);
-  voter.keep('one');
+  voter.setToken('one');
   await clock.advance(1000);
   const learner = sessions.of({ name: 'etcd-3', uid: 'c' });
-  learner.borrow();
-  learner.keep(undefined);
-  learner.borrow();
-  expect([learner.token, voter.token, voter.isDue]).toEqual([undefined, 'one', true]);
+  learner.borrowToken();
+  learner.setToken(undefined);
+  learner.borrowToken();
+  expect([learner.token, voter.token, voter.needsRefresh]).toEqual([undefined, 'one', true]);
   await clock.advance(1000);
-  voter.keep('two');
-  learner.borrow();
-  expect([learner.token, learner.isDue, voter.isDue]).toEqual(['two', false, false]);
+  voter.setToken('two');
+  learner.borrowToken();
+  expect([learner.token, learner.needsRefresh, voter.needsRefresh]).toEqual(['two', false, false]);
 });

@@ -6,7 +6,7 @@ import type {
   View,
 } from '../../../src/membership/model/evidence.ts';
 import type { HttpClient, HttpClientOptions } from '../../../src/ports/http.ts';
-import type { AdminNode, AdmissionAnswer, RemovalPermission, StoreDriver } from '../../../src/stores/driver.ts';
+import type { AdminNode, LearnerChangeResult, RemovalPermission, StoreDriver } from '../../../src/stores/driver.ts';
 
 export interface Deletion {
   readonly id: string;
@@ -29,7 +29,7 @@ export class FakeStore implements StoreDriver {
   readonly heirs: string[] = [];
   handsOver = true;
   sendsTransfers = true;
-  readonly handOver: NonNullable<StoreDriver['handOver']> = async (_, member, mayStillSend) => {
+  readonly transferLeadership: NonNullable<StoreDriver['transferLeadership']> = async (_, member, mayStillSend) => {
     if (!this.sendsTransfers || !mayStillSend()) return { kind: 'notSent', message: 'too late' };
     this.heirs.push(member);
     if (!this.handsOver) return { kind: 'failed', message: 'not now' };
@@ -40,8 +40,8 @@ export class FakeStore implements StoreDriver {
   /** Who was given a place, by its URL, or a vote. */
   readonly admitted: string[] = [];
   /** What an admission answers; what is `done` takes effect. */
-  admission: AdmissionAnswer = { kind: 'done', message: '200' };
-  readonly admit: NonNullable<StoreDriver['admit']> = async (_, what, mayStillSend) => {
+  admission: LearnerChangeResult = { kind: 'done', message: '200' };
+  readonly changeLearner: NonNullable<StoreDriver['changeLearner']> = async (_, what, mayStillSend) => {
     if (!mayStillSend()) return { kind: 'notSent', message: 'too late' };
     const id = 'member' in what ? what.member : (/\/\/([^.]+)/.exec(what.peerUrl)?.[1] ?? '');
     this.admitted.push('member' in what ? id : what.peerUrl);

@@ -1,6 +1,6 @@
 import type { View } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer, HttpClient, HttpRequest } from '../../../src/ports/http.ts';
+import type { HttpClient, HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
 import { answered } from '../../stores/scripted-http.ts';
 import { connectionOf } from './fake-store.ts';
@@ -17,7 +17,7 @@ export function respondSlowly(world: World, type: SlowStore, delay: number): voi
   const { clock, store } = world;
   Object.assign(store.traits, { headStart: drivers[type].traits.headStart });
   const queues = new Map<string, Promise<unknown>>();
-  const respond = async (id: string, { path, timeout, signal }: HttpRequest): Promise<HttpAnswer> => {
+  const respond = async (id: string, { path, timeout, signal }: HttpRequest): Promise<HttpResponse> => {
     const index = 100 + Math.floor(clock.now().monotonic);
     await clock.sleep(Math.min(delay, timeout), signal).catch(() => {
       throw new HttpError('aborted', 'aborted');
@@ -44,7 +44,7 @@ export function respondSlowly(world: World, type: SlowStore, delay: number): voi
 }
 
 const apis = {
-  Rqlite(path: string, { memberId, leaderId, role, configuration }: View, index: number): HttpAnswer {
+  Rqlite(path: string, { memberId, leaderId, role, configuration }: View, index: number): HttpResponse {
     if (path.startsWith('/nodes')) return answered(200, { nodes: [] });
     const log = { term: 7, last_log_term: 7, last_log_index: index, commit_index: index };
     return answered(200, {
@@ -54,14 +54,14 @@ const apis = {
       raft: { state: role, ...log, last_contact: role === 'Leader' ? 0 : '50ms' },
     });
   },
-  Weaviate(path: string, { memberId, leaderId, role, configuration }: View, index: number): HttpAnswer {
+  Weaviate(path: string, { memberId, leaderId, role, configuration }: View, index: number): HttpResponse {
     if (path === '/nodes/status') return answered(200, { version: '1.35.2' });
     const log = { term: '7', lastLogTerm: '7', lastLogIndex: String(index), commitIndex: String(index) };
     const latestConfiguration = configuration.map(({ id, address }) => ({ id, address, suffrage: 0 }));
     const lastContact = role === 'Leader' ? '0' : '500ms';
     return answered(200, { name: memberId, leaderId, raft: { state: role, ...log, lastContact, latestConfiguration } });
   },
-  OpenBao(path: string, { memberId, leaderId, configuration }: View, index: number): HttpAnswer {
+  OpenBao(path: string, { memberId, leaderId, configuration }: View, index: number): HttpResponse {
     const servers = configuration.map(({ id, address }) => ({
       node_id: id,
       address,

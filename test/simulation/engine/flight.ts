@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../../../src/ports/clock.ts';
 import { HttpError, type HttpErrorCode } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer, HttpRequest, HttpStream } from '../../../src/ports/http.ts';
+import type { HttpRequest, HttpResponse, HttpStream } from '../../../src/ports/http.ts';
 import type { Exchange, Passage } from './exchange.ts';
 import type { Arrival, Outlet } from './host.ts';
 import type { Network } from './network.ts';
@@ -18,7 +18,7 @@ const encoder = new TextEncoder();
 export class Flight {
   readonly request: HttpRequest;
   readonly #process: SimulatedProcess;
-  readonly #answer = Promise.withResolvers<HttpAnswer>();
+  readonly #answer = Promise.withResolvers<HttpResponse>();
   readonly #streamed = Promise.withResolvers<HttpStream>();
   readonly #done: () => void;
   #landing: ((isReusable: boolean) => void) | undefined;
@@ -39,7 +39,7 @@ export class Flight {
     else request.signal?.addEventListener('abort', this.#abort, { once: true });
   }
 
-  get answer(): Promise<HttpAnswer> {
+  get answer(): Promise<HttpResponse> {
     return this.#answer.promise;
   }
 

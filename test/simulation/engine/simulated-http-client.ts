@@ -1,9 +1,9 @@
 import { HttpError } from '../../../src/ports/http-error.ts';
 import type {
-  HttpAnswer,
   HttpClient,
   HttpClientOptions,
   HttpRequest,
+  HttpResponse,
   HttpStream,
   NotSent,
 } from '../../../src/ports/http.ts';
@@ -39,11 +39,11 @@ export class SimulatedHttpClient implements HttpClient {
     process.onEnd(() => this.#end());
   }
 
-  async send(request: HttpRequest): Promise<HttpAnswer> {
+  async send(request: HttpRequest): Promise<HttpResponse> {
     return this.#fly(request, false, false).answer;
   }
 
-  async sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpAnswer | NotSent> {
+  async sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpResponse | NotSent> {
     if (this.#options.connections !== 1) throw new TypeError('sendNow needs a client with one connection an origin');
     if (request.signal?.aborted === true) throw new HttpError('aborted', `${request.origin}: given up`);
     const lanes = this.#to(request.origin);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer, NotSent } from '../../../src/ports/http.ts';
+import type { HttpResponse, NotSent } from '../../../src/ports/http.ts';
 import { createArcDriver } from '../../../src/stores/arc/arc-driver.ts';
 import type { AdminNode } from '../../../src/stores/driver.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
@@ -13,7 +13,7 @@ const removed = (id: string) => answered(200, { success: true, message: 'node re
 
 const always = () => true;
 
-function nodeThat(answer: HttpAnswer | NotSent | Error, given: Partial<AdminNode> = {}) {
+function nodeThat(answer: HttpResponse | NotSent | Error, given: Partial<AdminNode> = {}) {
   const http = new ScriptedHttp(answer);
   const node: AdminNode = { http, origin: 'http://10.0.0.7:8000', token, timeout: 5_000, ...given };
   return { http, node };

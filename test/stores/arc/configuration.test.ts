@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { parseConfiguration } from '../../../src/stores/arc/configuration.ts';
-import { InvalidAnswer } from '../../../src/stores/invalid-answer.ts';
+import { InvalidResponse } from '../../../src/stores/invalid-answer.ts';
 import { configurationText } from './cluster-body.ts';
 
 const voter = (id: string, address = `${id}:9200`) => ({ suffrage: 'Voter', id, name: id, address });
@@ -63,7 +63,7 @@ describe('refuses', () => {
     ['one address twice', configurationText([voter('a', 'h:1'), voter('b', 'h:1')])],
     ['no voter', configurationText([{ ...voter('a'), suffrage: 'Nonvoter' }])],
     ['65 members', configurationText(many(65))],
-  ])('%s', (_, text) => expect(() => parseConfiguration(text)).toThrow(InvalidAnswer));
+  ])('%s', (_, text) => expect(() => parseConfiguration(text)).toThrow(InvalidResponse));
 });
 
 test('names no part of the text in its error', () => {
@@ -139,7 +139,7 @@ function expectOnlyWhatIsWritten(given: string): void {
   try {
     expect(configurationText(parseConfiguration(given))).toBe(given);
   } catch (error) {
-    if (!(error instanceof InvalidAnswer)) throw error;
+    if (!(error instanceof InvalidResponse)) throw error;
   }
 }
 

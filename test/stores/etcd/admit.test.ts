@@ -5,7 +5,7 @@ import { createEtcdDriver } from '../../../src/stores/etcd/etcd-driver.ts';
 import { nodeOf } from './node.ts';
 import { PlayedEtcd } from './played-etcd.ts';
 
-const { admit } = createEtcdDriver();
+const { changeLearner } = createEtcdDriver();
 const always = () => true;
 const peerUrl = 'http://etcd-3.etcd:2380';
 
@@ -18,8 +18,8 @@ const answer = (status: number, body: object) => ({
 
 test('a newcomer is added without a vote, and promoted by its id in decimal, each once', async () => {
   const etcd = new PlayedEtcd(() => answer(200, { header: {} }));
-  expect(await admit?.(nodeOf(etcd), { peerUrl }, always)).toMatchObject({ kind: 'done' });
-  expect(await admit?.(nodeOf(etcd), { member: '1f' }, always)).toMatchObject({ kind: 'done' });
+  expect(await changeLearner?.(nodeOf(etcd), { peerUrl }, always)).toMatchObject({ kind: 'done' });
+  expect(await changeLearner?.(nodeOf(etcd), { member: '1f' }, always)).toMatchObject({ kind: 'done' });
   expect(etcd.sent).toMatchObject([
     { path: '/v3/cluster/member/add', body: `{"peerURLs":["${peerUrl}"],"isLearner":true}` },
     { path: '/v3/cluster/member/promote', body: '{"ID":"31"}' },
@@ -34,7 +34,7 @@ test.each([
   ['unknown', 504, 4, 'context deadline exceeded'],
 ])('%s: %i %i %s', async (kind, status, code, message) => {
   const etcd = new PlayedEtcd(() => answer(status, { code, message }));
-  expect(await admit?.(nodeOf(etcd), { member: '1f' }, always)).toMatchObject({
+  expect(await changeLearner?.(nodeOf(etcd), { member: '1f' }, always)).toMatchObject({
     kind,
     message: expect.stringContaining(message),
   });
@@ -42,9 +42,9 @@ test.each([
 
 test('silence is no answer, and nothing is sent too late, nor for what is no id', async () => {
   const silent = new PlayedEtcd(() => new HttpError('timeout', 'late'));
-  expect(await admit?.(nodeOf(silent), { peerUrl }, always)).toEqual({ kind: 'unknown', message: 'late' });
+  expect(await changeLearner?.(nodeOf(silent), { peerUrl }, always)).toEqual({ kind: 'unknown', message: 'late' });
   const etcd = new PlayedEtcd(() => new Error('asked'));
-  expect(await admit?.(nodeOf(etcd), { peerUrl }, () => false)).toMatchObject({ kind: 'notSent' });
-  expect(await admit?.(nodeOf(etcd), { member: 'etcd-3' }, always)).toMatchObject({ kind: 'notSent' });
+  expect(await changeLearner?.(nodeOf(etcd), { peerUrl }, () => false)).toMatchObject({ kind: 'notSent' });
+  expect(await changeLearner?.(nodeOf(etcd), { member: 'etcd-3' }, always)).toMatchObject({ kind: 'notSent' });
   expect(etcd.sent).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import type { HttpAnswer, HttpRequest } from '../../../src/ports/http.ts';
+import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
 import { compareData } from '../../../src/stores/etcd/compare-data.ts';
 import { answered, ScriptedHttp } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
@@ -8,14 +8,14 @@ import { nodeOf } from './node.ts';
 /** A member that gives these responses to requests for a hash, and then repeats the last. */
 class Member extends ScriptedHttp {
   readonly asked: string[] = [];
-  readonly #hashes: readonly HttpAnswer[];
+  readonly #hashes: readonly HttpResponse[];
 
-  constructor(...hashes: readonly HttpAnswer[]) {
+  constructor(...hashes: readonly HttpResponse[]) {
     super(answered(200, {}));
     this.#hashes = hashes;
   }
 
-  override async send(request: HttpRequest): Promise<HttpAnswer> {
+  override async send(request: HttpRequest): Promise<HttpResponse> {
     const text = JSON.stringify(request);
     const count = this.asked.filter((each) => each !== 'barrier').length;
     const isHash = text.includes('hashkv');
@@ -31,7 +31,7 @@ const future = refusal(400, 11, 'etcdserver: mvcc: required revision is a future
 const compacted = refusal(400, 11, 'etcdserver: mvcc: required revision has been compacted');
 const denied = refusal(403, 7, 'etcdserver: permission denied');
 
-test.each<[string, readonly HttpAnswer[], HttpAnswer, object]>([
+test.each<[string, readonly HttpResponse[], HttpResponse, object]>([
   ['the same hash, with later writes', [hash(7)], hash(7, 60), { kind: 'same' }],
   ['another hash', [hash(7), hash(9, 70)], hash(8), { kind: 'different' }],
   ['a revision that a caught-up member lacks', [hash(7)], future, { kind: 'different' }],

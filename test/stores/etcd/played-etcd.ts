@@ -1,7 +1,11 @@
-import type { HttpAnswer, HttpRequest } from '../../../src/ports/http.ts';
+import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
 import { PlayedHttp } from '../played-http.ts';
 
-export type Play = (path: string, asked: Readonly<Record<string, unknown>>, request: HttpRequest) => HttpAnswer | Error;
+export type Play = (
+  path: string,
+  asked: Readonly<Record<string, unknown>>,
+  request: HttpRequest,
+) => HttpResponse | Error;
 
 /** One member of etcd as `play` has it, which remembers what it was asked. */
 export class PlayedEtcd extends PlayedHttp {

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/etcd-driver.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
@@ -26,7 +26,7 @@ const healthy = { header, version: '3.7.3', leader: '2', raftTerm: '7', raftInde
 const noLeader = answered(503, { code: 14, message: 'etcdserver: no leader' });
 
 /** A follower of three, as healthy as the answers that are given leave it. */
-function follower(given: { status?: object; members?: unknown; linearizable?: HttpAnswer | Error } = {}): Play {
+function follower(given: { status?: object; members?: unknown; linearizable?: HttpResponse | Error } = {}): Play {
   return (path, asked) => {
     if (path === status) return answered(200, { ...healthy, ...given.status });
     if (asked['linearizable'] === true && given.linearizable) return given.linearizable;
@@ -223,7 +223,7 @@ describe('a sign of life', () => {
 describe('no view', () => {
   const empty = answered(400, { code: 3, message: 'etcdserver: user name is empty' });
   const broken = { code: 14, message: 'connection error: desc = "transport: write tcp: broken pipe"' };
-  test.each<[string, HttpAnswer | Error, string, RegExp]>([
+  test.each<[string, HttpResponse | Error, string, RegExp]>([
     ['a user is wanted', empty, 'unauthorized', /set spec\.admin\.passwordSecretRef$/],
     ['the gateway is off', answered(404, '404 page not found\n'), 'unsupported', /--enable-grpc-gateway/],
     ['the server certificate lacks clientAuth', answered(503, broken), 'tls', /the clientAuth usage/],

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import { answered } from '../scripted-http.ts';
 
 /** What a real etcd was asked and answered; the name says in which situation. */
@@ -11,7 +11,7 @@ export interface Recording {
   readonly asked: Readonly<Record<string, unknown>>;
   readonly status: number;
   readonly body: unknown;
-  readonly answer: HttpAnswer;
+  readonly answer: HttpResponse;
 }
 
 const folder = join(import.meta.dirname, 'recordings');

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { HttpError } from '../../../src/ports/http-error.ts';
 import { classifyRemoval } from '../../../src/stores/etcd/classify-removal.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/etcd-driver.ts';
-import { meaningOf } from '../../../src/stores/etcd/refusal.ts';
+import { errorKindOf } from '../../../src/stores/etcd/refusal.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
 import { PlayedEtcd } from './played-etcd.ts';
@@ -18,7 +18,7 @@ test.each([
   [16, 'who are you', 'unauthorized'],
   [13, 'it broke', 'other'],
 ])('gRPC’s code %d with "%s" is %s', (code, message, meaning) => {
-  expect(meaningOf(answered(500, { code, message }))).toBe(meaning);
+  expect(errorKindOf(answered(500, { code, message }))).toBe(meaning);
 });
 
 test('a gateway that cannot speak to etcd leaves open what became of a removal', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer, HttpRequest } from '../../../src/ports/http.ts';
+import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/etcd-driver.ts';
 import type { Session } from '../../../src/stores/session.ts';
 import { answered } from '../scripted-http.ts';
@@ -20,30 +20,30 @@ class PlainSession implements Session {
   readonly username = 'root';
   readonly password = 'canary-password';
   token: string | undefined;
-  isDue: boolean;
+  needsRefresh: boolean;
 
   constructor(token?: string, isDue = token === undefined) {
     this.token = token;
-    this.isDue = isDue;
+    this.needsRefresh = isDue;
   }
 
-  keep(token: string | undefined): void {
+  setToken(token: string | undefined): void {
     this.token = token;
-    this.isDue = false;
+    this.needsRefresh = false;
   }
 
-  postpone(): void {
-    this.isDue = false;
+  postponeRefresh(): void {
+    this.needsRefresh = false;
   }
 
-  borrow(): void {
-    this.keep('of-another');
+  borrowToken(): void {
+    this.setToken('of-another');
   }
 }
 
 /** A member whose users sign in by `answer`, and which knows the token `good`. */
-function etcdWith(answer: HttpAnswer | Error, good: string | undefined): PlayedEtcd {
-  const judge = ({ headers }: HttpRequest): HttpAnswer => {
+function etcdWith(answer: HttpResponse | Error, good: string | undefined): PlayedEtcd {
+  const judge = ({ headers }: HttpRequest): HttpResponse => {
     const token = headers?.['authorization'];
     return token === good ? isFuture : token === undefined ? noUser : badToken;
   };

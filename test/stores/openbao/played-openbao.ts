@@ -1,9 +1,9 @@
-import type { HttpAnswer, HttpRequest } from '../../../src/ports/http.ts';
+import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
 import type { AdminNode } from '../../../src/stores/driver.ts';
 import { PlayedHttp } from '../played-http.ts';
 import { answered } from '../scripted-http.ts';
 
-type Played = HttpAnswer | Error;
+type Played = HttpResponse | Error;
 
 /** What a node answers by path below `/v1/`; the path alone, or with the number of the question. */
 export type Script = Readonly<Record<string, Played>>;
@@ -15,16 +15,16 @@ const servers = [0, 1, 2, 3].map((n) => ({
   voter: n !== 3,
 }));
 
-export function listing(changed: readonly object[] = servers): HttpAnswer {
+export function listing(changed: readonly object[] = servers): HttpResponse {
   return answered(200, { data: { config: { index: 0, servers: changed } } });
 }
 
 /** Of the members, with this one as the leader; `undefined`: none is. */
-export function ledBy(id: string | undefined): HttpAnswer {
+export function ledBy(id: string | undefined): HttpResponse {
   return listing(servers.map((server) => ({ ...server, leader: server.node_id === id })));
 }
 
-export function at(last: number, applied = last): HttpAnswer {
+export function at(last: number, applied = last): HttpResponse {
   return answered(200, { ha_enabled: true, raft_committed_index: last, raft_applied_index: applied });
 }
 

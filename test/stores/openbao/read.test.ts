@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createOpenBaoDriver } from '../../../src/stores/openbao/openbao-driver.ts';
 import { answered } from '../scripted-http.ts';
 import { at, ledBy, listing, nodeOf, type Script, standby } from './played-openbao.ts';
@@ -279,7 +279,7 @@ describe('no view', () => {
     }));
 });
 
-function twice(): HttpAnswer {
+function twice(): HttpResponse {
   const server = { node_id: 'openbao-0', address: 'openbao-0.openbao-internal:8201', leader: true, voter: true };
   return listing([server, { ...server, address: 'openbao-1:8201' }]);
 }

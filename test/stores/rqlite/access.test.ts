@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createRqliteDriver } from '../../../src/stores/rqlite/rqlite-driver.ts';
 import { nodeOf, session } from '../node-with-user.ts';
 import { answered } from '../scripted-http.ts';
@@ -61,7 +61,7 @@ const users: readonly [string, string][] = [
   ['admin', 'allowed'],
 ];
 test.each(users)('whether the recorded user "%s" may remove: %s', async (user, kind) => {
-  const find = (question: string): HttpAnswer => {
+  const find = (question: string): HttpResponse => {
     const found = recordings.find(({ name }) => name === `30-auth, ${user} GET ${question}`);
     if (found === undefined) throw new Error(`${user} never asked for ${question}`);
     return found.answer;

@@ -1,7 +1,7 @@
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import { answered } from '../scripted-http.ts';
 
 /** An answer that bears rqlite's mark. */
-export function own(status: number, body: unknown = ''): HttpAnswer {
+export function own(status: number, body: unknown = ''): HttpResponse {
   return answered(status, body, { 'x-rqlite-version': 'v10.2.7' });
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createRqliteDriver } from '../../../src/stores/rqlite/rqlite-driver.ts';
 import { nodeOf, session } from '../node-with-user.ts';
 import { answered } from '../scripted-http.ts';
@@ -28,7 +28,7 @@ const raft = {
 const store = { open: {}, node_id: 'rqlite-0', leader: { node_id: 'rqlite-1' }, nodes, raft };
 const leading = { leader: { node_id: 'rqlite-0' }, raft: { ...raft, state: 'Leader', last_contact: 0 } };
 
-const read = async (answer: HttpAnswer | Error, more = {}): Promise<ReadResult> =>
+const read = async (answer: HttpResponse | Error, more = {}): Promise<ReadResult> =>
   driver.read(nodeOf(() => answer, more));
 
 describe('a view', () => {
@@ -114,7 +114,7 @@ function isOpen(body: unknown): boolean {
 describe('a sign of life', () => {
   const reachable = recordingOf('05-nodes-one-dead, nodesViaLeaderAtOnce');
   const leader = { ...store, ...leading };
-  const closely = async (status: object, answer: HttpAnswer | Error) => {
+  const closely = async (status: object, answer: HttpResponse | Error) => {
     const node = nodeOf(({ path }) => (path === statusPath ? own(200, status) : answer));
     return { result: await driver.read(node, true), paths: node.http.paths };
   };
@@ -172,7 +172,7 @@ describe('no view', () => {
   const closed = recordingOf('48-answers-while-starting, answers 2').answer;
   const unauthorized = recordingOf('30-auth, none GET /remove').answer;
   const plain = recordingOf('31-https, plainHttpToHttpsPort').answer;
-  test.each<[string, HttpAnswer | Error, string, RegExp]>([
+  test.each<[string, HttpResponse | Error, string, RegExp]>([
     ['it is starting', closed, 'unreachable', /^rqlite is still starting/],
     ['a user is wanted', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef$/],
     ['it wants TLS', plain, 'invalid', /server\. Set spec\.admin\.scheme to HTTPS$/],
@@ -248,7 +248,7 @@ describe('properties', () => {
     const entry = fc.record({ id: fc.constantFrom('rqlite-0', 'rqlite-1', 'rqlite-2'), reachable: fc.jsonValue() });
     await fc.assert(
       fc.asyncProperty(fc.array(entry), async (entries) => {
-        const play = ({ path }: { readonly path: string }): HttpAnswer =>
+        const play = ({ path }: { readonly path: string }): HttpResponse =>
           own(200, path === statusPath ? { ...store, ...leading } : { nodes: entries });
         const result = await driver.read(nodeOf(play), true);
         const reached = entries.filter(({ id, reachable }) => id !== 'rqlite-0' && reachable === true);

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { stores, storeTypes } from '../../../src/api/stores.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
 import { login } from '../../../src/stores/vault-api/login.ts';
 import { leaksIn } from '../../e2e/harness/leaks.ts';
@@ -17,11 +17,11 @@ const reset = new HttpError('reset', 'connection reset');
 const checkRole = 'Check that role operator exists and is bound to the identity';
 const checkMount = 'Check that the auth method is enabled at that path, and that it can review tokens';
 
-function nodeWith(answer: HttpAnswer | Error) {
+function nodeWith(answer: HttpResponse | Error) {
   return { http: new ScriptedHttp(answer), origin: 'http://10.0.0.7:8200', token: 'old-token', timeout: 2000 };
 }
 
-function recordedBy(version: string): (name: string) => HttpAnswer {
+function recordedBy(version: string): (name: string) => HttpResponse {
   const recordings = readRecordings(join(import.meta.dirname, 'recordings', `login-${version}.jsonl`));
   return (name) => {
     const found = recordings.find((each) => each.name === name);
@@ -30,7 +30,7 @@ function recordedBy(version: string): (name: string) => HttpAnswer {
   };
 }
 
-const logIn = async (answer: HttpAnswer | Error) => login.logIn(nodeWith(answer), request);
+const logIn = async (answer: HttpResponse | Error) => login.logIn(nodeWith(answer), request);
 const failure = (kind: string, text: string) => ({
   kind: 'failed',
   failure: kind,

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { stores } from '../../../src/api/stores.ts';
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import type { AdminNode } from '../../../src/stores/driver.ts';
 import { PlayedHttp } from '../played-http.ts';
 import { readRecordings } from '../recorded.ts';
 
 /** What a node responds, by path below `/v1/`. A list is played in order, and its last response repeats. */
-export type Script = Readonly<Record<string, HttpAnswer | Error | readonly HttpAnswer[]>>;
+export type Script = Readonly<Record<string, HttpResponse | Error | readonly HttpResponse[]>>;
 
 export const paths = {
   health: 'sys/health',
@@ -26,7 +26,7 @@ class Recorded {
     this.#recordings = readRecordings(join(import.meta.dirname, 'recordings', `${version}.jsonl`));
   }
 
-  of(name: string): HttpAnswer {
+  of(name: string): HttpResponse {
     return this.#find(name).answer;
   }
 
@@ -74,7 +74,7 @@ export function nodeOf(script: Script, more: Partial<AdminNode> = {}): AdminNode
     const responses = [script[path] ?? new Error(`nothing is recorded for ${path}`)].flat();
     const turn = Math.min(times.get(path) ?? 0, responses.length - 1);
     times.set(path, turn + 1);
-    return responses[turn] as HttpAnswer | Error;
+    return responses[turn] as HttpResponse | Error;
   });
   return { origin: 'http://10.0.0.7:8200', pod: 'vault-1', token: 'hvs.secret', timeout: 2_000, ...more, http };
 }

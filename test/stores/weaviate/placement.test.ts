@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { join } from 'node:path';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import { readPlacement } from '../../../src/stores/weaviate/placement.ts';
 import { nodeOf, session } from '../node-with-user.ts';
 import { readRecordings } from '../recorded.ts';
@@ -17,7 +17,7 @@ const statistics = (raft = {}, ready = true) =>
     raft: { state: 'Leader', commitIndex: '9', appliedIndex: '9', fsmPending: '0', ...raft },
   });
 
-type Responses = Readonly<Record<string, HttpAnswer | Error>>;
+type Responses = Readonly<Record<string, HttpResponse | Error>>;
 
 const healthy: Responses = {
   '/nodes/statistics': statistics(),

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http-error.ts';
-import type { HttpAnswer } from '../../../src/ports/http.ts';
+import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createWeaviateDriver } from '../../../src/stores/weaviate/weaviate-driver.ts';
 import { nodeOf, session } from '../node-with-user.ts';
 import { answered } from '../scripted-http.ts';
@@ -28,7 +28,7 @@ const raft = {
 };
 const statistics = { name: 'weaviate-0', leaderId: 'weaviate-1', ready: true, raft };
 
-const read = async (answer: HttpAnswer | Error, more = {}): Promise<ReadResult> =>
+const read = async (answer: HttpResponse | Error, more = {}): Promise<ReadResult> =>
   driver.read(nodeOf(() => answer, more));
 
 describe('a view', () => {
@@ -91,7 +91,7 @@ describe('a view', () => {
     ]);
   });
 
-  test.each<[string, HttpAnswer | Error, string | undefined]>([
+  test.each<[string, HttpResponse | Error, string | undefined]>([
     ['reported', answered(200, { version: '1.38.2' }), '1.38.2'],
     ['missing', answered(200, {}), undefined],
     ['refused', answered(500, { version: '1.35.2' }), undefined],
@@ -106,7 +106,7 @@ describe('a view', () => {
 describe('no view', () => {
   const unauthorized = recordingOf('03-remove-unknown-id, listNoAuth').answer;
   const { raft: _, ...starting } = statistics;
-  test.each<[string, HttpAnswer | Error, string, RegExp]>([
+  test.each<[string, HttpResponse | Error, string, RegExp]>([
     ['it is starting', answered(200, starting), 'unreachable', /^Weaviate is starting/],
     ['a user is wanted', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef/],
     ['it fails', answered(500, 'oops'), 'unreachable', /^HTTP 500: oops$/],

@@ -65,8 +65,8 @@ export const factDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/stores/arc/answers.ts',
-        find: 'last_heartbeat: heartbeat })).max(1_024),',
-        replace: 'last_heartbeat: heartbeat })).max(1_024).default([]),',
+        find: 'last_heartbeat: heartbeatSchema }))\n    .max(1_024),',
+        replace: 'last_heartbeat: heartbeatSchema })).max(1_024).default([]),',
       },
     ],
     likely: '35c',

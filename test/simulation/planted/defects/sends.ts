@@ -72,7 +72,7 @@ export const sendDefects: readonly Defect[] = [
     edits: [
       {
         file: driver,
-        find: '    return unknown(error);',
+        find: '    return unknownOutcome(error);',
         replace: '    return classify(await node.http.send(request));',
       },
     ],
@@ -84,8 +84,8 @@ export const sendDefects: readonly Defect[] = [
     edits: [
       {
         file: driver,
-        find: ' : classify(answer);',
-        replace: ' : classify(answer.status < 500 ? answer : await node.http.send(request));',
+        find: ' : classify(response);',
+        replace: ' : classify(response.status < 500 ? response : await node.http.send(request));',
       },
     ],
     likely: '16',

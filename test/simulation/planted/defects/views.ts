@@ -141,8 +141,8 @@ export const viewDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/stores/arc/classify-read.ts',
-        find: "if (!answer.enabled) return { kind: 'notClustered', message: excerpt(answer.reason, token) || 'not clustered' };",
-        replace: "if (!answer.enabled) return failed('unreachable', excerpt(answer.reason, token));",
+        find: "if (!response.enabled) return { kind: 'notClustered', message: excerpt(response.reason, token) || 'not clustered' };",
+        replace: "if (!response.enabled) return failed('unreachable', excerpt(response.reason, token));",
       },
     ],
     likely: '24',

@@ -1,6 +1,6 @@
 import type { ReadResult, View } from '../../../../src/membership/model/evidence.ts';
 import { createHttpClient } from '../../../../src/http/client.ts';
-import type { HttpAnswer, TlsOptions } from '../../../../src/ports/http.ts';
+import type { HttpResponse, TlsOptions } from '../../../../src/ports/http.ts';
 import type { AdminNode } from '../../../../src/stores/driver.ts';
 import { createEtcdDriver } from '../../../../src/stores/etcd/etcd-driver.ts';
 import type { Managed } from '../../../testbed/processes.ts';
@@ -90,7 +90,7 @@ export class Server {
   }
 
   /** What the API answers to a request that the driver never sends. */
-  async call(path: string, body: object, token?: string): Promise<HttpAnswer> {
+  async call(path: string, body: object, token?: string): Promise<HttpResponse> {
     const { http, origin } = this.node();
     const headers = { accept: 'application/json', ...(token !== undefined && { authorization: token }) };
     return http.send({

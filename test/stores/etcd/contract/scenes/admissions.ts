@@ -6,10 +6,10 @@ import type { Scenes } from '../scene.ts';
 import type { Ground } from '../ground.ts';
 
 /** Asks as the operator does, over a connection that a read has opened. */
-async function admit(cluster: Cluster, what: Parameters<NonNullable<typeof driver.admit>>[1]) {
+async function admit(cluster: Cluster, what: Parameters<NonNullable<typeof driver.changeLearner>>[1]) {
   const node = cluster.at(0).node();
   await driver.mayRemove(node);
-  return driver.admit?.(node, what, () => true);
+  return driver.changeLearner?.(node, what, () => true);
 }
 
 /** A single voter, and a learner that has its place and has not started. */
