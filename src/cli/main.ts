@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // oxlint-disable-next-line import/no-unassigned-import -- must run before the other imports
 import './node-version.ts';
-import { createClock } from '../ports/real-clock.ts';
+import { createClock } from '../ports/clock.ts';
 import { Terminal } from './output/terminal.ts';
 import { run } from './program.ts';
 import { exitCodes } from './verdict.ts';

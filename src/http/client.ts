@@ -1,9 +1,10 @@
+import { Agent, Pool, ProxyAgent } from 'undici';
 import type { Dispatcher } from 'undici';
+
 import { AbortWatch } from '../ports/abort-watch.ts';
-import { HttpError } from '../ports/http-error.ts';
+import { createClock } from '../ports/clock.ts';
+import { HttpError } from '../ports/http.ts';
 import type { HttpClient, HttpClientOptions, HttpRequest, HttpResponse, HttpStream, NotSent } from '../ports/http.ts';
-import { createClock } from '../ports/real-clock.ts';
-import { createAgent } from './agent.ts';
 import { ConnectionPool } from './connection-pool.ts';
 import { Connector } from './connector.ts';
 import { httpError, toHttpError } from './errors.ts';
@@ -159,4 +160,22 @@ async function* chunksOf(body: AsyncIterable<Uint8Array>, request: HttpRequest):
   } catch (error) {
     throw toHttpError(error, request, true);
   }
+}
+
+/** Milliseconds that an idle connection stays open. */
+const keepAliveTimeout = 10_000;
+
+/** A dispatcher with several connections per origin, direct or through a proxy. The API server is reached this way. */
+function createAgent(connector: Connector): Dispatcher {
+  const { proxy, connections, connectTimeout } = connector.options;
+  const pool = { pipelining: 1, keepAliveTimeout, connections };
+  if (proxy === undefined) return new Agent({ ...pool, connect: (to, callback) => connector.connect(to, callback) });
+  return new ProxyAgent({
+    ...pool,
+    uri: proxy,
+    allowH2: false,
+    ...connector.proxyOptions(),
+    // A proxy may accept the connection and never respond to CONNECT.
+    clientFactory: (origin, options) => new Pool(origin, { ...options, headersTimeout: connectTimeout }),
+  });
 }

@@ -1,5 +1,5 @@
-import { HttpError, type HttpErrorCode, type TlsProblem } from '../ports/http-error.ts';
-import type { HttpRequest } from '../ports/http.ts';
+import { HttpError } from '../ports/http.ts';
+import type { HttpErrorCode, HttpRequest, TlsProblem } from '../ports/http.ts';
 
 /**
  * Converts whatever a request threw into an `HttpError`. Only this file knows the codes of Node.js, OpenSSL and undici.

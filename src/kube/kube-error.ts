@@ -1,4 +1,4 @@
-import { HttpError } from '../ports/http-error.ts';
+import { HttpError } from '../ports/http.ts';
 import type { HttpResponse } from '../ports/http.ts';
 import { field } from './kube-object.ts';
 

@@ -1,5 +1,5 @@
 import type { Clock } from '../ports/clock.ts';
-import { HttpError } from '../ports/http-error.ts';
+import { HttpError } from '../ports/http.ts';
 import type { CreateHttpClient, HttpClient, HttpRequest, HttpResponse } from '../ports/http.ts';
 import type { Metrics } from '../ports/metrics.ts';
 import { ApiClients } from './api-clients.ts';

@@ -1,12 +1,12 @@
 import type { StoreType } from '../api/stores.ts';
-import { createArcDriver } from './arc/arc-driver.ts';
-import type { StoreDriver } from './driver.ts';
-import { createEtcdDriver } from './etcd/etcd-driver.ts';
+import { createArcDriver } from './arc/driver.ts';
+import type { StoreDriver } from './common/driver.ts';
+import { createEtcdDriver } from './etcd/driver.ts';
 import { etcdStartup, runsEtcd } from './etcd/startup.ts';
-import { createOpenBaoDriver } from './openbao/openbao-driver.ts';
-import { createRqliteDriver } from './rqlite/rqlite-driver.ts';
-import { createVaultDriver } from './vault/vault-driver.ts';
-import { createWeaviateDriver } from './weaviate/weaviate-driver.ts';
+import { createOpenBaoDriver } from './openbao/driver.ts';
+import { createRqliteDriver } from './rqlite/driver.ts';
+import { createVaultDriver } from './vault/driver.ts';
+import { createWeaviateDriver } from './weaviate/driver.ts';
 
 export type Drivers = Readonly<Record<StoreType, StoreDriver>>;
 

@@ -10,7 +10,7 @@ import { createTunnelClient } from '../../src/cli/inspect/tunnel-client.ts';
 import { Tunnels } from '../../src/cli/inspect/tunnels.ts';
 import { Tunnel } from '../../src/cli/kube/port-forward.ts';
 import { run } from '../../src/cli/program.ts';
-import { createClock } from '../../src/ports/real-clock.ts';
+import { createClock } from '../../src/ports/clock.ts';
 import { supportedVersions } from '../testbed/control-plane/versions.ts';
 import { screen } from './screen.ts';
 

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 
 import { ClusterState } from '../../bench/scale/store/state.ts';
 import { view } from '../../bench/scale/store/arc-view.ts';
-import { createArcDriver } from '../../src/stores/arc/arc-driver.ts';
+import { createArcDriver } from '../../src/stores/arc/driver.ts';
 import { World } from './fakes/world.ts';
 
 const arc = createArcDriver();

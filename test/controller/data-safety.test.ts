@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { DataPlacement } from '../../src/membership/model/evidence.ts';
-import type { AdminNode } from '../../src/stores/driver.ts';
+import type { AdminNode } from '../../src/stores/common/driver.ts';
 import { secret } from './fakes/objects.ts';
 import { World } from './fakes/world.ts';
 

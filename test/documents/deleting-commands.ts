@@ -30,7 +30,7 @@ export const followed: readonly Followed[] = [
   { file: 'src/membership/plan/actions/scale-up.ts', commands: [pvc], by: 'plannedDownAndUp' },
   { file: 'src/membership/assess/member-advice.ts', commands: [pod], by: 'lostDiskByStatus' },
   { file: 'src/membership/plan/disruption/describe.ts', commands: [pod], by: 'fixByHand' },
-  { file: 'src/stores/etcd/advice.ts', commands: [member], by: 'lostDiskByStatus' },
+  { file: 'src/stores/etcd/driver.ts', commands: [member], by: 'lostDiskByStatus' },
   { file: 'docs/quickstart.md', commands: [pvc], by: 'quickstart' },
   { file: 'docs/guides/old-data.md', commands: [pvc, pod], by: 'preUpgradeJob' },
   { file: 'docs/guides/lost-disks.md', commands: [pvc, pod], by: 'keptVolume' },

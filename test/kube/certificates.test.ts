@@ -9,7 +9,7 @@ import { KubeClient } from '../../src/kube/kube-client.ts';
 import { loadKubeConfig } from '../../src/kube/kube-config.ts';
 import { pods } from '../../src/kube/resource.ts';
 import { createHttpClient } from '../../src/http/client.ts';
-import { createClock } from '../../src/ports/real-clock.ts';
+import { createClock } from '../../src/ports/clock.ts';
 import { HttpServer } from '../ports/http-server.ts';
 import { selfSigned } from '../ports/self-signed.ts';
 import { pod, status } from './fake-api-server.ts';

@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from '@jest/globals';
 import { EventRecorder } from '../../src/kube/event-recorder.ts';
 import type { Resource } from '../../src/kube/resource.ts';
 import type { Writable } from '../../src/kube/kube-client.ts';
-import { createRandom } from '../../src/ports/real-random.ts';
+import { createRandom } from '../../src/ports/random.ts';
 import { ManualClock } from './manual-clock.ts';
 import { testLog } from './test-log.ts';
 import type { EventNote } from '../../src/kube/event-object.ts';

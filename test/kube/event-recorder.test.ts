@@ -4,7 +4,7 @@ import type { CallOptions, ObjectKey, Writable } from '../../src/kube/kube-clien
 import { KubeError, type KubeErrorCode } from '../../src/kube/kube-error.ts';
 import type { KubeObject } from '../../src/kube/kube-object.ts';
 import type { Resource } from '../../src/kube/resource.ts';
-import { createRandom } from '../../src/ports/real-random.ts';
+import { createRandom } from '../../src/ports/random.ts';
 import { ManualClock } from './manual-clock.ts';
 import { testLog } from './test-log.ts';
 import type { EventNote } from '../../src/kube/event-object.ts';

@@ -1,5 +1,5 @@
+import { createClock } from '../../src/ports/clock.ts';
 import type { Clock } from '../../src/ports/clock.ts';
-import { createClock } from '../../src/ports/real-clock.ts';
 
 /** A real clock on which `speed` milliseconds pass in one, so that backoffs and leases can be waited for. */
 export function fastClock(speed = 100): Clock {

@@ -3,7 +3,7 @@ import { KubeClient } from '../../src/kube/kube-client.ts';
 import { leases, pods } from '../../src/kube/resource.ts';
 import { StatusWriter } from '../../src/kube/status-writer.ts';
 import { createHttpClient } from '../../src/http/client.ts';
-import { createClock } from '../../src/ports/real-clock.ts';
+import { createClock } from '../../src/ports/clock.ts';
 import { FakeApiServer, pod } from './fake-api-server.ts';
 import { fastClock } from './fast-clock.ts';
 

@@ -4,7 +4,7 @@ import { field, type KubeObject } from '../../src/kube/kube-object.ts';
 import { LeaseElector, usualLeaseTimes } from '../../src/kube/lease-elector.ts';
 import type { LeaseTimes } from '../../src/kube/lease-elector.ts';
 import type { Resource } from '../../src/kube/resource.ts';
-import { createRandom } from '../../src/ports/real-random.ts';
+import { createRandom } from '../../src/ports/random.ts';
 import type { ManualClock } from './manual-clock.ts';
 import { testLog } from './test-log.ts';
 

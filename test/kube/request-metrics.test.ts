@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { KubeClient } from '../../src/kube/kube-client.ts';
 import { pods } from '../../src/kube/resource.ts';
 import { createHttpClient } from '../../src/http/client.ts';
-import { createClock } from '../../src/ports/real-clock.ts';
+import { createClock } from '../../src/ports/clock.ts';
 import { MetricRegistry } from '../../src/telemetry/metric-registry.ts';
 import { exposed, seriesIn } from '../telemetry/exposed.ts';
 import { FakeApiServer, pod } from './fake-api-server.ts';

@@ -1,6 +1,6 @@
 import type { Member, MemberRecord, View } from '../../src/membership/model/evidence.ts';
 import type { StoreTraits } from '../../src/membership/model/observation.ts';
-import { advice } from '../../src/stores/etcd/advice.ts';
+import { advice } from '../../src/stores/etcd/driver.ts';
 
 /**
  * How a store proves what the rule asks for. `compared`: several answers are held side by side, as Arc needs it, and a

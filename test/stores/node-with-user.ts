@@ -1,6 +1,5 @@
 import type { HttpRequest, HttpResponse } from '../../src/ports/http.ts';
-import type { AdminNode } from '../../src/stores/driver.ts';
-import type { Session } from '../../src/stores/session.ts';
+import type { AdminNode, Session } from '../../src/stores/common/driver.ts';
 import { PlayedHttp } from './played-http.ts';
 
 /** One node of a store that has users, which answers as `play` says. */

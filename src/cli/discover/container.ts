@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 
 import { specOf } from '../../controller/cache/pod-template.ts';
-import type { ContainerSpec } from '../../stores/container-spec.ts';
+import type { ContainerSpec } from '../../stores/common/driver.ts';
 import { at, listAt, textAt } from '../kube/fields.ts';
 
 /** A key of a Secret or ConfigMap in the namespace of the pod. */

@@ -4,7 +4,7 @@ import type { buildConnector } from 'undici';
 
 import { createHttpClient } from '../../http/client.ts';
 import { ConnectionPool } from '../../http/connection-pool.ts';
-import type { Connection } from '../../http/connection.ts';
+import type { Connection } from '../../http/connection-pool.ts';
 import { Connector } from '../../http/connector.ts';
 import type { HttpClient, HttpClientOptions, HttpRequest, TlsOptions } from '../../ports/http.ts';
 import type { Tunnels } from './tunnels.ts';

@@ -9,7 +9,7 @@ import { longestLockout } from '../../membership/model/settings.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Drivers } from '../../stores/drivers.ts';
-import { certificateExpiry } from '../../ports/certificate-end.ts';
+import { certificateExpiry } from '../../ports/certificate-expiry.ts';
 import { AdminAccess, isPerPodName } from './admin-access.ts';
 import { readCredentials } from './credentials.ts';
 import type { Credentials } from './credentials.ts';

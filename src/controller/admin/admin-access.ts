@@ -6,7 +6,7 @@ import type { Reading } from '../../membership/model/evidence.ts';
 import type { Facts } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { HttpClient, HttpRequest } from '../../ports/http.ts';
-import type { AdminNode, StoreDriver } from '../../stores/driver.ts';
+import type { AdminNode, StoreDriver } from '../../stores/common/driver.ts';
 import type { CachedPod } from '../cache/projections.ts';
 import type { Credentials } from './credentials.ts';
 import type { KubernetesLogin } from './kubernetes-login.ts';

@@ -4,8 +4,8 @@ import { longestLoginPause } from '../../membership/model/settings.ts';
 import { AbortWatch } from '../../ports/abort-watch.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
-import type { AdminNode, Failure, LoginApi } from '../../stores/driver.ts';
-import { failed } from '../../stores/read-failure.ts';
+import type { AdminNode, Failure, LoginApi } from '../../stores/common/driver.ts';
+import { failed } from '../../stores/common/errors.ts';
 import { audienceOf } from './service-account-tokens.ts';
 import type { ServiceAccountTokens, TokenSubject } from './service-account-tokens.ts';
 

@@ -1,6 +1,6 @@
 import type { Clock } from '../../ports/clock.ts';
 import type { Metrics } from '../../ports/metrics.ts';
-import type { StoreDriver } from '../../stores/driver.ts';
+import type { StoreDriver } from '../../stores/common/driver.ts';
 
 /** The same driver, each of whose requests is timed. */
 export function measuredDriver(store: string, driver: StoreDriver, clock: Clock, metrics: Metrics): StoreDriver {

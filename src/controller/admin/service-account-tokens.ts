@@ -1,7 +1,7 @@
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import type { Failure } from '../../stores/driver.ts';
-import { failed } from '../../stores/read-failure.ts';
+import type { Failure } from '../../stores/common/driver.ts';
+import { failed } from '../../stores/common/errors.ts';
 
 /** The shortest lifetime that the API server accepts. */
 const expirationSeconds = 600;

@@ -1,5 +1,5 @@
 import type { Clock } from '../../ports/clock.ts';
-import type { Session } from '../../stores/session.ts';
+import type { Session } from '../../stores/common/driver.ts';
 
 /**
  * Milliseconds until a token is replaced. etcd's end after 5 minutes: a simple one without use, a signed one (JWT) in any

@@ -1,6 +1,6 @@
 import { field } from '../../kube/kube-object.ts';
 import type { Startup } from '../../membership/model/observation.ts';
-import type { ContainerSpec } from '../../stores/container-spec.ts';
+import type { ContainerSpec } from '../../stores/common/driver.ts';
 import { containerReaders } from '../../stores/drivers.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Startup } from '../../membership/model/observation.ts';
-import type { ContainerSpec } from '../container-spec.ts';
+import type { ContainerSpec } from '../common/driver.ts';
 
 /**
  * How a container starts etcd, judged by its command and environment. Undefined: it does not run etcd, or the answer depends

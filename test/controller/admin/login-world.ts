@@ -1,6 +1,6 @@
 import { requestAnnotation } from '../../../src/api/request.ts';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
-import type { AdminNode } from '../../../src/stores/driver.ts';
+import type { AdminNode } from '../../../src/stores/common/driver.ts';
 import { laidOver } from '../../e2e/manifests/manifest.ts';
 import type { Change } from '../../e2e/manifests/manifest.ts';
 import { namespace } from '../fakes/objects.ts';

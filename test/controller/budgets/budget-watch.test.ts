@@ -6,7 +6,7 @@ import type { BudgetScope } from '../../../src/controller/budgets/budget-watch.t
 import { projectCluster, projectPod } from '../../../src/controller/cache/projections.ts';
 import { createHttpClient } from '../../../src/http/client.ts';
 import { KubeClient } from '../../../src/kube/kube-client.ts';
-import { createClock } from '../../../src/ports/real-clock.ts';
+import { createClock } from '../../../src/ports/clock.ts';
 import { FakeApiServer, status } from '../../kube/fake-api-server.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
 import { testLog } from '../../kube/test-log.ts';

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { Watches } from '../../../src/controller/cache/watches.ts';
 import { KubeClient } from '../../../src/kube/kube-client.ts';
 import { createHttpClient } from '../../../src/http/client.ts';
-import { createClock } from '../../../src/ports/real-clock.ts';
+import { createClock } from '../../../src/ports/clock.ts';
 import { FakeApiServer } from '../../kube/fake-api-server.ts';
 import type { Exchange } from '../../kube/fake-api-server.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';

@@ -1,7 +1,7 @@
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import type { Clock } from '../../../src/ports/clock.ts';
-import type { AdminNode, Failure, LoginApi, LoginRequest } from '../../../src/stores/driver.ts';
-import { failed } from '../../../src/stores/read-failure.ts';
+import type { AdminNode, Failure, LoginApi, LoginRequest } from '../../../src/stores/common/driver.ts';
+import { failed } from '../../../src/stores/common/errors.ts';
 
 interface Lease {
   readonly issuedAt: number;

@@ -6,7 +6,12 @@ import type {
   View,
 } from '../../../src/membership/model/evidence.ts';
 import type { HttpClient, HttpClientOptions } from '../../../src/ports/http.ts';
-import type { AdminNode, LearnerChangeResult, RemovalPermission, StoreDriver } from '../../../src/stores/driver.ts';
+import type {
+  AdminNode,
+  LearnerChangeResult,
+  RemovalPermission,
+  StoreDriver,
+} from '../../../src/stores/common/driver.ts';
 
 export interface Deletion {
   readonly id: string;

@@ -1,5 +1,5 @@
 import type { View } from '../../../src/membership/model/evidence.ts';
-import { HttpError } from '../../../src/ports/http-error.ts';
+import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpClient, HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
 import { answered } from '../../stores/scripted-http.ts';

@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { readPvcs } from '../../../src/controller/observe/data-reader.ts';
 import type { KubeClient } from '../../../src/kube/kube-client.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
-import type { DataMatch, StoreDriver } from '../../../src/stores/driver.ts';
+import type { DataMatch, StoreDriver } from '../../../src/stores/common/driver.ts';
 import { World } from '../fakes/world.ts';
 
 /** A store whose comparison takes `duration` milliseconds and gives `result` for every member. */

@@ -3,7 +3,7 @@ import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { Identified, KubeObject } from '../../../src/kube/kube-object.ts';
 import { pods, type Query, type Resource } from '../../../src/kube/resource.ts';
 import { Reflector } from '../../../src/kube/watch/reflector.ts';
-import { createRandom } from '../../../src/ports/real-random.ts';
+import { createRandom } from '../../../src/ports/random.ts';
 import { pod } from '../fake-api-server.ts';
 import type { ManualClock } from '../manual-clock.ts';
 import { identify } from '../reflector-harness.ts';

@@ -1,6 +1,6 @@
 import type { ReadResult, RemovalResponse } from '../../../src/membership/model/evidence.ts';
 import type { HttpClient, HttpRequest } from '../../../src/ports/http.ts';
-import { createArcDriver } from '../../../src/stores/arc/arc-driver.ts';
+import { createArcDriver } from '../../../src/stores/arc/driver.ts';
 import { Network } from '../engine/network.ts';
 import { SimulatedProcess } from '../engine/process.ts';
 import { Seeded } from '../engine/seeded.ts';

@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../../../src/ports/clock.ts';
-import { HttpError, type HttpErrorCode } from '../../../src/ports/http-error.ts';
-import type { HttpRequest, HttpResponse, HttpStream } from '../../../src/ports/http.ts';
+import { HttpError } from '../../../src/ports/http.ts';
+import type { HttpErrorCode, HttpRequest, HttpResponse, HttpStream } from '../../../src/ports/http.ts';
 import type { Exchange, Passage } from './exchange.ts';
 import type { Arrival, Outlet } from './host.ts';
 import type { Network } from './network.ts';

@@ -1,5 +1,5 @@
+import { TimerClock } from '../../../src/ports/clock.ts';
 import type { Clock, Moment, Timer } from '../../../src/ports/clock.ts';
-import { TimerClock } from '../../../src/ports/timer-clock.ts';
 import type { Timeline } from './timeline.ts';
 
 /** Wall time at the start of every run. */

@@ -1,4 +1,4 @@
-import { HttpError } from '../../../src/ports/http-error.ts';
+import { HttpError } from '../../../src/ports/http.ts';
 import type {
   HttpClient,
   HttpClientOptions,
@@ -12,7 +12,7 @@ import { Flight } from './flight.ts';
 import type { Network } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
 
-/** Milliseconds that an idle connection is kept, as for the API server in production (`src/http/agent.ts`). */
+/** Milliseconds that an idle connection is kept, as for the API server in production (`src/http/client.ts`). */
 const keepAlive = 10_000;
 
 /** The connections to one origin. */

@@ -5,7 +5,7 @@ import { Operator } from '../../../src/operator.ts';
 import type { Log, LogFields } from '../../../src/ports/log.ts';
 import { noMetrics } from '../../../src/ports/metrics.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
-import type { StoreDriver } from '../../../src/stores/driver.ts';
+import type { StoreDriver } from '../../../src/stores/common/driver.ts';
 import type { Network } from '../engine/network.ts';
 import { SimulatedProcess } from '../engine/process.ts';
 import type { ClockTrouble } from '../engine/process.ts';

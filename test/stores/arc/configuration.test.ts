@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { parseConfiguration } from '../../../src/stores/arc/configuration.ts';
-import { InvalidResponse } from '../../../src/stores/invalid-answer.ts';
+import { parseConfiguration } from '../../../src/stores/arc/read.ts';
+import { InvalidResponse } from '../../../src/stores/common/errors.ts';
 import { configurationText } from './cluster-body.ts';
 
 const voter = (id: string, address = `${id}:9200`) => ({ suffrage: 'Voter', id, name: id, address });

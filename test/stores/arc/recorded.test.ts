@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
-import { classifyRead } from '../../../src/stores/arc/classify-read.ts';
-import { classifyRemoval } from '../../../src/stores/arc/classify-removal.ts';
+import { classifyRead } from '../../../src/stores/arc/read.ts';
+import { classifyRemoval } from '../../../src/stores/arc/driver.ts';
 import { answered } from '../scripted-http.ts';
 import { readRecordings } from './fixtures/recordings.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { classifyRead } from '../../../src/stores/arc/classify-read.ts';
+import { classifyRead } from '../../../src/stores/arc/read.ts';
 import {
   type ClusterBody,
   clusterBody,

@@ -4,8 +4,8 @@ import { gzipSync } from 'node:zlib';
 import { afterEach, describe, expect, test } from '@jest/globals';
 import { createHttpClient } from '../../../src/http/client.ts';
 import type { HttpClient } from '../../../src/ports/http.ts';
-import { createArcDriver } from '../../../src/stores/arc/arc-driver.ts';
-import type { AdminNode } from '../../../src/stores/driver.ts';
+import { createArcDriver } from '../../../src/stores/arc/driver.ts';
+import type { AdminNode } from '../../../src/stores/common/driver.ts';
 import { clusterBody } from './cluster-body.ts';
 
 const driver = createArcDriver();

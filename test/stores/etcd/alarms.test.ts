@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
-import { describeAlarms } from '../../../src/stores/etcd/alarms.ts';
+import { describeAlarms } from '../../../src/stores/etcd/read.ts';
 
 test.each([
   [['memberID:255 alarm:NOSPACE '], /^etcd raised the NOSPACE alarm on member ff and rejects writes\. .*disarm`\.$/],

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
-import { compareData } from '../../../src/stores/etcd/compare-data.ts';
+import { compareData } from '../../../src/stores/etcd/driver.ts';
 import { answered, ScriptedHttp } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
 

@@ -1,5 +1,5 @@
 import type { HttpClient } from '../../../src/ports/http.ts';
-import type { AdminNode } from '../../../src/stores/driver.ts';
+import type { AdminNode } from '../../../src/stores/common/driver.ts';
 import { answered, ScriptedHttp } from '../scripted-http.ts';
 
 /** A member that nobody asks, or that `http` asks. */

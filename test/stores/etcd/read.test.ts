@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
-import { HttpError } from '../../../src/ports/http-error.ts';
+import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
-import { createEtcdDriver } from '../../../src/stores/etcd/etcd-driver.ts';
+import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
 import { PlayedEtcd, type Play } from './played-etcd.ts';

@@ -1,5 +1,5 @@
 import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
-import type { AdminNode } from '../../../src/stores/driver.ts';
+import type { AdminNode } from '../../../src/stores/common/driver.ts';
 import { PlayedHttp } from '../played-http.ts';
 import { answered } from '../scripted-http.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
-import { HttpError } from '../../../src/ports/http-error.ts';
+import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
-import { createOpenBaoDriver } from '../../../src/stores/openbao/openbao-driver.ts';
+import { createOpenBaoDriver } from '../../../src/stores/openbao/driver.ts';
 import { answered } from '../scripted-http.ts';
 import { at, ledBy, listing, nodeOf, type Script, standby } from './played-openbao.ts';
 import { answerOf } from './recordings.ts';

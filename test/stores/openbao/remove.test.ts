@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { RemovalResponse } from '../../../src/membership/model/evidence.ts';
-import { HttpError } from '../../../src/ports/http-error.ts';
-import { classifyRemoval } from '../../../src/stores/vault-api/classify-removal.ts';
-import { createOpenBaoDriver } from '../../../src/stores/openbao/openbao-driver.ts';
+import { HttpError } from '../../../src/ports/http.ts';
+import { classifyRemoval } from '../../../src/stores/vault-api/driver.ts';
+import { createOpenBaoDriver } from '../../../src/stores/openbao/driver.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './played-openbao.ts';
 import { answerOf, recordings } from './recordings.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Reading } from '../../../src/membership/model/evidence.ts';
 import { buildRaftState } from '../../../src/membership/views/raft-state.ts';
-import { createOpenBaoDriver } from '../../../src/stores/openbao/openbao-driver.ts';
+import { createOpenBaoDriver } from '../../../src/stores/openbao/driver.ts';
 import { World } from '../../membership/world.ts';
 import { answered } from '../scripted-http.ts';
 import { at, nodeOf, type Script, standby } from './played-openbao.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { HttpError } from '../../../src/ports/http-error.ts';
+import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
-import { createRqliteDriver } from '../../../src/stores/rqlite/rqlite-driver.ts';
+import { createRqliteDriver } from '../../../src/stores/rqlite/driver.ts';
 import { nodeOf, session } from '../node-with-user.ts';
 import { answered } from '../scripted-http.ts';
 import { own } from './own.ts';

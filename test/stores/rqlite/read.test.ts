@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
-import { HttpError } from '../../../src/ports/http-error.ts';
+import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
-import { createRqliteDriver } from '../../../src/stores/rqlite/rqlite-driver.ts';
+import { createRqliteDriver } from '../../../src/stores/rqlite/driver.ts';
 import { nodeOf, session } from '../node-with-user.ts';
 import { answered } from '../scripted-http.ts';
 import { own } from './own.ts';

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 
 import { stores, storeTypes } from '../../../src/api/stores.ts';
-import { HttpError } from '../../../src/ports/http-error.ts';
+import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
-import { login } from '../../../src/stores/vault-api/login.ts';
+import { login } from '../../../src/stores/vault-api/driver.ts';
 import { leaksIn } from '../../e2e/harness/leaks.ts';
 import { nodeOf } from '../openbao/played-openbao.ts';
 import { readRecordings } from '../recorded.ts';

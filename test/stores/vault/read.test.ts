@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { View } from '../../../src/membership/model/evidence.ts';
-import { HttpError } from '../../../src/ports/http-error.ts';
-import type { AdminNode } from '../../../src/stores/driver.ts';
-import { createVaultDriver } from '../../../src/stores/vault/vault-driver.ts';
+import { HttpError } from '../../../src/ports/http.ts';
+import type { AdminNode } from '../../../src/stores/common/driver.ts';
+import { createVaultDriver } from '../../../src/stores/vault/driver.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf, paths, type Script, versions } from './recordings.ts';
 

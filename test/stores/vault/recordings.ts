@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { stores } from '../../../src/api/stores.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
-import type { AdminNode } from '../../../src/stores/driver.ts';
+import type { AdminNode } from '../../../src/stores/common/driver.ts';
 import { PlayedHttp } from '../played-http.ts';
 import { readRecordings } from '../recorded.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { createVaultDriver } from '../../../src/stores/vault/vault-driver.ts';
+import { createVaultDriver } from '../../../src/stores/vault/driver.ts';
 import { nodeOf, paths, versions } from './recordings.ts';
 
 const driver = createVaultDriver();

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Reading } from '../../../src/membership/model/evidence.ts';
 import { buildRaftState } from '../../../src/membership/views/raft-state.ts';
-import { createVaultDriver } from '../../../src/stores/vault/vault-driver.ts';
+import { createVaultDriver } from '../../../src/stores/vault/driver.ts';
 import { World } from '../../membership/world.ts';
 import { nodeOf, paths, type Script, versions } from './recordings.ts';
 

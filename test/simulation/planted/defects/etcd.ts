@@ -7,7 +7,7 @@ export const etcdDefects: readonly Defect[] = [
     why: 'the connection is the only sign of life that etcd gives',
     edits: [
       {
-        file: 'src/stores/etcd/peers.ts',
+        file: 'src/stores/etcd/read.ts',
         find: 'if (!connected.has(id))',
         replace: 'if (!connected.has(`${id}?`))',
       },
@@ -43,7 +43,7 @@ export const etcdDefects: readonly Defect[] = [
     why: 'they would count in every quorum',
     edits: [
       {
-        file: 'src/stores/etcd/view.ts',
+        file: 'src/stores/etcd/read.ts',
         find: "suffrage: isLearner ? 'Nonvoter' : 'Voter',",
         replace: "suffrage: isLearner ? 'Voter' : 'Voter',",
       },

@@ -1,7 +1,7 @@
 import type { Defect } from '../defect.ts';
 
 const fence = 'src/controller/execute/fence.ts';
-const driver = 'src/stores/create-driver.ts';
+const driver = 'src/stores/common/driver.ts';
 
 /** What stands between an order and its request. */
 export const sendDefects: readonly Defect[] = [

@@ -1,8 +1,8 @@
 import type { Defect } from '../defect.ts';
 
 const liveness = 'src/membership/views/liveness.ts';
-const standby = 'src/stores/vault/read-standby.ts';
-const probe = 'src/stores/vault-api/write-probe.ts';
+const standby = 'src/stores/vault/read.ts';
+const probe = 'src/stores/vault-api/read.ts';
 
 /** What goes wrong with a store that gives only inferred evidence. */
 export const vaultDefects: readonly Defect[] = [
@@ -47,8 +47,8 @@ export const vaultDefects: readonly Defect[] = [
     edits: [
       {
         file: standby,
-        find: 'commitIndex: after.raft_applied_index',
-        replace: 'commitIndex: after.raft_committed_index',
+        find: 'raft_committed_index,\n    commitIndex: after.raft_applied_index',
+        replace: 'raft_committed_index,\n    commitIndex: after.raft_committed_index',
       },
     ],
     likely: 'v2',
@@ -79,7 +79,7 @@ export const vaultDefects: readonly Defect[] = [
     why: 'a running standby that sees its removal seals itself for good, even if the removal is rolled back',
     edits: [
       {
-        file: 'src/stores/vault/vault-driver.ts',
+        file: 'src/stores/vault/driver.ts',
         find: 'export function createVaultDriver(): StoreDriver {',
         replace:
           'export function createVaultDriver(): StoreDriver {\n  const driver = create();\n' +
@@ -105,7 +105,7 @@ export const vaultDefects: readonly Defect[] = [
     why: 'a standby that still runs is removed, which seals it for good',
     edits: [
       {
-        file: 'src/stores/vault-api/autopilot.ts',
+        file: 'src/stores/vault-api/read.ts',
         find: 'members.map((id) =>',
         replace: 'members.slice(0, 0).map((id) =>',
       },

@@ -140,7 +140,7 @@ export const viewDefects: readonly Defect[] = [
     why: 'a node that takes part in no cluster is another trouble than one that hangs',
     edits: [
       {
-        file: 'src/stores/arc/classify-read.ts',
+        file: 'src/stores/arc/read.ts',
         find: "if (!response.enabled) return { kind: 'notClustered', message: excerpt(response.reason, token) || 'not clustered' };",
         replace: "if (!response.enabled) return failed('unreachable', excerpt(response.reason, token));",
       },

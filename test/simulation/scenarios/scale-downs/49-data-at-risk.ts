@@ -1,4 +1,4 @@
-import type { StoreDriver } from '../../../../src/stores/driver.ts';
+import type { StoreDriver } from '../../../../src/stores/common/driver.ts';
 import { cluster } from '../../world/world.ts';
 import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';

@@ -1,4 +1,4 @@
-import type { StoreDriver } from '../../../../src/stores/driver.ts';
+import type { StoreDriver } from '../../../../src/stores/common/driver.ts';
 import { scenario } from '../scenario.ts';
 
 /** Of nodes that put every question to their leader: what they say is not their own. */

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../membership/cluster.ts';
 import { cluster } from '../../../membership/cluster.ts';
-import { createArcDriver } from '../../../../src/stores/arc/arc-driver.ts';
+import { createArcDriver } from '../../../../src/stores/arc/driver.ts';
 import { type ClusterBody, clusterBody, configurationText } from '../cluster-body.ts';
 import { answered, ScriptedHttp } from '../../scripted-http.ts';
 

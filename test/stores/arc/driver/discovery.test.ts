@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Cluster } from '../../../membership/cluster.ts';
-import { HttpError } from '../../../../src/ports/http-error.ts';
+import { HttpError } from '../../../../src/ports/http.ts';
 import { type ArcNode, fiveVoters, fourPods, leader, node, type PodAnswer, server } from './arc-pods.ts';
 
 type Answers = Readonly<Record<string, PodAnswer>>;

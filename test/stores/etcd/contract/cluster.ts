@@ -1,5 +1,5 @@
 import type { RemovalResponse } from '../../../../src/membership/model/evidence.ts';
-import type { AdminNode } from '../../../../src/stores/driver.ts';
+import type { AdminNode } from '../../../../src/stores/common/driver.ts';
 import type { Ground } from './ground.ts';
 import { type Access, driver, Server } from './server.ts';
 

@@ -1,8 +1,8 @@
 import type { ReadResult, View } from '../../../../src/membership/model/evidence.ts';
 import { createHttpClient } from '../../../../src/http/client.ts';
 import type { HttpResponse, TlsOptions } from '../../../../src/ports/http.ts';
-import type { AdminNode } from '../../../../src/stores/driver.ts';
-import { createEtcdDriver } from '../../../../src/stores/etcd/etcd-driver.ts';
+import type { AdminNode } from '../../../../src/stores/common/driver.ts';
+import { createEtcdDriver } from '../../../../src/stores/etcd/driver.ts';
 import type { Managed } from '../../../testbed/processes.ts';
 import { waitUntil } from '../../../testbed/wait-until.ts';
 import type { Ground } from './ground.ts';

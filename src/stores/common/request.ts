@@ -1,0 +1,59 @@
+import type { View } from '../../membership/model/evidence.ts';
+import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
+import { describeError } from './errors.ts';
+import type { AdminNode } from './driver.ts';
+
+/** 64 members take at most 130 kB in any store's response. */
+const maxResponseBytes = 1_048_576;
+
+type RequestParts = Pick<HttpRequest, 'method' | 'path'> &
+  Partial<Pick<HttpRequest, 'headers' | 'timeout' | 'maxBytes'>> & { readonly json?: unknown };
+
+/** A request to one pod, with the node's timeout unless another is given. */
+export function requestTo(
+  { origin, timeout, signal }: AdminNode,
+  { json, headers, ...parts }: RequestParts,
+): HttpRequest {
+  return {
+    origin,
+    timeout,
+    maxBytes: maxResponseBytes,
+    ...parts,
+    headers: { ...headers, ...(json !== undefined && { 'content-type': 'application/json' }) },
+    ...(json !== undefined && { body: JSON.stringify(json) }),
+    ...(signal && { signal }),
+  };
+}
+
+/** The same with HTTP Basic authentication. */
+export function basicAuthRequest(
+  node: AdminNode,
+  method: RequestParts['method'],
+  path: string,
+  json?: unknown,
+): HttpRequest {
+  const { session } = node;
+  const pair = session && Buffer.from(`${session.username}:${session.password}`).toString('base64');
+  return requestTo(node, { method, path, json, headers: pair === undefined ? {} : { authorization: `Basic ${pair}` } });
+}
+
+export type Records = Pick<View, 'records' | 'recordsError'>;
+
+/**
+ * Reads the signs of life that a store serves at `path`. Only a 404 shows that it offers none. Any other failure leaves the
+ * rest of the view usable, and is reported so that it cannot pass for silence. Never throws.
+ */
+export async function readRecordsAt(
+  path: string,
+  response: Promise<HttpResponse>,
+  decode: (body: Uint8Array) => View['records'],
+): Promise<Records> {
+  const failed = (cause: string): Records => ({ records: new Map(), recordsError: `GET ${path} failed: ${cause}` });
+  try {
+    const { status, body } = await response;
+    if (status === 200) return { records: decode(body) };
+    return status === 404 ? { records: new Map() } : failed(`HTTP ${status}`);
+  } catch (error) {
+    return failed(describeError(error));
+  }
+}

@@ -1,9 +1,0 @@
-/** What a pod template shows of a container's process. References to variables with literal values are expanded. */
-export interface ContainerSpec {
-  /** `command` followed by `args`. Empty: the image's entry point runs. */
-  readonly argv: readonly string[];
-  /** A variable whose value comes from elsewhere has the value `$(NAME)`. */
-  readonly env: ReadonlyMap<string, string>;
-  /** A ConfigMap or Secret may set more variables. */
-  readonly hasEnvFrom: boolean;
-}

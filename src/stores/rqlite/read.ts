@@ -1,0 +1,164 @@
+import { z } from 'zod';
+
+import type { Member, MemberRecord, RaftRole, ReadResult, View } from '../../membership/model/evidence.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import { checkMembers, decodeResponse, parseLastContact, printableText } from '../common/decode.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { describeStatus, failed, InvalidResponse } from '../common/errors.ts';
+
+/** Why an answer other than 200 to `GET /status` is no view. */
+export function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResult {
+  const message = describeResponse(response, node);
+  switch (response.status) {
+    case 401:
+      return failed('unauthorized', `${message}. ${remedyFor(node)}`);
+    case 400:
+      return reasonOf(response).startsWith('Client sent an HTTP request to an HTTPS server')
+        ? failed('invalid', `${message}. Set spec.admin.scheme to HTTPS`)
+        : failed('invalid', message);
+    case 500:
+      return isFromRqlite(response) ? failed('unreachable', message) : failed('invalid', message);
+    case 502:
+    case 503:
+    case 504:
+      return failed('unreachable', `${message}. The response probably came from a proxy in front of rqlite`);
+    default:
+      return failed('invalid', `${message}. This is not an rqlite response: check spec.admin.port`);
+  }
+}
+
+/** rqlite refuses a wrong password and a missing permission alike. */
+function remedyFor({ session }: AdminNode): string {
+  if (!session) return 'Authentication is enabled in rqlite: set spec.admin.username and spec.admin.passwordSecretRef';
+  return 'Check that the rqlite user has the password in the Secret and the status permission';
+}
+
+/** What an rqlite node says of itself and the cluster. Throws `InvalidResponse` where it contradicts itself. */
+export function toView({ node_id, leader, nodes, raft }: StoreStatus): View {
+  const configuration = nodes.map(toMember);
+  // A node that has yet to join lists nobody.
+  if (configuration.length > 0) checkMembers(configuration, 'nodes');
+  return {
+    memberId: node_id,
+    name: node_id,
+    // No answer of rqlite tells one cluster from another.
+    clusterName: '',
+    role: roleOf(raft),
+    leaderId: leader.node_id === '' ? null : leader.node_id,
+    term: raft.term,
+    lastLogTerm: raft.last_log_term,
+    lastLogIndex: raft.last_log_index,
+    commitIndex: raft.commit_index,
+    configuration,
+    leaderContact: raft.last_contact === 0 ? 0 : parseLastContact(raft.last_contact, 'raft.last_contact'),
+    confirmed: false,
+    forwarded: false,
+    records: new Map(),
+  };
+}
+
+/**
+ * Whom the node that was asked, `self`, reaches at this moment. The others are left out: it tries an address, and the name
+ * of a pod that is gone leads nowhere, whatever its process does. So rqlite can tell that a member lives, never that none does.
+ */
+export function toRecords({ nodes }: Reachability, self: string): ReadonlyMap<string, MemberRecord> {
+  const reached = nodes.filter(({ id, reachable }) => reachable && id !== self);
+  return new Map(reached.map(({ id }) => [id, { isConnected: true }]));
+}
+
+function toMember({ id, addr, suffrage }: StoreStatus['nodes'][number]): Member {
+  return { id, name: id, suffrage, address: addr };
+}
+
+/** Raft is asked for its state first and for the last contact last: where they differ, leadership changed meanwhile. */
+function roleOf({ state, last_contact }: StoreStatus['raft']): RaftRole {
+  if ((state === 'Leader') !== (last_contact === 0))
+    throw new InvalidResponse('raft: state and last_contact disagree on the role');
+  return state;
+}
+
+/** rqlite marks each of its answers, most of which are empty. What a proxy before it answers says nothing of the store. */
+export function isFromRqlite({ headers }: HttpResponse): boolean {
+  return headers['x-rqlite-version'] !== undefined;
+}
+
+/** The text by which it refuses, without the line break after it. */
+export function reasonOf({ body }: HttpResponse): string {
+  return new TextDecoder().decode(body).trim();
+}
+
+/** A refusal in words, without anything that a Secret holds. */
+export function describeResponse(response: HttpResponse, { session }: AdminNode): string {
+  const pair = session && `${session.username}:${session.password}`;
+  return describeStatus(response.status, reasonOf(response), session?.username, session?.password, pair);
+}
+
+// The parts of rqlite's answers that are used.
+
+/** An index or a term, which rqlite writes as a JSON number. One beyond 2^53 is refused: it would be another one. */
+const indexSchema = z.int().min(0).transform(BigInt);
+
+const memberSchema = z.object({
+  id: printableText.min(1),
+  addr: printableText.min(1),
+  /** Capitalized before 10.0, as hashicorp/raft prints it. */
+  suffrage: z
+    .string()
+    .transform((text) => text.charAt(0).toUpperCase() + text.slice(1))
+    .pipe(z.enum(['Voter', 'Nonvoter', 'Staging'])),
+});
+
+const raftSchema = z.object({
+  state: z.enum(['Leader', 'Follower', 'Candidate', 'Shutdown']),
+  term: indexSchema,
+  last_log_term: indexSchema,
+  last_log_index: indexSchema,
+  commit_index: indexSchema,
+  /** The number 0 on a leader only; else `never` or a Go duration. */
+  last_contact: z.union([z.literal(0), z.string().max(64)]),
+});
+
+const openStoreSchema = z.object({
+  node_id: printableText.min(1),
+  leader: z.object({ node_id: printableText }),
+  nodes: z.array(memberSchema).max(64),
+  raft: raftSchema,
+});
+type StoreStatus = z.output<typeof openStoreSchema>;
+
+/** While a node starts it says this and nothing else; of an open store `open` is an empty object. */
+const closedStoreSchema = z.strictObject({ open: z.literal(false) });
+
+const reachabilitySchema = z.union([
+  z.object({ nodes: z.array(z.object({ id: printableText, reachable: z.boolean() })).max(64) }),
+  // Before 8.0.4, `ver=2` is ignored and the nodes are listed by ID.
+  z
+    .record(printableText, z.object({ reachable: z.boolean() }))
+    .transform((byId) => ({ nodes: Object.entries(byId).map(([id, { reachable }]) => ({ id, reachable })) }))
+    .refine(({ nodes }) => nodes.length > 0 && nodes.length <= 64),
+]);
+type Reachability = z.output<typeof reachabilitySchema>;
+
+/** `GET /status?key=store` with status 200; `undefined`: the node is starting. Throws `InvalidResponse`. */
+export function decodeStore(body: Uint8Array): StoreStatus | undefined {
+  try {
+    return decodeResponse(openStoreSchema, body);
+  } catch (error) {
+    if (error instanceof InvalidResponse && isClosed(body)) return undefined;
+    throw error;
+  }
+}
+
+/** `GET /nodes?ver=2` with status 200. Throws `InvalidResponse`. */
+export function decodeReachability(body: Uint8Array): Reachability {
+  return decodeResponse(reachabilitySchema, body);
+}
+
+function isClosed(body: Uint8Array): boolean {
+  try {
+    decodeResponse(closedStoreSchema, body);
+    return true;
+  } catch {
+    return false;
+  }
+}

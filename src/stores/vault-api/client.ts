@@ -1,0 +1,134 @@
+import { z } from 'zod';
+
+import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
+import { decodeResponse, printableText, versionSchema } from '../common/decode.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { describeStatus, StatusError } from '../common/errors.ts';
+import { requestTo } from '../common/request.ts';
+
+interface Call {
+  readonly method?: 'GET' | 'POST';
+  readonly path: string;
+  readonly body?: Readonly<Record<string, unknown>>;
+  /** The active node may answer it. Else whoever would have to ask that says 307. */
+  readonly mayBeForwarded?: boolean;
+  /** Sent without the token, so that it adds nothing to the audit log. */
+  readonly isPublic?: boolean;
+  /** Milliseconds; default: the node's. */
+  readonly timeout?: number;
+}
+
+export function toRequest(node: AdminNode, call: Call): HttpRequest {
+  const { method = 'GET', path, body, mayBeForwarded = false, isPublic = false, timeout = node.timeout } = call;
+  const headers = {
+    ...(node.token !== undefined && !isPublic && { 'x-vault-token': node.token }),
+    ...(!mayBeForwarded && { 'x-vault-no-request-forwarding': 'true' }),
+  };
+  return requestTo(node, { method, path: `/v1/${path}`, headers, json: body, timeout });
+}
+
+/** The answer, and as which member the node answered if it tells. Throws `StatusError`, `InvalidAnswer` or `HttpError`. */
+export async function query<Schema extends z.ZodType>(
+  node: AdminNode,
+  call: Call,
+  schema: Schema,
+  okStatuses: readonly number[] = [200],
+): Promise<{ readonly parsed: z.output<Schema>; readonly nodeId: string | undefined; readonly status: number }> {
+  const response = await node.http.send(toRequest(node, call));
+  // 429 is the health of a standby, and also a rate limit.
+  const isRateLimited = response.status === 429 && apiErrorOf(response) !== undefined;
+  if (!okStatuses.includes(response.status) || isRateLimited) throw new StatusError(response);
+  const { body, headers, status } = response;
+  return { parsed: decodeResponse(schema, body), nodeId: headers['x-vault-raft-node-id'], status };
+}
+
+/** The server's reason for refusing; `undefined` if the response is not one of its errors. */
+export function apiErrorOf({ body }: HttpResponse): string | undefined {
+  try {
+    const { errors } = decodeResponse(errorSchema, body);
+    // Those that come from a backend stand in a list: "1 error occurred:\n\t* permission denied\n\n".
+    return errors.map((error) => /^1 error occurred:\n\t\* ([\s\S]*?)\s*$/.exec(error)?.[1] ?? error).join('; ');
+  } catch {
+    return undefined;
+  }
+}
+
+/** A refusal in words, without the token. */
+export function describeResponse(response: HttpResponse, { token }: AdminNode): string {
+  return describeStatus(response.status, apiErrorOf(response) ?? new TextDecoder().decode(response.body), token);
+}
+
+/**
+ * The token is missing, expired or revoked. A token that only lacks a permission gets "permission denied" inside a list,
+ * without Vault's "invalid token".
+ */
+export function isUnknownToken({ status, body }: HttpResponse): boolean {
+  return status === 403 && /"permission denied"|\* invalid token/.test(new TextDecoder().decode(body));
+}
+
+/** The auth method refuses to renew the token, for example because its role was deleted. The status is 500 all the same. */
+export function isRenewalDenied(response: HttpResponse): boolean {
+  return response.status === 500 && apiErrorOf(response)?.startsWith('failed to renew entry') === true;
+}
+
+/** Only the health of a node says so for certain: the error of another request may have been forwarded. */
+export function isSealed(response: HttpResponse): boolean {
+  try {
+    return decodeResponse(sealedHealthSchema, response.body).sealed;
+  } catch {
+    return false;
+  }
+}
+
+/** The error of a node that is not active and knows no node that is. */
+export const noActiveNode = 'local node not active but active cluster node not found';
+
+// The parts of the responses that Vault and OpenBao have in common.
+
+/** An index, written as a JSON number. One beyond 2^53 is refused: it would be another one. */
+const indexSchema = z.int().min(0).transform(BigInt);
+
+const serverSchema = z.object({
+  node_id: printableText.min(1),
+  address: printableText.min(1),
+  /** Of the node that the one that was asked takes for the leader. */
+  leader: z.boolean(),
+  voter: z.boolean(),
+});
+
+/** `GET /v1/sys/health`, of a node that is unsealed. */
+export const healthSchema = z.object({ cluster_id: printableText.min(1), version: versionSchema });
+export type Health = z.output<typeof healthSchema>;
+
+/** `GET /v1/sys/health`, of a node that is sealed. */
+const sealedHealthSchema = z.object({ sealed: z.literal(true) });
+
+/** `GET /v1/sys/storage/raft/configuration` */
+export const configurationSchema = z.object({
+  data: z.object({ config: z.object({ servers: z.array(serverSchema).min(1).max(64) }) }),
+});
+export type RaftServer = z.output<typeof serverSchema>;
+
+/** `GET /v1/sys/leader`. What it calls committed is the end of its log, committed or not. */
+export const indexesSchema = z.object({ raft_committed_index: indexSchema, raft_applied_index: indexSchema });
+export type Indexes = z.output<typeof indexesSchema>;
+
+/** `GET /v1/sys/storage/raft/autopilot/state` */
+export const autopilotSchema = z.object({
+  data: z.object({
+    servers: z.record(printableText, z.object({ last_contact: z.string().max(64), last_term: z.number().optional() })),
+  }),
+});
+
+/** `POST /v1/sys/capabilities-self` for one path. */
+export const capabilitiesSchema = z.object({ capabilities: z.array(printableText).max(16) });
+
+/** The `auth` of a login or a renewal. The duration is converted to milliseconds. */
+export const leaseSchema = z.object({
+  lease_duration: z
+    .int()
+    .min(0)
+    .transform((seconds) => seconds * 1000),
+});
+
+const errorSchema = z.object({ errors: z.array(z.string()).min(1) });

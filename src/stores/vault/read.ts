@@ -1,0 +1,131 @@
+import { z } from 'zod';
+
+import type { Member, View } from '../../membership/model/evidence.ts';
+import { printableText } from '../common/decode.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { failed, InvalidResponse } from '../common/errors.ts';
+import { configurationSchema, indexesSchema, query } from '../vault-api/client.ts';
+import type { RaftServer } from '../vault-api/client.ts';
+import {
+  endpointOf,
+  hasGrown,
+  probeWrite,
+  readIndexes,
+  readIndexesAfterWrite,
+  readRecords,
+  toMembers,
+} from '../vault-api/read.ts';
+
+/** The parts of a view that differ between the active node and a standby. */
+type NodeView = Omit<View, 'clusterName' | 'version' | 'term' | 'lastLogTerm' | 'forwarded'>;
+
+/** `GET /v1/sys/leader`. `active_time` is when this node last became active. */
+const leadershipSchema = indexesSchema.extend({ is_self: z.boolean(), active_time: printableText });
+
+/**
+ * Reads a node that claims to be active. A cut-off leader serves reads for seconds, and shows uncommitted changes. Its
+ * configuration is therefore confirmed only by a later write within the same period as the active node.
+ */
+export async function readActive(node: AdminNode, withLiveness: boolean): Promise<NodeView> {
+  const before = await readLeadership(node);
+  const { parsed } = await query(node, { path: 'sys/storage/raft/configuration' }, configurationSchema);
+  const { members, responder } = toListing(parsed.data.config.servers);
+  const { id, name } = responder;
+  const ids = members.map((member) => member.id);
+  const hasWritten = await probeWrite(node, false);
+  const after = hasWritten ? await readLeadership(node) : before;
+  const confirmed = hasGrown(before, after) && after.is_self && after.active_time === before.active_time;
+  return {
+    memberId: id,
+    name,
+    role: 'Leader',
+    leaderId: id,
+    // Only a write shows what is committed, so repeated reads must not add up to a commit proof.
+    lastLogIndex: null,
+    commitIndex: after.raft_applied_index,
+    configuration: members,
+    leaderContact: confirmed ? 0 : null,
+    confirmed,
+    // A missing permission fails the read, because removing a running standby seals it for good.
+    records: withLiveness ? await readRecords(node, id, ids) : new Map(),
+  };
+}
+
+async function readLeadership(node: AdminNode): Promise<z.output<typeof leadershipSchema>> {
+  return (await query(node, { path: 'sys/leader', isPublic: true }, leadershipSchema)).parsed;
+}
+
+/**
+ * Reads a standby. Its health and its forwarded responses stay good when only its Raft connection is cut, so its own indexes
+ * are the only evidence: its log must grow after a write sent through it. Forwarded responses only tell which member it is and
+ * which node it forwards to. `nodeId` is the ID in the header of its own response, if Vault is configured to send it.
+ */
+export async function readStandby(
+  node: AdminNode,
+  nodeId: string | undefined,
+): Promise<NodeView | ReturnType<typeof failed>> {
+  const call = { path: 'sys/storage/raft/configuration', mayBeForwarded: true };
+  const { parsed } = await query(node, call, configurationSchema);
+  const { members, responder } = toListing(parsed.data.config.servers);
+  const self = nodeId === undefined ? await findStandby(node, members) : members.find(({ id }) => id === nodeId);
+  if (!self) return failed('unreachable', unlistedStandby);
+  const before = await readIndexes(node);
+  const after = (await probeWrite(node, true)) ? await readIndexesAfterWrite(node, before) : before;
+  return {
+    memberId: self.id,
+    name: self.name,
+    role: 'Follower',
+    leaderId: responder.id,
+    leaderName: responder.name,
+    // Despite its name, this is the end of the log.
+    lastLogIndex: after.raft_committed_index,
+    commitIndex: after.raft_applied_index,
+    configuration: [],
+    configurationInferred: true,
+    leaderContact: hasGrown(before, after) ? 0 : null,
+    confirmed: false,
+    records: new Map(),
+  };
+}
+
+const unlistedStandby =
+  'The active node does not list this standby. If it is a member, set enable_response_header_raft_node_id = true in Vault';
+
+/** `GET /v1/sys/ha-status`: what each node told the active node about itself. */
+const haStatusSchema = z.object({
+  nodes: z
+    .array(z.object({ hostname: printableText, api_address: printableText, cluster_address: printableText }))
+    .max(128),
+});
+
+/**
+ * The member of a standby that does not name itself: the one that advertises the pod's address. If pods share an `api_addr`
+ * or advertise DNS names, the hostname decides. Undefined: none matches. Throws `InvalidResponse` if several do.
+ */
+async function findStandby(node: AdminNode, members: readonly Member[]): Promise<Member | undefined> {
+  const { parsed } = await query(node, { path: 'sys/ha-status', mayBeForwarded: true }, haStatusSchema);
+  const { hostname: ip } = new URL(node.origin);
+  const atAddress = parsed.nodes.filter(({ api_address }) => endpointOf(api_address)?.hostname === ip);
+  const [entry, another] =
+    atAddress.length === 1 ? atAddress : parsed.nodes.filter(({ hostname }) => hostname === node.pod);
+  if (another)
+    throw new InvalidResponse('several nodes match this pod. Set enable_response_header_raft_node_id = true in Vault');
+  const own = entry && endpointOf(entry.cluster_address);
+  return own ? members.find(({ address }) => endpointOf(address)?.host === own.host) : undefined;
+}
+
+interface Listing {
+  readonly members: readonly Member[];
+  /** The node that served the request. Vault marks it as `leader` without checking that it leads. */
+  readonly responder: Member;
+}
+
+/** Throws `InvalidResponse`. */
+function toListing(servers: readonly RaftServer[]): Listing {
+  const members = toMembers(servers);
+  const [responder, another] = members.filter(({ id }) =>
+    servers.some(({ node_id, leader }) => leader && node_id === id),
+  );
+  if (!responder || another) throw new InvalidResponse('servers does not mark exactly one active node');
+  return { members, responder };
+}

@@ -1,0 +1,110 @@
+import type { ReadResult, RemovalResponse } from '../../membership/model/evidence.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import { createDriver } from '../common/driver.ts';
+import type { AdminNode, RemovalPermission, StoreDriver } from '../common/driver.ts';
+import { failed } from '../common/errors.ts';
+import { basicAuthRequest } from '../common/request.ts';
+import { readPlacement, removalEffect } from './placement.ts';
+import { classifyReadFailure, decodeStatistics, decodeVersion, describeResponse, reasonOf, toView } from './read.ts';
+
+const statisticsPath = '/nodes/statistics';
+const statusPath = '/nodes/status';
+const removalPath = '/v1/cluster/remove';
+
+/** Weaviate with Raft, by the port on which its nodes speak to each other. */
+export function createWeaviateDriver(): StoreDriver {
+  return createDriver('Weaviate', {
+    traits: {
+      // It gives no sign of life.
+      heartbeatInterval: null,
+      // A leader gives up within its lease, 2.5 s, or commits. One that lost its office passes the removal on at once, or
+      // waits for a successor that has died: when that is back it does not lead, and refuses.
+      maxRequestLifetime: 15_000,
+      leavesRecords: false,
+      data: { kind: 'shards', removalEffect },
+      lacksRemoval: 'Weaviate has no endpoint to remove members while Sentry is enabled. Unset SENTRY_ENABLED.',
+    },
+    read,
+    readPlacement,
+    mayRemove,
+    removal: (node, id) => basicAuthRequest(node, 'POST', removalPath, { node: id }),
+    classifyRemoval: (response, _, node) => classifyRemoval(response, node),
+  });
+}
+
+async function read(node: AdminNode): Promise<ReadResult> {
+  const response = await node.http.send(basicAuthRequest(node, 'GET', statisticsPath));
+  if (response.status !== 200) return classifyReadFailure(response, node);
+  const statistics = decodeStatistics(response.body);
+  if (statistics === undefined) return failed('unreachable', 'Weaviate is starting and Raft is not running yet');
+  return { kind: 'view', view: { ...toView(statistics), ...(await readVersion(node)) } };
+}
+
+/** A failure leaves the version unknown, which blocks removals; the Raft state is still worth reporting. */
+async function readVersion(node: AdminNode): Promise<{ version?: string }> {
+  try {
+    const response = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
+    return response.status === 200 ? { version: decodeVersion(response.body) } : {};
+  } catch {
+    return {};
+  }
+}
+
+/** A request without a body removes nothing, and shows whether the endpoint exists and accepts the credentials. */
+async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
+  const response = await node.http.send(basicAuthRequest(node, 'GET', removalPath));
+  if (response.status === 400 && reasonOf(response) === 'request body is empty') return { kind: 'allowed' };
+  if (lacksRoute(response)) return { kind: 'unsupported' };
+  return response.status === 401
+    ? { kind: 'unauthorized' }
+    : { kind: 'unknown', message: describeResponse(response, node) };
+}
+
+/** What Weaviate puts before any reason why a member stays. */
+const failurePrefix = 'node failed to leave cluster: ';
+
+/**
+ * What the answer to a removal means. Only a refusal that Weaviate is known to give before it appends anything counts as
+ * one; all others are an unknown outcome: `leadership lost while committing log` comes from a removal that takes effect when
+ * the voters return, and a node that does not lead passes the removal on, once and again.
+ *
+ * Weaviate answers an id that it does not have with the same empty success as one that it removed.
+ */
+export function classifyRemoval(response: HttpResponse, node: AdminNode): RemovalResponse {
+  const message = describeResponse(response, node);
+  const reason = reasonOf(response);
+  switch (response.status) {
+    case 200:
+      return response.body.length === 0 ? { kind: 'removed' } : { kind: 'unknown', message };
+    case 400:
+      return validationErrors.test(reason) ? { kind: 'rejected', message } : { kind: 'unknown', message };
+    case 401:
+      return { kind: 'unauthorized' };
+    case 404:
+      return lacksRoute(response) ? { kind: 'unsupported' } : { kind: 'unknown', message };
+    case 500:
+      return classifyReason(reason, message) ?? { kind: 'unknown', message };
+    default:
+      return { kind: 'unknown', message };
+  }
+}
+
+/** Its checks of what it was sent. */
+const validationErrors = /^(request body is empty|node parameter is empty|invalid character .*)$/;
+
+/** While Weaviate reports to Sentry, its port has no way to remove members. */
+function lacksRoute(response: HttpResponse): boolean {
+  return response.status === 404 && reasonOf(response) === '404 page not found';
+}
+
+function classifyReason(reason: string, message: string): RemovalResponse | undefined {
+  switch (reason) {
+    case `${failurePrefix}leader not found`:
+      return { kind: 'notLeader' };
+    // Raft's own check of what would be left.
+    case `${failurePrefix}need at least one voter in configuration: {[]}`:
+      return { kind: 'rejected', message };
+    default:
+      return undefined;
+  }
+}

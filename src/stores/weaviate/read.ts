@@ -1,0 +1,125 @@
+import { z } from 'zod';
+
+import type { Member, RaftRole, ReadResult, View } from '../../membership/model/evidence.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import { checkMembers, decodeResponse, parseLastContact, printableText, uint64 } from '../common/decode.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { describeStatus, failed, InvalidResponse } from '../common/errors.ts';
+
+/** Classifies a response to `GET /nodes/statistics` whose status is not 200. */
+export function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResult {
+  const message = describeResponse(response, node);
+  switch (response.status) {
+    case 401:
+      return failed('unauthorized', `${message}. ${remedyFor(node)}`);
+    case 500:
+    case 502:
+    case 503:
+    case 504:
+      return failed('unreachable', message);
+    default:
+      return failed('invalid', `${message}. Set spec.admin.port to Weaviate’s CLUSTER_DATA_BIND_PORT`);
+  }
+}
+
+function remedyFor({ session }: AdminNode): string {
+  return session
+    ? 'Check that the credentials match CLUSTER_BASIC_AUTH_USERNAME and CLUSTER_BASIC_AUTH_PASSWORD'
+    : 'Weaviate’s cluster API requires authentication. Set spec.admin.passwordSecretRef, and spec.admin.username if the Secret has no username key';
+}
+
+/** What a Weaviate node says of itself and the cluster. Throws `InvalidResponse` where it contradicts itself. */
+export function toView({ name, leaderId, raftSchema }: StartedStatistics): View {
+  const configuration = raftSchema.latestConfiguration.map(toMember);
+  // A node that has yet to join lists nobody.
+  if (configuration.length > 0) checkMembers(configuration, 'raft.latestConfiguration');
+  return {
+    memberId: name,
+    name,
+    // No answer of Weaviate tells one cluster from another.
+    clusterName: '',
+    role: roleOf(raftSchema),
+    leaderId: leaderId === '' ? null : leaderId,
+    term: raftSchema.term,
+    lastLogTerm: raftSchema.lastLogTerm,
+    lastLogIndex: raftSchema.lastLogIndex,
+    commitIndex: raftSchema.commitIndex,
+    configuration,
+    leaderContact: parseLastContact(raftSchema.lastContact, 'raft.lastContact'),
+    confirmed: false,
+    forwarded: false,
+    // It shows nobody whom it hears: the public API asks every member anew, and fails when one is dead.
+    records: new Map(),
+  };
+}
+
+const suffrages = ['Voter', 'Nonvoter', 'Staging'] as const;
+
+function toMember({ id, address, suffrage }: StartedStatistics['raftSchema']['latestConfiguration'][number]): Member {
+  return { id, name: id, suffrage: suffrages[suffrage], address };
+}
+
+/** Raft is asked for its state first and for the last contact last: where they differ, leadership changed meanwhile. */
+function roleOf({ state, lastContact }: StartedStatistics['raftSchema']): RaftRole {
+  if ((state === 'Leader') !== (lastContact === '0'))
+    throw new InvalidResponse('raft: state and lastContact disagree on the role');
+  return state;
+}
+
+/** The text by which Weaviate refuses, without the line break after it. */
+export function reasonOf({ body }: HttpResponse): string {
+  return new TextDecoder().decode(body).trim();
+}
+
+/** A refusal in words, without anything that a Secret holds: the chart makes the user's name up, too. */
+export function describeResponse(response: HttpResponse, { session }: AdminNode): string {
+  const pair = session && `${session.username}:${session.password}`;
+  return describeStatus(response.status, reasonOf(response), session?.username, session?.password, pair);
+}
+
+// The parts of Weaviate's answers that are used.
+
+const memberSchema = z.object({
+  id: printableText.min(1),
+  address: printableText.min(1),
+  /** hashicorp/raft's own numbers: voter, nonvoter, staging. */
+  suffrage: z.literal([0, 1, 2]),
+});
+
+const raftSchema = z.object({
+  state: z.enum(['Leader', 'Follower', 'Candidate', 'Shutdown']),
+  term: uint64,
+  lastLogTerm: uint64,
+  lastLogIndex: uint64,
+  commitIndex: uint64,
+  lastContact: z.string().max(64),
+  /** `null`: it could not be read. */
+  latestConfiguration: z
+    .array(memberSchema)
+    .max(64)
+    .nullable()
+    .transform((members) => members ?? []),
+});
+
+const statisticsSchema = z.object({
+  name: printableText.min(1),
+  leaderId: printableText,
+  /** Absent until its Raft has started. */
+  raftSchema: raftSchema.optional(),
+});
+
+type Statistics = z.output<typeof statisticsSchema>;
+type StartedStatistics = Statistics & { readonly raftSchema: z.output<typeof raftSchema> };
+
+/** `GET /nodes/statistics` with status 200; `undefined`: the node is starting. Throws `InvalidAnswer`. */
+export function decodeStatistics(body: Uint8Array): StartedStatistics | undefined {
+  const statistics = decodeResponse(statisticsSchema, body);
+  return statistics.raftSchema && { ...statistics, raftSchema: statistics.raftSchema };
+}
+
+const nodeStatusSchema = z.object({ version: printableText.min(1).max(64) });
+
+/** The version in a 200 response to `GET /nodes/status`. Throws `InvalidAnswer`. */
+export function decodeVersion(body: Uint8Array): string {
+  return decodeResponse(nodeStatusSchema, body).version;
+}

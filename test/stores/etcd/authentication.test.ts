@@ -1,0 +1,154 @@
+import { describe, expect, test } from '@jest/globals';
+import { HttpError } from '../../../src/ports/http.ts';
+import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
+import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
+import type { Session } from '../../../src/stores/common/driver.ts';
+import { answered } from '../scripted-http.ts';
+import { nodeOf } from './node.ts';
+import { PlayedEtcd } from './played-etcd.ts';
+import { recordingOf } from './recordings.ts';
+
+const driver = createEtcdDriver();
+const signIn = '/v3/auth/authenticate';
+const isFuture = answered(400, { code: 11, message: 'etcdserver: mvcc: required revision is a future revision' });
+const noUser = recordingOf('15-auth, status_noToken').answer;
+const badToken = recordingOf('15-auth, remove_badToken').answer;
+const noLeader = answered(503, { code: 14, message: 'etcdserver: no leader' });
+const learner = answered(400, { code: 9, message: 'etcdserver: rpc not supported for learner' });
+
+class PlainSession implements Session {
+  readonly username = 'root';
+  readonly password = 'canary-password';
+  token: string | undefined;
+  needsRefresh: boolean;
+
+  constructor(token?: string, isDue = token === undefined) {
+    this.token = token;
+    this.needsRefresh = isDue;
+  }
+
+  setToken(token: string | undefined): void {
+    this.token = token;
+    this.needsRefresh = false;
+  }
+
+  postponeRefresh(): void {
+    this.needsRefresh = false;
+  }
+
+  borrowToken(): void {
+    this.setToken('of-another');
+  }
+}
+
+/** A member whose users sign in by `answer`, and which knows the token `good`. */
+function etcdWith(answer: HttpResponse | Error, good: string | undefined): PlayedEtcd {
+  const judge = ({ headers }: HttpRequest): HttpResponse => {
+    const token = headers?.['authorization'];
+    return token === good ? isFuture : token === undefined ? noUser : badToken;
+  };
+  return new PlayedEtcd((path, _, request) => (path === signIn ? answer : judge(request)));
+}
+
+const given = (token: string) => answered(200, { header: {}, token });
+const mayRemove = async (etcd: PlayedEtcd, session: Session) => driver.mayRemove(nodeOf(etcd, { session }));
+
+describe('a user with a password', () => {
+  test('gets a token first, and uses it from then on', async () => {
+    const etcd = etcdWith(given('new.1'), 'new.1');
+    const session = new PlainSession();
+    expect(await mayRemove(etcd, session)).toEqual({ kind: 'allowed' });
+    expect(await mayRemove(etcd, session)).toEqual({ kind: 'allowed' });
+    expect(etcd.paths.filter((path) => path === signIn)).toHaveLength(1);
+    expect(JSON.parse(etcd.sent[0]?.body ?? '')).toEqual({ name: 'root', password: 'canary-password' });
+  });
+
+  test('gets another one when the first has ended', async () => {
+    const session = new PlainSession('old.1');
+    expect(await mayRemove(etcdWith(given('new.1'), 'new.1'), session)).toEqual({ kind: 'allowed' });
+    expect(session.token).toBe('new.1');
+  });
+
+  test('gets one when etcd has users all of a sudden', async () => {
+    const session = new PlainSession(undefined, false);
+    expect(await mayRemove(etcdWith(given('new.1'), 'new.1'), session)).toEqual({ kind: 'allowed' });
+  });
+
+  test('needs none where etcd has no users', async () => {
+    const off = answered(400, { code: 9, message: 'etcdserver: authentication is not enabled' });
+    expect(await mayRemove(etcdWith(off, undefined), new PlainSession())).toEqual({ kind: 'allowed' });
+  });
+
+  test.each([
+    ['no leader', noLeader],
+    ['silence', new HttpError('timeout', 'late')],
+  ])('keeps the token that is to be renewed while there is %s', async (_, answer) => {
+    const session = new PlainSession('old.1', true);
+    expect(await mayRemove(etcdWith(answer, 'old.1'), session)).toEqual({ kind: 'allowed' });
+  });
+
+  test('does not retry a failed renewal before every request', async () => {
+    const etcd = etcdWith(noLeader, 'old.1');
+    const session = new PlainSession('old.1', true);
+    await mayRemove(etcd, session);
+    await mayRemove(etcd, session);
+    expect(etcd.paths.filter((path) => path === signIn)).toHaveLength(1);
+  });
+
+  test('uses another member’s token with a learner, which gives none', async () =>
+    expect(await mayRemove(etcdWith(learner, 'of-another'), new PlainSession())).toEqual({ kind: 'allowed' }));
+
+  test('is told when the password is wrong, though the old token still holds', async () => {
+    const wrong = recordingOf('15-auth, authenticate_bad').answer;
+    const session = new PlainSession('old.1', true);
+    expect(await driver.read(nodeOf(etcdWith(wrong, 'old.1'), { session }))).toMatchObject({
+      kind: 'failed',
+      failure: 'unauthorized',
+      message: expect.stringContaining('spec.admin.username'),
+    });
+  });
+
+  test('is asked no more than twice when no token is ever good', async () => {
+    const etcd = etcdWith(given('new.1'), 'another');
+    expect(await mayRemove(etcd, new PlainSession('old.1'))).toEqual({ kind: 'unauthorized' });
+    expect(etcd.paths).toHaveLength(3);
+  });
+
+  test('is never shown, nor is the password or the token, whatever etcd repeats', async () => {
+    const session = new PlainSession('canary-token');
+    for (const status of [200, 400, 401, 403, 404, 500, 503]) {
+      const etcd = new PlayedEtcd((_, __, { body, headers }) =>
+        answered(status, { code: 2, message: `${body} ${headers?.['authorization']}` }),
+      );
+      const node = nodeOf(etcd, { session });
+      const results = [
+        await driver.read(node),
+        await mayRemove(etcd, session),
+        await driver.remove(node, '1f', () => true),
+      ];
+      expect(JSON.stringify(results)).not.toContain('canary');
+    }
+  });
+});
+
+test('a token of its own is sent as it is', async () => {
+  const etcd = etcdWith(noLeader, 'a.jwt.token');
+  expect(await driver.mayRemove(nodeOf(etcd, { token: 'a.jwt.token' }))).toEqual({ kind: 'allowed' });
+});
+
+test.each([
+  ['15-auth, remove_nonRoot', 'forbidden'],
+  ['15-auth, remove_badToken', 'unauthorized'],
+  ['15-auth, remove_noToken', 'forbidden'],
+  ['05-remove-already-removed, viaLeader', 'unknown'],
+])('%s: %s to remove', async (name, kind) =>
+  expect(await driver.mayRemove(nodeOf(new PlayedEtcd(() => recordingOf(name).answer)))).toMatchObject({ kind }),
+);
+
+test.each([
+  ['auth: permission denied', 'forbidden'],
+  ['auth: invalid auth token', 'unauthorized'],
+  ['auth: user name is empty', 'forbidden'],
+])('3.5 words it otherwise: "%s" is %s', async (message, kind) =>
+  expect(await driver.mayRemove(nodeOf(new PlayedEtcd(() => answered(500, { code: 2, message }))))).toEqual({ kind }),
+);

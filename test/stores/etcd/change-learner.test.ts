@@ -1,0 +1,50 @@
+import { expect, test } from '@jest/globals';
+
+import { HttpError } from '../../../src/ports/http.ts';
+import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
+import { nodeOf } from './node.ts';
+import { PlayedEtcd } from './played-etcd.ts';
+
+const { changeLearner } = createEtcdDriver();
+const always = () => true;
+const peerUrl = 'http://etcd-3.etcd:2380';
+
+/** As real servers answer. */
+const answer = (status: number, body: object) => ({
+  status,
+  headers: {},
+  body: new TextEncoder().encode(JSON.stringify(body)),
+});
+
+test('a newcomer is added without a vote, and promoted by its id in decimal, each once', async () => {
+  const etcd = new PlayedEtcd(() => answer(200, { header: {} }));
+  expect(await changeLearner?.(nodeOf(etcd), { peerUrl }, always)).toMatchObject({ kind: 'done' });
+  expect(await changeLearner?.(nodeOf(etcd), { member: '1f' }, always)).toMatchObject({ kind: 'done' });
+  expect(etcd.sent).toMatchObject([
+    { path: '/v3/cluster/member/add', body: `{"peerURLs":["${peerUrl}"],"isLearner":true}` },
+    { path: '/v3/cluster/member/promote', body: '{"ID":"31"}' },
+  ]);
+});
+
+test.each([
+  ['refused', 400, 9, 'etcdserver: too many learner members in cluster'],
+  ['refused', 400, 9, 'etcdserver: can only promote a learner member which is in sync with leader'],
+  ['refused', 403, 7, 'etcdserver: permission denied'],
+  ['unknown', 503, 14, 'etcdserver: request timed out'],
+  ['unknown', 504, 4, 'context deadline exceeded'],
+])('%s: %i %i %s', async (kind, status, code, message) => {
+  const etcd = new PlayedEtcd(() => answer(status, { code, message }));
+  expect(await changeLearner?.(nodeOf(etcd), { member: '1f' }, always)).toMatchObject({
+    kind,
+    message: expect.stringContaining(message),
+  });
+});
+
+test('silence is no answer, and nothing is sent too late, nor for what is no id', async () => {
+  const silent = new PlayedEtcd(() => new HttpError('timeout', 'late'));
+  expect(await changeLearner?.(nodeOf(silent), { peerUrl }, always)).toEqual({ kind: 'unknown', message: 'late' });
+  const etcd = new PlayedEtcd(() => new Error('asked'));
+  expect(await changeLearner?.(nodeOf(etcd), { peerUrl }, () => false)).toMatchObject({ kind: 'notSent' });
+  expect(await changeLearner?.(nodeOf(etcd), { member: 'etcd-3' }, always)).toMatchObject({ kind: 'notSent' });
+  expect(etcd.sent).toEqual([]);
+});

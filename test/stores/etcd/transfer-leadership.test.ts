@@ -1,0 +1,39 @@
+import { expect, test } from '@jest/globals';
+
+import { HttpError } from '../../../src/ports/http.ts';
+import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
+import { nodeOf } from './node.ts';
+import { PlayedEtcd } from './played-etcd.ts';
+
+const { transferLeadership } = createEtcdDriver();
+const always = () => true;
+
+/** As real servers answer. */
+const answer = (status: number, body: object) => ({
+  status,
+  headers: {},
+  body: new TextEncoder().encode(JSON.stringify(body)),
+});
+
+test('the leader is asked once, for a voter by its id in decimal', async () => {
+  const etcd = new PlayedEtcd(() => answer(200, { header: {} }));
+  expect(await transferLeadership?.(nodeOf(etcd), '1f', always)).toMatchObject({ kind: 'done' });
+  expect(etcd.sent).toMatchObject([{ path: '/v3/maintenance/transfer-leadership', body: '{"targetID":"31"}' }]);
+});
+
+test('whoever does not lead says so, and silence is no success', async () => {
+  const refused = new PlayedEtcd(() => answer(400, { code: 9, message: 'etcdserver: not leader' }));
+  expect(await transferLeadership?.(nodeOf(refused), '1f', always)).toMatchObject({
+    kind: 'failed',
+    message: expect.stringMatching(/not leader/),
+  });
+  const silent = new PlayedEtcd(() => new HttpError('timeout', 'late'));
+  expect(await transferLeadership?.(nodeOf(silent), '1f', always)).toEqual({ kind: 'failed', message: 'late' });
+});
+
+test('nothing is sent too late, nor for what is no id', async () => {
+  const etcd = new PlayedEtcd(() => new Error('asked'));
+  expect(await transferLeadership?.(nodeOf(etcd), '1f', () => false)).toMatchObject({ kind: 'notSent' });
+  expect(await transferLeadership?.(nodeOf(etcd), 'etcd-3', always)).toMatchObject({ kind: 'failed' });
+  expect(etcd.sent).toEqual([]);
+});
