@@ -61,5 +61,6 @@ export const core: readonly Step[] = withSetup(coreBinaries, [
   },
   endToEnd('end-to-end tests: core scenarios', 'e2e', { env, select: { titles: scenarios } }),
   ...admissionFiles.map((file) => endToEnd(`end-to-end tests: ${file}`, file, { env })),
-  endToEnd('end-to-end tests: core plugin test', 'plugin', { env, select: { titles: ['finds dead voters'] } }),
+  // The plugin tests that install the operator need MutatingAdmissionPolicy, which the oldest Kubernetes lacks.
+  endToEnd('end-to-end tests: core plugin test', 'plugin', { env, select: { titles: ['calls a member dead only'] } }),
 ]);
