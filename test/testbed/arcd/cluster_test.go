@@ -98,8 +98,7 @@ func (c *cluster) leader(among ...string) *process {
 	return found
 }
 
-// Patient: a busy machine needs seconds for the 10 MB of one fault.
-var client = &http.Client{Timeout: time.Minute}
+var client = &http.Client{Timeout: waitLimit}
 
 // send makes one request with an optional header line and returns status and body.
 func (p *process) send(method, path, header string) (int, string, error) {

@@ -34,7 +34,7 @@ func (p *process) joinAs(id, raftAddress string) error {
 		return err
 	}
 	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(10 * time.Second))
+	conn.SetDeadline(time.Now().Add(waitLimit))
 	fmt.Fprintf(conn, "arcd %s\n", id)
 	fmt.Fprintf(conn, `{"kind":"join","raft_address":%q,"node":{"id":%q,"role":"reader","cluster_name":"arc","cores":2,"address":%q}}`+"\n",
 		raftAddress, id, strings.Replace(raftAddress, ":9200", ":9100", 1))

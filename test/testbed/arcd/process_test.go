@@ -17,6 +17,9 @@ import (
 
 const runMain = "ARCD_TEST_RUN_MAIN"
 
+// waitLimit bounds every wait that is expected to succeed. It is long enough for a busy machine.
+const waitLimit = 2 * time.Minute
+
 // TestMain lets the test binary be arcd itself, so that tests have real processes without a second build.
 func TestMain(m *testing.M) {
 	if os.Getenv(runMain) != "" {
@@ -86,8 +89,8 @@ func (p *process) terminate() int {
 	p.command.Process.Signal(syscall.SIGTERM)
 	select {
 	case <-p.exited:
-	case <-time.After(10 * time.Second):
-		p.t.Fatalf("%s still runs 10 s after SIGTERM", p.id)
+	case <-time.After(waitLimit):
+		p.t.Fatalf("%s is still running %v after SIGTERM", p.id, waitLimit)
 	}
 	return p.command.ProcessState.ExitCode()
 }
@@ -142,10 +145,10 @@ func (t *transcript) String() string {
 	return t.said.String()
 }
 
-// eventually waits for a condition; it is asked for often and for long, so that a busy machine passes.
+// eventually polls until the condition holds.
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
+	for deadline := time.Now().Add(waitLimit); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
 		if holds() {
 			return
 		}

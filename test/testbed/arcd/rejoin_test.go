@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 )
@@ -38,9 +39,14 @@ func TestARemovedVoterWithOldStateCampaignsInVainAndDeposesTheLeaderWhenItJoins(
 	removed.crash()
 	again()
 	removed.start()
-	c.awaitMembers(all, all...)
-	if now := c.leader(all...).mustView().number("term"); now <= campaign {
-		t.Errorf("the join of a node of term %d left the cluster at %d", campaign, now)
+	// Only the configuration is certain to list it. If the leader is deposed between the two halves of
+	// the join and the node then hears from a new leader, it never asks again and the table omits it.
+	for _, id := range all {
+		eventually(t, fmt.Sprintf("%s has a leader and all voters, in a term above %d", id, campaign), func() bool {
+			v, err := c.nodes[id].view()
+			return err == nil && v.Raft.LeaderID != "" && v.number("term") > campaign &&
+				slices.Equal(v.configured(), slices.Sorted(slices.Values(all)))
+		})
 	}
 }
 

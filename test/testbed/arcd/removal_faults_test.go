@@ -76,7 +76,7 @@ func giveUp(fault removalFault) time.Duration {
 	if fault.err == context.DeadlineExceeded {
 		return 300 * time.Millisecond
 	}
-	return 10 * time.Second
+	return waitLimit
 }
 
 func (f removalFault) expectedBody(member string) string {

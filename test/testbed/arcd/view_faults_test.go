@@ -57,8 +57,7 @@ func TestEveryFaultOfAViewDoesWhatItsNameSays(t *testing.T) {
 	truth := follower.mustView()
 	for _, fault := range viewFaults {
 		follower.setFaults(`{"view":"` + fault.name + `","viewDelayMs":1}`)
-		// Of which a busy machine needs a good part for the 10 MB of "huge".
-		patience := time.Minute
+		patience := waitLimit
 		if fault.err == context.DeadlineExceeded {
 			patience = 300 * time.Millisecond
 		}

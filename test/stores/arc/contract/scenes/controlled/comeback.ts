@@ -143,9 +143,14 @@ export const comebacks: readonly Scene[] = [
         answer: clustered,
         also: async (cluster, { answer }) => {
           await restart(cluster, [GONE]);
-          await cluster.settle(THREE);
-          const [before, now] = [parseView(answer.body).term, (await cluster.view(FIRST)).term];
-          if (now <= before) throw new Error(`term ${now} after a candidate's ${before}`);
+          // The table may omit it: the leader can be deposed between the two halves of the join.
+          await cluster.agree({ observers: THREE, configuration: THREE });
+          const before = parseView(answer.body).term;
+          await cluster.until(`one leader for all, in a term above ${before}`, async () => {
+            const { leader, term } = await cluster.view(GONE);
+            const views = await Promise.all(LEFT.map((id) => cluster.view(id)));
+            return leader !== '' && term > before && views.every((view) => view.leader === leader);
+          });
         },
       },
     ],
