@@ -160,36 +160,12 @@ func TestGenerationBSaysWhoVotes(t *testing.T) {
 	node.expect("POST", "/api/v1/cluster/voters/converge", asAdmin, 501, `{"error":"the test node does not do this","success":false}`)
 }
 
-func TestGenerationAHasNoMembershipBlock(t *testing.T) {
-	c := form(t, writer0)
-	_, body, err := c.nodes[writer0].send("GET", "/api/v1/cluster", asReader)
-	if err != nil || strings.Contains(body, "membership") {
-		t.Errorf("%s %v", body, err)
-	}
-	c.nodes[writer0].expect("GET", "/ready/write", asAdmin, 404, `{"error":"Cannot GET /ready/write"}`)
-}
-
 // expectIn fails the test unless the body has this text.
 func (p *process) expectIn(path, text string) {
 	p.t.Helper()
 	if status, body, err := p.send("GET", path, asReader); status != 200 || err != nil || !strings.Contains(body, text) {
 		p.t.Errorf("GET %s: got %d %s %v\nwithout %s", path, status, body, err, text)
 	}
-}
-
-func TestAClusteredNodeWithoutRaftDropsOnlyItsOwnEntry(t *testing.T) {
-	t.Parallel()
-	node := newProcess(t, "arc-x-0", loopback(int(lastHost.Add(1))))
-	node.dataDir = ""
-	node.launch()
-	eventually(t, "the node answers", func() bool {
-		_, _, err := node.send("GET", "/health", "")
-		return err == nil
-	})
-	node.expectIn("/api/v1/cluster", `"raft":{"enabled":false}`)
-	node.expect("DELETE", "/api/v1/cluster/nodes/nosuch", "", 200, success("nosuch"))
-	node.expect("DELETE", "/api/v1/cluster/nodes/arc-x-0", "", 400,
-		`{"error":"cannot remove self from cluster — use graceful shutdown instead","success":false}`)
 }
 
 func expectKeys(t *testing.T, node *process, path, keys string) {

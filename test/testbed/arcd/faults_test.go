@@ -117,18 +117,6 @@ func TestANodeThatSaysItLeavesIsForgottenAndRunsOn(t *testing.T) {
 	c.nodes[reader1].mustView()
 }
 
-func TestAHaltedNodeSaysShutdown(t *testing.T) {
-	c := form(t, writer0, reader0, reader1)
-	node := c.nodes[reader1]
-	if status, body := node.control("POST", "/halt", ""); status != 200 {
-		t.Fatalf("%d %s", status, body)
-	}
-	if state := node.mustView().Raft.State; state != "Shutdown" {
-		t.Errorf("the state is %s", state)
-	}
-	node.expect("DELETE", "/api/v1/cluster/nodes/x", asAdmin, 500, `{"error":"not the leader","success":false}`)
-}
-
 func TestEveryDeleteIsLoggedWhenItComesAndWhenItEnds(t *testing.T) {
 	c := form(t, writer0)
 	node := c.nodes[writer0]

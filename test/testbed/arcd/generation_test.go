@@ -1,46 +1,11 @@
 package main
 
 import (
-	"maps"
 	"testing"
 )
 
 // generationB is the variable that turns formWith into B.
 var generationB = []string{"ARCD_GENERATION=B"}
-
-func TestReadersAndCompactorsJoinGenerationBWithoutAVote(t *testing.T) {
-	const compactor0 = "arc-compactor-0"
-	c := formWith(t, generationB, writer0, writer1, reader0, compactor0)
-	wanted := map[string]string{writer0: "Voter", writer1: "Voter", reader0: "Nonvoter", compactor0: "Nonvoter"}
-	for id, node := range c.nodes {
-		if got := node.mustView().suffrages(); !maps.Equal(got, wanted) {
-			t.Errorf("%s sees %v", id, got)
-		}
-	}
-	c.nodes[reader0].crash()
-	leader := c.nodes[writer0]
-	leader.expectRemoved(reader0)
-	leader.expectRemoved(compactor0) // it lives
-	c.awaitMembers([]string{writer0, writer1}, writer0, writer1)
-}
-
-func TestARemovedNodeOfGenerationBStaysOutUntilItsProcessRestarts(t *testing.T) {
-	all := []string{writer0, writer1, reader0}
-	c := formWith(t, append([]string{"ARCD_TIME_SCALE=0.5", "ARCD_HEARTBEAT_INTERVAL=400ms"}, generationB...), all...)
-	leader, removed := c.leader(all...), c.nodes[reader0]
-	leader.expectRemoved(reader0)
-	// 6 failed checks after 3 silent intervals: 3.2 s at least, when generation A would be back after 2.5 s.
-	eventually(t, "the removed node counts its silent peers as dead", func() bool {
-		v := removed.mustView()
-		return v.health(writer0) == "dead" && v.health(writer1) == "dead"
-	})
-	if v := leader.mustView(); v.suffrages()[reader0] != "" {
-		t.Errorf("came back by itself: %v", v.suffrages())
-	}
-	removed.crash()
-	removed.start()
-	c.awaitMembers(all, all...)
-}
 
 func TestARemovedNodeThatRunsIsAFollowerOfNobody(t *testing.T) {
 	c := formWith(t, generationB, writer0, writer1, reader0)

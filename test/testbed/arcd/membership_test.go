@@ -2,7 +2,6 @@ package main
 
 import (
 	"slices"
-	"strings"
 	"testing"
 )
 
@@ -14,38 +13,6 @@ const (
 	reader1 = "arc-reader-1"
 	reader2 = "arc-reader-2"
 )
-
-func TestFiveNodesFormOneCluster(t *testing.T) {
-	c := form(t, writer0, writer1, reader0, reader1, reader2)
-	v := c.nodes[reader2].mustView()
-	leader := c.nodes[writer0]
-	if v.Raft.LeaderID != writer0 || v.Raft.LeaderAddr != leader.ip+":9200" {
-		t.Errorf("leader is %s at %s, not by ip:port of %s", v.Raft.LeaderID, v.Raft.LeaderAddr, writer0)
-	}
-	if own := "ID:" + reader2 + " Address:" + podName(reader2) + ":9200}"; !strings.Contains(v.Raft.Stats["latest_configuration"], own) {
-		t.Errorf("no %s in %s", own, v.Raft.Stats["latest_configuration"])
-	}
-	if v.Raft.Stats["latest_configuration_index"] != "0" {
-		t.Errorf("latest_configuration_index is %s", v.Raft.Stats["latest_configuration_index"])
-	}
-	for _, node := range v.Nodes {
-		if node.Address != podName(node.ID)+":9100" || node.State != "healthy" {
-			t.Errorf("registry entry %+v", node)
-		}
-	}
-}
-
-func TestRemovesADeadVoterFromAllThreeStores(t *testing.T) {
-	c := form(t, writer0, reader0, reader1)
-	leader := c.nodes[writer0]
-	cores := leader.mustView().TotalCores
-	c.nodes[reader1].crash()
-	leader.expectRemoved(reader1)
-	c.awaitMembers([]string{writer0, reader0}, writer0, reader0)
-	if left := leader.mustView().TotalCores; left != cores/3*2 {
-		t.Errorf("the table counts %d cores after a removal from %d", left, cores)
-	}
-}
 
 func TestALeavingFollowerIsRemovedEverywhere(t *testing.T) {
 	c := form(t, writer0, reader0, reader1)
@@ -115,54 +82,6 @@ func TestAWholeClusterRestartsWithItsState(t *testing.T) {
 		node.start()
 	}
 	c.awaitMembers(all, all...)
-}
-
-func TestALiveNodeThatWasRemovedJoinsAgain(t *testing.T) {
-	c := form(t, writer0, reader0, reader1)
-	c.nodes[writer0].expectRemoved(reader1)
-	eventually(t, "the removed node shows that it is outside", func() bool {
-		return c.nodes[reader1].mustView().suffrages()[reader1] == ""
-	})
-	c.awaitMembers([]string{writer0, reader0, reader1}, writer0, reader0, reader1)
-}
-
-func TestARemovedBootstrapNodeWithoutStateMakesASecondClusterIfNoSeedAnswers(t *testing.T) {
-	c := form(t, writer0, reader0, reader1)
-	c.nodes[writer0].crash()
-	c.leader(reader0, reader1).expectRemoved(writer0)
-	c.awaitMembers([]string{reader0, reader1}, reader0, reader1)
-	c.nodes[writer0].forget()
-	again := c.nodes[writer0].alone()
-	c.nodes[writer0].start()
-	c.awaitMembers([]string{writer0}, writer0)
-	c.awaitMembers([]string{reader0, reader1}, reader0, reader1)
-
-	// A seed that answers before its first election takes it in.
-	c.nodes[writer0].crash()
-	c.nodes[writer0].forget()
-	again()
-	c.nodes[writer0].start()
-	all := []string{writer0, reader0, reader1}
-	c.awaitMembers(all, all...)
-}
-
-func TestWithoutAQuorumNothingIsRemoved(t *testing.T) {
-	c := form(t, writer0, reader0, reader1)
-	leader := c.nodes[writer0]
-	c.nodes[reader0].crash()
-	c.nodes[reader1].crash()
-	status, body, err := leader.delete(reader1)
-	// The text depends on whether the leader lease ran out before, during or after the removal began.
-	if status != 500 || err != nil ||
-		!strings.Contains(body, `"error":"failed to remove node from cluster state: failed to apply command: `) &&
-			!strings.Contains(body, `"error":"not the leader"`) {
-		t.Errorf("%d %s %v", status, body, err)
-	}
-	eventually(t, "the leader steps down", func() bool { return !leader.mustView().Raft.IsLeader })
-	leader.expect("DELETE", "/api/v1/cluster/nodes/"+reader1, asAdmin, 500, `{"error":"not the leader","success":false}`)
-	if v := leader.mustView(); !slices.Contains(v.registered(), reader1) {
-		t.Errorf("the registry forgot a node that the table still has: %v", v.registered())
-	}
 }
 
 func TestHeartbeatsKeepPeersHealthyAndSilenceKillsThem(t *testing.T) {

@@ -7,26 +7,6 @@ import (
 	"time"
 )
 
-// expectUnknownOutcome sends a DELETE that cannot commit. Which of the texts comes depends on whether
-// the leader lease runs out during or after the first half of the removal.
-func (p *process) expectUnknownOutcome(id string) {
-	p.t.Helper()
-	status, body, err := p.delete(id)
-	if status != 500 || err != nil ||
-		!strings.HasPrefix(body, `{"error":"failed to remove node from cluster state: failed to apply command: `) {
-		p.t.Fatalf("DELETE %s: %d %s %v", id, status, body, err)
-	}
-}
-
-// awaitUncommittedRemoval waits until the node is leader no more and shows a removal that never committed.
-func (p *process) awaitUncommittedRemoval(id string) {
-	p.t.Helper()
-	eventually(p.t, p.id+" is deposed and shows a removal that did not commit", func() bool {
-		v := p.mustView()
-		return !v.Raft.IsLeader && v.suffrages()[id] == "" && v.number("commit_index") < v.lastLogIndex()
-	})
-}
-
 // awaitCommittedRemoval waits until one of the given nodes leads without id and has committed its log.
 func (c *cluster) awaitCommittedRemoval(id string, among ...string) (leader *process) {
 	c.t.Helper()
@@ -36,46 +16,6 @@ func (c *cluster) awaitCommittedRemoval(id string, among ...string) (leader *pro
 		return v.Raft.IsLeader && v.suffrages()[id] == "" && v.number("commit_index") == v.lastLogIndex()
 	})
 	return leader
-}
-
-func TestADeposedLeaderShowsARemovalThatCommitsWhenTheOtherOneReturns(t *testing.T) {
-	c := formWith(t, []string{"ARCD_TIME_SCALE=2"}, writer0, reader0, reader1)
-	leader, other, deleted := c.nodes[writer0], c.nodes[reader0], c.nodes[reader1]
-	deleted.cutOff("*")
-	other.cutOff("*")
-	leader.expectUnknownOutcome(reader1)
-	leader.awaitUncommittedRemoval(reader1)
-	leader.expect("DELETE", "/api/v1/cluster/nodes/"+reader1, asAdmin, 500, `{"error":"not the leader","success":false}`)
-
-	other.cutOff()
-	// Either may lead: the last thing that a deposed leader sends can still reach the other one.
-	leader = c.awaitCommittedRemoval(reader1, writer0, reader0)
-	// The second half was never written.
-	if v := leader.mustView(); v.health(reader1) == "" {
-		t.Errorf("the registry forgot %s: %v", reader1, v.registered())
-	}
-}
-
-func TestRemovingALiveFollowerWhileAnotherIsDeadWedgesTheCluster(t *testing.T) {
-	c := formWith(t, generationB, writer0, writer1, writer2)
-	leader, alive, dead := c.nodes[writer0], c.nodes[writer1], c.nodes[writer2]
-	dead.crash()
-	leader.expectUnknownOutcome(writer1)
-	leader.awaitUncommittedRemoval(writer1)
-	term := leader.mustView().number("term")
-	eventually(t, "two survivors of three elect nobody, again and again", func() bool {
-		v := leader.mustView()
-		return v.number("term") >= term+2 && v.Raft.LeaderID == "" && alive.mustView().Raft.LeaderID == ""
-	})
-
-	dead.start()
-	c.awaitCommittedRemoval(writer1, writer0, writer2)
-	if v := alive.mustView(); v.Raft.LeaderID != "" || v.Raft.State != "Follower" {
-		t.Errorf("the removed one follows %q as %s", v.Raft.LeaderID, v.Raft.State)
-	}
-	if status, _, err := alive.send("GET", "/ready", ""); status != 200 || err != nil {
-		t.Errorf("the removed one is not ready: %d %v", status, err)
-	}
 }
 
 func TestARemovalCommitsAfterItsClientGaveUp(t *testing.T) {

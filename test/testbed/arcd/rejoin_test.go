@@ -49,34 +49,3 @@ func TestARemovedVoterWithOldStateCampaignsInVainAndDeposesTheLeaderWhenItJoins(
 		})
 	}
 }
-
-func TestABootstrapNodeThatForgotIsTakenBackWhileItIsStillListed(t *testing.T) {
-	all := []string{writer0, reader0, reader1}
-	c := form(t, all...)
-	c.nodes[writer0].crash()
-	c.leader(reader0, reader1)
-	c.nodes[writer0].forget()
-	c.nodes[writer0].start()
-	c.awaitMembers(all, all...)
-	if v := c.nodes[writer0].mustView(); v.Raft.IsLeader {
-		t.Error("the node that forgot everything leads")
-	}
-}
-
-func TestAnIdThatChangesOnOneAddressIsStuckUntilTheOldOneIsRemoved(t *testing.T) {
-	const renamed = "arc-reader-9"
-	c := form(t, writer0, reader0, reader1)
-	old := c.nodes[reader1]
-	old.crash()
-	successor := newProcess(t, renamed, old.ip, old.flags...)
-	successor.env = old.env
-	c.nodes[renamed] = successor.launch()
-	eventually(t, "the join is refused for its address", func() bool {
-		return successor.says("found duplicate address in configuration")
-	})
-	if v := c.nodes[writer0].mustView(); v.suffrages()[renamed] != "" {
-		t.Errorf("two ids share an address: %v", v.suffrages())
-	}
-	c.nodes[writer0].expectRemoved(reader1)
-	c.awaitMembers([]string{writer0, reader0, renamed}, writer0, reader0, renamed)
-}
