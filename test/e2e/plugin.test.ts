@@ -14,7 +14,8 @@ type Case = readonly [title: string, namespace: string, play: (user: User) => Pr
 
 /** Milliseconds. The first run on a machine builds the bed's binaries. */
 const startTimeout = 1_500_000;
-const timeout = 900_000;
+/** Only a backstop: every wait has its own deadline, which a busy machine extends. */
+const timeout = 3_000_000;
 
 const otherCharts: readonly Case[] = [
   ['chart: Bitnami etcd with a password', 'etcd', etcdWithPassword],

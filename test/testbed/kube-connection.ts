@@ -32,7 +32,7 @@ export class KubeConnection {
     this.#pool = new Pool(access.server, {
       allowH2: false,
       connections: 32,
-      connect: { ca: access.ca, timeout: 5_000 },
+      connect: { ca: access.ca, timeout: DEADLINE },
       bodyTimeout: SILENCE,
     });
     this.#headers = { authorization: `Bearer ${access.token}`, accept: 'application/json' };

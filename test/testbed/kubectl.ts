@@ -1,23 +1,19 @@
 import { spawn } from 'node:child_process';
-import { text } from 'node:stream/consumers';
+import { type CommandResult, resultOf } from './command-result.ts';
 
-/** For a command that has no `--timeout` of its own. Milliseconds. */
-const DEADLINE = 60_000;
+/** Milliseconds, for a command without its own `--timeout`. */
+const TIMEOUT = 60_000;
 
 export interface KubectlOptions {
-  /** Path; default: the admin's. */
+  /** A path. Default: the admin's kubeconfig. */
   readonly kubeconfig?: string;
-  /** What it reads from standard input (`apply -f -`). */
+  /** Standard input, for `apply -f -`. */
   readonly input?: string;
 }
 
-export interface KubectlResult {
-  readonly stdout: string;
-  readonly stderr: string;
-  readonly code: number;
-}
+export type KubectlResult = CommandResult;
 
-/** Runs kubectl to its end, at most a minute, or as long as it was told to wait; any exit code is an answer. */
+/** Runs kubectl. A non-zero exit code is returned, not thrown. */
 export async function kubectl(
   file: string,
   files: { readonly config: string; readonly home: string },
@@ -26,16 +22,10 @@ export async function kubectl(
 ): Promise<KubectlResult> {
   const child = spawn(file, [`--kubeconfig=${files.config}`, ...args], {
     stdio: 'pipe',
-    ...(args.some((arg) => arg.startsWith('--timeout=')) ? {} : { timeout: DEADLINE, killSignal: 'SIGKILL' }),
-    // Its discovery cache goes where everything of the run goes.
+    // HOME keeps the discovery cache inside the run's folder.
     env: { PATH: process.env['PATH'] ?? '', HOME: files.home },
   });
   child.stdin.on('error', () => undefined);
   child.stdin.end(input);
-  const ended = new Promise<number>((resolve, reject) => {
-    child.once('error', reject);
-    child.once('close', (code) => resolve(code ?? -1));
-  });
-  const [stdout, stderr, code] = await Promise.all([text(child.stdout), text(child.stderr), ended]);
-  return { stdout, stderr, code };
+  return resultOf(child, args.some((arg) => arg.startsWith('--timeout=')) ? undefined : TIMEOUT);
 }

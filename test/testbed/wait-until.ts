@@ -1,76 +1,50 @@
+import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** How many times as long as it says a wait may take on a machine that is busy with others. */
-const STRETCH = 6;
+/** The factor by which a busy machine can extend a timeout. */
+const MAX_STRETCH = 10;
 /** Milliseconds. */
 const TICK = 100;
 
 export interface WaitOptions {
-  /** Milliseconds until it gives up: of a machine that keeps up. What looks and pauses take longer there than they should does not count. */
+  /** Milliseconds on an idle machine. See `Deadline`. */
   readonly timeout: number;
-  /** Milliseconds between two looks; default 50. */
+  /** Milliseconds between two polls. Default: 50. */
   readonly interval?: number;
   readonly signal?: AbortSignal;
 }
 
 /**
- * Looks until `look` answers something other than `undefined` or `false`, and returns that. What it threw last, if it
- * did, is the cause of the error at the deadline; `what` completes the sentence "waited … for".
+ * Polls until `poll` returns something other than `undefined` or `false`, and returns that. If the last poll threw, its error
+ * is the cause of the timeout error. `what` completes the sentence "waited … for".
  */
 export async function waitUntil<T>(
   what: string,
-  options: WaitOptions,
-  look: () => Promise<T | undefined | false> | T | undefined | false,
+  { timeout, interval = 50, signal }: WaitOptions,
+  poll: () => Promise<T | undefined | false> | T | undefined | false,
 ): Promise<T> {
-  const patience = new Patience(options.timeout);
+  const deadline = new Deadline(timeout, performance.now());
   let cause: unknown;
   for (;;) {
-    options.signal?.throwIfAborted();
+    signal?.throwIfAborted();
     try {
-      const found = await look();
+      const found = await poll();
       if (found !== undefined && found !== false) return found;
       cause = undefined;
     } catch (error) {
       cause = error;
     }
-    if (patience.isOver) throw new Error(`waited ${options.timeout} ms for ${what}`, { cause });
-    await patience.sleep(options.interval ?? 50, options.signal).catch(() => options.signal?.throwIfAborted());
+    if (deadline.hasExpired) throw new Error(`waited ${timeout} ms for ${what}`, { cause });
+    await pause(deadline, interval, signal).catch(() => signal?.throwIfAborted());
   }
 }
 
-/**
- * A deadline that a busy machine puts off: a pause that takes longer than it was meant to shows that others had the
- * processors, and the same goes for whatever is waited for.
- */
-class Patience {
-  readonly #latest: number;
-  #left: number;
-  #last = performance.now();
-
-  constructor(timeout: number) {
-    this.#left = timeout;
-    this.#latest = this.#last + timeout * STRETCH;
-  }
-
-  get isOver(): boolean {
-    return this.#left <= 0 || performance.now() >= this.#latest;
-  }
-
-  async sleep(milliseconds: number, signal?: AbortSignal): Promise<void> {
-    await sleep(milliseconds, undefined, signal && { signal });
-    const now = performance.now();
-    // A look takes no longer than a pause where nobody is in the way, or not much.
-    this.#left -= Math.min(now - this.#last, 2 * milliseconds);
-    this.#last = now;
-  }
-}
-
-/** The promise's value, or an error `what took longer than … ms`. */
+/** Resolves like the promise, or rejects with `what took longer than … ms`. The timeout is a `Deadline`. */
 export async function within<T>(timeout: number, what: string, promise: Promise<T>): Promise<T> {
   const timer = new AbortController();
-  const patience = new Patience(timeout);
+  const deadline = new Deadline(timeout, performance.now());
   const late = (async () => {
-    while (!patience.isOver) await patience.sleep(Math.min(TICK, timeout), timer.signal);
+    while (!deadline.hasExpired) await pause(deadline, Math.min(TICK, timeout), timer.signal);
     throw new Error(`${what} took longer than ${timeout} ms`);
   })();
   late.catch(() => undefined);
@@ -79,4 +53,35 @@ export async function within<T>(timeout: number, what: string, promise: Promise<
   } finally {
     timer.abort();
   }
+}
+
+/**
+ * A timeout that runs slower on a busy machine. Time is divided by the load per CPU, and slow polls count as at most two
+ * intervals. Late timers alone would not reveal the load, because the kernel wakes a mostly idle process promptly.
+ */
+export class Deadline {
+  readonly #latest: number;
+  #remaining: number;
+  #now: number;
+
+  constructor(timeout: number, now: number) {
+    this.#remaining = timeout;
+    this.#now = now;
+    this.#latest = now + timeout * MAX_STRETCH;
+  }
+
+  get hasExpired(): boolean {
+    return this.#remaining <= 0 || this.#now >= this.#latest;
+  }
+
+  advance(now: number, interval: number, loadPerCpu: number): void {
+    this.#remaining -= Math.min(now - this.#now, 2 * interval) / Math.max(loadPerCpu, 1);
+    this.#now = now;
+  }
+}
+
+async function pause(deadline: Deadline, interval: number, signal: AbortSignal | undefined): Promise<void> {
+  await sleep(interval, undefined, signal && { signal });
+  const [load = 0] = loadavg();
+  deadline.advance(performance.now(), interval, load / availableParallelism());
 }

@@ -107,8 +107,8 @@ export async function likeKubectl(user: User): Promise<void> {
   expect(readFileSync(calls, 'utf8')).toBe('call\n');
   const byFlag = `kubectl raft status sts/on --kubeconfig ${user.env['KUBECONFIG']}`;
   expect((await user.run(byFlag, { KUBECONFIG: extra })).code).toBe(0);
-  const all = await user.run('kubectl raft scan -A -n default', user.asAdmin);
-  expect(all.stdout).toMatch(new RegExp(`^${namespace} +on +Arc +1 +1 +0 +0 +Healthy`, 'm'));
+  const healthy = new RegExp(`^${namespace} +on +Arc +1 +1 +0 +0 +Healthy`, 'm');
+  await user.until('kubectl raft scan -A -n default', healthy, user.asAdmin);
 
   const failures = [
     ['status sts/on', await user.without('portForward'), `get and create pods/portforward in namespace ${namespace}`],

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { dirname } from 'node:path';
-import { text } from 'node:stream/consumers';
 
+import { resultOf } from '../../testbed/command-result.ts';
 import type { ControlPlane } from '../../testbed/control-plane/start.ts';
 import type { KubectlResult } from '../../testbed/kubectl.ts';
 import type { RunFolder } from '../../testbed/run-folder.ts';
@@ -17,17 +17,10 @@ export function userEnvironment(
   return { PATH: folders.join(':'), HOME: run.folder('home') };
 }
 
-/** Runs a command line to its end, for at most two minutes. */
+/** Runs a command line, with a timeout of two minutes. */
 export async function shell(line: string, env: Variables): Promise<KubectlResult> {
-  const child = spawn('/bin/sh', ['-c', line], {
-    env,
-    cwd: env['HOME'],
-    timeout: 120_000,
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  const ended = new Promise<number>((resolve, reject) => {
-    child.once('error', reject).once('close', (code) => resolve(code ?? -1));
-  });
-  const [stdout, stderr, code] = await Promise.all([text(child.stdout), text(child.stderr), ended]);
-  return { stdout, stderr, code };
+  return resultOf(
+    spawn('/bin/sh', ['-c', line], { env, cwd: env['HOME'], stdio: ['ignore', 'pipe', 'pipe'] }),
+    120_000,
+  );
 }

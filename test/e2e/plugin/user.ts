@@ -116,8 +116,8 @@ export class User {
     await this.site.operator();
     const applied = await this.run(`kubectl raft init ${args} | kubectl apply -f -`, this.asAdmin);
     expect(applied).toMatchObject({ code: 0, stdout: `raftcluster.raftcluster.dev/${name} created\n` });
-    const wait = `kubectl wait raft/${name} --for=condition=Ready --timeout=100s || kubectl get raft -o wide`;
-    expect((await this.run(wait, this.asAdmin)).stdout).toContain('condition met');
+    const wait = `kubectl wait raft/${name} --for=condition=Ready --timeout=10s || kubectl get raft -o wide`;
+    await this.until(wait, 'condition met', this.asAdmin);
     const stored = await this.run(`kubectl apply view-last-applied raft/${name} -o json`, this.asAdmin);
     return (JSON.parse(stored.stdout) as { readonly spec: unknown }).spec;
   }

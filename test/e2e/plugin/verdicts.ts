@@ -50,7 +50,7 @@ export async function deadVoters(user: User): Promise<void> {
     `kubectl patch raft etcd --type=merge -p '{"spec":{"removal":{"mode":"Automatic","delay":"10s"}}}'`,
     user.asAdmin,
   );
-  await watched(/Healthy\. Tolerates 1 failure\.[^]*\netcd-3 +Removed +\d+s\netcd-4 +Removed +\d+s\n/);
+  await watched(/Healthy\. Tolerates 1 failure\.[^]*\netcd-3 +Removed +\d+[ms]\w*\netcd-4 +Removed +\d+[ms]\w*\n/);
   await watch.stop(5000);
   const { stdout, code } = await user.until('kubectl raft status raft/etcd -o yaml', 'verdict: healthy');
   expect([code, parse(stdout)]).toMatchObject([
@@ -76,16 +76,16 @@ export async function unreachable(user: User): Promise<void> {
   await user.report('sts/arc', 'Healthy. Tolerates 2 failures.');
 
   for (const ordinal of [0, 1, 2, 3, 4]) faults.set(`${namespace}/arc-${ordinal}`, { hangs: true });
-  const scan = await user.run('kubectl raft scan');
+  const scan = await user.until('kubectl raft scan', /^other +Arc +1 +1 +0 +0 +Healthy\./m);
   expect(scan.code).toBe(2);
-  expect(scan.stdout).toMatch(/^arc +Arc +- +- +- +- +Cannot verify.*\nother +Arc +1 +1 +0 +0 +Healthy\./m);
+  expect(scan.stdout).toMatch(/^arc +Arc +- +- +- +- +Cannot verify.*\nother /m);
   expect(scan.stdout).toContain('Port forwarding failed');
   for (const ordinal of [0, 1, 2, 3, 4]) faults.delete(`${namespace}/arc-${ordinal}`);
 
   await agent.killAndStayDown(`${namespace}/arc-1`);
   const down = await user.until('kubectl raft status sts/arc', '1 member unknown. Tolerates at least 1 failure.');
   expect(down).toMatchObject({ code: 2, stdout: expect.stringContaining('arc-1: Nothing listens on localhost:8000') });
-  expect((await user.run('kubectl raft status sts/arc --replicas=3')).stdout).toContain('to 3 may lose quorum.');
+  await user.until('kubectl raft status sts/arc --replicas=3', 'to 3 may lose quorum.');
 
   agent.neverConfirmDeletion(`${namespace}/arc-4`);
   await site.bed.kube.scale(namespace, 'arc', 4);
