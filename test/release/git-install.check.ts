@@ -1,6 +1,7 @@
 /**
- * `npm install` with the git URL of the last commit, which builds the operator from nothing but that, and what it brings
- * removes a dead voter: `node test/release/git-install.check.ts`. npm installs all packages for it: for the long tests.
+ * Installs the operator with `npm install` from the git URL of the last commit, and checks that it removes a dead
+ * voter: `node test/release/git-install.check.ts`. It is in the long lane, because npm installs every package for the
+ * build.
  */
 import { fileURLToPath } from 'node:url';
 

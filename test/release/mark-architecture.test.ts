@@ -25,7 +25,7 @@ test('an archive of an older engine says which architecture the image is for', (
   expect(read('abc.json')).toEqual({ ...config, architecture: 'arm64' });
 });
 
-test('so does one in the layout of OCI, where everything is still called by its digest', () => {
+test('an OCI archive gets the architecture too, and its digests stay valid', () => {
   const layer = blob('a layer');
   const image = blob(JSON.stringify({ config: blob(JSON.stringify(config)), layers: [layer] }));
   const annotations = { 'org.opencontainers.image.ref.name': '0.1.0-arm64' };

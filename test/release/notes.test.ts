@@ -24,7 +24,7 @@ test('the notes of a release are what the changelog says of its version', () => 
   expect(notesOf(changelog, '0.1.0', false)).toBe('- The first.\n');
 });
 
-test('before the changelog has the version, a trial takes what is unreleased, and a release is refused', () => {
+test('without a changelog entry, a trial build uses the unreleased notes and a release is refused', () => {
   expect(notesOf(changelog, '0.3.0', true)).toBe('- Something that comes.\n');
   expect(() => notesOf(changelog, '0.3.0', false)).toThrow('CHANGELOG.md has no entries under “## [0.3.0]”');
 });

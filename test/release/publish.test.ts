@@ -18,7 +18,9 @@ const archiveOf = (architecture: string): string => `raftcluster-operator-0.1.0-
 
 let folder: string;
 
-/** A checkout with a release, and programs that only write down how they were called; `buildx` fails, as Debian's client does. */
+/**
+ * A checkout with a release, and fake programs that record their arguments. `buildx` fails, as with Debian's client.
+ */
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'publish-'));
   cpSync('scripts/release/publish.sh', join(folder, 'scripts/release/publish.sh'));
@@ -61,7 +63,7 @@ test('nothing is published when a file has changed since its checksum', () => {
   expect(calls()).toEqual([]);
 });
 
-test('nor when the manifests name another image', () => {
+test('nothing is published when the manifests name another image', () => {
   expect(publish('registry.example.com/other').stderr).toContain('install.yaml does not reference the image');
   expect(calls()).toEqual([]);
 });

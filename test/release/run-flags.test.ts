@@ -14,7 +14,7 @@ test('an image runs the operator as tests and benchmarks do', () => {
   expect(Object.fromEntries(variables)).toEqual(smallMalloc);
 });
 
-test('its bundle is compiled with the same flags: with others Node.js would not take it', () => {
+test('the compile cache is built with the same flags, or Node.js would reject it', () => {
   const script = readFileSync('scripts/image/lay-out.sh', 'utf8');
   const [, flags = ''] = /--random-seed=1 ([^]+?)\/operator\/operator\.mjs/.exec(script) ?? [];
   expect(flags.split(/[\s\\]+/).filter(Boolean)).toEqual(nodeFlags);

@@ -10,15 +10,15 @@ const TLS = '/etc/arc/http-tls';
 
 export interface ArcSet {
   readonly namespace: string;
-  /** Of the StatefulSet; its headless Service is `<name>-headless`. */
+  /** The StatefulSet's name. Its headless Service is `<name>-headless`. */
   readonly name: string;
   readonly replicas: number;
   /** Default `parallel`. */
   readonly podManagement?: 'parallel' | 'orderedReady';
-  /** `claim` (default): a disk per ordinal, kept; `emptyDir`: lost with the pod. */
+  /** `claim` (default) keeps a PVC for each ordinal. `emptyDir` is lost with the pod. */
   readonly storage?: 'claim' | 'emptyDir';
   readonly role?: 'writer' | 'reader' | 'compactor';
-  /** The set whose first pods are the seeds, and whose first ordinal makes the cluster; default: this set. */
+  /** The StatefulSet whose first pods are the seeds, and whose first ordinal bootstraps. Default: this one. */
   readonly seedSet?: string;
   /** First ordinal; default 0. */
   readonly start?: number;
@@ -28,17 +28,17 @@ export interface ArcSet {
   readonly readToken?: string;
   /** The admin API speaks HTTPS with `tls.crt` and `tls.key` of this Secret. */
   readonly tlsSecret?: string;
-  /** How nodes call themselves: `podName` (default: arc-0, arc-1, …), or `oneBased` (pod arc-0 is node arc-1). */
+  /** Node IDs: `podName` (default: arc-0, arc-1, …), or `oneBased` (pod arc-0 is node arc-1). */
   readonly ids?: 'podName' | 'oneBased';
   /** Seconds; default 10. */
   readonly grace?: number;
   /** What SIGTERM does: `graceful` (default) leaves the cluster first. */
   readonly leave?: 'graceful' | 'none';
-  /** More flags of `arcd`. */
+  /** Extra flags for `arcd`. */
   readonly flags?: readonly string[];
 }
 
-/** A StatefulSet of `arcd` pods and its headless Service, in the shape that Arc's own chart gives them. */
+/** A StatefulSet of `arcd` pods and its headless Service, shaped like those of Arc's chart. */
 export function arcCluster(set: ArcSet): readonly Manifest[] {
   return [headlessService(set), statefulSet(set)];
 }
@@ -134,7 +134,7 @@ function flags(set: ArcSet): readonly string[] {
     `--seeds=${seeds.join(',')}`,
     `--data-dir=${DATA}`,
     `--leave=${set.leave ?? 'graceful'}`,
-    // Idle nodes are most of what the tests run: half as many heartbeats, for elections that take a second longer.
+    // Most test nodes are idle. This halves their heartbeats, and makes elections take a second longer.
     '--commit-timeout=250ms',
     '--time-scale=2',
     ...(set.seedSet === undefined ? [`--bootstrap-ordinal=${set.ids === 'oneBased' ? first + 1 : first}`] : []),
@@ -143,7 +143,7 @@ function flags(set: ArcSet): readonly string[] {
   ];
 }
 
-/** A shell as entry point, which makes the id from the ordinal as some charts do. */
+/** A shell entry point that derives the ID from the ordinal, as some charts do. */
 function oneBased(name: string): readonly string[] {
   return ['/bin/sh', '-c', `ARC_CLUSTER_NODE_ID=${name}-$((POD_INDEX + 1)) exec arcd "$@"`, 'arcd'];
 }

@@ -23,7 +23,7 @@ export interface ArcMember {
 
 const agent = new Agent({ allowH2: false, connect: { rejectUnauthorized: false } });
 
-/** One `arcd`, asked directly: for what a test wants to know apart from what the operator says. */
+/** A client for one `arcd`, so that tests can read its state independently of the operator. */
 export class ArcNode {
   readonly #address: string;
   readonly #origin: string;
@@ -53,37 +53,37 @@ export class ArcNode {
     return (await this.members()).filter(({ suffrage }) => suffrage === 'Voter').map(({ id }) => id);
   }
 
-  /** The id that this node takes for the leader; empty when it knows none. */
+  /** The leader's ID according to this node, or empty if it knows none. */
   async leader(): Promise<string> {
     return (await this.#cluster()).raft.leader_id ?? '';
   }
 
-  /** The Raft term that it is in. */
+  /** The node's current Raft term. */
   async term(): Promise<number> {
     return Number((await this.#cluster()).raft.stats?.['term']);
   }
 
-  /** Sets all faults of this node; what is left out is healthy again. */
+  /** Replaces all faults of this node. Omitted faults are cleared. */
   async setFaults(faults: Readonly<Record<string, unknown>>): Promise<void> {
     await this.#control('PUT', '/faults', faults);
   }
 
-  /** Raft and coordinator traffic with these ids, or with all (`*`), is dropped in both directions; none: it heals. */
+  /** Drops Raft and coordinator traffic to and from these IDs, or all peers (`*`). No IDs heals the partition. */
   async partitionFrom(...peers: readonly string[]): Promise<void> {
     await this.#control('PUT', '/partition', { peers });
   }
 
-  /** Says goodbye to the others as a node that stops, and goes on. */
+  /** Sends the leave notices of a stopping node, but keeps running. */
   async leave(): Promise<void> {
     await this.#control('POST', '/leave');
   }
 
-  /** The leader lets this voter lead. */
+  /** Transfers leadership to this voter. */
   async handOverTo(id: string): Promise<void> {
     await this.#control('POST', `/step-down?to=${id}`);
   }
 
-  /** The leader gives up its leadership. */
+  /** Makes the leader step down. */
   async stepDown(): Promise<void> {
     await this.#control('POST', '/step-down');
   }
@@ -111,7 +111,7 @@ async function send(
     origin,
     method,
     path,
-    // A pod that was frozen or killed leaves no connection behind that a later question would wait for.
+    // No keep-alive: a later request could hang on a connection to a frozen or killed pod.
     reset: true,
     headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
     body: content === undefined ? null : JSON.stringify(content),

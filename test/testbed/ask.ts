@@ -8,7 +8,7 @@ interface More {
   readonly content?: unknown;
 }
 
-/** What a store's node answers to a question of a test, as JSON. Throws unless it is a success. */
+/** Sends a request to a store's node and returns the parsed JSON. Throws unless it succeeds. */
 export async function ask(
   origin: string,
   method: 'GET' | 'PUT' | 'POST',
@@ -19,7 +19,7 @@ export async function ask(
     origin,
     method,
     path,
-    // A pod that was frozen or killed leaves no connection behind that a later question would wait for.
+    // No keep-alive: a later request could hang on a connection to a frozen or killed pod.
     reset: true,
     headers,
     body: content === undefined ? null : JSON.stringify(content),

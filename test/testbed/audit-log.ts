@@ -1,8 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 
-/** One request to the API server, at its end; watches appear when they end. Of the bed's own machinery only the ends of pods are in it. */
+/**
+ * A completed request to the API server. Watches appear when they close. Of the test bed's own requests, only pod
+ * deletions are logged.
+ */
 export interface AuditEntry {
-  /** `system:serviceaccount:<namespace>:<name>` of the operator; `admin` of the tests and of kubectl. */
+  /** `system:serviceaccount:<namespace>:<name>` for the operator, and `admin` for the tests and kubectl. */
   readonly user: string;
   readonly verb: string;
   readonly group: string;
@@ -12,7 +15,7 @@ export interface AuditEntry {
   readonly name: string;
   readonly uri: string;
   readonly status: number;
-  /** What admission left there, such as `<policy>/<key>`. */
+  /** Annotations from admission, such as `<policy>/<key>`. */
   readonly annotations: Readonly<Record<string, string>>;
   /** Forbidden by RBAC. */
   readonly denied: boolean;

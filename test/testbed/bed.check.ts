@@ -1,6 +1,6 @@
 /**
- * Shows that the test bed itself works: `node test/testbed/bed.check.ts`. A cluster of three on a real control plane
- * survives a crash, keeps a dead voter after a scale-down without a leave, and leaves nothing behind.
+ * Tests the test bed: `node test/testbed/bed.check.ts`. A three-node cluster on a real control plane survives a crash,
+ * keeps a dead voter after an ungraceful scale-down, and is cleaned up completely.
  */
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';

@@ -27,21 +27,21 @@ export interface BedOptions
   extends Omit<ApiServerOptions, 'emulatedVersion'>, Pick<ControllerManagerOptions, 'controllers'> {
   /** The version of Kubernetes, as `selectControlPlane` takes it; default: `newest`. */
   readonly kubernetes?: string;
-  /** Hears a line about every step that takes long; default: standard error. */
+  /** Logs the progress of slow steps. Default: standard error. */
   readonly say?: (line: string) => void;
-  /** More image names, each with an executable of this machine. */
+  /** Extra images, each mapped to a local executable. */
   readonly images?: Readonly<Record<string, string>>;
 }
 
 /**
- * A Kubernetes cluster of real parts on loopback, with one node. It belongs to this process: when the process ends,
- * whatever way, everything that the bed started ends too.
+ * Starts a one-node Kubernetes cluster from real components on loopback. Everything that it starts is stopped when this
+ * process exits, for whatever reason.
  */
 export async function startBed(options: BedOptions = {}): Promise<Bed> {
   const say = options.say ?? ((line: string) => console.error(line));
   const selection = await selectControlPlane(options.kubernetes ?? 'newest', say);
   const images = { [ARCD_IMAGE]: await buildArcd(say), ...options.images };
-  // The folder last, and nothing awaited after it: from here on `Lifetime` removes it, whatever comes.
+  // Create the folder last and await nothing after it, so that `Lifetime` is certain to remove it.
   const network = await Network.claim();
   const parts = { run: new RunFolder(), processes: new Processes(), network };
   const stops: (() => Promise<void>)[] = [];
@@ -94,7 +94,7 @@ export class Bed {
   readonly controlPlane: ControlPlane;
   /** As admin. */
   readonly kube: KubeClient;
-  /** For what a test starts beside the pods, such as the operator: it ends with the bed. */
+  /** Extra processes, such as the operator. They are stopped with the bed. */
   readonly processes: Processes;
   readonly run: RunFolder;
   readonly #parts: Parts;
@@ -120,7 +120,7 @@ export class Bed {
     return this.controlPlane.adminKubeconfig;
   }
 
-  /** Another node; pods come to it by the nodeSelector `kubernetes.io/hostname`. */
+  /** Adds a node. Pods select it with the nodeSelector `kubernetes.io/hostname`. */
   async addNode(name: string): Promise<NodeAgent> {
     const { agents: kube, images, network, processes, run, stops } = this.#parts;
     const host = { kube, run, images, hostIP: network.controlPlane, extraEnv: this.#podEnv };
@@ -131,7 +131,7 @@ export class Bed {
     return agent;
   }
 
-  /** Makes a namespace; resolves when pods can be created in it. */
+  /** Creates a namespace, and resolves when pods can be created in it. */
   async namespace(name: string, labels: Readonly<Record<string, string>> = {}): Promise<string> {
     await this.kube.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels } });
     await waitUntil(`the default ServiceAccount of ${name}`, { timeout: 30_000 }, () =>
@@ -140,12 +140,12 @@ export class Bed {
     return name;
   }
 
-  /** What the stores' pods of a namespace were asked, dead pods' too, in the order of time. */
+  /** The requests that the store pods of a namespace received, including dead pods, in chronological order. */
   requestLog(namespace: string): readonly LoggedRequest[] {
     return readRequestLog(this.run.folder('requests', namespace));
   }
 
-  /** What tests, operators and kubectl asked of the API server so far. */
+  /** The API requests of tests, operators and kubectl so far. */
   auditLog(): readonly AuditEntry[] {
     return readAuditLog(this.controlPlane.auditLog);
   }
@@ -155,7 +155,7 @@ export class Bed {
     return readFileSync(join(this.run.folder('logs', namespace), `${pod}-${uid}.log`), 'utf8');
   }
 
-  /** Runs the built kubectl, as admin unless told otherwise. */
+  /** Runs kubectl, by default as admin. */
   kubectl(args: readonly string[], options: KubectlOptions = {}): Promise<KubectlResult> {
     const config = options.kubeconfig ?? this.adminKubeconfig;
     return kubectl(this.controlPlane.kubectl, { config, home: this.run.folder('home') }, args, options.input);
@@ -168,22 +168,22 @@ export class Bed {
     return this.run.file(`${namespace}-${serviceAccount}.kubeconfig`, text);
   }
 
-  /** Runs `action` first of all when the bed stops, by whatever signal: for what needs the API server to end well. */
+  /** Runs `action` first when the bed stops, also on a signal. For cleanup that needs the API server. */
   onStop(action: () => Promise<void>): void {
     this.#parts.stops.unshift(action);
   }
 
-  /** Ends every process and removes every file. Safe to call twice. */
+  /** Stops every process and removes every file. Safe to call twice. */
   stop(): Promise<void> {
     return this.#parts.lifetime.end();
   }
 
-  /** Where a store finds the others' names and writes down what it is asked: for `arcd`, and for what wraps the other images. */
+  /** The hosts file and request log for `arcd` and for the wrappers of the other images. */
   readonly #podEnv = (pod: Pod, address: string): Record<string, string> => {
     const { namespace = 'default', name, uid = '' } = pod.metadata;
     const [hosts, log] = [this.#hosts.path, requestLogFile(this.run.folder('requests', namespace), name, uid)];
     const ofArcd = { ARCD_HOSTS: hosts, ARCD_REQUEST_LOG: log };
-    // Many stores that do little: on one thread each takes a fifth less of the processors.
+    // The stores are mostly idle, and use a fifth less CPU with one thread each.
     return { ...ofArcd, POD_HOSTS: hosts, POD_REQUEST_LOG: log, POD_ADDRESS: address, GOMAXPROCS: '1' };
   };
 }
@@ -197,7 +197,7 @@ async function stopAll(stops: readonly (() => Promise<void>)[], parts: Shared): 
   if (failures.length > 0) throw new AggregateError(failures, 'the test bed did not stop cleanly');
 }
 
-/** What can be done at once, in an `exit` handler too. */
+/** The synchronous part of the cleanup, which is safe in an `exit` handler. */
 function abandon({ processes, network, run }: Shared): void {
   processes.killAll();
   network.release();

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 /**
- * The command line that runs a program so that the kernel kills it when we die, whatever we died of. `setpriv` replaces
- * itself by the program, so the process id stays the program's own. Where it is missing, the program runs as it is.
+ * Wraps a command so that the kernel kills it when this process dies. `setpriv` execs the program, so the pid is the
+ * program's own. Without `setpriv`, the command is unchanged.
  */
 export function dyingWithUs(file: string, args: readonly string[]): readonly [string, string[]] {
   if (SETPRIV === undefined) return [file, [...args]];

@@ -3,37 +3,37 @@ import { ETCD_VOLUME, etcdCommand, hasStartScript, PRE_STOP } from './etcd-start
 import type { EtcdStartup } from './etcd-startup.ts';
 import type { Manifest } from './kube-object.ts';
 
-/** `front` hands the admin API's requests on and writes them down; without TLS only. */
+/** `front` is a proxy that logs the admin API's requests. It exists only without TLS. */
 export const ETCD_PORTS = { client: 2_379, peer: 2_380, metrics: 2_381, front: 12_379 } as const;
 
 const TLS = '/etc/etcd/tls';
 
 export interface EtcdSet extends EtcdStartup {
   readonly namespace: string;
-  /** Of the StatefulSet and of its headless Service. */
+  /** The name of the StatefulSet and of its headless Service. */
   readonly name: string;
   readonly replicas: number;
   /** Default 3.7. */
   readonly version?: EtcdVersion;
-  /** So many first pods make the cluster; the others add themselves. Default: `replicas`. */
+  /** The number of pods that bootstrap the cluster. Later pods add themselves. Default: `replicas`. */
   readonly initialSize?: number;
   /** First ordinal; default 0. */
   readonly start?: number;
-  /** The set whose cluster the pods join; default: this set's own. */
+  /** The StatefulSet whose cluster the pods join. Default: this one. */
   readonly seedSet?: string;
   /** Default `parallel`. */
   readonly podManagement?: 'parallel' | 'orderedReady';
-  /** `claim` (default): a disk per ordinal, kept; `emptyDir`: lost with the pod. */
+  /** `claim` (default) keeps a PVC for each ordinal. `emptyDir` is lost with the pod. */
   readonly storage?: 'claim' | 'emptyDir';
-  /** Of the claims: each waits for a volume of this class. */
+  /** Each PVC waits for a volume of this storage class. */
   readonly storageClass?: string;
-  /** Clients are served with `tls.crt` and `tls.key` of this Secret, and must show a certificate of its `ca.crt`. */
+  /** Serves clients with `tls.crt` and `tls.key` of this Secret, and requires certificates signed by its `ca.crt`. */
   readonly tlsSecret?: string;
-  /** Members speak TLS among themselves, with certificates that each makes for itself; clients are another matter. */
+  /** Enables peer TLS with self-signed certificates. Client connections are not affected. */
   readonly peerTls?: boolean;
-  /** What a pod does before it ends: `preStop` takes its member out of the cluster; default: nothing. */
+  /** `preStop` removes the pod's member before the pod stops. Default: it stays a member. */
   readonly leave?: 'preStop' | 'none';
-  /** More flags of etcd. */
+  /** Extra flags for etcd. */
   readonly flags?: readonly string[];
 }
 
@@ -41,7 +41,7 @@ export function etcdImage(version: EtcdVersion): string {
   return `etcd:${version}`;
 }
 
-/** A StatefulSet of etcd pods and its headless Service, as people write them by hand. */
+/** A typical hand-written StatefulSet of etcd pods, and its headless Service. */
 export function etcdCluster(set: EtcdSet): readonly Manifest[] {
   return [headlessService(set), statefulSet(set)];
 }
@@ -132,7 +132,7 @@ function flags(set: EtcdSet): readonly string[] {
     '--initial-advertise-peer-urls=$(PEER_URL)',
     ...(set.tlsSecret === undefined ? [] : ['--client-cert-auth', ...pair.map((flag) => `--${flag}`)]),
     ...(set.peerTls === true ? ['--peer-auto-tls'] : []),
-    // The data is thrown away with the run.
+    // The data is discarded after the run.
     '--unsafe-no-fsync',
     '--log-level=warn',
     ...(set.flags ?? []),

@@ -1,11 +1,11 @@
 import { Agent } from 'undici';
 import { ETCD_PORTS } from './etcd-cluster.ts';
 
-/** Longer than a server waits for a quorum that it has lost. Milliseconds. */
+/** Milliseconds. Longer than a server waits for a lost quorum. */
 const DEADLINE = 8_000;
 
 export interface EtcdAccess {
-  /** What is shown to the server, and whom its own certificate is to be signed by. */
+  /** The client certificate, and the CA of the server's certificate. */
   readonly tls?: { readonly cert: string; readonly key: string; readonly ca: string };
   /** Default `root`. */
   readonly username?: string;
@@ -27,7 +27,7 @@ interface Listed {
   readonly isLearner?: boolean;
 }
 
-/** One etcd server, asked directly: for what a test wants to know apart from what the operator says. */
+/** A client for one etcd server, so that tests can read its state independently of the operator. */
 export class EtcdNode {
   readonly #address: string;
   readonly #access: EtcdAccess;
@@ -37,7 +37,7 @@ export class EtcdNode {
     const { tls } = access;
     this.#address = address;
     this.#access = access;
-    // Its certificate names names, and it is asked by address.
+    // The certificate has DNS names, but the client connects by address.
     const connect = tls === undefined ? {} : { ...tls, checkServerIdentity: () => undefined };
     this.#agent = new Agent({ allowH2: false, connect });
   }
@@ -55,21 +55,21 @@ export class EtcdNode {
     return (await this.members()).filter(({ isLearner }) => !isLearner).map(({ id, name }) => name || id);
   }
 
-  /** The name of the member that this server takes for the leader; empty when it knows none. */
+  /** The leader's name according to this server, or empty if it knows none. */
   async leader(): Promise<string> {
     const { leader = '0' } = (await this.call('/v3/maintenance/status')) as { readonly leader?: string };
     const id = BigInt(leader).toString(16);
     return (await this.members()).find((member) => member.id === id)?.name ?? '';
   }
 
-  /** This server, which must lead, hands the leadership to the member with this name. */
+  /** Transfers leadership from this server to the named member. */
   async handOverTo(name: string): Promise<void> {
     const successor = (await this.members()).find((member) => member.name === name);
     if (successor === undefined) throw new Error(`${name} is no member`);
     await this.call('/v3/maintenance/transfer-leadership', { targetID: BigInt(`0x${successor.id}`).toString() });
   }
 
-  /** From now on nobody is served without being `root`, with this password. */
+  /** Enables authentication, with this password for `root`. */
   async requirePassword(password: string): Promise<void> {
     await this.call('/v3/auth/user/add', { name: 'root', password });
     await this.call('/v3/auth/role/add', { name: 'root' });
@@ -77,13 +77,13 @@ export class EtcdNode {
     await this.call('/v3/auth/enable');
   }
 
-  /** What removals meet that come through the front; what is left out is healthy again. */
+  /** Replaces the faults that the front injects into removals. Omitted faults are cleared. */
   async setFaults(faults: Readonly<Record<string, unknown>>): Promise<void> {
     const origin = `http://${this.#address}:${ETCD_PORTS.front}`;
     await this.#send(origin, 'PUT', '/faults', faults);
   }
 
-  /** What the JSON API answers; throws unless it is a success. */
+  /** Calls the JSON API. Throws unless the request succeeds. */
   async call(path: string, body: Readonly<Record<string, unknown>> = {}): Promise<unknown> {
     const { username = 'root', password, tls } = this.#access;
     const origin = `${tls === undefined ? 'http' : 'https'}://${this.#address}:${ETCD_PORTS.client}`;
@@ -105,7 +105,7 @@ export class EtcdNode {
       origin,
       method,
       path,
-      // A pod that was frozen or killed leaves no connection behind that a later question would wait for.
+      // No keep-alive: a later request could hang on a connection to a frozen or killed pod.
       reset: true,
       headers: { ...headers, 'content-type': 'application/json', accept: 'application/json' },
       body: JSON.stringify(content),

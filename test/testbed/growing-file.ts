@@ -1,6 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 
-/** What the lines of a file say that others append to. Each is read once, however often somebody asks. */
+/** The parsed lines of a file that other processes append to. Each line is read only once. */
 export class GrowingFile<T> {
   readonly #path: string;
   readonly #read: (line: string) => readonly T[];
@@ -12,7 +12,7 @@ export class GrowingFile<T> {
     this.#read = read;
   }
 
-  /** What follows the last line break is still being written: it is left for the next time. */
+  /** Text after the last newline is incomplete, and is left for the next read. */
   get entries(): readonly T[] {
     const added = this.#added();
     const end = added.lastIndexOf('\n') + 1;

@@ -1,4 +1,4 @@
-/** The API server answered, and refused. */
+/** An error response from the API server. */
 export class KubeAnswerError extends Error {
   override readonly name = 'KubeAnswerError';
   /** HTTP status. */

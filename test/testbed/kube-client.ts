@@ -16,7 +16,9 @@ export interface DeleteOptions {
 
 export type PatchKind = 'merge' | 'strategic-merge' | 'json';
 
-/** What tests ask of the API server. Every call has a deadline; a refusal is a `KubeAnswerError`. */
+/**
+ * The tests' client for the API server. Every call has a deadline, and an error response throws `KubeResponseError`.
+ */
 export class KubeClient {
   readonly connection: KubeConnection;
   readonly resources: Resources;
@@ -52,7 +54,7 @@ export class KubeClient {
     return this.connection.send('POST', path, { body: object });
   }
 
-  /** Server-side apply of objects, or of YAML with any number of documents; conflicts are won. */
+  /** Server-side apply of objects or multi-document YAML, forcing conflicts. */
   async apply(manifests: string | readonly Manifest[]): Promise<void> {
     for (const object of typeof manifests === 'string' ? documents(manifests) : manifests) {
       await this.connection.send('PATCH', await this.resources.path(refOf(object)), {
@@ -70,7 +72,7 @@ export class KubeClient {
     });
   }
 
-  /** Resolves when the server has taken the request; an object that is not there is no error. */
+  /** Resolves when the server has accepted the request. A missing object is not an error. */
   async delete(ref: KubeRef, options: DeleteOptions = {}): Promise<void> {
     const { uid, ...rest } = options;
     const body = { apiVersion: 'v1', kind: 'DeleteOptions', ...rest, ...(uid && { preconditions: { uid } }) };

@@ -1,7 +1,7 @@
 import { Pool } from 'undici';
 import { KubeAnswerError } from './kube-answer-error.ts';
 
-/** Milliseconds for one request: a busy machine has taken more than 15 s for some. */
+/** Milliseconds for one request. On a busy machine, some take more than 15 s. */
 const DEADLINE = 60_000;
 /** Milliseconds a watch may be silent: bookmarks come about once a minute. */
 const SILENCE = 120_000;
@@ -38,7 +38,7 @@ export class KubeConnection {
     this.#headers = { authorization: `Bearer ${access.token}`, accept: 'application/json' };
   }
 
-  /** The parsed body of the answer. */
+  /** Returns the parsed response body. */
   async send(
     method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE',
     path: string,
@@ -59,7 +59,7 @@ export class KubeConnection {
     return text.startsWith('{') ? (JSON.parse(text) as unknown) : text;
   }
 
-  /** The body line by line, for as long as the server sends and `signal` allows. */
+  /** Yields the body line by line, until the server closes it or `signal` aborts. */
   async *lines(path: string, query: KubeQuery, signal: AbortSignal): AsyncGenerator<string> {
     const { statusCode, body } = await this.#pool.request({
       method: 'GET',

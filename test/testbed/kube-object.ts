@@ -1,4 +1,4 @@
-/** Which object, or without a name which collection. */
+/** Identifies an object, or without a name a collection. */
 export interface KubeRef {
   readonly apiVersion: string;
   readonly kind: string;
@@ -27,7 +27,7 @@ export interface Metadata {
   readonly finalizers?: readonly string[];
 }
 
-/** An object to send: what the kind of the object adds is checked by the server. */
+/** An object to send. The server validates the fields of its kind. */
 export interface Manifest {
   readonly apiVersion: string;
   readonly kind: string;

@@ -7,7 +7,7 @@ interface Resource {
   readonly namespaced: boolean;
 }
 
-/** Where each kind is served, as the server's own discovery says. */
+/** The API path of each kind, from the server's discovery. */
 export class Resources {
   readonly #connection: KubeConnection;
   readonly #known = new Map<string, Resource>();

@@ -11,8 +11,9 @@ interface WatchEvent<T> {
 }
 
 /**
- * Tells `changed` about every object of a collection and every change, and `gone` once about each that vanished, until
- * `signal` aborts. A broken watch is followed by a new list, so nothing is missed but what came and went in between.
+ * Calls `changed` for every object of a collection and every change, and `gone` once for each deleted object, until
+ * `signal` aborts. A broken watch is followed by a new list, which misses only objects that were created and deleted
+ * meanwhile.
  */
 export async function watch<T extends KubeObject>(
   kube: KubeClient,
@@ -36,7 +37,7 @@ export async function watch<T extends KubeObject>(
       }
     } catch (error) {
       if (signal.aborted) return;
-      // The API server may be away for a while: that is what some tests are about.
+      // Some tests stop the API server for a while.
       void error;
       await sleep(RETRY, undefined, { signal }).catch(() => undefined);
     }

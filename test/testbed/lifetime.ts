@@ -4,9 +4,9 @@ const ENOUGH_TIME = 30_000;
 const SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const;
 
 /**
- * Runs `stop` once, however the run ends: when asked, or by SIGINT, SIGTERM, SIGHUP or an uncaught error (then the
- * process ends too). `abandon` is what can still be done at once: at a second signal, when `stop` takes longer than
- * 30 s, and when the process exits without having stopped.
+ * Runs `stop` once: on request, on SIGINT, SIGTERM or SIGHUP, or on an uncaught error. In the last two cases the
+ * process then exits. `abandon` is the synchronous fallback, for a second signal, a `stop` that times out, or an exit
+ * without `stop`.
  */
 export class Lifetime {
   readonly #stop: () => Promise<void>;

@@ -12,7 +12,7 @@ test('no address is given twice, also when more than one block is used up', asyn
   expect(new Set(addresses.map(blockOf)).size).toBe(3);
 });
 
-test('two runs have nothing in common', async () => {
+test('two runs share no address', async () => {
   const [one, other] = [await claim(), await claim()];
   expect(blockOf(await one.nextAddress())).not.toBe(blockOf(await other.nextAddress()));
 });
@@ -31,7 +31,7 @@ test('free ports differ', async () => {
   expect(new Set(ports).size).toBe(3);
 });
 
-test('a port that somebody listens on everywhere is named', async () => {
+test('a port that is in use on all addresses is reported', async () => {
   const network = await claim();
   const taken = createServer();
   await new Promise<void>((resolve) => taken.listen(0, '0.0.0.0', resolve));

@@ -1,19 +1,19 @@
 import { createServer, type Server } from 'node:net';
 
-/** Where a claim is held: no pod gets this host number, and nothing else listens on this port. */
+/** The address of a block's reservation. No pod gets this host number, and nothing else uses this port. */
 const CLAIM = { host: 254, port: 64_111 };
 const FIRST_POD = 2;
 const LAST_POD = 253;
 
 /**
- * A part of loopback that belongs to this run alone, 127.a.b.0/24 at a time: each is claimed by a listening socket, so
- * two runs on one machine never meet and a claim ends with its process, whatever that died of.
+ * Loopback addresses reserved for this run, in blocks of 127.a.b.0/24. A listening socket holds each reservation, so
+ * concurrent runs never collide, and a block is released when its process dies.
  */
 export class Network {
   readonly #claims: Server[];
   readonly #blocks: string[];
   #next = FIRST_POD;
-  /** One caller after the other: claiming takes a moment. */
+  /** Serializes callers, because reserving a block is asynchronous. */
   #turn: Promise<unknown> = Promise.resolve();
 
   private constructor(block: string, claim: Server) {
@@ -30,7 +30,7 @@ export class Network {
     return `${this.#blocks[0]}.1`;
   }
 
-  /** An address that nothing in this run had before; another block is claimed when one is used up. */
+  /** An address that this run has not used. Reserves another block when the current one is exhausted. */
   nextAddress(): Promise<string> {
     const address = this.#turn.then(() => this.#take());
     this.#turn = address.catch(() => undefined);
@@ -64,7 +64,7 @@ export async function freePorts(address: string, count: number): Promise<readonl
   );
 }
 
-/** An error that names the port when a program of this machine listens on it on all addresses, and so on the pods' too. */
+/** Throws, naming the port, if a local program listens on it on all addresses, which include the pods'. */
 export async function requireFree(address: string, ports: readonly number[]): Promise<void> {
   for (const port of ports) {
     try {
@@ -79,7 +79,7 @@ export async function requireFree(address: string, ports: readonly number[]): Pr
 
 async function claimBlock(): Promise<[string, Server]> {
   for (let attempt = 0; attempt < 100; attempt += 1) {
-    // 127.0 to 127.15 and what is above 127.240 are left to the system's own uses.
+    // Blocks below 127.16 and above 127.240 are left to the system.
     const block = `127.${16 + Math.floor(Math.random() * 224)}.${Math.floor(Math.random() * 256)}`;
     try {
       const claim = await listen(CLAIM.port, `${block}.${CLAIM.host}`);

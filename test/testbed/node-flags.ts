@@ -1,8 +1,8 @@
 /**
- * As an image is to run it, for a small footprint (docs/development/decisions/0006): one thread for V8's own work, no optimizing of
- * undici's HTTP parser (WebAssembly; memory that is never given back), and room for what is in use while thousands of pods are
- * asked. Young garbage is collected also while the old is marked: it would grow old with it. With a malloc that gives memory
- * back, and the compiled bundle kept between starts.
+ * The image's Node.js flags, for a small footprint (docs/development/decisions/0006): one V8 worker thread, no
+ * optimization of undici's WebAssembly HTTP parser (its memory is never released), and a young generation large enough
+ * for polling thousands of pods. Scavenges continue during old-generation marking, so that short-lived garbage is not
+ * promoted. The image also tunes malloc to release memory, and caches the compiled bundle.
  */
 export const nodeFlags = [
   '--max-semi-space-size=4',

@@ -1,7 +1,7 @@
 import { ARCD_IMAGE } from './arc-cluster.ts';
 import type { Manifest } from './kube-object.ts';
 
-/** What the stores that `arcd` plays beside Arc have of their own, as their charts give it to them. */
+/** The chart settings of the stores that `arcd` emulates in addition to Arc. */
 export const playedStores = {
   rqlite: {
     ports: { http: 4_001, raft: 4_002 },
@@ -13,7 +13,7 @@ export const playedStores = {
   openbao: {
     ports: { http: 8_200, raft: 8_201 },
     service: 'internal',
-    // Its pods are started one after the other there, and made a cluster by hand.
+    // Its chart starts the pods in order, and the cluster is formed by hand.
     podManagement: 'Parallel',
     ready: '/v1/sys/health?standbyok=true',
     claim: { name: 'data', mountPath: '/openbao/data' },
@@ -22,7 +22,7 @@ export const playedStores = {
 
 export type PlayedStoreName = keyof typeof playedStores;
 
-/** `peers` is where nodes speak to each other beside Raft; the real ones do so on Raft's port. */
+/** `peers` carries the nodes' traffic other than Raft. The real stores use the Raft port for it. */
 export const PLAYED_PORTS = { control: 8_001, peers: 9_100 } as const;
 
 const SENSITIVE = '/config/sensitive';
@@ -30,14 +30,14 @@ const SENSITIVE = '/config/sensitive';
 export interface PlayedSet {
   readonly store: PlayedStoreName;
   readonly namespace: string;
-  /** Of the StatefulSet; that of its headless Service begins with it. */
+  /** The StatefulSet's name, and the prefix of its headless Service's. */
   readonly name: string;
   readonly replicas: number;
-  /** So many pods without data make the cluster together. Default: `replicas`. */
+  /** The number of empty pods that bootstrap the cluster together. Default: `replicas`. */
   readonly initialSize?: number;
-  /** rqlite: key `users.json` of this Secret has its users; default: nobody is asked who he is. */
+  /** rqlite: the Secret whose key `users.json` lists the users. Default: no authentication. */
   readonly usersSecret?: string;
-  /** OpenBao: key `bootstrap-token` of this Secret is the token that may do everything; default: none is asked for. */
+  /** OpenBao: the Secret whose key `bootstrap-token` is the root token. Default: no authentication. */
   readonly tokenSecret?: string;
   /** More flags for the test node, such as `--rqlite-release` or `--reloaded`. */
   readonly flags?: readonly string[];
@@ -45,7 +45,7 @@ export interface PlayedSet {
   readonly leave?: 'graceful' | 'none';
 }
 
-/** A StatefulSet of `arcd` pods that play another store, and its headless Service. */
+/** A StatefulSet of `arcd` pods that emulate another store, and its headless Service. */
 export function playedCluster(set: PlayedSet): readonly Manifest[] {
   return [headlessService(set), statefulSet(set)];
 }
@@ -137,7 +137,7 @@ function flags(set: PlayedSet): readonly string[] {
     `--bootstrap-expect=${initialSize}`,
     `--data-dir=${claim.mountPath}`,
     `--leave=${leave}`,
-    // Idle nodes are most of what the tests run.
+    // Most test nodes are idle, so fewer heartbeats save CPU.
     '--commit-timeout=250ms',
     ...(usersSecret === undefined ? [] : [`--users=${SENSITIVE}/users.json`]),
     ...(set.flags ?? []),

@@ -2,7 +2,7 @@ import { ask } from './ask.ts';
 import { PLAYED_PORTS, playedStores } from './played-cluster.ts';
 import type { PlayedStoreName } from './played-cluster.ts';
 
-/** What a node says of the cluster. */
+/** A node's view of the cluster. */
 interface Told {
   /** Empty when it knows none. */
   readonly leader: string;
@@ -46,11 +46,11 @@ const questions: Readonly<Record<PlayedStoreName, { readonly path: string; reado
     },
   };
 
-/** One node that plays rqlite or OpenBao, asked directly: for what a test wants to know apart from what the operator says. */
+/** A client for one emulated rqlite or OpenBao node, so that tests can read its state independently of the operator. */
 export class PlayedNode {
   readonly #store: PlayedStoreName;
   readonly #address: string;
-  /** What our own questions show to be answered. */
+  /** The credentials for the tests' own requests. */
   readonly #access: Readonly<Record<string, string>>;
 
   constructor(store: PlayedStoreName, address: string, access: Readonly<Record<string, string>> = {}) {
@@ -64,17 +64,17 @@ export class PlayedNode {
     return (await this.#ask()).voters;
   }
 
-  /** The id that this node takes for the leader; empty when it knows none. */
+  /** The leader's ID according to this node, or empty if it knows none. */
   async leader(): Promise<string> {
     return (await this.#ask()).leader;
   }
 
-  /** This node, which must lead, hands the leadership to that one. */
+  /** Transfers leadership from this node to the given one. */
   async handOverTo(id: string): Promise<void> {
     await this.#send(PLAYED_PORTS.control, 'POST', `/step-down?to=${id}`);
   }
 
-  /** Sets all faults of this node; what is left out is healthy again. */
+  /** Replaces all faults of this node. Omitted faults are cleared. */
   async setFaults(faults: Readonly<Record<string, unknown>>): Promise<void> {
     await this.#send(PLAYED_PORTS.control, 'PUT', '/faults', faults);
   }

@@ -1,21 +1,21 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * Names one process for as long as the machine is up: its id and, where `/proc` tells, its start time, so that a
- * process id that was given to somebody else is not mistaken for the one that left a mark.
+ * Identifies a process by its pid and, where `/proc` exists, its start time, so that a reused pid is not mistaken for
+ * it.
  */
 export function processIdentity(pid: number): string {
   return `${pid} ${startTime(pid)}`;
 }
 
-/** Whether the process that this identity was taken from still runs. */
+/** Whether the process with this identity is still running. */
 export function isAlive(identity: string): boolean {
   const pid = Number.parseInt(identity, 10);
   if (!Number.isInteger(pid) || pid <= 0) return false;
   try {
     process.kill(pid, 0);
   } catch (error) {
-    // EPERM: somebody else's process, but a process.
+    // EPERM means that the process exists, but belongs to another user.
     if ((error as NodeJS.ErrnoException).code !== 'EPERM') return false;
   }
   const recorded = identity.trim().split(' ')[1];

@@ -4,14 +4,14 @@ import { dyingWithUs } from './dying-with-us.ts';
 import { within } from './wait-until.ts';
 
 export interface ProcessSpec {
-  /** What messages call it. */
+  /** The name in messages. */
   readonly name: string;
   readonly file: string;
   readonly args: readonly string[];
   /** The whole environment; default: this process's own. */
   readonly env?: Readonly<Record<string, string>>;
   readonly folder?: string;
-  /** Both outputs are appended to this file. */
+  /** Stdout and stderr are appended to this file. */
   readonly log: string;
 }
 
@@ -21,8 +21,8 @@ export interface Exit {
 }
 
 /**
- * Every process a run starts. Each is the leader of a session of its own, so Ctrl-C reaches only us and we decide the
- * order of the end; on Linux the kernel kills each one when we die, whatever we died of.
+ * Every process that a run starts. Each leads its own session, so Ctrl-C reaches only this process, which stops them in
+ * order. On Linux the kernel kills them if this process dies.
  */
 export class Processes {
   readonly #running = new Set<Managed>();
@@ -47,7 +47,7 @@ export class Processes {
 export class Managed {
   readonly name: string;
   readonly log: string;
-  /** Resolves when the process is gone, also when it could not be started (exit code 127). */
+  /** Resolves when the process has exited, or could not be started (exit code 127). */
   readonly exited: Promise<Exit>;
   readonly #child: ChildProcess;
   #over = false;
@@ -79,12 +79,12 @@ export class Managed {
     return this.#over;
   }
 
-  /** Sends a signal; nothing happens when the process is gone. */
+  /** Sends a signal, unless the process has exited. */
   signal(signal: NodeJS.Signals): void {
     if (!this.#over) this.#child.kill(signal);
   }
 
-  /** SIGTERM, then SIGKILL after `grace` milliseconds; resolves when it is gone. */
+  /** Sends SIGTERM, then SIGKILL after `grace` milliseconds. Resolves when the process has exited. */
   async stop(grace: number): Promise<Exit> {
     this.signal('SIGTERM');
     const killing = setTimeout(() => this.signal('SIGKILL'), grace);

@@ -11,13 +11,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('the lines of all pods are in the order of time, to the nanosecond', () => {
+test('the lines of all pods are sorted by time, to the nanosecond', () => {
   write('arc-0', line('12:00:00.5Z', '/b'), line('12:00:01Z', '/d'));
   write('arc-1', line('12:00:00.51Z', '/c'), line('12:00:00.500000001Z', '/b2'), line('12:00:00.45Z', '/a'));
   expect(readRequestLog(folder).map(({ path }) => path)).toEqual(['/a', '/b', '/b2', '/c', '/d']);
 });
 
-test('a line knows which pod wrote it', () => {
+test('a line names the pod that wrote it', () => {
   write('arc-0', line('12:00:00Z', '/a'));
   expect(readRequestLog(folder)[0]).toMatchObject({ pod: 'arc-0', podUid: 'u-1' });
 });
@@ -27,7 +27,7 @@ test('a line that is still being written, and the probes, are left out', () => {
   expect(readRequestLog(folder)).toHaveLength(1);
 });
 
-test('what is written between two looks is in the second, with the line that was unfinished', () => {
+test('a second read returns new lines, including one that was incomplete', () => {
   const [first, second] = [line('12:00:00Z', '/é'), line('12:00:01Z', '/b')];
   write('arc-0', first, second.slice(0, 30));
   expect(readRequestLog(folder).map(({ path }) => path)).toEqual(['/é']);

@@ -5,7 +5,7 @@ import { GrowingFile } from './growing-file.ts';
 
 /** One line of a store's request log, and which pod wrote it. */
 export interface LoggedRequest {
-  /** The name of the pod that was asked; with `podUid`, the very pod. */
+  /** The name of the pod that received the request. `podUid` identifies the instance. */
   readonly pod: string;
   readonly podUid: string;
   /** RFC 3339, nanoseconds. */
@@ -17,7 +17,7 @@ export interface LoggedRequest {
   readonly phase: 'received' | 'answered' | 'abandoned';
   readonly method: string;
   readonly path: string;
-  /** The name of the member that a removal is about, where the path does not name it (all but Arc). */
+  /** The member to remove, if the path does not name it (every store but Arc). */
   readonly member?: string;
   readonly status?: number;
   readonly tokenPresent: boolean;
@@ -26,18 +26,21 @@ export interface LoggedRequest {
   readonly remote: string;
 }
 
-/** Where a pod's process is to write its log. */
+/** The path of a pod's request log. */
 export function requestLogFile(folder: string, pod: string, uid: string): string {
   return join(folder, `${pod}~${uid}.jsonl`);
 }
 
-/** What all pods that wrote below this folder were asked, dead or alive, in the order of time; no readiness probes. */
+/**
+ * The requests logged below this folder by all pods, including dead ones, in chronological order. Readiness probes are
+ * omitted.
+ */
 export function readRequestLog(folder: string): readonly LoggedRequest[] {
   const files = readdirSync(folder).filter((name) => name.endsWith('.jsonl'));
   return files.flatMap((name) => fileAt(join(folder, name)).entries).toSorted((a, b) => a.at - b.at);
 }
 
-/** Tests look again and again until something is there. */
+/** Tests poll the logs, so parsed lines are cached. */
 const known = new Map<string, GrowingFile<LoggedRequest>>();
 
 function fileAt(path: string): GrowingFile<LoggedRequest> {
@@ -54,7 +57,7 @@ function requestIn(line: string, by: Pick<LoggedRequest, 'pod' | 'podUid'>): rea
   return isProbe ? [] : [{ ...entry, ...by, at: milliseconds(entry.time) }];
 }
 
-/** `Date` knows no more than milliseconds, and two nodes' lines may be closer than that. */
+/** `Date` has only millisecond precision, and the lines of two nodes may be closer than that. */
 export function milliseconds(time: string): number {
   const fraction = /\.(\d+)/.exec(time)?.[1] ?? '0';
   return Date.parse(time.replace(/\.\d+/, '')) + Number(`0.${fraction}`) * 1_000;

@@ -7,20 +7,20 @@ const PREFIX = 'raftcluster-operator-';
 const OWNER = 'owner';
 
 /**
- * Everything a run writes is in one folder under the system's temporary folder, marked with the process that owns it.
- * A run that was killed leaves its folder behind; the next run removes it.
+ * A temporary folder for everything that a run writes, marked with the owning process. If a run is killed, the next one
+ * removes its folder.
  */
 export class RunFolder {
   readonly path: string;
 
-  /** Runs of another `prefix` have more to put away than their folder, and do so themselves. */
+  /** Runs with another `prefix` leave more than a folder behind, and do their own cleanup. */
   constructor(prefix: string = PREFIX) {
     for (const path of abandonedRuns(prefix)) rmSync(path, { recursive: true, force: true });
     this.path = mkdtempSync(join(tmpdir(), prefix));
     writeFileSync(join(this.path, OWNER), processIdentity(process.pid));
   }
 
-  /** A folder inside, made when it is not there yet. */
+  /** The path of a subfolder, which is created if necessary. */
   folder(...parts: readonly string[]): string {
     const path = join(this.path, ...parts);
     mkdirSync(path, { recursive: true });
@@ -34,7 +34,7 @@ export class RunFolder {
     return path;
   }
 
-  /** Once more when the process ends: what was being started meanwhile may have made a folder in it again. */
+  /** Remove it again at exit, because a process that was still starting may have recreated it. */
   remove(): void {
     rmSync(this.path, { recursive: true, force: true, maxRetries: 5, retryDelay: 50 });
     if (removed.size === 0) process.once('exit', removeAgain);
@@ -59,7 +59,7 @@ export function abandonedRuns(prefix: string): readonly string[] {
     });
 }
 
-/** Undefined when there is no mark: then it is no run's folder, or one that is being made right now. */
+/** Undefined if there is no marker: the folder does not belong to a run, or is just being created. */
 function ownerOf(path: string): string | undefined {
   try {
     return readFileSync(join(path, OWNER), 'utf8');

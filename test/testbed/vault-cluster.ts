@@ -18,7 +18,7 @@ export interface VaultSet {
   readonly tlsFolder?: string;
   /** The host that all pods advertise in `api_addr`, as with a Service. Default: each pod's IP. */
   readonly apiHost?: string;
-  /** More settings, at the top level and for the listener. */
+  /** Extra settings, at the top level and for the listener. */
   readonly config?: Readonly<Record<string, unknown>>;
   readonly listener?: Readonly<Record<string, unknown>>;
 }

@@ -10,7 +10,7 @@ export interface VaultAccess {
   readonly token: string;
 }
 
-/** One Vault server, queried directly: for what a test wants to know apart from what the operator says. */
+/** A client for one Vault server, so that tests can read its state independently of the operator. */
 export class VaultNode {
   readonly #address: string;
   readonly #access: VaultAccess;
@@ -57,7 +57,7 @@ export class VaultNode {
     throw new Error('Vault accepts no successor');
   }
 
-  /** The faults that removals meet at the front. */
+  /** Replaces the faults that the front injects into removals. */
   async setFaults(faults: Readonly<Record<string, unknown>>): Promise<void> {
     await ask(`http://${this.#address}:${VAULT_PORTS.front}`, 'PUT', '/faults', { content: faults });
   }

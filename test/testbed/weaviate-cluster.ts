@@ -3,7 +3,7 @@ import type { Manifest } from './kube-object.ts';
 
 export const WEAVIATE_IMAGE = 'weaviate:1.39';
 
-/** As its chart has them; `data` is the port on which the members speak to each other, and which the operator asks. */
+/** The ports of its chart. `data` serves the cluster API, which the members and the operator use. */
 export const WEAVIATE_PORTS = { http: 8_080, gossip: 7_000, data: 7_001 } as const;
 
 const POD = fileURLToPath(new URL('weaviate/pod.ts', import.meta.url));
@@ -11,12 +11,12 @@ const DATA = '/var/lib/weaviate';
 
 export interface WeaviateSet {
   readonly namespace: string;
-  /** Of the StatefulSet; that of its headless Service begins with it. */
+  /** The StatefulSet's name, and the prefix of its headless Service's. */
   readonly name: string;
   readonly replicas: number;
-  /** So many first pods make the cluster together, and vote; later ones do not. Default: `replicas`. */
+  /** The number of pods that bootstrap the cluster and vote. Later pods are non-voters. Default: `replicas`. */
   readonly voters?: number;
-  /** Keys `username` and `password` of this Secret are those of the cluster API; default: nobody is asked who he is. */
+  /** The Secret whose keys `username` and `password` protect the cluster API. Default: no authentication. */
   readonly basicAuthSecret?: string;
 }
 

@@ -8,7 +8,7 @@ interface Shard {
   readonly replicas: readonly string[];
 }
 
-/** Where objects were written: a collection, or one tenant of it. */
+/** A collection, or one of its tenants. */
 interface Scope {
   readonly class: string;
   readonly tenant?: string;

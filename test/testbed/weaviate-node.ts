@@ -6,12 +6,12 @@ interface Statistics {
   readonly raft: { readonly latestConfiguration: readonly { readonly id: string; readonly suffrage: number }[] };
 }
 
-/** One Weaviate server, asked directly: for what a test wants to know apart from what the operator says. */
+/** A client for one Weaviate server, so that tests can read its state independently of the operator. */
 export class WeaviateNode {
   readonly #origin: string;
   readonly #access: Readonly<Record<string, string>>;
 
-  /** `access`: the headers by which it lets our own questions in. */
+  /** `access` holds the authentication headers for the tests' own requests. */
   constructor(address: string, access: Readonly<Record<string, string>> = {}) {
     this.#origin = `http://${address}:${WEAVIATE_PORTS.data}`;
     this.#access = access;
@@ -23,7 +23,7 @@ export class WeaviateNode {
     return raft.latestConfiguration.filter(({ suffrage }) => suffrage === 0).map(({ id }) => id);
   }
 
-  /** The id that this node takes for the leader; empty when it knows none. */
+  /** The leader's ID according to this node, or empty if it knows none. */
   async leader(): Promise<string> {
     return (await this.#statistics()).leaderId;
   }
@@ -32,7 +32,7 @@ export class WeaviateNode {
     throw new Error('Weaviate names no successor');
   }
 
-  /** What removals meet that it is asked for; what is left out is healthy again. */
+  /** Replaces the faults that are injected into removals. Omitted faults are cleared. */
   async setFaults(faults: Readonly<Record<string, unknown>>): Promise<void> {
     await ask(this.#origin, 'PUT', '/faults', { content: faults });
   }

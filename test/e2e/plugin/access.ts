@@ -9,7 +9,7 @@ import type { User } from './user.ts';
 
 const token = 'canary-token-of-the-store-0123456789';
 
-/** Who is sent which credential. */
+/** Which pods receive which credential. */
 export async function credentialRules(user: User): Promise<void> {
   const { namespace } = user;
   const seeds = { name: 'ARC_CLUSTER_SEEDS', value: 'arc-0.arc-headless:9100' };

@@ -47,7 +47,7 @@ export class User {
     return new User(site, namespace, await account(site, namespace, 'user', Object.values(rules)));
   }
 
-  /** The variables of another user, who lacks one rule. */
+  /** The environment of another user, who lacks one rule. */
   async without(rule: keyof typeof rules): Promise<Variables> {
     const rest = Object.values(rules).filter((each) => each !== rules[rule]);
     return { KUBECONFIG: await account(this.site, this.namespace, `no-${rule.toLowerCase()}`, rest) };
@@ -75,7 +75,7 @@ export class User {
     return result;
   }
 
-  /** Runs a command until it prints `expected`, as the store settles. */
+  /** Repeats a command until it prints `expected`. */
   async until(line: string, expected: string | RegExp, env: Variables = {}): Promise<KubectlResult> {
     let last: KubectlResult | undefined;
     const matches = ({ stdout }: KubectlResult) =>
@@ -111,7 +111,7 @@ export class User {
     await this.ready(name, replicas);
   }
 
-  /** `init | kubectl apply -f -`, until the operator calls the result Ready. Returns its spec as `init` printed it. */
+  /** Runs `init | kubectl apply -f -` and waits for Ready. Returns the spec that `init` printed. */
   async initAndApply(args: string, name: string): Promise<unknown> {
     await this.site.operator();
     const applied = await this.run(`kubectl raft init ${args} | kubectl apply -f -`, this.asAdmin);
@@ -134,7 +134,7 @@ export class User {
       .join('\n');
   }
 
-  /** Frees the processors for the other tests. */
+  /** Deletes the user's pods, to free CPU for the other tests. */
   async leave(): Promise<void> {
     await this.run('kubectl delete raft --all; kubectl delete statefulset,pod --all --wait=false', this.asAdmin);
   }

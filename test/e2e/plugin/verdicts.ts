@@ -69,7 +69,7 @@ export async function unreachable(user: User): Promise<void> {
   await Promise.all([user.ready('arc', 5), user.ready('other', 1)]);
   await user.report('sts/arc', 'Healthy. Tolerates 2 failures.');
 
-  // Longer than the operator waits for a straggler, and than a response stays valid for it.
+  // Longer than the operator waits for a slow pod, and longer than it considers a response fresh.
   faults.set(`${namespace}/arc-3`, { delay: 2500 });
   await user.report('sts/arc', 'Healthy. Tolerates 2 failures.');
   for (const ordinal of [0, 1, 2, 3, 4]) faults.set(`${namespace}/arc-${ordinal}`, { delay: 700 });

@@ -14,7 +14,7 @@ const (
 	asReader = "Authorization: Bearer " + readToken
 )
 
-func TestDeleteAnswersLikeArc(t *testing.T) {
+func TestDeleteRespondsLikeArc(t *testing.T) {
 	all := []string{writer0, reader0, reader1}
 	c := form(t, all...)
 	leader, follower := c.nodes[writer0], c.nodes[reader0]
@@ -44,7 +44,7 @@ func TestDeleteAnswersLikeArc(t *testing.T) {
 	c.awaitMembers(all, all...)
 }
 
-func TestReadsAnswerLikeArc(t *testing.T) {
+func TestReadsRespondLikeArc(t *testing.T) {
 	c := form(t, writer0, reader0)
 	node := c.nodes[reader0]
 	node.expect("GET", "/api/v1/cluster/nodes?role=boss", asReader, 400,
@@ -76,7 +76,7 @@ func TestReadsAnswerLikeArc(t *testing.T) {
 	}
 }
 
-func TestABrowserIsAnsweredLikeArcDoes(t *testing.T) {
+func TestCORSAndSecurityHeadersMatchArc(t *testing.T) {
 	c := form(t, writer0)
 	node := c.nodes[writer0]
 	preflight := node.headers("OPTIONS", http.Header{"Origin": {"http://x"}, "Access-Control-Request-Method": {"DELETE"}})
@@ -112,7 +112,7 @@ func TestABrowserIsAnsweredLikeArcDoes(t *testing.T) {
 	}
 }
 
-// headers are those of the answer to a request for a node.
+// headers returns the response headers of a request for a node.
 func (p *process) headers(method string, header http.Header) http.Header {
 	p.t.Helper()
 	request, err := http.NewRequest(method, "http://"+p.ip+":8000/api/v1/cluster/nodes/x", nil)

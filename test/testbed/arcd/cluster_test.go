@@ -36,7 +36,7 @@ func form(t *testing.T, ids ...string) *cluster {
 	return formWith(t, nil, ids...)
 }
 
-// formWith is form with further variables for every node.
+// formWith is form with extra variables for every node.
 func formWith(t *testing.T, env []string, ids ...string) *cluster {
 	t.Helper()
 	t.Parallel()
@@ -106,12 +106,12 @@ func (p *process) send(method, path, header string) (int, string, error) {
 	if err != nil {
 		return 0, "", err
 	}
-	// Opaque goes out as it is, without being cleaned or encoded.
+	// Opaque is sent verbatim, without being cleaned or encoded.
 	request.URL.Opaque = path
 	if name, value, found := strings.Cut(header, ": "); found {
 		request.Header.Set(name, value)
 	}
-	// One connection a request: idle ones would hide that a node restarted.
+	// One connection per request: idle ones would hide that a node restarted.
 	request.Close = true
 	response, err := client.Do(request)
 	if err != nil {
@@ -127,7 +127,7 @@ func (p *process) delete(id string) (int, string, error) {
 	return p.send("DELETE", "/api/v1/cluster/nodes/"+id, "Authorization: Bearer "+adminToken)
 }
 
-// expect fails the test unless the request is answered like this.
+// expect fails the test unless the response has this status and body.
 func (p *process) expect(method, path, header string, status int, body string) {
 	p.t.Helper()
 	gotStatus, gotBody, err := p.send(method, path, header)
@@ -136,7 +136,7 @@ func (p *process) expect(method, path, header string, status int, body string) {
 	}
 }
 
-// expectRemoved fails the test unless the removal is answered with success.
+// expectRemoved fails the test unless the removal succeeds.
 func (p *process) expectRemoved(id string) {
 	p.t.Helper()
 	p.expect("DELETE", "/api/v1/cluster/nodes/"+id, "Authorization: Bearer "+adminToken, 200, success(id))
@@ -166,7 +166,7 @@ func (p *process) control(method, path, body string) (int, string) {
 	return response.StatusCode, string(answer)
 }
 
-// cutOff partitions the node from peers; without any it heals.
+// cutOff partitions the node from peers. Without any peers, it heals the partition.
 func (p *process) cutOff(peers ...string) {
 	p.t.Helper()
 	list, err := json.Marshal(map[string][]string{"peers": append([]string{}, peers...)})

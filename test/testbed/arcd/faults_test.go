@@ -27,7 +27,7 @@ func TestAFaultIsLimitedToItsMemberAndItsCount(t *testing.T) {
 	}
 }
 
-func TestSettingsThatNobodyKnowsAreRefused(t *testing.T) {
+func TestUnknownSettingsAreRejected(t *testing.T) {
 	c := form(t, writer0)
 	node := c.nodes[writer0]
 	for _, wrong := range []string{
@@ -91,7 +91,7 @@ func TestAWrongClockShowsInEveryTime(t *testing.T) {
 	}
 }
 
-func TestAPartitionedNodeIsDeposedAndStillAnswers(t *testing.T) {
+func TestAPartitionedNodeIsDeposedAndStillResponds(t *testing.T) {
 	c := form(t, writer0, reader0, reader1)
 	old := c.nodes[writer0]
 	if status, body := old.control("PUT", "/partition", `{"peers":["arc-reader-1","arc-reader-0"]}`); status != 200 {

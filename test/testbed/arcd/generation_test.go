@@ -7,7 +7,7 @@ import (
 // generationB is the variable that turns formWith into B.
 var generationB = []string{"ARCD_GENERATION=B"}
 
-func TestARemovedNodeThatRunsIsAFollowerOfNobody(t *testing.T) {
+func TestARemovedNodeThatRunsHasNoLeader(t *testing.T) {
 	c := formWith(t, generationB, writer0, writer1, reader0)
 	c.nodes[writer0].expectRemoved(writer1)
 	eventually(t, "the removed node has lost its leader", func() bool {
@@ -21,7 +21,7 @@ func TestARemovedNodeThatRunsIsAFollowerOfNobody(t *testing.T) {
 	c.nodes[writer1].expect("DELETE", "/api/v1/cluster/nodes/"+reader0, asAdmin, 500, `{"error":"not the leader","success":false}`)
 }
 
-func TestALeaderOfGenerationBThatLosesItsOfficeJoinsLikeEverybody(t *testing.T) {
+func TestALeaderOfGenerationBJoinsOnceItIsDeposed(t *testing.T) {
 	all := []string{writer0, writer1, writer2}
 	c := formWith(t, append([]string{"ARCD_TIME_SCALE=0.5"}, generationB...), all...)
 	const joined = "msg=joined"
@@ -50,10 +50,10 @@ func TestFromGenerationCOnAnIdThatNothingListsIsNotFound(t *testing.T) {
 	if now := leader.mustView().lastLogIndex(); now != before {
 		t.Errorf("a refusal wrote %d log entries", now-before)
 	}
-	// The leadership is looked at first.
+	// Leadership is checked first.
 	c.nodes[writer1].expect("DELETE", nodes+"nosuch", asAdmin, 500, `{"error":"not the leader","success":false}`)
 
-	// In the configuration alone: the dead voter that the endpoint is for.
+	// A member that is only in the configuration: the dead voter that the endpoint is for.
 	if status, body := leader.control("POST", "/nonvoters", `{"id":"arc-ghost-0","address":"ghost:9200"}`); status != 200 {
 		t.Fatalf("%d %s", status, body)
 	}

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// enrol makes a member of a node that does not exist: a nonvoter, so that no quorum needs it, in the
-// configuration and in the table.
+// enrol adds a node that does not exist to the configuration and the table. It is a nonvoter, so that
+// quorum does not depend on it.
 func (c *cluster) enrol(leader *process, id string) {
 	c.t.Helper()
 	// Raft refuses two servers at one address.

@@ -51,7 +51,7 @@ func run(o options.Options) error {
 	return nil
 }
 
-// exitWithStdin ends an orphan: the pipe closes with the parent, however that ended.
+// exitWithStdin stops an orphaned node: the pipe closes when the parent exits, for whatever reason.
 func exitWithStdin() {
 	io.Copy(io.Discard, os.Stdin)
 	os.Exit(0)

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestAPartitionedLeaderLosesItsOfficeAndItsPeersAndFollowsWhenHealed(t *testing.T) {
+func TestAPartitionedLeaderIsDeposedAndFollowsWhenHealed(t *testing.T) {
 	all := []string{writer0, reader0, reader1}
 	c := formWith(t, []string{"ARCD_HEARTBEAT_INTERVAL=200ms"}, all...)
 	lost := c.nodes[writer0]

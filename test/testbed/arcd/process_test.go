@@ -26,7 +26,7 @@ func TestMain(m *testing.M) {
 		main()
 		return
 	}
-	// The tests wait far more than they work. A -parallel on the command line goes before.
+	// The tests mostly wait. A -parallel flag on the command line overrides this.
 	if err := flag.Set("test.parallel", "6"); err != nil {
 		panic(err)
 	}
@@ -44,7 +44,7 @@ type process struct {
 
 	command *exec.Cmd
 	stdin   io.Closer
-	// stderr is of all runs of the process.
+	// stderr covers all runs of the process.
 	stderr *transcript
 	exited chan struct{}
 }
@@ -79,7 +79,7 @@ func (p *process) crash() {
 	<-p.exited
 }
 
-// freeze stops the process in its tracks until thaw: SIGSTOP and SIGCONT.
+// freeze sends SIGSTOP, and thaw sends SIGCONT.
 func (p *process) freeze() { p.command.Process.Signal(syscall.SIGSTOP) }
 func (p *process) thaw()   { p.command.Process.Signal(syscall.SIGCONT) }
 
@@ -122,12 +122,12 @@ func (p *process) launch() *process {
 	return p
 }
 
-// says looks for a text in what the process has said since its first start.
+// says reports whether the process has logged a text since its first start.
 func (p *process) says(text string) bool {
 	return strings.Contains(p.stderr.String(), text)
 }
 
-// transcript collects what a process says and can be read while the process still talks.
+// transcript collects a process's output, and can be read while the process runs.
 type transcript struct {
 	mu   sync.Mutex
 	said bytes.Buffer
@@ -153,7 +153,7 @@ func eventually(t *testing.T, what string, holds func() bool) {
 			return
 		}
 	}
-	t.Fatal("never came true: " + what)
+	t.Fatal("timed out waiting until: " + what)
 }
 
 func loopback(host int) string {

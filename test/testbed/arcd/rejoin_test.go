@@ -6,14 +6,14 @@ import (
 	"testing"
 )
 
-// alone makes the node start without anybody to join through; the result undoes that.
+// alone makes the node start without seeds. The returned function restores them.
 func (p *process) alone() (again func()) {
 	flags := p.flags
 	p.flags = append(slices.Clone(flags), "--seeds=")
 	return func() { p.flags = flags }
 }
 
-func TestARemovedVoterWithOldStateCampaignsInVainAndDeposesTheLeaderWhenItJoins(t *testing.T) {
+func TestARemovedVoterWithOldStateCannotWinAndDeposesTheLeaderWhenItJoins(t *testing.T) {
 	all := []string{writer0, reader0, reader1}
 	c := form(t, all...)
 	leader, removed := c.nodes[writer0], c.nodes[reader1]

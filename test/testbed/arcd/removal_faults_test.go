@@ -21,13 +21,13 @@ const (
 	notAdmin       = `{"error":"Permission denied: admin required","success":false}`
 )
 
-// removalFault is one row: what the fault answers and where the member is still listed afterwards.
+// removalFault is one row: the fault's response, and where the member is still listed afterwards.
 type removalFault struct {
 	name   string
 	status int
 	// body is the whole body, or the beginning of a web page; empty means the success body.
 	body string
-	// err is how the request ends instead of an answer.
+	// err is the client's error, if there is no response.
 	err                    error
 	configured, registered bool
 }
@@ -52,7 +52,7 @@ var removalFaults = []removalFault{
 	{name: "step-down-after", status: 200},
 }
 
-func TestEveryFaultOfARemovalDoesWhatItsNameSays(t *testing.T) {
+func TestEveryFaultOfARemovalHasItsEffect(t *testing.T) {
 	all := []string{writer0, reader0}
 	c := form(t, all...)
 	for n, fault := range removalFaults {
@@ -64,7 +64,7 @@ func TestEveryFaultOfARemovalDoesWhatItsNameSays(t *testing.T) {
 		if !errors.Is(err, fault.err) || err == nil && (status != fault.status || !strings.HasPrefix(body, fault.expectedBody(member))) {
 			t.Errorf("%s: got %d %s %v", fault.name, status, body, err)
 		}
-		// A client that gave up may look before the removal is through.
+		// A client that timed out may check before the removal has finished.
 		eventually(t, fmt.Sprintf("%s: configured %v, registered %v", fault.name, fault.configured, fault.registered), func() bool {
 			configured, registered := c.leader(all...).lists(member)
 			return configured == fault.configured && registered == fault.registered
@@ -86,7 +86,7 @@ func (f removalFault) expectedBody(member string) string {
 	return f.body
 }
 
-func TestNoFaultOfARemovalIsWithoutATest(t *testing.T) {
+func TestEveryRemovalFaultIsTested(t *testing.T) {
 	c := form(t, writer0)
 	names := []string{"ok"}
 	for _, fault := range removalFaults {
@@ -108,7 +108,7 @@ func TestStepDownFaultsMoveTheLeader(t *testing.T) {
 	}
 }
 
-func TestASlowRemovalIsDoneLongBeforeItsAnswer(t *testing.T) {
+func TestASlowRemovalIsDoneLongBeforeItsResponse(t *testing.T) {
 	c := form(t, writer0)
 	node := c.nodes[writer0]
 	c.enrol(node, "arc-ghost-0")

@@ -13,7 +13,7 @@ import (
 
 const password = "operator-0123456789"
 
-// ask sends one request to rqlite's API as the user operator; without a password as nobody.
+// ask sends one request to rqlite's API as the user operator, or anonymously without a password.
 func (p *process) ask(method, path, body, password string) (int, string) {
 	p.t.Helper()
 	request, err := http.NewRequest(method, "http://"+p.ip+":8000"+path, strings.NewReader(body))
@@ -36,7 +36,7 @@ func (p *process) ask(method, path, body, password string) (int, string) {
 	return response.StatusCode, string(answer)
 }
 
-// status is what a node of rqlite says of its cluster.
+// status is an rqlite node's view of its cluster.
 func (p *process) status() (leader string, members []string) {
 	_, body := p.ask("GET", "/status?key=store", "", password)
 	var store struct {
@@ -45,7 +45,7 @@ func (p *process) status() (leader string, members []string) {
 		}
 		Nodes []struct{ ID string }
 	}
-	// A node that starts says nothing yet.
+	// A starting node reports nothing yet.
 	_ = json.Unmarshal([]byte(body), &store)
 	for _, node := range store.Nodes {
 		members = append(members, node.ID)
@@ -53,7 +53,7 @@ func (p *process) status() (leader string, members []string) {
 	return store.Leader.ID, members
 }
 
-// The recordings judge the answers (test/stores/rqlite/replay); here is what becomes of the cluster.
+// The recordings cover the responses. This tests the effect on the cluster.
 func TestRqliteTakesARemovedNodeInAgainWhenItStarts(t *testing.T) {
 	t.Parallel()
 	users := filepath.Join(t.TempDir(), "users.json")

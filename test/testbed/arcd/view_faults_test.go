@@ -13,14 +13,14 @@ import (
 	"time"
 )
 
-// viewFault is one row: what a follower with the fault answers to GET /api/v1/cluster.
+// viewFault is one row: a faulty follower's response to GET /api/v1/cluster.
 type viewFault struct {
 	name   string
 	status int
 	err    error
-	// lies tells from the truth and the answer whether the fault shows.
+	// lies compares the correct and the actual response, and reports whether the fault shows.
 	lies func(truth, answer view) bool
-	// text is in the body, of which view knows nothing.
+	// text is a part of the body that view does not parse.
 	text string
 }
 
@@ -51,7 +51,7 @@ var viewFaults = []viewFault{
 	{name: "huge", status: 200, text: strings.Repeat("x", 10_000_000), lies: func(truth, v view) bool { return v.NodeCount == truth.NodeCount }},
 }
 
-func TestEveryFaultOfAViewDoesWhatItsNameSays(t *testing.T) {
+func TestEveryFaultOfAViewHasItsEffect(t *testing.T) {
 	c := form(t, writer0, reader0)
 	follower := c.nodes[reader0]
 	truth := follower.mustView()
@@ -75,7 +75,7 @@ func TestEveryFaultOfAViewDoesWhatItsNameSays(t *testing.T) {
 	}
 }
 
-func TestNoFaultOfAViewIsWithoutATest(t *testing.T) {
+func TestEveryViewFaultIsTested(t *testing.T) {
 	c := form(t, writer0)
 	names := []string{"ok"}
 	for _, fault := range viewFaults {

@@ -78,7 +78,7 @@ func (p *process) view() (view, error) {
 	return v, err
 }
 
-// mustView is view of a node that must answer.
+// mustView is view, but fails the test on an error.
 func (p *process) mustView() view {
 	p.t.Helper()
 	v, err := p.view()

@@ -6,7 +6,7 @@ import { goBuild, goToolchain } from './go.ts';
 
 const MODULE = join(import.meta.dirname, '..', 'arcd');
 
-/** It needs nothing of the machine, so that it runs in a container where nothing else is. */
+/** A static binary, so that it also runs in an empty container. */
 const STATIC = { CGO_ENABLED: '0' };
 
 /** The path of the `arcd` binary, built once for each state of its sources. */

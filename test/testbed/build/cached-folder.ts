@@ -8,9 +8,9 @@ type Say = (line: string) => void;
 type Fill = (folder: string, signal: AbortSignal) => Promise<void>;
 
 /**
- * The folder `name` of the user's cache, filled by `fill` the first time anybody wants it. It exists complete or not at
- * all: it is filled aside and renamed. Who comes second waits for the first, and says so through `say`. When the
- * process is told to end meanwhile, nothing unfinished stays.
+ * Returns the folder `name` in the user's cache, calling `fill` on first use. The folder is filled elsewhere and then
+ * renamed, so it is never incomplete. Concurrent callers wait for the first, and log that through `say`. An interrupted
+ * build is removed.
  */
 export async function cachedFolder(name: string, say: Say, fill: Fill): Promise<string> {
   const ready = join(cacheRoot(), name);

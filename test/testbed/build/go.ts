@@ -16,7 +16,7 @@ export interface GoToolchain {
   readonly platform: string;
 }
 
-/** The Go toolchain on the PATH, if it is new enough for the module in `folder`; else an error that says what to install. */
+/** The Go toolchain on the PATH. Throws with installation advice if it is too old for the module in `folder`. */
 export async function goToolchain(folder: string): Promise<GoToolchain> {
   const wanted = /^go (\d+)\.(\d+)/m.exec(readFileSync(join(folder, 'go.mod'), 'utf8'));
   if (wanted === null) throw new Error(`${folder}/go.mod names no Go version`);
@@ -41,9 +41,8 @@ export async function goToolchain(folder: string): Promise<GoToolchain> {
 }
 
 /**
- * `go build` with a line through `say` every 5 s: how long, how many packages are compiled, which was the last. The
- * error of a failed build carries the end of the compiler's output. An aborted `signal` ends it. `environment` is added to
- * this process's own.
+ * Runs `go build`, and logs its progress through `say` every 5 s. The error of a failed build includes the end of the
+ * compiler's output. `signal` cancels the build. `environment` is added to this process's.
  */
 export async function goBuild(
   folder: string,
@@ -57,7 +56,7 @@ export async function goBuild(
   const seconds = (): string => `${Math.round((performance.now() - began) / 1_000)} s`;
   const recent: string[] = [];
   let packages = 0;
-  // A compiler that is told to end leaves its temporary folder behind, and its linkers.
+  // A terminated compiler leaves its temporary folder and its linker processes behind.
   const temporary = mkdtempSync(join(tmpdir(), 'go-build-'));
   const child = spawn(...dyingWithUs('go', ['build', '-v', ...args]), {
     cwd: folder,

@@ -7,7 +7,7 @@ import { goBuild, goToolchain } from './go.ts';
 
 const MODULE = join(import.meta.dirname, '..', 'helm');
 
-/** The module file of each major version that people have. */
+/** The module file of each major version in use. */
 const MODULE_FILES = { 4: 'go.mod', 3: '3.mod' } as const;
 
 /** The newest release of each that conda-forge has. */

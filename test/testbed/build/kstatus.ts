@@ -6,7 +6,7 @@ import { goBuild, goToolchain } from './go.ts';
 
 const MODULE = join(import.meta.dirname, '..', 'kstatus');
 
-/** The path of `kstatus`, which judges objects as Flux does; built once for each state of its sources. */
+/** The path of `kstatus`, which computes an object's status as Flux does. It is rebuilt when its sources change. */
 export async function buildKstatus(say: (line: string) => void): Promise<string> {
   const { minor, platform } = await goToolchain(MODULE);
   const hash = createHash('sha256').update(`${minor} ${platform}`);

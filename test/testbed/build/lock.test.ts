@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('the second waits until the first has finished, and hears who it is', async () => {
+test('the second waits until the first has finished, and learns who holds the lock', async () => {
   const order: string[] = [];
   const first = gate();
   const one = whileLocked(lock, fail, never, async () => {
@@ -43,12 +43,12 @@ test('a lock whose owner is dead is taken over', async () => {
   await expect(whileLocked(lock, fail, never, async () => 'done')).resolves.toBe('done');
 });
 
-test('a lock whose process id now belongs to somebody else is taken over', async () => {
+test('a lock whose pid was reused is taken over', async () => {
   writeFileSync(lock, `${process.pid} 1`);
   await expect(whileLocked(lock, fail, never, async () => 'done')).resolves.toBe('done');
 });
 
-test('the lock is given back after a failure', async () => {
+test('the lock is released after a failure', async () => {
   const failing = whileLocked(lock, fail, never, () => Promise.reject(new Error('no disk')));
   await expect(failing).rejects.toThrow('no disk');
   expect(existsSync(lock)).toBe(false);

@@ -5,8 +5,8 @@ import { isAlive, processIdentity } from '../process-identity.ts';
 const LOOK_AGAIN = 500;
 
 /**
- * Runs `work` while no other process holds the lock file. A lock whose owner is dead is taken over. `waiting` is told
- * who holds it, once. The lock saves double work; nothing is wrong if two ever hold it.
+ * Runs `work` while holding the lock file, taking it over if its owner is dead. `waiting` is called once with the
+ * current holder. The lock only avoids duplicate work, so two holders are harmless.
  */
 export async function whileLocked<T>(
   path: string,
@@ -33,7 +33,7 @@ export async function whileLocked<T>(
   }
 }
 
-/** The file appears with its content or not at all: written aside, then linked. */
+/** Write the file elsewhere and link it, so that it never appears empty. */
 function tryLock(path: string): boolean {
   const aside = `${path}.${process.pid}`;
   writeFileSync(aside, processIdentity(process.pid));
@@ -48,7 +48,7 @@ function tryLock(path: string): boolean {
   }
 }
 
-/** Moved away before it is removed, so that of two who find it stale only one removes it. */
+/** Rename before removing, so that only one of two processes removes a stale lock. */
 function dropStale(path: string): void {
   const aside = `${path}.stale-${process.pid}`;
   try {

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 
 const ROOT = join(import.meta.dirname, '..', '..', '..');
 
-/** The path of the operator's bundle, made anew unless whoever runs many tests has just done so: `BUNDLE=fresh`. */
+/** The path of the operator's bundle. It is rebuilt first, unless `BUNDLE=fresh` says that was just done. */
 export async function operatorBundle(): Promise<string> {
   if (process.env['BUNDLE'] !== 'fresh') {
     await promisify(execFile)(process.execPath, ['scripts/build.ts'], { cwd: ROOT });

@@ -14,8 +14,8 @@ export interface Prometheus {
 }
 
 /**
- * Those of the PATH, else those of Debian's package, unpacked once into the user's cache: nothing is installed and no service
- * starts. Where neither is to be had, why: a caller says so and counts what it skips.
+ * The programs on the PATH, or else those of Debian's package, unpacked into the user's cache without installing it. If
+ * neither is available, returns the reason, so that the caller can report its tests as skipped.
  */
 export async function prometheusPrograms(
   say: (line: string) => void,
@@ -36,7 +36,7 @@ export async function prometheusPrograms(
   }
 }
 
-/** They need nothing of the package but themselves: the rest is for the web pages and the service. */
+/** Only the binaries are needed. The rest of the package is the web UI and the service. */
 function unpack(folder: string): void {
   const parts = join(folder, 'parts');
   mkdirSync(parts);
@@ -47,13 +47,13 @@ function unpack(folder: string): void {
   rmSync(parts, { recursive: true });
 }
 
-/** What a program that failed wrote; the first line names what it could not do. */
+/** The line of a failed program's output that names the error. */
 function complaint(error: unknown): string {
   const { stderr, message } = error as { readonly stderr?: Buffer; readonly message: string };
   return /^E: .*/m.exec(String(stderr))?.[0] ?? message;
 }
 
-/** `debian-12`: what the programs are linked for. */
+/** The distribution that the programs are linked for, such as `debian-12`. */
 function release(): string {
   const about = readFileSync('/etc/os-release', 'utf8');
   const field = (name: string): string => new RegExp(`^${name}="?([\\w.]*)`, 'm').exec(about)?.[1] ?? '';

@@ -7,7 +7,9 @@ import { goBuild, goToolchain } from './go.ts';
 const MODULE = join(import.meta.dirname, '..', 'weaviate');
 const SERVER = 'github.com/weaviate/weaviate/cmd/weaviate-server';
 
-/** The path of the real `weaviate`, in the version that its module file names, built once: some minutes on two cores. */
+/**
+ * The path of the real `weaviate`, in the version that its module file names. The first build takes several minutes.
+ */
 export async function buildWeaviate(say: (line: string) => void): Promise<string> {
   const { minor, platform } = await goToolchain(MODULE);
   const hash = createHash('sha256').update(`${minor} ${platform}`);

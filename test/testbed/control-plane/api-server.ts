@@ -4,10 +4,10 @@ import type { RunFolder } from '../run-folder.ts';
 import type { Credentials } from './credentials.ts';
 
 export interface ApiServerOptions {
-  /** `1.35`: serve what that version served; default: the binary's own version. */
+  /** The version to emulate, such as `1.35`. Default: the binary's own. */
   readonly emulatedVersion?: string;
   readonly featureGates?: Readonly<Record<string, boolean>>;
-  /** Where Services get their addresses, `10.0.0.0/24`; its first one is the API server's as pods know it. */
+  /** The Service CIDR, such as `10.0.0.0/24`. Pods reach the API server at its first address. */
   readonly serviceRange?: string;
 }
 
@@ -17,7 +17,7 @@ export interface ApiServerPlace {
   readonly etcd: string;
 }
 
-/** Where the server writes the certificate that it makes for itself; clients trust what is in it. */
+/** Where the server writes its self-signed certificate, which clients trust. */
 export function servingCertificate(run: RunFolder): string {
   return `${run.folder('api-server')}/apiserver.crt`;
 }
@@ -54,7 +54,7 @@ export function apiServer(
       `--service-account-key-file=${credentials.serviceAccountPublicKey}`,
       `--service-account-signing-key-file=${credentials.serviceAccountKey}`,
       '--allow-privileged=true',
-      // Nobody mounts claims here, so nobody would ever take that finalizer away.
+      // PVCs are never mounted here, so their protection finalizer would never be removed.
       '--disable-admission-plugins=StorageObjectInUseProtection',
       `--audit-policy-file=${run.file('audit-policy.yaml', AUDIT_POLICY)}`,
       `--audit-log-path=${auditLogPath(run)}`,
@@ -65,7 +65,7 @@ export function apiServer(
   };
 }
 
-/** One line a request, at its end; of the bed's own machinery only when a pod was gone. */
+/** Logs one line for each completed request. Of the test bed's own requests, only pod deletions are logged. */
 const AUDIT_POLICY = stringify({
   apiVersion: 'audit.k8s.io/v1',
   kind: 'Policy',

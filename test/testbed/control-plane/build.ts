@@ -15,8 +15,7 @@ export const PROGRAMS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'k
 export type Binaries = Readonly<Record<(typeof PROGRAMS)[number], string>>;
 
 /**
- * The control plane's programs, in the versions that `go.mod` names, built once into the user's cache folder: some ten
- * minutes on two cores the first time, seconds when only the binaries are missing.
+ * The control plane's programs, in the versions that `go.mod` names. They are built into the user's cache on first use.
  */
 export async function buildControlPlane(say: (line: string) => void): Promise<Binaries> {
   const ready = process.env[READY_BINARIES];

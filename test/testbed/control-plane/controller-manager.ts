@@ -19,11 +19,11 @@ const CONTROLLERS = [
 ];
 
 export interface ControllerManagerOptions {
-  /** `1.35`: do what that version did; default: the binary's own version. */
+  /** The version to emulate, such as `1.35`. Default: the binary's own. */
   readonly emulatedVersion?: string;
-  /** Beside those that every bed has. */
+  /** Controllers to enable in addition to the default ones. */
   readonly controllers?: readonly string[];
-  /** Until a node that nobody hears of is NotReady: `16s`; default: the controller's own. */
+  /** The time until a silent node is NotReady, such as `16s`. Default: the controller's own. */
   readonly nodeGrace?: string;
 }
 

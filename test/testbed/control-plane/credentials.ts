@@ -4,17 +4,17 @@ import type { RunFolder } from '../run-folder.ts';
 const USERS = ['admin', 'node-agent', 'controller-manager', 'scheduler'] as const;
 
 export interface Credentials {
-  /** A token each; all may do everything, and the audit log tells them apart. */
+  /** Each user has its own token and full permissions, so that the audit log can tell them apart. */
   readonly tokens: Readonly<Record<(typeof USERS)[number], string>>;
   readonly tokenFile: string;
-  /** PEM files: what ServiceAccount tokens are signed and checked with. */
+  /** The PEM files that sign and verify ServiceAccount tokens. */
   readonly serviceAccountKey: string;
   readonly serviceAccountPublicKey: string;
 }
 
 /**
- * Bearer tokens instead of client certificates: Node issues no X.509, and the API server makes its own serving
- * certificate, so nothing else is needed.
+ * Uses bearer tokens, because Node.js cannot issue client certificates. The API server creates its own serving
+ * certificate.
  */
 export function makeCredentials(run: RunFolder): Credentials {
   const tokens = Object.fromEntries(

@@ -18,9 +18,8 @@ export function etcd(file: string, run: RunFolder, place: EtcdPlace): ProcessSpe
       `--listen-peer-urls=${place.peers}`,
       `--initial-advertise-peer-urls=${place.peers}`,
       `--initial-cluster=default=${place.peers}`,
-      // It reports its progress every ten minutes, its own default (kubeadm asks for 5 s): the API server has no bookmark
-      // for a watch over which nothing happens, the harder case.
-      // The data is thrown away with the run.
+      // Keeps etcd's default progress interval of ten minutes (kubeadm sets 5 s). Idle watches then get no bookmarks,
+      // which is the harder case. The data is discarded after the run.
       '--unsafe-no-fsync',
       '--log-level=warn',
     ],

@@ -12,7 +12,7 @@ import { type ControllerManagerOptions, controllerManager } from './controller-m
 import { type Credentials, makeCredentials } from './credentials.ts';
 import { etcd } from './etcd.ts';
 
-/** Milliseconds until a program must be ready; a busy machine needs several times the usual. */
+/** Milliseconds until a program must be ready. */
 const READY = 90_000;
 /** Milliseconds between SIGTERM and SIGKILL. */
 const GRACE = 3_000;
@@ -23,11 +23,11 @@ export interface ControlPlaneOptions extends ApiServerOptions, ControllerManager
   readonly processes: Processes;
   /** An address that belongs to this run. */
   readonly address: string;
-  /** Where the API server listens; default: a free one. */
+  /** The API server's port. Default: a free one. */
   readonly port?: number;
 }
 
-/** etcd, kube-apiserver and kube-controller-manager, ready when this resolves. */
+/** Starts etcd, kube-apiserver and kube-controller-manager, and resolves when they are ready. */
 export async function startControlPlane(options: ControlPlaneOptions): Promise<ControlPlane> {
   const { address, binaries, processes, run } = options;
   const credentials = makeCredentials(run);
@@ -74,7 +74,7 @@ interface Parts {
 }
 
 export class ControlPlane {
-  /** The admin's. */
+  /** The admin's credentials. */
   readonly access: KubeAccess;
   readonly adminKubeconfig: string;
   readonly kubectl: string;
@@ -97,7 +97,7 @@ export class ControlPlane {
     this.#manager = manager;
   }
 
-  /** The API server is away until `startApiServer`; etcd keeps the state, and the address stays the same. */
+  /** Stops the API server until `startApiServer`. etcd keeps the state, and the address stays the same. */
   async stopApiServer(): Promise<void> {
     await this.#apiServer.stop(GRACE);
   }
@@ -106,7 +106,7 @@ export class ControlPlane {
     if (this.#apiServer.over) this.#apiServer = await this.#start();
   }
 
-  /** In this order: an API server whose etcd went first would wait for it. */
+  /** The order matters: the API server would wait for an etcd that stopped first. */
   async stop(): Promise<void> {
     for (const process of [this.#manager, this.#apiServer, this.#etcd]) await process.stop(GRACE);
   }
@@ -127,7 +127,7 @@ async function ready(access: KubeAccess, processes: readonly Managed[]): Promise
   }
 }
 
-/** Its controllers run once the default ServiceAccount exists, and namespaces get their own without delay. */
+/** The default ServiceAccount shows that the controllers are running. */
 async function managerReady(access: KubeAccess, manager: Managed): Promise<void> {
   const kube = new KubeClient(new KubeConnection(access));
   try {
@@ -141,7 +141,7 @@ async function managerReady(access: KubeAccess, manager: Managed): Promise<void>
   }
 }
 
-/** A wait that ends with an error as soon as one of the processes does. */
+/** A wait that fails as soon as one of the processes exits. */
 async function whileRunning<T>(processes: readonly Managed[], wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const over = new AbortController();
   for (const process of processes) {
@@ -150,7 +150,7 @@ async function whileRunning<T>(processes: readonly Managed[], wait: (signal: Abo
   return wait(over.signal);
 }
 
-/** The certificate, once it is written to its end. */
+/** The certificate, once it is completely written. */
 function complete(path: string): string | undefined {
   try {
     const text = readFileSync(path, 'utf8');

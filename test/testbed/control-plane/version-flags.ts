@@ -1,6 +1,6 @@
 /**
- * The linker's flags that tell a Kubernetes program its version, the one that this go.mod names. Without it the server
- * calls itself v0.0.0-master, and kubectl refuses to parse that.
+ * The linker flags that set the Kubernetes version from this go.mod. Without them the server reports v0.0.0-master,
+ * which kubectl cannot parse.
  */
 export function versionFlags(modules: string): string {
   const [, version, major, minor] = /k8s\.io\/kubernetes (v(\d+)\.(\d+)\.\d+\S*)/.exec(modules) ?? [];

@@ -16,12 +16,12 @@ const (
 	failure
 )
 
-// fault is what a removal meets on its way to etcd and back.
+// fault is injected into a removal's request or response.
 type fault struct {
 	name string
-	// delay passes before etcd is asked.
+	// delay passes before the request reaches etcd.
 	delay time.Duration
-	// reaches says whether etcd is asked at all.
+	// reaches says whether the request reaches etcd at all.
 	reaches bool
 	answers ending
 }
@@ -48,7 +48,7 @@ type settings struct {
 	Delete string `json:"delete"`
 	// Member limits it to removals of the member of this name; empty means all.
 	Member string `json:"member"`
-	// Count is how many removals are still to meet it; absent means all.
+	// Count is how many removals are still to be affected; absent means all.
 	Count   *int `json:"count"`
 	DelayMs int  `json:"delayMs"`
 }
@@ -67,7 +67,7 @@ func (f *faults) set(w http.ResponseWriter, r *http.Request) {
 	f.settings = wanted
 }
 
-// take answers the fault that a removal of this member meets.
+// take returns the fault for a removal of this member.
 func (f *faults) take(member string) fault {
 	f.mu.Lock()
 	defer f.mu.Unlock()

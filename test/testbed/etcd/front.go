@@ -17,14 +17,14 @@ const (
 	removal = "/v3/cluster/member/remove"
 )
 
-// front hands what it is asked to the etcd of this process and writes down both; removals may meet a fault on their way.
+// front is a proxy for the etcd of this process. It logs requests and injects removal faults.
 type front struct {
 	server member
 	log    requestLog
 	faults faults
 }
 
-// openFront listens on the pod's address from now on. A process without it would be of no use: it ends.
+// openFront listens on the pod's address. The process exits if that fails.
 func openFront(address, logFile string) {
 	listener, err := net.Listen("tcp", net.JoinHostPort(address, frontPort))
 	if err != nil {
@@ -56,7 +56,7 @@ func (f *front) pass(w http.ResponseWriter, r *http.Request) {
 	time.Sleep(fault.delay)
 	var answer *answer
 	if fault.reaches {
-		// Whether the asker still waits or not.
+		// Continue even if the client disconnects.
 		answer = f.server.ask(r.Method, r.URL.Path, body, r.Header)
 	}
 	switch {

@@ -1,5 +1,5 @@
-// Command etcd is the real etcd, or the real etcdctl when it is called so, in a pod of the test bed: it gets what a
-// pod's network would give it, and its admin API can be asked through a front that records.
+// Command etcd runs the real etcd, or the real etcdctl if invoked by that name, in a pod of the test
+// bed. It emulates the pod's network, and adds a proxy that logs requests to the admin API.
 package main
 
 import (

@@ -11,7 +11,7 @@ import (
 // deadline is longer than etcd waits for a quorum.
 const deadline = 10 * time.Second
 
-// member is the etcd of this process, asked through its own JSON API.
+// member is a client for the JSON API of this process's etcd.
 type member struct {
 	origin string
 	client http.Client
@@ -23,7 +23,7 @@ type answer struct {
 	body   []byte
 }
 
-// ask answers nil when there is no answer.
+// ask returns nil if there is no response.
 func (m *member) ask(method, path string, body []byte, header http.Header) *answer {
 	request, err := http.NewRequest(method, m.origin+path, bytes.NewReader(body))
 	if err != nil {
@@ -47,7 +47,7 @@ type listed struct {
 	ID, Name string
 }
 
-// nameOf is the name of the member that a removal is about; its id when nobody has it.
+// nameOf is the name of a removal's target, or its id if there is no such member.
 func (m *member) nameOf(removal []byte, header http.Header) string {
 	var about listed
 	if json.Unmarshal(removal, &about) != nil {

@@ -11,15 +11,16 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 )
 
-// podNames answers for the cluster's DNS.
+// podNames emulates the cluster's DNS.
 type podNames struct {
-	// hostsFile has the format of /etc/hosts; it is read at every question, for a pod that comes back has another address.
+	// hostsFile has the format of /etc/hosts. It is read for every query, because a recreated pod has a
+	// new address.
 	hostsFile string
 	// namespace completes names that leave it out.
 	namespace string
 }
 
-// resolver asks nobody outside this process.
+// resolver sends no query outside this process.
 func (n podNames) resolver() net.Resolver {
 	return net.Resolver{PreferGo: true, Dial: func(context.Context, string, string) (net.Conn, error) {
 		asking, answering := net.Pipe()
@@ -28,7 +29,7 @@ func (n podNames) resolver() net.Resolver {
 	}}
 }
 
-// answer serves one question in DNS's format for streams.
+// answer serves one DNS query in the stream format.
 func (n podNames) answer(conn net.Conn) {
 	defer conn.Close()
 	var length uint16
@@ -75,7 +76,7 @@ func (n podNames) reply(message []byte) ([]byte, error) {
 	return answer.Pack()
 }
 
-// lookup answers the address of the pod of this name, or those of all pods of the headless Service of this name.
+// lookup returns the address of the named pod, or those of all pods of the named headless Service.
 func (n podNames) lookup(name string) []net.IP {
 	content, err := os.ReadFile(n.hostsFile)
 	if err != nil {
@@ -95,7 +96,7 @@ func (n podNames) lookup(name string) []net.IP {
 	return found
 }
 
-// means says whether a question is about this name, with or without the namespace at its end.
+// means reports whether a query is for this name, with or without the namespace suffix.
 func (n podNames) means(question, name string) bool {
 	return strings.EqualFold(question, name) || strings.EqualFold(question+"."+n.namespace, name)
 }

@@ -18,7 +18,8 @@ const (
 type line struct {
 	Time  time.Time `json:"time"`
 	Phase string    `json:"phase"`
-	// Node is the name of the member that was asked; only known for a removal, and so is IsLeader.
+	// Node is the name of the member that received the request. It and IsLeader are set only for
+	// removals.
 	Node     string `json:"node,omitempty"`
 	IsLeader bool   `json:"isLeader"`
 	Method   string `json:"method"`

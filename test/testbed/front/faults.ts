@@ -1,6 +1,6 @@
-/** What a removal meets on its way to the server and back. The names are those of arcd. */
+/** Faults injected into a removal's request or response. The names match arcd's. */
 interface Fault {
-  /** Whether the server is asked at all. */
+  /** Whether the request reaches the server. */
   readonly reaches: boolean;
   readonly answers: 'honestly' | 'success' | 'error' | 'reset' | 'never';
 }
@@ -19,15 +19,15 @@ interface Settings {
   readonly delete?: keyof typeof known;
   /** Only removals of this member. */
   readonly member?: string;
-  /** So many are still to meet it; default: all. */
+  /** The number of removals still to be affected. Default: all. */
   count?: number;
 }
 
-/** Set by tests; each removal takes its own. */
+/** The faults that a test has set. Each removal consumes one count. */
 export class Faults {
   #settings: Settings = {};
 
-  /** Throws for a name that nobody knows. */
+  /** Throws for an unknown name. */
   set(settings: Settings): void {
     if (settings.delete !== undefined && !Object.hasOwn(known, settings.delete))
       throw new Error(`no fault ${settings.delete}`);

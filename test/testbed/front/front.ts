@@ -10,8 +10,8 @@ const passedHeaders = ['authorization', 'x-vault-token', 'x-vault-no-request-for
 type Line = Partial<Omit<LoggedRequest, 'time' | 'phase'>>;
 
 /**
- * Hands what it is asked to the server of its pod and writes down both, in the format of arcd's request log; removals may
- * meet a fault on their way, which tests set: `PUT /faults`.
+ * A proxy for the server in its pod. It logs requests in arcd's format, and injects the removal faults that tests set
+ * with `PUT /faults`.
  */
 export class Front {
   readonly #server: Upstream;
@@ -25,10 +25,10 @@ export class Front {
 
   async listen(port: number, address: string): Promise<void> {
     const front = createServer((request, response) => {
-      // Who asks meets what he would meet without a front: a server that has ended, or has yet to listen.
+      // The client sees the same as without the proxy: a server that has exited, or is not listening yet.
       this.#serve(request, response).catch(() => request.socket.resetAndDestroy());
     });
-    // As the server's own: a connection stays open.
+    // Like the server, keep idle connections open.
     front.keepAliveTimeout = 0;
     await new Promise<void>((resolve) => front.listen(port, address, resolve));
   }
@@ -74,7 +74,7 @@ export class Front {
     give(response, given);
   }
 
-  /** One line with one write. */
+  /** A single write keeps the line intact. */
   #write(phase: LoggedRequest['phase'], line: Line): void {
     const time = new Date().toISOString();
     appendFileSync(this.#log, `${JSON.stringify({ time, phase, isLeader: false, ...line })}\n`);

@@ -18,11 +18,11 @@ export interface Upstream {
   /** Where removals are posted, and the status of a successful one. */
   readonly removal: { readonly path: string; readonly status: number };
   ask(question: Question): Promise<Answer>;
-  /** The name of the member that a removal is about, the name of this node, and whether it leads. */
+  /** The name of the member to remove, the name of this node, and whether it is the leader. */
   describe(removal: Question): Promise<Pick<LoggedRequest, 'node' | 'isLeader'> & { readonly member: string }>;
 }
 
-/** Sends the request whether or not its client still waits, and follows no redirect. */
+/** Sends the request even if its client has disconnected. Does not follow redirects. */
 export async function relay(origin: string, { method, path, headers, body }: Question): Promise<Answer> {
   const response = await fetch(`${origin}${path}`, {
     method,

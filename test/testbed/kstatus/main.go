@@ -1,6 +1,6 @@
-// Kstatus says of objects how GitOps tools see them: a JSON array of objects on standard input, a JSON array of
-// "Current", "InProgress", "Failed" or "Terminating" on standard output. The judgement is Flux's own. With a file as its
-// argument, the judgement is that of a health script in it, run by the Lua that Argo CD runs it by.
+// Kstatus computes the status of objects as GitOps tools do. It reads a JSON array of objects from
+// standard input, and writes an array of "Current", "InProgress", "Failed" or "Terminating". It uses
+// Flux's library, or, given a file, runs that health script with Argo CD's Lua interpreter.
 package main
 
 import (
@@ -35,7 +35,7 @@ func run(scripts []string) error {
 	seen := make([]string, len(raw))
 	for i, text := range raw {
 		var object unstructured.Unstructured
-		// Unlike encoding/json it keeps integers, which kstatus asks for.
+		// Unlike encoding/json it preserves integers, which kstatus requires.
 		if err := object.UnmarshalJSON(text); err != nil {
 			return fmt.Errorf("object %d: %w", i, err)
 		}

@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// byScript judges by a script that finds the object as `obj` and returns a table with `status` and `message`. As in
-// Argo CD it has the basic functions, tables and strings, and nothing of the machine.
+// byScript runs a script that reads the object from `obj` and returns a table with `status` and
+// `message`. As in Argo CD, it has only the base, table and string libraries.
 func byScript(script string) func(*unstructured.Unstructured) (string, error) {
 	return func(object *unstructured.Unstructured) (string, error) {
 		state := lua.NewState(lua.Options{SkipOpenLibs: true})

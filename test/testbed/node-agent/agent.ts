@@ -15,7 +15,7 @@ import { bind, wants } from './scheduler.ts';
 
 export interface NodeAgentOptions {
   readonly name: string;
-  /** Unbound pods that select no node come here. */
+  /** Unbound pods without a node selector are scheduled here. */
   readonly isDefault: boolean;
   readonly host: Host;
   readonly hosts: HostsFile;
@@ -23,7 +23,7 @@ export interface NodeAgentOptions {
   readonly processes: Processes;
 }
 
-/** What runs for a pod. */
+/** The process of a pod. */
 export interface RunningPod {
   readonly key: PodKey;
   readonly uid: string;
@@ -34,8 +34,8 @@ export interface RunningPod {
 }
 
 /**
- * One node: its Node object and Lease, and an OS process for each of its pods, on an address of its own. It can be told
- * to misbehave; a fault named for a pod holds for every later pod of that name, until it is taken back.
+ * Emulates one node: its Node object and Lease, and an OS process with its own address for each pod. A fault set for a
+ * pod also applies to later pods of that name, until it is cleared.
  */
 export class NodeAgent {
   readonly name: string;
@@ -59,7 +59,7 @@ export class NodeAgent {
     this.#options = options;
   }
 
-  /** Resolves when the Node is registered and pods are followed. */
+  /** Resolves when the Node is registered and its pods are being watched. */
   static async start(options: NodeAgentOptions): Promise<NodeAgent> {
     const agent = new NodeAgent(options);
     const { kube, hostIP } = options.host;
@@ -83,20 +83,20 @@ export class NodeAgent {
     }));
   }
 
-  /** SIGKILL; the process is started again, as after any crash. Resolves when the old process is gone. */
+  /** Sends SIGKILL. The process then restarts, as after any crash. Resolves when the old process has exited. */
   async kill(key: PodKey): Promise<void> {
     const process = this.#processOf(key);
     process.signal('SIGKILL');
     await within(10_000, `the end of ${key}`, process.exited);
   }
 
-  /** SIGKILL, and not started again until `release`. */
+  /** Sends SIGKILL, and does not restart the process until `release`. */
   async killAndStayDown(key: PodKey): Promise<void> {
     this.hold(key);
     await this.kill(key);
   }
 
-  /** From now on no process is started for pods of this name; one that runs goes on. */
+  /** Starts no more processes for pods of this name. A running one continues. */
   hold(key: PodKey): void {
     this.#faults.hold(key, true);
   }
@@ -105,7 +105,7 @@ export class NodeAgent {
     this.#faults.hold(key, false);
   }
 
-  /** SIGSTOP: the process keeps its connections and answers nothing. */
+  /** Sends SIGSTOP. The process keeps its connections but does not respond. */
   freeze(key: PodKey): void {
     this.#processOf(key).signal('SIGSTOP');
   }
@@ -114,7 +114,7 @@ export class NodeAgent {
     this.#processOf(key).signal('SIGCONT');
   }
 
-  /** The process ends as usual when the pod is deleted, but the pod stays Terminating until `confirmDeletion`. */
+  /** The process stops as usual when the pod is deleted, but the pod stays Terminating until `confirmDeletion`. */
   neverConfirmDeletion(key: PodKey): void {
     this.#faults.keepUnconfirmed(key, true);
   }
@@ -123,12 +123,14 @@ export class NodeAgent {
     this.#faults.keepUnconfirmed(key, false);
   }
 
-  /** Deleted pods of this namespace, or this pod, get SIGKILL at once: no goodbye to the others. */
+  /** Deleted pods of this namespace, or this pod, get SIGKILL immediately and cannot leave their cluster. */
   ungraceful(namespaceOrPod: string, on = true): void {
     this.#faults.endUngracefully(namespaceOrPod, on);
   }
 
-  /** The node reaches the API server no more: no Lease, no status, no deletion confirmed. Its processes go on. */
+  /**
+   * Cuts the node off from the API server: no Lease renewals, status updates or deletions. Its processes keep running.
+   */
   loseNode(): void {
     this.#faults.loseNode(true);
   }
@@ -140,7 +142,7 @@ export class NodeAgent {
     for (const uid of this.#live.keys()) if (!this.#pods.has(uid)) this.#live.get(uid)?.forget();
   }
 
-  /** Every process is killed, and nothing is told to the API server. */
+  /** Kills every process without updating the API server. */
   async stop(): Promise<void> {
     this.#stopping.abort();
     this.portForward.close();
@@ -156,7 +158,7 @@ export class NodeAgent {
     const runner = [...this.#live.values()].findLast((each) => each.key === key && each.process !== undefined);
     const container = runner?.pod.spec.containers[0];
     if (!runner || !container) throw new Error(`no process runs for pod ${key}`);
-    // A kubelet expands no variables in these words.
+    // A kubelet does not expand variables in these arguments.
     const literal = command.map((word) => word.replaceAll('$', '$$$$'));
     return containerProcess(this.#options.host, runner.pod, container, runner.address, { command: literal });
   }
@@ -195,7 +197,7 @@ export class NodeAgent {
     hosts.add(pod, address);
     const runner = new PodRunner({ host, processes, faults: this.#faults, readiness: this.#readiness }, pod, address);
     this.#live.set(uid, runner);
-    // What happened to the object while the address was being claimed.
+    // Apply updates that arrived while the address was being reserved.
     const now = this.#pods.get(uid);
     if (now === undefined || this.#stopping.signal.aborted) runner.forget();
     else runner.update(now);

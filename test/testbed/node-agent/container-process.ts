@@ -19,8 +19,8 @@ export interface Host {
 }
 
 /**
- * The process that a pod's container is on this host, or another `command` that runs in it. Throws while a Secret, a key or
- * a claim that it names is missing: then it is to be tried again.
+ * The local process for a pod's container, or for another `command` in it. Throws while a referenced Secret, key or PVC
+ * is missing, and the caller then retries.
  */
 export async function containerProcess(
   host: Host,
@@ -58,13 +58,13 @@ export async function containerProcess(
   };
 }
 
-/** Both outputs of all runs of a pod's process; kept when the pod is gone. */
+/** Stdout and stderr of every run of a pod's process. The file outlives the pod. */
 function logFile(run: RunFolder, pod: Pod): string {
   const { namespace = 'default', name, uid } = pod.metadata;
   return `${run.folder('logs', namespace)}/${name}-${uid}.log`;
 }
 
-/** `command` replaces the image's entry point; a command that is called like the executable means the executable. */
+/** `command` replaces the image's entry point. A command with the executable's name refers to that executable. */
 function commandOf(container: Pick<Container, 'command' | 'args'>, executable: string): readonly string[] {
   const [first, ...rest] = container.command ?? [];
   if (first === undefined) return [executable, ...(container.args ?? [])];

@@ -45,7 +45,7 @@ describe('environment', () => {
     expect(environment([{ name: 'A', valueFrom: { fieldRef: { fieldPath } } }], sources())).toEqual({ A: expected });
   });
 
-  test('a field that nobody knows is an error', () => {
+  test('an unknown field is an error', () => {
     const variable = { name: 'A', valueFrom: { fieldRef: { fieldPath: 'status.phase' } } };
     expect(() => environment([variable], sources())).toThrow('status.phase');
   });

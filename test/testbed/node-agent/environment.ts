@@ -10,8 +10,8 @@ export interface Sources {
 }
 
 /**
- * A container's environment as the kubelet makes it: variables in order, each may use `$(NAME)` of those before it.
- * Throws when something it names does not exist: the container must wait for it.
+ * Builds a container's environment like the kubelet: each variable may use `$(NAME)` of earlier ones. Throws if a
+ * reference is missing, and the container must then wait.
  */
 export function environment(variables: readonly EnvVar[], sources: Sources): Record<string, string> {
   const result: Record<string, string> = {};

@@ -8,7 +8,7 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { dyingWithUs } from '../dying-with-us.ts';
 import type { ProcessSpec } from '../processes.ts';
 
-/** The first byte of each message. `close` is followed by the channel that has ended. */
+/** The first byte of each message. `close` is followed by the channel that was closed. */
 const channels = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 } as const;
 
 type CommandIn = (pod: string, command: readonly string[]) => Promise<ProcessSpec>;
@@ -18,7 +18,7 @@ export class ExecEndpoint {
   readonly #sockets = new WebSocketServer({ noServer: true, handleProtocols: () => 'v5.channel.k8s.io' });
   readonly #commandIn: CommandIn;
 
-  /** `commandIn` gives the process that a command is in a running pod, named `namespace/pod`. */
+  /** `commandIn` returns the process for a command in the running pod `namespace/pod`. */
   constructor(commandIn: CommandIn) {
     this.#commandIn = commandIn;
   }
@@ -30,7 +30,7 @@ export class ExecEndpoint {
     });
   }
 
-  /** Ends every connection, and with it its process. */
+  /** Closes every connection, which kills its process. */
   close(): void {
     for (const client of this.#sockets.clients) client.terminate();
   }

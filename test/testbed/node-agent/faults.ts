@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import type { PodKey } from './pod.ts';
 
-/** What is to go wrong, by pod or by namespace; it holds for later pods of the same name too. */
+/** Injected faults, by pod or namespace. They also apply to later pods of the same name. */
 export class Faults {
   readonly #changes = new EventEmitter().setMaxListeners(0);
   readonly #held = new Set<PodKey>();
@@ -43,7 +43,7 @@ export class Faults {
     return this.#until(() => !this.#held.has(key), signal);
   }
 
-  /** Resolves once the end of the pod may be told to the API server, or the signal aborts. */
+  /** Resolves once the pod's termination may be reported to the API server, or the signal aborts. */
   mayConfirm(key: PodKey, signal: AbortSignal): Promise<void> {
     return this.#until(() => !this.#unconfirmed.has(key), signal);
   }

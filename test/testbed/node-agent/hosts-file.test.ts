@@ -26,7 +26,7 @@ test('a pod without a subdomain has no name', () => {
   expect(content()).toBe('');
 });
 
-test('the late end of a pod leaves the names to its successor', () => {
+test('a pod that exits late leaves the names to its successor', () => {
   hosts.add(member('u-1'), '127.20.0.2');
   hosts.add(member('u-2'), '127.20.0.3');
   hosts.remove(member('u-1'));

@@ -6,8 +6,8 @@ interface Pod extends KubeObject {
 }
 
 /**
- * What the cluster's DNS would answer for pods of headless Services, as a file in the format of `/etc/hosts`. Names
- * exist as long as their pod, Ready or not (`publishNotReadyAddresses`).
+ * The cluster DNS records for pods of headless Services, in the format of `/etc/hosts`. A name exists as long as its
+ * pod, Ready or not (`publishNotReadyAddresses`).
  */
 export class HostsFile {
   readonly path: string;

@@ -21,6 +21,6 @@ test.each(['/var/lib/archive', '/srv/var/lib/arc', '/etc/arcXd/a', 'plain'])('%s
   expect(onHost(text, mounts)).toBe(text);
 });
 
-test('a text is itself when nothing is mounted', () => {
+test('a text is unchanged when nothing is mounted', () => {
   expect(onHost('/var/lib/arc', [])).toBe('/var/lib/arc');
 });

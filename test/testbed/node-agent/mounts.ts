@@ -1,13 +1,12 @@
-/** A path inside the container, and the folder or file that stands there. */
+/** A path inside the container, and the host folder or file behind it. */
 export interface Mount {
   readonly mountPath: string;
   readonly hostPath: string;
 }
 
 /**
- * A text of a manifest in which every path below a mount is the host's own path: nothing is mounted here, so a process
- * has to be told where its volumes really are. A path counts where it starts the text or follows one of `= : , "'` or
- * white space; the longest mount wins.
+ * Replaces paths below a mount with their host paths, because nothing is really mounted here. A path is recognized at
+ * the start of the text, or after white space or one of `= : , "'`. The longest mount wins.
  */
 export function onHost(text: string, mounts: readonly Mount[]): string {
   if (mounts.length === 0) return text;

@@ -32,7 +32,7 @@ export async function registerNode(kube: KubeClient, name: string, address: stri
   await kube.patch({ apiVersion: 'v1', kind: 'Node', name }, { status }, 'strategic-merge', 'status');
 }
 
-/** Renews the node's Lease every 10 s, not while the node is lost, until the signal aborts. */
+/** Renews the node's Lease every 10 s until the signal aborts, except while the node is cut off. */
 export async function renewLease(kube: KubeClient, name: string, faults: Faults, signal: AbortSignal): Promise<void> {
   const metadata = { name, namespace: LEASES };
   while (!signal.aborted) {
@@ -41,17 +41,14 @@ export async function renewLease(kube: KubeClient, name: string, faults: Faults,
     const spec = { holderIdentity: name, leaseDurationSeconds: 40, renewTime };
     const pause = await kube.apply([{ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec }]).then(
       () => RENEW,
-      // The API server may be away, or has not made the namespace yet.
+      // The API server may be down, or may not have created the namespace yet.
       () => RETRY,
     );
     await sleep(pause, undefined, { signal }).catch(() => undefined);
   }
 }
 
-/**
- * After an absence: without this the Node would stay NotReady, since a kubelet, not the control plane, says that it is
- * Ready again.
- */
+/** After an outage the Node would stay NotReady, because only its kubelet marks it Ready again. */
 export async function reportReady(kube: KubeClient, name: string): Promise<void> {
   const now = timestamp();
   const ready = {

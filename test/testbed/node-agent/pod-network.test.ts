@@ -5,7 +5,7 @@ import { onPodNetwork } from './pod-network.ts';
 test.each([
   ['--listen-client-urls=https://0.0.0.0:2379', '--listen-client-urls=https://127.30.4.2:2379'],
   ['etcdctl --endpoints=localhost:2379,127.0.0.1:2379', 'etcdctl --endpoints=127.30.4.2:2379,127.30.4.2:2379'],
-])('means the pod by all addresses and by localhost: %s', (text, expected) => {
+])('rewrites wildcard and localhost addresses: %s', (text, expected) => {
   expect(onPodNetwork(text, '127.30.4.2')).toBe(expected);
 });
 

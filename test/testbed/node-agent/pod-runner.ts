@@ -10,7 +10,7 @@ import { isGone, StatusWriter } from './status-writer.ts';
 import { podFolder } from './volumes.ts';
 
 const RETRY = 250;
-/** Milliseconds before a restart: doubled at each crash, back to the first after a run of 10 s. */
+/** Milliseconds before a restart. The delay doubles with each crash, and resets after the process has run for 10 s. */
 const BACKOFF = { first: 200, longest: 3_000, forgottenAfter: 10_000 };
 
 export interface RunnerParts {
@@ -20,18 +20,18 @@ export interface RunnerParts {
   readonly readiness: Readiness;
 }
 
-/** One pod's life on this node, from its first process to the deletion of its object. */
+/** The lifecycle of one pod on this node, from its first process to the deletion of its object. */
 export class PodRunner {
   readonly key: PodKey;
   readonly address: string;
-  /** Resolves when the process is gone and the pod's own folder too. */
+  /** Resolves when the process has exited and the pod's folder is removed. */
   readonly done: Promise<void>;
   readonly #parts: RunnerParts;
   readonly #container: Container;
   readonly #status: StatusWriter;
   /** No new process is started. */
   readonly #ending = new AbortController();
-  /** The object is gone, or the agent stops: nothing is told to the API server any more. */
+  /** The object is deleted, or the agent is stopping. Nothing more is reported to the API server. */
   readonly #forgotten = new AbortController();
   #facts: PodFacts;
   #process: Managed | undefined;
@@ -67,7 +67,7 @@ export class PodRunner {
     return this.#facts.ready && this.process !== undefined;
   }
 
-  /** The process that runs now. */
+  /** The current process. */
   get process(): Managed | undefined {
     return this.#process?.over === false ? this.#process : undefined;
   }
@@ -76,7 +76,7 @@ export class PodRunner {
     return this.#forgotten.signal.aborted;
   }
 
-  /** The object has changed; with a deletionTimestamp, the end begins. */
+  /** Handles an update of the object. A deletionTimestamp starts termination. */
   update(pod: Pod): void {
     this.#facts = { ...this.#facts, pod };
     if (pod.metadata.deletionTimestamp === undefined || this.#ending.signal.aborted) return;
@@ -86,14 +86,14 @@ export class PodRunner {
     else void this.#stop(seconds * 1_000).catch(() => undefined);
   }
 
-  /** The object is gone, or nobody is to be told any more: SIGKILL at once. */
+  /** Sends SIGKILL immediately, because the object is deleted or the agent is stopping. */
   forget(): void {
     this.#forgotten.abort();
     this.#ending.abort();
     this.#process?.signal('SIGKILL');
   }
 
-  /** The preStop hook and then SIGTERM, both within the grace period, in milliseconds. */
+  /** Runs the preStop hook and then sends SIGTERM, both within the grace period in milliseconds. */
   async #stop(grace: number): Promise<void> {
     const { process } = this;
     if (process === undefined) return;
@@ -130,7 +130,7 @@ export class PodRunner {
     rmSync(podFolder(this.#parts.host.run, this.pod), { recursive: true, force: true });
   }
 
-  /** Undefined when the pod's end came first. What is missing yet is waited for. */
+  /** Waits for missing dependencies. Returns undefined if the pod terminates first. */
   async #start(): Promise<Managed | undefined> {
     while (!this.#ending.signal.aborted) {
       try {
@@ -146,7 +146,7 @@ export class PodRunner {
     return undefined;
   }
 
-  /** Reports a process's life; resolves with its exit code, as a shell counts it. */
+  /** Reports a process's status until it exits. Resolves with its exit code, in the shell's convention. */
   async #follow(process: Managed): Promise<number> {
     const startedAt = timestamp();
     this.#tell({ phase: 'Running', state: { running: { startedAt } } });
@@ -172,7 +172,7 @@ export class PodRunner {
     return exitCode;
   }
 
-  /** A process that is not to run again: the pod is over, and its object stays. */
+  /** The process will not restart. The pod has finished, and its object remains. */
   async #restUntilEnding(): Promise<void> {
     const { lastState } = this.#facts;
     const failed = lastState !== undefined && 'terminated' in lastState && lastState.terminated.exitCode !== 0;
@@ -182,7 +182,7 @@ export class PodRunner {
     }
   }
 
-  /** Deletes the object that waits for it, unless somebody else was faster. */
+  /** Deletes the terminating object, unless it is already deleted. */
   async #confirm(): Promise<void> {
     const signal = this.#forgotten.signal;
     const { kube } = this.#parts.host;

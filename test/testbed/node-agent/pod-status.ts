@@ -60,7 +60,7 @@ export function podStatus(facts: PodFacts): unknown {
   };
 }
 
-/** Wall-clock time as the API wants it: whole seconds. */
+/** Wall-clock time in whole seconds, as the API requires. */
 export function timestamp(): string {
   return new Date().toISOString().replace(/\.\d+Z$/, 'Z');
 }

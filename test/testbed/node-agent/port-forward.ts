@@ -12,7 +12,7 @@ import type { ExecEndpoint } from './exec.ts';
 export interface TunnelFault {
   /** Milliseconds added to the handshake and to every message from the pod. */
   readonly delay?: number;
-  /** The handshake never ends, as on a lost node. */
+  /** The handshake never completes, as on a lost node. */
   readonly hangs?: boolean;
 }
 

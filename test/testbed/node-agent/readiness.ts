@@ -12,7 +12,7 @@ const FAILURES = 3;
 export class Readiness {
   readonly #agent = new Agent({ allowH2: false, connect: { rejectUnauthorized: false } });
 
-  /** Tells `changed` when the container becomes Ready and when it stops being, until the signal aborts. */
+  /** Calls `changed` whenever the container's readiness changes, until the signal aborts. */
   async follow(
     container: Container,
     address: string,

@@ -6,7 +6,7 @@ import { isGone } from './status-writer.ts';
 const RETRY = 250;
 const HOSTNAME = 'kubernetes.io/hostname';
 
-/** Whether an unbound pod is for this node: the one that it selects by host name, else the default node. */
+/** Whether an unbound pod belongs on this node: the node that it selects by host name, or else the default node. */
 export function wants(pod: Pod, node: string, isDefault: boolean): boolean {
   if (pod.spec.nodeName !== undefined || pod.metadata.deletionTimestamp !== undefined) return false;
   const selected = pod.spec.nodeSelector?.[HOSTNAME];

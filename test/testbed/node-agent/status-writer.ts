@@ -6,7 +6,9 @@ import { type Pod, podRef } from './pod.ts';
 
 const RETRY = 250;
 
-/** Writes one pod's status: one write at a time, always the newest, again after a failure, not while the node is lost. */
+/**
+ * Writes one pod's latest status, one request at a time. Retries after a failure, and pauses while the node is cut off.
+ */
 export class StatusWriter {
   readonly #kube: KubeClient;
   readonly #faults: Faults;
@@ -41,7 +43,7 @@ export class StatusWriter {
       try {
         await this.#kube.patch(podRef(this.#pod), { metadata: { uid }, status }, 'strategic-merge', 'status');
       } catch (error) {
-        // An answer that sounds so and is about something else must not cost the pod its address.
+        // Verify it: an unrelated error with the same status code must not cost the pod its address.
         if (isGone(error) && !(await this.#isThere())) return;
         this.#wanted ??= status;
         await sleep(RETRY, undefined, { signal: this.#signal }).catch(() => undefined);
@@ -49,7 +51,7 @@ export class StatusWriter {
     }
   }
 
-  /** Also where nobody can say. */
+  /** Also true if the lookup fails. */
   async #isThere(): Promise<boolean> {
     const { uid } = this.#pod.metadata;
     return this.#kube.find(podRef(this.#pod)).then(
@@ -59,7 +61,7 @@ export class StatusWriter {
   }
 }
 
-/** No such pod, or another one under its name: then the server refuses the uid. */
+/** The pod is deleted, or was replaced and the server rejects the old UID. */
 export function isGone(error: unknown): boolean {
   return error instanceof KubeAnswerError && [404, 409, 422].includes(error.status);
 }

@@ -11,12 +11,12 @@ interface Keyed extends KubeObject {
   readonly data?: Readonly<Record<string, string>>;
 }
 
-/** The folder that goes with the pod: its emptyDirs and the files of its Secrets. */
+/** The folder that is deleted with the pod. It holds its emptyDirs and Secret files. */
 export function podFolder(run: RunFolder, pod: Pod): string {
   return run.folder('pods', pod.metadata.uid ?? 'none');
 }
 
-/** Fills a pod's volumes; throws while something they name does not exist. Answers where each volume is, by its name. */
+/** Populates a pod's volumes, and returns their paths by name. Throws while a referenced object is missing. */
 export async function fillVolumes(kube: KubeClient, run: RunFolder, pod: Pod): Promise<ReadonlyMap<string, string>> {
   const folders = new Map<string, string>();
   for (const volume of pod.spec.volumes ?? []) folders.set(volume.name, await fill(kube, run, pod, volume));
@@ -60,8 +60,8 @@ interface Claim extends KubeObject {
 }
 
 /**
- * A claim that is deleted and made again is a new, empty disk, so its folder carries its uid; but one with a storage class has
- * the folder of the volume to which it is bound, as long as that exists.
+ * A recreated PVC is a new, empty disk, so its folder is named after its UID. A PVC with a storage class instead uses
+ * the folder of its bound volume, for as long as that exists.
  */
 async function claimFolder(kube: KubeClient, run: RunFolder, namespace: string, name: string): Promise<string> {
   const claim = await kube.get<Claim>({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name });

@@ -1,6 +1,6 @@
 /**
- * What the container of a Weaviate pod runs on the test bed, where all pods share one network: the real server, and a front
- * on the port that the server would take on every address. `node pod.ts FLAGS OF WEAVIATE`.
+ * The container command of a Weaviate pod on the test bed: `node pod.ts WEAVIATE_FLAGS`. All pods share one network, so
+ * it runs the real server on free ports, and a front on the port that the server would bind on every address.
  */
 import { spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';
@@ -11,7 +11,7 @@ import { dyingWithUs } from '../dying-with-us.ts';
 import { Front } from '../front/front.ts';
 import { Server } from './server.ts';
 
-/** Below the ports that connections take. */
+/** Below the ephemeral port range. */
 const ports = { first: 20_000, last: 32_000 } as const;
 
 const { env } = process;
@@ -22,7 +22,7 @@ const own = {
   CLUSTER_JOIN: addressesOf(env['CLUSTER_JOIN'] ?? '').join(','),
   CLUSTER_DATA_BIND_PORT: String(dataPort),
   GRPC_PORT: String(await claimPort()),
-  // A leader on a busy machine keeps its office.
+  // Keeps the leader from stepping down on a busy machine.
   RAFT_LEADER_LEASE_TIMEOUT: '1',
   RAFT_TIMEOUTS_MULTIPLIER: String(patienceOf(env['CLUSTER_HOSTNAME'] ?? '')),
 };
@@ -37,15 +37,15 @@ const front = new Front(new Server(`http://${address}:${dataPort}`, pair), env['
 await front.listen(Number(env['CLUSTER_DATA_BIND_PORT']), address);
 
 /**
- * How long a member waits for a leader; usually 5. Weaviate names no successor, so this says who leads. After a start
- * of all it is who waits the shortest: the first. Of two that lost theirs it is who waits the longest, for the other
- * grants no vote before it has missed the leader itself: of three, the last.
+ * A member's election timeout multiplier, usually 5. Weaviate has no leadership transfer, so this determines the
+ * leader. After a full start, the member with the shortest timeout wins: the first. When two members lose their leader,
+ * the one with the longest wins, because it grants no vote before its own timeout: the last of three.
  */
 function patienceOf(pod: string): number {
   return [2, 4, 6][Number(pod.split('-').at(-1))] ?? 5;
 }
 
-/** Of every pod behind this headless Service, as the cluster's DNS has them: Weaviate would ask a real one. */
+/** The addresses of the pods behind this headless Service. Weaviate itself would query a real DNS server. */
 function addressesOf(service: string): readonly string[] {
   const lines = readFileSync(env['POD_HOSTS'] ?? '', 'utf8').split('\n');
   const pods = lines.map((line) => line.split(/\s+/));
@@ -53,8 +53,8 @@ function addressesOf(service: string): readonly string[] {
 }
 
 /**
- * One that nobody has on any address. Weaviate takes it seconds later: until this process ends, its twin of UDP keeps it from
- * other pods.
+ * A TCP port that is free on every address. Weaviate binds it seconds later, so this process holds the same UDP port to
+ * keep other pods from choosing it.
  */
 async function claimPort(): Promise<number> {
   for (;;) {

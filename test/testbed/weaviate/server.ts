@@ -1,12 +1,12 @@
 import { type Answer, type Question, relay, type Upstream } from '../front/upstream.ts';
 
-/** The Weaviate of this pod, asked on the port that only it has. */
+/** A client for this pod's Weaviate, on its unique port. */
 export class Server implements Upstream {
   readonly removal = { path: '/v1/cluster/remove', status: 200 };
   readonly #origin: string;
   readonly #headers: Question['headers'];
 
-  /** `pair`: user and password of its cluster API, `user:password`. */
+  /** `pair` is `user:password` for the cluster API. */
   constructor(origin: string, pair: string) {
     this.#origin = origin;
     this.#headers = pair === ':' ? {} : { authorization: `Basic ${Buffer.from(pair).toString('base64')}` };

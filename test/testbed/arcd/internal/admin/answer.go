@@ -19,7 +19,7 @@ func failure(status int, text string) answer {
 	return answer{Status: status, Body: fields{"error": text}}
 }
 
-// refusal is a failure in the shape of Arc's own handlers, which add "success".
+// refusal is an error in the format of Arc's own handlers, which add "success".
 func refusal(status int, text string) answer {
 	return answer{Status: status, Body: fields{"success": false, "error": text}}
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// access is what a route asks for and what a request was granted, from little to much.
+// access is the level that a route requires or a request was granted, in ascending order.
 type access int
 
 const (
@@ -14,7 +14,7 @@ const (
 	adminToken
 )
 
-// Tokens are the valid tokens of a node. Without Enabled everything is open to everybody.
+// Tokens are the valid tokens of a node. Without Enabled, no authentication is required.
 type Tokens struct {
 	Enabled bool
 	Admin   string
@@ -28,8 +28,8 @@ var (
 	forbidden       = refusal(http.StatusForbidden, "Permission denied: admin required")
 )
 
-// authenticate grants what the token allows, or returns the 401. A node that no token has reached yet
-// knows none.
+// authenticate returns the token's access level, or a 401. A node that has not yet received the tokens
+// rejects all of them.
 func (t Tokens) authenticate(c *call, known bool) *answer {
 	if !t.Enabled {
 		c.granted = adminToken
@@ -49,7 +49,7 @@ func (t Tokens) authenticate(c *call, known bool) *answer {
 	return nil
 }
 
-// token takes the first carrier that is there, even if a later one would have the right token.
+// token returns the first token that the request carries, even if a later one is valid.
 func token(r *http.Request) (string, bool) {
 	if header := r.Header.Get("Authorization"); header != "" {
 		for _, scheme := range []string{"Bearer ", "Token "} {

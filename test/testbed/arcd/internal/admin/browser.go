@@ -2,8 +2,8 @@ package admin
 
 import "net/http"
 
-// allowOrigin sets the CORS headers and says whether the request was a preflight, which has no other
-// answer than these. It comes before authentication and before the question whether a route exists.
+// allowOrigin sets the CORS headers and reports whether the request is a preflight, which gets only
+// these headers. It runs before authentication and routing.
 func allowOrigin(header http.Header, r *http.Request) (preflight bool) {
 	if r.Header.Get("Origin") == "" {
 		return false
@@ -24,7 +24,7 @@ func allowOrigin(header http.Header, r *http.Request) (preflight bool) {
 	return true
 }
 
-// secure sets what every answer but a preflight's carries.
+// secure sets the security headers of every response except a preflight's.
 func secure(header http.Header) {
 	header.Set("X-Frame-Options", "DENY")
 	header.Set("X-Content-Type-Options", "nosniff")

@@ -14,11 +14,11 @@ type call struct {
 	path    string
 	id      string
 	granted access
-	// fault is the name of the fault that shaped the answer, if one did.
+	// fault is the name of the fault that shaped the response, if any.
 	fault string
 }
 
-// ServeHTTP logs, decides and answers.
+// ServeHTTP logs the request and responds to it.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	path, _, _ := strings.Cut(r.RequestURI, "?")
 	c := &call{request: r, path: path}
@@ -32,7 +32,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.port.Send(w, r, decided, func(phase requestlog.Phase, status int) { s.log(c, phase, status) })
 }
 
-// decide puts a browser's questions before all others, as Arc does.
+// decide handles CORS first, as Arc does.
 func (s *Server) decide(w http.ResponseWriter, c *call) answer {
 	if allowOrigin(w.Header(), c.request) {
 		return answer{Status: http.StatusNoContent}

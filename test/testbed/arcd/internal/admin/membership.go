@@ -5,8 +5,8 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/faults"
 )
 
-// membership is generation B's list of the configuration, beside the text in the stats; like it, it
-// is this node's own and maybe uncommitted view. Known from source only.
+// membership is generation B's structured list of the configuration. Like the text in the stats, it is
+// this node's own view and may be uncommitted. It is known only from Arc's source.
 func membership(shown faults.Raft, err error) fields {
 	if err != nil {
 		return fields{"error": err.Error(), "view": "local", "view_of": shown.NodeID}

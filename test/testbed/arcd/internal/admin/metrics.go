@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// idle are the counters of a node that stores nothing and is asked nothing, by what they count.
+// idle lists the counters that stay zero on an idle node, by group.
 var idle = map[string]string{
 	"audit":  "events_total write_errors",
 	"auth":   "cache_hits cache_misses failures_total requests_total",
@@ -35,7 +35,7 @@ var idle = map[string]string{
 	"wal":         "dropped_entries failed_writes records_preserved recovery_records recovery_total",
 }
 
-// getMetrics shows what a monitor would find: no traffic, and the numbers of the Go runtime.
+// getMetrics reports no traffic, and the Go runtime's statistics.
 func (s *Server) getMetrics(*call) answer {
 	var memory runtime.MemStats
 	runtime.ReadMemStats(&memory)

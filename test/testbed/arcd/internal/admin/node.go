@@ -53,7 +53,7 @@ func isFirst(all *registry.Registry, entry registry.Entry, role string) bool {
 	return true
 }
 
-// load is what a node reports of its work: none, always.
+// load is the workload that a node reports, which is always zero.
 type load struct {
 	CPUUsage       float64 `json:"cpu_usage"`
 	MemoryUsage    float64 `json:"memory_usage"`

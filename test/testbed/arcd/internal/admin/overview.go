@@ -9,7 +9,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/registry"
 )
 
-// getCluster shows the local registry beside the local view of Raft; nothing makes the two agree.
+// getCluster returns the local registry and the local view of Raft. The two may disagree.
 func (s *Server) getCluster(cluster *Cluster, c *call) answer {
 	fault, set := s.options.Faults.TakeView()
 	if !set {
@@ -78,7 +78,7 @@ func (s *Server) raft(cluster *Cluster, bend func(faults.Raft) faults.Raft) fiel
 	return body
 }
 
-// thawed is an old answer with a fresh heartbeat in it: a follower that lags still hears its leader.
+// thawed is a stale response with a fresh heartbeat: a lagging follower still hears from its leader.
 func thawed(frozen fields, cluster *Cluster) fields {
 	raft, hasRaft := frozen["raft"].(fields)
 	stats, hasStats := raft["stats"].(map[string]string)

@@ -93,8 +93,8 @@ func getHealth(cluster *Cluster, _ *call) answer {
 	})
 }
 
-// getFiles serves clients that want to know whether their token has the admin permission. Asked for a
-// page, Arc shows an empty list in another way (from v26.06.2 on).
+// getFiles serves clients that test their token for the admin permission. From v26.06.2, Arc formats an
+// empty list differently if a page is requested.
 func getFiles(_ *Cluster, c *call) answer {
 	query := c.request.URL.Query()
 	if query.Get("limit") == "" && query.Get("cursor") == "" {

@@ -9,13 +9,13 @@ import (
 )
 
 const (
-	// leadershipLost is what a leader answers that loses its office between log entry and commit.
+	// leadershipLost is the response of a leader that is deposed between log entry and commit.
 	leadershipLost = "failed to remove node from cluster state: failed to apply command: leadership lost while committing log"
 	notEnqueued    = "failed to remove node from cluster state: failed to apply command: timed out enqueuing operation"
 )
 
-// deleteNode checks in Arc's order: length, self, leader, member. Only a removal that would really
-// begin can meet a fault.
+// deleteNode checks in Arc's order: length, self, leader, member. Faults apply only to a removal that
+// passes the checks.
 func (s *Server) deleteNode(cluster *Cluster, c *call) answer {
 	switch {
 	case len(c.id) > maxIDLength:
@@ -36,7 +36,7 @@ func (s *Server) deleteNode(cluster *Cluster, c *call) answer {
 	return concluded(cluster.Core.Remove(c.id), c)
 }
 
-// lists says whether any of the three stores, as this node has them, knows the id.
+// lists reports whether any of this node's three membership records has the id.
 func (cluster *Cluster) lists(id string) bool {
 	_, registered := cluster.Registry.Entry(id)
 	_, tabled := cluster.Table.Node(id)
@@ -54,8 +54,8 @@ func concluded(err error, c *call) answer {
 	return removed(c)
 }
 
-// failing takes the fault's steps and answers as it says; a step that fails by itself is answered
-// truthfully.
+// failing runs the fault's steps and returns its response. If a step itself fails, it returns that
+// error.
 func (s *Server) failing(fault faults.Removal, cluster *Cluster, c *call) answer {
 	for _, step := range fault.Steps {
 		if err := s.take(step, fault.Delay, cluster, c); err != nil {

@@ -52,12 +52,12 @@ func (s *Server) api() []route {
 	return routes
 }
 
-// missing stands for endpoints of later generations: no client of the removal needs them.
+// missing stands for endpoints of later generations, which removals do not need.
 func missing(*call) answer {
 	return refusal(http.StatusNotImplemented, "the test node does not do this")
 }
 
-// whenClustered answers for nodes that are not: with 200, before anything else is looked at.
+// whenClustered makes a node that is not clustered respond with 200, before any other check.
 func (s *Server) whenClustered(handle func(*Cluster, *call) answer) func(*call) answer {
 	return func(c *call) answer {
 		if cluster := s.clustered(); cluster != nil {
@@ -71,8 +71,8 @@ func (s *Server) whenClustered(handle func(*Cluster, *call) answer) func(*call) 
 	}
 }
 
-// dispatch does as Fiber with its defaults: case-insensitive routes, an optional trailing slash, no
-// percent-decoding, and authentication before the question whether a route exists.
+// dispatch follows Fiber's defaults: case-insensitive routes, an optional trailing slash, no
+// percent-decoding, and authentication before routing.
 func (s *Server) dispatch(c *call) answer {
 	candidates := s.candidates(c.path)
 	if len(candidates) > 0 && candidates[0].access == anybody {
@@ -97,7 +97,7 @@ func (s *Server) dispatch(c *call) answer {
 }
 
 func unrouted(c *call, candidates []route) answer {
-	// What no cluster route takes falls through to a group that wants admin.
+	// A request that matches no cluster route falls through to a group that requires admin.
 	if strings.HasPrefix(strings.ToLower(c.path), clusterPrefix) && c.granted < adminToken {
 		return forbidden
 	}

@@ -15,7 +15,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/table"
 )
 
-// Cluster is what a clustered node answers from.
+// Cluster is the state behind a clustered node's responses.
 type Cluster struct {
 	Registry *registry.Registry
 	Table    *table.Table
@@ -40,13 +40,13 @@ type Options struct {
 	Clock      *clock.Clock
 }
 
-// Server answers the admin API.
+// Server serves the admin API.
 type Server struct {
 	options  Options
 	routes   []route
 	port     *delivery.Server
 	stopping atomic.Bool
-	// frozen is the overview that a lagging node goes on showing.
+	// frozen is the stale overview that a lagging node keeps returning.
 	frozen atomic.Pointer[fields]
 }
 
@@ -63,7 +63,7 @@ func Start(options Options) (*Server, error) {
 	return s, nil
 }
 
-// NotReady makes /ready answer 503; everything else goes on.
+// NotReady makes /ready return 503. Other routes are not affected.
 func (s *Server) NotReady() {
 	s.stopping.Store(true)
 }
@@ -73,7 +73,7 @@ func (s *Server) Stop() {
 	s.port.Stop()
 }
 
-// clustered returns nil when the node is not clustered, or has to say so.
+// clustered returns nil if the node is not clustered, or a fault makes it claim so.
 func (s *Server) clustered() *Cluster {
 	if !s.options.Faults.Clustered() {
 		return nil
@@ -85,7 +85,7 @@ func (s *Server) isLeader() bool {
 	return s.options.Cluster != nil && s.options.Cluster.Core != nil && s.options.Cluster.Core.IsLeader()
 }
 
-// freeze keeps the present overview if that is what is to be shown from now on.
+// freeze saves the current overview if a fault requires stale responses.
 func (s *Server) freeze(settings faults.Settings) {
 	if cluster := s.options.Cluster; cluster != nil && settings.FreezesView() {
 		overview := s.overview(cluster, truthful)

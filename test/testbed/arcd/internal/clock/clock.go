@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Clock tells wall time with a skew. What it never skews is the passing of time: intervals are
-// measured by the monotonic clock, as on a machine whose wall clock is wrong.
+// Clock reports wall time with a skew. Intervals use the monotonic clock and are not affected, as on a
+// machine whose wall clock is wrong.
 type Clock struct {
 	skew atomic.Int64
 }
@@ -22,7 +22,7 @@ func (c *Clock) Now() time.Time {
 	return c.Show(time.Now())
 }
 
-// Show turns a true moment into what this clock says of it; the zero time means "never" and stays.
+// Show applies the skew to a time. The zero time means "never" and is not changed.
 func (c *Clock) Show(moment time.Time) time.Time {
 	if moment.IsZero() {
 		return moment

@@ -2,7 +2,7 @@ package consensus
 
 import "github.com/hashicorp/raft"
 
-// Found makes the first configuration, of these servers, each with its address, on a node that has none.
+// Found bootstraps an empty node with a configuration of these servers.
 func (c *Core) Found(addresses map[string]string) error {
 	var servers []raft.Server
 	for id, address := range addresses {
@@ -11,8 +11,8 @@ func (c *Core) Found(addresses map[string]string) error {
 	return c.raft.BootstrapCluster(raft.Configuration{Servers: servers}).Error()
 }
 
-// Admit does as rqlite's leader: whoever is listed at this address stays as it is, one that comes from another address is
-// taken out first. Raft refuses a second id at one address.
+// Admit adds a member as rqlite's leader does. A member that is listed at this address is left alone,
+// and one whose address changed is removed first. Raft refuses a second id at one address.
 func (c *Core) Admit(id, address string, votes bool) error {
 	if c.IsConfigured(id, address) {
 		return nil

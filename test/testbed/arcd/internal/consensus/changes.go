@@ -11,8 +11,8 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/table"
 )
 
-// Join puts a node into the configuration with the suffrage of its role. A node that is there already
-// with the same address is left alone, whatever its suffrage: another entry would only disturb.
+// Join adds a node to the configuration with the suffrage of its role. A node that is already listed at
+// the same address is left alone, whatever its suffrage.
 func (c *Core) Join(node table.Node, address string) error {
 	if c.IsConfigured(node.ID, address) {
 		return nil
@@ -41,14 +41,13 @@ func (c *Core) Remove(id string) error {
 	return c.RemoveFromTable(id)
 }
 
-// RemoveServer is the first half of Remove. An id that is not configured is no error: an entry with
-// the same servers is written.
+// RemoveServer is the first half of Remove. An unknown id is not an error: an entry with the same
+// servers is written.
 func (c *Core) RemoveServer(id string) error {
 	return c.raft.RemoveServer(raft.ServerID(id), 0, removeServerTimeout).Error()
 }
 
-// RemoveFromTable is the second half of Remove; the listeners of the table, and so all registries,
-// hear of it.
+// RemoveFromTable is the second half of Remove. The table's listeners then update every registry.
 func (c *Core) RemoveFromTable(id string) error {
 	if err := c.apply(table.RemoveCommand(id)); err != nil {
 		return fmt.Errorf("failed to remove node from cluster state: %w", err)
@@ -56,9 +55,9 @@ func (c *Core) RemoveFromTable(id string) error {
 	return nil
 }
 
-// StepDown hands leadership to the most up-to-date follower and returns when this node has lost it:
-// Raft counts a transfer as done once the follower was told to campaign, and what the old leader
-// writes until it hears of the new term would make that follower lose.
+// StepDown transfers leadership to the most up-to-date follower, and returns once this node is no
+// longer the leader. Raft considers a transfer done when the follower is told to campaign, but entries
+// that the old leader writes before it sees the new term would make that follower lose.
 func (c *Core) StepDown() error {
 	return c.handOver(c.raft.LeadershipTransfer())
 }
@@ -87,8 +86,8 @@ func (c *Core) handOver(transfer raft.Future) error {
 	return nil
 }
 
-// SetLogStuck makes the log store refuse new entries, as a full disk does. On a follower heartbeats go
-// on and the log stands still; a leader steps down with its next entry.
+// SetLogStuck makes the log store refuse new entries, like a full disk. A follower still receives
+// heartbeats but its log stops growing. A leader steps down with its next entry.
 func (c *Core) SetLogStuck(stuck bool) {
 	c.store.stuck.Store(stuck)
 }

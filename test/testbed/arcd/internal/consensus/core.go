@@ -19,7 +19,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/table"
 )
 
-// ErrNotLeader carries the text of Arc's answer.
+// ErrNotLeader carries the text of Arc's response.
 var ErrNotLeader = errors.New("not the leader")
 
 const (
@@ -64,11 +64,11 @@ type Core struct {
 	store     *store
 	transport *raft.NetworkTransport
 	options   Options
-	// empty: there was no data at the start.
+	// empty is true if there was no data at startup.
 	empty bool
 }
 
-// Start opens the store, listens and joins Raft as whatever the store says.
+// Start opens the store, listens, and starts Raft from the stored state.
 func Start(options Options, nodes *table.Table) (*Core, error) {
 	logger := hclog.New(&hclog.LoggerOptions{
 		Name:   "raft",
@@ -102,7 +102,7 @@ func listen(options Options, logger hclog.Logger) (*raft.NetworkTransport, error
 	defer cancel()
 	advertise, err := options.Links.Resolve(ctx, options.Advertise)
 	if err != nil {
-		// The hosts file may list this node only after it runs; its own bind address is then as good.
+		// The hosts file may not list this node yet. Its bind address is then equivalent.
 		advertise = listener.Addr().(*net.TCPAddr)
 	}
 	if advertise.IP.IsUnspecified() {

@@ -12,7 +12,7 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// errStuck is what the log store answers while it takes no entry.
+// errStuck is the log store's error while it refuses entries.
 var errStuck = errors.New("no space left on device")
 
 // store keeps log, term and vote in one bolt file and snapshots beside it.
@@ -26,7 +26,7 @@ func openStore(dir string, logger hclog.Logger) (*store, error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, err
 	}
-	// No fsync: a killed process loses nothing of the page cache, and the machine is not what is tested.
+	// No fsync: a killed process does not lose the page cache, and power failures are not tested.
 	bolt, err := raftboltdb.New(raftboltdb.Options{
 		Path:        filepath.Join(dir, "raft.db"),
 		NoSync:      true,
@@ -48,8 +48,8 @@ func (s *store) isEmpty() (bool, error) {
 	return !existing, err
 }
 
-// StoreLog and StoreLogs refuse while the store is stuck. Terms and votes are still written: Raft
-// panics where it cannot write a term, and heartbeats are to go on.
+// StoreLog and StoreLogs fail while the store is stuck. Terms and votes are still written, because Raft
+// panics if it cannot write a term, and heartbeats must continue.
 func (s *store) StoreLog(entry *raft.Log) error {
 	return s.StoreLogs([]*raft.Log{entry})
 }

@@ -2,7 +2,7 @@ package consensus
 
 import "github.com/hashicorp/raft"
 
-// IsLeader is this node's own, possibly outdated, opinion.
+// IsLeader is this node's own view, which may be outdated.
 func (c *Core) IsLeader() bool {
 	return c.raft.State() == raft.Leader
 }

@@ -2,8 +2,8 @@ package consensus
 
 import "github.com/hashicorp/raft"
 
-// AddNonvoter writes a server into the configuration and into nothing else: the state in which a
-// join leaves a member whose second half failed.
+// AddNonvoter adds a server to the configuration only. This is the state after a join whose second half
+// failed.
 func (c *Core) AddNonvoter(id, address string) error {
 	return c.raft.AddNonvoter(raft.ServerID(id), raft.ServerAddress(address), 0, addServerTimeout).Error()
 }

@@ -1,4 +1,4 @@
-// Package control is a node's private port: faults and questions that Arc does not know.
+// Package control serves a node's private port, with faults and queries that Arc does not have.
 package control
 
 import (
@@ -25,11 +25,11 @@ type Options struct {
 	// Core, Links and Leave are nil on a node that is not clustered.
 	Core  *consensus.Core
 	Links *link.Links
-	// Leave tells the peers that this node goes.
+	// Leave sends leave notices to the peers.
 	Leave func()
 }
 
-// Server answers the control port.
+// Server serves the control port.
 type Server struct {
 	options Options
 	http    *http.Server
@@ -37,7 +37,7 @@ type Server struct {
 
 var errNotClustered = errors.New("not clustered")
 
-// Start listens, serves, and from now on carries out those faults that are not the admin API's.
+// Start listens, serves, and applies the faults that are outside the admin API.
 func Start(options Options) (*Server, error) {
 	listener, err := net.Listen("tcp", options.BindAddr)
 	if err != nil {
@@ -73,14 +73,14 @@ func (s *Server) getRequests(w http.ResponseWriter, _ *http.Request) {
 	answer(w, http.StatusOK, map[string]any{"requests": s.options.Requests.Lines()})
 }
 
-// decode reads a body strictly: a misspelt field must not pass as one left out.
+// decode rejects unknown fields, so that a misspelled field is not taken for an omitted one.
 func decode(r *http.Request, into any) error {
 	body := json.NewDecoder(r.Body)
 	body.DisallowUnknownFields()
 	return body.Decode(into)
 }
 
-// done answers 200, or 409 with the error.
+// done responds with 200, or with 409 and the error.
 func done(w http.ResponseWriter, err error) {
 	if err != nil {
 		fail(w, http.StatusConflict, err)

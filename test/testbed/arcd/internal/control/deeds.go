@@ -2,7 +2,7 @@ package control
 
 import "net/http"
 
-// stepDown hands leadership to a follower: to the one that is named, if any is.
+// stepDown transfers leadership to the named follower, or to any follower.
 func (s *Server) stepDown(w http.ResponseWriter, r *http.Request) {
 	if s.options.Core == nil {
 		fail(w, http.StatusConflict, errNotClustered)
@@ -15,7 +15,7 @@ func (s *Server) stepDown(w http.ResponseWriter, r *http.Request) {
 	done(w, s.options.Core.StepDown())
 }
 
-// leave tells the peers what SIGTERM would, and leaves the process running.
+// leave sends the leave notices of SIGTERM, but keeps the process running.
 func (s *Server) leave(w http.ResponseWriter, _ *http.Request) {
 	if s.options.Leave == nil {
 		fail(w, http.StatusConflict, errNotClustered)

@@ -12,7 +12,7 @@ func (s *Server) getFaults(w http.ResponseWriter, _ *http.Request) {
 	answer(w, http.StatusOK, s.options.Faults.Settings())
 }
 
-// putFaults replaces all settings; what the body leaves out is healthy again.
+// putFaults replaces all settings. Omitted faults are cleared.
 func (s *Server) putFaults(w http.ResponseWriter, r *http.Request) {
 	settings := faults.Healthy()
 	if err := decode(r, &settings); err != nil {
@@ -48,7 +48,7 @@ func (s *Server) getPartition(w http.ResponseWriter, _ *http.Request) {
 	answer(w, http.StatusOK, partition{Peers: peers})
 }
 
-// putPartition replaces the partition; no peers heal it.
+// putPartition replaces the partition. An empty list heals it.
 func (s *Server) putPartition(w http.ResponseWriter, r *http.Request) {
 	var wanted partition
 	if err := decode(r, &wanted); err != nil {

@@ -1,4 +1,4 @@
-// Package coordinator is the nodes' talk beside Raft: joining, heartbeats, leaving.
+// Package coordinator is the nodes' protocol outside Raft: joins, heartbeats and leave notices.
 package coordinator
 
 import (
@@ -24,7 +24,7 @@ type Options struct {
 	Seeds []string
 	// HeartbeatInterval is also the interval of health checks, as in Arc.
 	HeartbeatInterval time.Duration
-	// RejoinInterval is how often a node that joined once looks whether it is still a member.
+	// RejoinInterval is how often a node that has joined checks whether it is still a member.
 	RejoinInterval time.Duration
 	Generation     generation.Generation
 	Links          *link.Links
@@ -56,7 +56,7 @@ func Start(options Options, peers *registry.Registry, nodes *table.Table, core *
 	return c, nil
 }
 
-// Stop ends all loops without telling anybody.
+// Stop ends all loops without notifying the peers.
 func (c *Coordinator) Stop() {
 	c.stop()
 	c.listener.Close()
@@ -73,7 +73,7 @@ func (c *Coordinator) serve() {
 			slog.Warn("coordinator accept", "error", err)
 			continue
 		}
-		// Not waited for on stop: a join may sit in AddVoter for its whole timeout.
+		// Stop does not wait for this: a join may block in AddVoter for its whole timeout.
 		go c.handle(conn)
 	}
 }

@@ -9,15 +9,16 @@ import (
 // firstJoinInterval is short, so that a fresh cluster forms within a second or two of its first leader.
 const firstJoinInterval = 200 * time.Millisecond
 
-// discover joins the cluster, and joins it again when the generation says so.
+// discover joins the cluster, and rejoins if the generation does.
 func (c *Coordinator) discover(ctx context.Context) {
 	settled, joined := false, false
 	for {
-		// At once, as Arc does: an empty bootstrap node is taken in by an older cluster before it has elected
-		// itself, if a seed answers it.
+		// Try immediately, as Arc does. If a seed responds, an empty bootstrap node joins the existing
+		// cluster before it elects itself.
 		switch {
 		case c.core.IsLeader():
-			// Whoever leads is a member. This is no join: a leader that loses its office still may join once.
+			// A leader is a member. This does not count as a join, so a deposed leader may still join
+			// once.
 			settled = c.registerLeader()
 		case c.mayJoin(joined):
 			joined = c.joinThroughSeeds(ctx) || joined
@@ -35,9 +36,10 @@ func (c *Coordinator) discover(ctx context.Context) {
 	}
 }
 
-// mayJoin is where the generations part. In A whoever knows no leader asks to join: a removed node that lives
-// comes back, and one whose join ended between its two halves, but that has heard from a leader since, stays in
-// the configuration alone. From B on a process whose join was accepted never asks again, so a removed node stays out.
+// mayJoin differs between the generations. In A, a node asks to join whenever it knows no leader. A
+// removed node that is still running therefore returns, but one whose join was interrupted between its
+// two halves stays out of the table once it hears from a leader. From B on, a process whose join was
+// accepted never asks again, so a removed node stays out.
 func (c *Coordinator) mayJoin(joined bool) bool {
 	if c.options.Generation.LatchesJoin() {
 		return !joined
@@ -46,8 +48,8 @@ func (c *Coordinator) mayJoin(joined bool) bool {
 	return leader == ""
 }
 
-// registerLeader enters a leader that the table does not list: one that bootstrapped and so never
-// asked anybody to join, or whose join ended before its second half.
+// registerLeader adds a leader that the table does not list, because it bootstrapped the cluster or its
+// join was interrupted before the second half.
 func (c *Coordinator) registerLeader() bool {
 	local := c.registry.Local().Node
 	if _, found := c.table.Node(local.ID); found {

@@ -8,7 +8,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/registry"
 )
 
-// beat sends heartbeats and judges those that came, both once an interval.
+// beat sends heartbeats and checks the peers' health, once per interval.
 func (c *Coordinator) beat(ctx context.Context) {
 	ticker := time.NewTicker(c.options.HeartbeatInterval)
 	defer ticker.Stop()
@@ -19,7 +19,7 @@ func (c *Coordinator) beat(ctx context.Context) {
 		case <-ticker.C:
 		}
 		for _, peer := range c.registry.Peers() {
-			// Each on its own: a dead peer must not delay the heartbeats to the living.
+			// Send concurrently, so that a dead peer does not delay heartbeats to the others.
 			go c.beatOnce(peer)
 		}
 		c.registry.Check(time.Now(), c.options.HeartbeatInterval)

@@ -29,9 +29,9 @@ func (c *Coordinator) joinThroughSeeds(ctx context.Context) bool {
 	return false
 }
 
-// admit handles a join on the receiving side. Only the leader adds voters, once it is in the table itself:
-// who does not find it there has nobody to say goodbye to. The table comes second and may fail, so a member
-// can be missing in it.
+// admit handles a join request. Only the leader adds voters, and only once it is in the table, because
+// leaving nodes look it up there. The table is written second and may fail, so a member can be missing
+// from it.
 func (c *Coordinator) admit(m message) reply {
 	if own := c.registry.Local().ClusterName; m.Node.ClusterName != own {
 		return reply{Error: fmt.Sprintf("this is cluster %s, not %s", own, m.Node.ClusterName)}

@@ -9,9 +9,9 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/registry"
 )
 
-// Leave tells every peer that this node goes and does not wait for what they make of it. A leader
-// tells its followers, none of whom can remove it: it stays in the configuration. The loops end
-// first: a join that crosses the notice would bring a voter back that is about to stop.
+// Leave notifies every peer without waiting for the result. A leader's followers cannot remove it, so
+// it stays in the configuration. The loops stop first, because a concurrent join would add the stopping
+// voter again.
 func (c *Coordinator) Leave() {
 	c.stop()
 	notice := message{Kind: leave, Node: c.registry.Local().Node}

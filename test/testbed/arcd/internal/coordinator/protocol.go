@@ -9,7 +9,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/talk"
 )
 
-// The protocol: one message a connection. A join is answered, a heartbeat and a leave are not.
+// The protocol sends one message per connection. Only a join gets a reply.
 
 type messageKind string
 
@@ -27,7 +27,7 @@ type message struct {
 	RaftAddress string `json:"raft_address,omitempty"`
 }
 
-// reply answers a join: accepted, or where the leader is, or why not.
+// reply is the result of a join: accepted, the leader's address, or an error.
 type reply struct {
 	Accepted bool   `json:"accepted"`
 	Leader   string `json:"leader,omitempty"`
@@ -37,12 +37,12 @@ type reply struct {
 // joinTimeout leaves room for the leader's 10 s for AddVoter and 5 s for the table.
 const joinTimeout = 16 * time.Second
 
-// tell sends a message that nobody answers.
+// tell sends a message that gets no reply.
 func (c *Coordinator) tell(address string, m message) error {
 	return talk.Tell(c.options.Links, address, m)
 }
 
-// ask sends a join and reads its answer; a node that stops does not wait for it.
+// ask sends a join and reads the reply, unless the node stops first.
 func (c *Coordinator) ask(ctx context.Context, address string, m message) (reply, error) {
 	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()

@@ -1,4 +1,4 @@
-// Package delivery sends what a handler decided, or as much of it as a fault lets through.
+// Package delivery sends a handler's response, or as much of it as a fault lets through.
 package delivery
 
 import (
@@ -8,17 +8,17 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/faults"
 )
 
-// Answer is what a handler decides; it says nothing about how it travels.
+// Answer is a handler's response, before any delivery fault.
 type Answer struct {
 	Status int
-	// Body is a Page, a Text or anything that JSON can say; nil is no body.
+	// Body is a Page, a Text or any JSON value. Nil means no body.
 	Body any
-	// Header is what this answer has beside what its body says of itself.
+	// Header holds extra response headers.
 	Header map[string]string
 	how    how
 }
 
-// how much of an answer reaches the client.
+// how much of a response reaches the client.
 type how int
 
 const (
@@ -26,18 +26,18 @@ const (
 	_ how = iota
 	// half closes the connection in the middle of the body.
 	half
-	// silence sends nothing until the client goes.
+	// silence sends nothing until the client disconnects.
 	silence
 	// reset breaks the connection.
 	reset
 )
 
-// withheld says that the client learns nothing at all.
+// withheld reports whether the client receives nothing at all.
 func (a Answer) withheld() bool {
 	return a.how == silence || a.how == reset
 }
 
-// Fields is a JSON object; encoding/json sorts its keys, as the stores' answers do.
+// Fields is a JSON object. encoding/json sorts its keys, as the stores do.
 type Fields map[string]any
 
 // Page is an HTML document.
@@ -46,13 +46,13 @@ type Page string
 // Text is plain text.
 type Text string
 
-// Silence is no answer at all.
+// Silence is no response at all.
 var Silence = Answer{how: silence}
 
-// padding makes a body larger than any client wants.
+// padding makes a body larger than any client accepts.
 var padding = strings.Repeat("x", 10<<20)
 
-// Spoiled is an honest answer after what happens to it on its way.
+// Spoiled applies a delivery fault to a correct response.
 func Spoiled(honest Answer, by faults.Answer) Answer {
 	switch by {
 	case faults.Honest:
@@ -76,7 +76,7 @@ func Spoiled(honest Answer, by faults.Answer) Answer {
 	return honest
 }
 
-// proxied is what a proxy says on its own.
+// proxied is a proxy's own error response.
 func proxied(status int) Answer {
 	title := http.StatusText(status)
 	return Answer{Status: status, Body: Page("<html>\r\n<head><title>" + title + "</title></head>\r\n" +

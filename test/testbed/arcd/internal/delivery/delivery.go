@@ -10,24 +10,24 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/requestlog"
 )
 
-// Send writes down how the request ended and sends as much of the answer as gets through.
+// Send logs how the request ended, and sends as much of the response as the fault allows.
 func (s *Server) Send(w http.ResponseWriter, r *http.Request, a Answer, log func(requestlog.Phase, int)) {
 	if a.withheld() {
 		withhold(w, r, a.how)
 		log(requestlog.Abandoned, 0)
 		hangUp()
 	}
-	// A client that has gone learns nothing, however the call ended.
+	// A disconnected client receives nothing, whatever the result.
 	if r.Context().Err() != nil && s.running.Err() == nil {
 		log(requestlog.Abandoned, 0)
 		hangUp()
 	}
-	// Logged before it is sent: whoever has the answer finds its line.
+	// Log before sending, so that a client that has the response also finds its log line.
 	log(requestlog.Answered, a.Status)
 	deliver(w, a)
 }
 
-// deliver sends as much of the answer as its delivery says.
+// deliver sends as much of the response as its delivery allows.
 func deliver(w http.ResponseWriter, a Answer) {
 	kind, body := encode(a.Body)
 	for name, value := range a.Header {
@@ -65,7 +65,7 @@ func encode(body any) (kind string, encoded []byte) {
 	}
 }
 
-// withhold ends a call that gets no answer.
+// withhold ends a call without a response.
 func withhold(w http.ResponseWriter, r *http.Request, how how) {
 	if how == silence {
 		<-r.Context().Done()

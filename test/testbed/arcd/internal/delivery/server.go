@@ -22,7 +22,7 @@ const (
 type Server struct {
 	listener net.Listener
 	http     *http.Server
-	// running ends with endWaits, and with it all requests that a fault keeps waiting.
+	// running is cancelled by endWaits, which releases all requests that a fault is delaying.
 	running  context.Context
 	endWaits context.CancelFunc
 }
@@ -79,7 +79,7 @@ func (s *Server) Stop() {
 	}
 }
 
-// Wait lets a delay pass, whether the client still listens or not.
+// Wait waits for a delay, even if the client disconnects.
 func (s *Server) Wait(delay time.Duration) error {
 	select {
 	case <-time.After(delay):

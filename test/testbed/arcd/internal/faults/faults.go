@@ -1,41 +1,41 @@
-// Package faults holds the ways in which a node may be told to misbehave while it runs. Each fault is
-// data: the admin API carries it out.
+// Package faults defines the faults that can be injected into a running node. Each fault is data, which
+// the admin API executes.
 package faults
 
 import "time"
 
-// Answer is how the client learns of the end, or does not.
+// Answer is the response that the client gets, if any.
 type Answer int
 
 const (
-	// Honest answers as if there were no fault.
+	// Honest responds as if there were no fault.
 	Honest Answer = iota
-	// Success answers 200 as if the node had been removed.
+	// Success returns 200 as if the node had been removed.
 	Success
-	// LeadershipLost answers 500 as if the office had been lost between log entry and commit.
+	// LeadershipLost returns 500 as if the leader had been deposed between log entry and commit.
 	LeadershipLost
-	// NotEnqueued answers 500 as if Raft had not taken the command in time.
+	// NotEnqueued returns 500 as if Raft had not accepted the command in time.
 	NotEnqueued
-	// Forbidden answers 403 as if the token lacked admin.
+	// Forbidden returns 403 as if the token lacked admin.
 	Forbidden
-	// Silence never answers; the request ends when the client goes.
+	// Silence never responds. The request ends when the client disconnects.
 	Silence
 	// Reset breaks the connection with a TCP reset.
 	Reset
-	// Half sends the honest answer's head and half of its body, then closes.
+	// Half sends the correct headers and half of the body, then closes the connection.
 	Half
-	// Page answers 200 with a web page.
+	// Page returns 200 with a web page.
 	Page
-	// BadGateway answers 502 as a proxy does that got no answer.
+	// BadGateway returns 502, like a proxy that got no response.
 	BadGateway
-	// Unavailable answers 503 as a proxy does that knows no server.
+	// Unavailable returns 503, like a proxy without a backend.
 	Unavailable
-	// Huge sends the honest answer with some 10 MB more in it.
+	// Huge sends the correct response with about 10 MB of padding.
 	Huge
 )
 
-// defaultDelay is how long a fault waits when its settings do not say.
+// defaultDelay is how long a fault waits if its settings have no delay.
 const defaultDelay = time.Second
 
-// none is the name under which everything behaves.
+// none is the name for no fault.
 const none = "ok"

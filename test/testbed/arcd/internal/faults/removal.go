@@ -6,7 +6,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/consensus"
 )
 
-// Step is one thing that a faulty DELETE does before it is answered.
+// Step is one action of a faulty DELETE, before its response.
 type Step int
 
 const (
@@ -16,9 +16,9 @@ const (
 	RemoveFromTable
 	// RemoveFromConfiguration leaves it in the table, as when the command cannot be applied.
 	RemoveFromConfiguration
-	// StepDown hands leadership to a follower.
+	// StepDown transfers leadership to a follower.
 	StepDown
-	// Wait lets Delay pass, whether the client still listens or not.
+	// Wait waits for Delay, even if the client disconnects.
 	Wait
 )
 
@@ -30,7 +30,7 @@ type Removal struct {
 	Delay  time.Duration
 }
 
-// CarryOut takes the steps in a store that has no other records than the configuration.
+// CarryOut runs the steps for a store whose only membership record is the configuration.
 func (r Removal) CarryOut(core *consensus.Core, member string, wait func(time.Duration) error) error {
 	for _, step := range r.Steps {
 		var err error

@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// Settings are the faults of one node, as its control port shows and takes them.
+// Settings are the faults of one node, in the format of its control port.
 type Settings struct {
-	// Delete is "ok" or the name of a fault that a removal meets on the leader, after all checks.
+	// Delete is "ok" or the name of a fault that the leader injects into a removal, after all checks.
 	Delete string `json:"delete"`
 	// Member limits the fault to removals of this id; empty means all.
 	Member string `json:"member,omitempty"`
@@ -25,11 +25,11 @@ type Settings struct {
 	ViewCount   *int `json:"viewCount,omitempty"`
 	ViewDelayMs *int `json:"viewDelayMs,omitempty"`
 
-	// Clustered false makes the admin API answer as a node that is not clustered; Raft goes on.
+	// Clustered false makes the admin API respond as if the node were not clustered. Raft continues.
 	Clustered bool `json:"clustered"`
 	// Token "unknown" makes this node refuse every token, as before tokens have reached it.
 	Token string `json:"token"`
-	// Log "stuck" makes this node's log store take no entry any more; heartbeats go on.
+	// Log "stuck" makes this node's log store refuse entries. Heartbeats continue.
 	Log string `json:"log"`
 	// ClockSkewMs is added to every wall time that this node writes or shows.
 	ClockSkewMs int `json:"clockSkewMs"`
@@ -45,12 +45,12 @@ func Healthy() Settings {
 	return Settings{Delete: none, View: none, Clustered: true, Token: tokenKnown, Log: logWorks}
 }
 
-// LogStuck says whether the log store is to take no entries.
+// LogStuck reports whether the log store must refuse entries.
 func (s Settings) LogStuck() bool {
 	return s.Log == logStuck
 }
 
-// FreezesView says whether reads are to show from now on what is true now.
+// FreezesView reports whether reads must keep returning the current state.
 func (s Settings) FreezesView() bool {
 	return views[s.View].Frozen
 }
@@ -84,7 +84,7 @@ func (s Settings) check() error {
 	return nil
 }
 
-// copied shares no number with s.
+// copied returns a deep copy of s.
 func (s Settings) copied() Settings {
 	for _, number := range []**int{&s.Count, &s.DelayMs, &s.ViewCount, &s.ViewDelayMs} {
 		if *number != nil {

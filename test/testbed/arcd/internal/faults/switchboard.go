@@ -17,7 +17,7 @@ func New() *Switchboard {
 	return &Switchboard{settings: Healthy()}
 }
 
-// OnSet calls act each time after settings were replaced, before whoever replaced them hears of it.
+// OnSet calls act after each change of the settings, before Set returns.
 func (s *Switchboard) OnSet(act func(Settings)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

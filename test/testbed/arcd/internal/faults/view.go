@@ -10,7 +10,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/consensus"
 )
 
-// Raft is what a node says of Raft in GET /api/v1/cluster.
+// Raft is the Raft block of GET /api/v1/cluster.
 type Raft struct {
 	// NodeID and Address are the node's own.
 	NodeID, Address      string
@@ -25,9 +25,9 @@ type Raft struct {
 // View is one named fault of GET /api/v1/cluster.
 type View struct {
 	Name string
-	// Frozen answers what was true when the fault was set.
+	// Frozen returns the state from when the fault was set.
 	Frozen bool
-	// Bend turns the truth into what is answered; nil leaves it.
+	// Bend alters the correct response. Nil leaves it unchanged.
 	Bend   func(Raft) Raft
 	Waits  bool
 	Answer Answer

@@ -1,10 +1,10 @@
-// Package generation is what changed between the releases of Arc that a client may meet.
+// Package generation describes the differences between the supported releases of Arc.
 package generation
 
 import "fmt"
 
-// Generation is one of three behaviours. B and C are known from what is public of Arc only; no answer of theirs was
-// recorded.
+// Generation is one of three behaviours. B and C are inferred from what Arc has published. None of
+// their responses was recorded.
 type Generation string
 
 const (
@@ -47,12 +47,12 @@ func (g Generation) LatchesJoin() bool {
 	return g.Since(B)
 }
 
-// RegistersRestored says that a restored snapshot shows in the registry (Arc issues 807 and 847).
+// RegistersRestored reports whether a restored snapshot updates the registry (Arc issues 807 and 847).
 func (g Generation) RegistersRestored() bool {
 	return g.Since(B)
 }
 
-// RefusesStrangers says that the removal of an id that nothing lists is a 404, and not a success.
+// RefusesStrangers reports whether removing an unknown id returns 404 instead of success.
 func (g Generation) RefusesStrangers() bool {
 	return g.Since(C)
 }

@@ -10,10 +10,10 @@ import (
 )
 
 const (
-	// greetTimeout bounds how long an accepted connection may take to say who it is.
+	// greetTimeout bounds how long an accepted connection may take to identify itself.
 	greetTimeout = 5 * time.Second
 	greeting     = "arcd "
-	// maxGreeting keeps a stranger from filling the memory; an id has at most 256 bytes.
+	// maxGreeting limits the memory that an unknown client can use. An id has at most 256 bytes.
 	maxGreeting = 512
 )
 
@@ -77,7 +77,7 @@ func (c *conn) exchange(deadline time.Time) error {
 	return nil
 }
 
-// readLine takes no byte after the line's end: what follows is the caller's.
+// readLine reads no byte past the newline, because the rest belongs to the caller.
 func readLine(source net.Conn) (string, error) {
 	var line []byte
 	one := make([]byte, 1)

@@ -18,18 +18,19 @@ type Links struct {
 	partition partition
 }
 
-// New makes the links of a node that is cut off from nobody.
+// New creates the links of a node, without a partition.
 func New(nodeID string, resolver names.Resolver) *Links {
 	return &Links{nodeID: nodeID, resolver: resolver, partition: partition{open: map[net.Conn]string{}}}
 }
 
-// SetPartition replaces the peers that this node is cut off from, in both directions: their open
-// connections break, new ones are closed as soon as the peer is known. Everybody cuts off all.
+// SetPartition replaces the peers that this node is cut off from, in both directions. Their open
+// connections break, and new ones are closed as soon as the peer is identified. Everybody selects all
+// peers.
 func (l *Links) SetPartition(peers []string) {
 	l.partition.set(peers)
 }
 
-// Partition lists the ids that SetPartition was given last; none when the node is cut off from nobody.
+// Partition returns the ids of the last SetPartition call.
 func (l *Links) Partition() []string {
 	return l.partition.list()
 }
@@ -54,8 +55,8 @@ func (l *Links) Dial(address string, timeout time.Duration) (net.Conn, error) {
 	return conn, nil
 }
 
-// Listen accepts connections from other nodes. The greeting takes place with the first Read or Write
-// of an accepted connection, so that a silent stranger does not hold up the accept loop.
+// Listen accepts connections from other nodes. The greeting happens on the first Read or Write, so that
+// a silent client does not block the accept loop.
 func (l *Links) Listen(address string) (net.Listener, error) {
 	tcp, err := net.Listen("tcp", address)
 	if err != nil {

@@ -51,7 +51,7 @@ func (e end) dial(other end) net.Conn {
 	return conn
 }
 
-// isOpen says whether the other end still answers.
+// isOpen reports whether the other end still responds.
 func isOpen(conn net.Conn) bool {
 	if _, err := conn.Write([]byte("x")); err != nil {
 		return false
@@ -77,7 +77,7 @@ func TestAPartitionCutsBothDirectionsWhicheverEndKnowsOfIt(t *testing.T) {
 		conn.Close()
 		t.Error("the node that is cut off reached its peer")
 	}
-	// The dialling end does not know of the partition: its greeting may be answered before it is cut.
+	// The dialling end does not know of the partition, so it may get a greeting before it is cut off.
 	if conn, err := b.links.Dial(a.address, time.Minute); err == nil && isOpen(conn) {
 		t.Error("the peer reached the node that is cut off")
 	}
@@ -114,7 +114,7 @@ func TestAStrangerIsRefusedAndASilentOneHoldsUpNobody(t *testing.T) {
 	if _, err := stranger.Write([]byte("GET / HTTP/1.1\r\n\r\n")); err != nil {
 		t.Fatal(err)
 	}
-	// It is told who is there, and then nothing more. A reset counts as the end, too.
+	// It receives the peer's id and nothing else. A reset also counts as the end of the stream.
 	if said, _ := io.ReadAll(stranger); len(said) > len("arcd a\n") {
 		t.Errorf("a stranger was told %q", said)
 	}

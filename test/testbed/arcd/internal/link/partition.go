@@ -51,7 +51,7 @@ func (p *partition) forget(conn net.Conn) {
 	delete(p.open, conn)
 }
 
-// cuts wants the lock held.
+// cuts requires the lock to be held.
 func (p *partition) cuts(peer string) bool {
 	return slices.Contains(p.peers, Everybody) || slices.Contains(p.peers, peer)
 }

@@ -59,7 +59,7 @@ func (r Resolver) lookup(ctx context.Context, host string) (net.IP, error) {
 	return ips[0], nil
 }
 
-// listed answers nil for an unreadable file too: the file may be written only after the first dial.
+// listed also returns nil for an unreadable file, which may be written only after the first dial.
 func (r Resolver) listed(host string) net.IP {
 	if r.HostsFile == "" {
 		return nil

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// version is the release of Arc whose answers are given.
+	// version is the emulated release of Arc.
 	version = "26.06.3"
 	// apiAddress is what Arc says in Kubernetes, where it listens on all addresses.
 	apiAddress = ":8000"
@@ -81,7 +81,7 @@ func (n *Node) startCluster(startedAt time.Time) (*admin.Cluster, *coordinator.C
 	return cluster, talk, nil
 }
 
-// raft is what the flags say of Raft, for every store.
+// raft returns the Raft options from the flags, for every store.
 func (n *Node) raft() consensus.Options {
 	o := n.options
 	return consensus.Options{

@@ -1,4 +1,4 @@
-// Package node puts the parts of one node together and takes them apart again.
+// Package node starts and stops the components of one node.
 package node
 
 import (
@@ -13,7 +13,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/requestlog"
 )
 
-// Node is one running node, whatever store it plays.
+// Node is one running node of any emulated store.
 type Node struct {
 	options  options.Options
 	clock    *clock.Clock

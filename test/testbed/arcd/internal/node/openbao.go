@@ -11,7 +11,7 @@ import (
 func (n *Node) startOpenbao() error {
 	o := n.options
 	settings := n.raft()
-	// A fifth of its own: nobody has to wait for that.
+	// A fifth of OpenBao's own timeout, to keep tests short.
 	settings.HeartbeatTimeout = rqliteHeartbeat
 	// Nothing is ever written into this table.
 	core, err := consensus.Start(settings, table.New(nil, o.Generation))

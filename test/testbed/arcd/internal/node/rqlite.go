@@ -52,14 +52,15 @@ func (n *Node) startRqlite() error {
 	return nil
 }
 
-// leaveAs does what rqlite and OpenBao do on SIGTERM: no more requests, then a leader hands over, or the node takes itself out.
+// leaveAs does what rqlite and OpenBao do on SIGTERM: it stops serving, and then transfers leadership
+// or removes the node.
 func (n *Node) leaveAs(close func(), others *peers.Peers, core *consensus.Core) {
 	close()
 	if n.options.LeaveGracefully {
 		slog.Info("leaving")
 		others.Leave()
 	} else if core.IsLeader() {
-		// Without anybody to hand over to it just stops.
+		// Without a successor it just stops.
 		core.StepDown()
 	}
 }

@@ -12,7 +12,7 @@ import (
 // reachedWithin bounds how long autopilot waits for a member. The real one judges by heartbeats, after 8 to 9 s.
 const reachedWithin = 200 * time.Millisecond
 
-// health is 429 on a standby, with or without a leader, unless the client is content with one.
+// health returns 429 on a standby, with or without a leader, unless the client accepts standbys.
 func (s *Server) health(c *call) delivery.Answer {
 	standby := !s.options.Core.IsLeader()
 	status := http.StatusOK
@@ -26,7 +26,7 @@ func (s *Server) health(c *call) delivery.Answer {
 	}}
 }
 
-// leader has the end of the log under the name of the commit index, as OpenBao has.
+// leader reports the last log index as the commit index, as OpenBao does.
 func (s *Server) leader() delivery.Answer {
 	stats := s.options.Core.Stats()
 	body := delivery.Fields{
@@ -87,7 +87,7 @@ func (s *Server) capabilities(c *call) delivery.Answer {
 	}}
 }
 
-// autopilot is the active node's: it alone hears the others.
+// autopilot is served by the active node, which alone hears from the others.
 func (s *Server) autopilot(c *call) delivery.Answer {
 	if !s.options.Core.IsLeader() {
 		return s.redirect(c)

@@ -15,7 +15,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/requestlog"
 )
 
-// version is the release of OpenBao whose answers are given.
+// version is the emulated release of OpenBao.
 const version = "2.6.2"
 
 // Options describe one API server.
@@ -39,11 +39,11 @@ type Options struct {
 	Requests         *requestlog.Log
 }
 
-// Server answers OpenBao's API.
+// Server serves OpenBao's API.
 type Server struct {
 	options Options
 	port    *delivery.Server
-	// active is where the last leader hears its peers: a standby names it for ever, dead or not.
+	// active is the peer address of the last leader. A standby keeps reporting it, even if it is dead.
 	active atomic.Pointer[string]
 }
 
@@ -68,13 +68,13 @@ type call struct {
 	request *http.Request
 	path    string
 	token   string
-	// member is whom a removal is about.
+	// member is the target of a removal.
 	member string
-	// fault is the name of the fault that shaped the answer, if one did.
+	// fault is the name of the fault that shaped the response, if any.
 	fault string
 }
 
-// ServeHTTP logs, decides and answers.
+// ServeHTTP logs the request and responds to it.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	c := &call{request: r, path: strings.TrimPrefix(r.URL.Path, "/v1/"), token: r.Header.Get("X-Vault-Token")}
 	if bearer, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
@@ -84,7 +84,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		var body struct {
 			ID any `json:"server_id"`
 		}
-		// Without an id it is refused later. A number is taken for text.
+		// A missing id is rejected later. A number is accepted as text.
 		if err := json.NewDecoder(r.Body).Decode(&body); err == nil && body.ID != nil {
 			c.member = fmt.Sprint(body.ID)
 		}
@@ -95,7 +95,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.port.Send(w, r, decided, func(phase requestlog.Phase, status int) { s.log(c, phase, status) })
 }
 
-// decide asks for a token where OpenBao does.
+// decide requires a token where OpenBao does.
 func (s *Server) decide(c *call) delivery.Answer {
 	if !s.options.Faults.Clustered() {
 		if c.path == "sys/health" {
@@ -114,7 +114,7 @@ func (s *Server) decide(c *call) delivery.Answer {
 		return s.login(c)
 	}
 	if !s.mayDoAll(c.token) && c.token != s.options.ReadToken {
-		// A standby leaves it to the active node to know the token.
+		// A standby leaves token validation to the active node.
 		if !s.options.Core.IsLeader() && isToStay(c) {
 			return s.redirect(c)
 		}
@@ -140,7 +140,7 @@ func (s *Server) decide(c *call) delivery.Answer {
 	return refusal(http.StatusNotFound, "the test node does not do this")
 }
 
-// isToStay says whether the client wants no answer but this node's own.
+// isToStay reports whether the client has disabled request forwarding.
 func isToStay(c *call) bool {
 	return c.request.Header.Get("X-Vault-No-Request-Forwarding") == "true"
 }
@@ -153,7 +153,7 @@ func refusal(status int, text string) delivery.Answer {
 	return delivery.Answer{Status: status, Body: delivery.Fields{"errors": []string{text}}}
 }
 
-// failure is what comes from a backend.
+// failure is an error response from a backend.
 func failure(status int, text string) delivery.Answer {
 	return refusal(status, "1 error occurred:\n\t* "+text+"\n\n")
 }

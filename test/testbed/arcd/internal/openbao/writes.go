@@ -29,7 +29,7 @@ func (s *Server) renewal(c *call) delivery.Answer {
 	return delivery.Answer{Status: http.StatusOK, Body: delivery.Fields{"data": nil}}
 }
 
-// removal checks in OpenBao's order. Only one that would really begin can meet a fault.
+// removal checks in OpenBao's order. Faults apply only to a removal that passes the checks.
 func (s *Server) removal(c *call) delivery.Answer {
 	switch {
 	case c.request.Method != http.MethodPost && c.request.Method != http.MethodPut:
@@ -50,7 +50,7 @@ func (s *Server) removal(c *call) delivery.Answer {
 	return s.takeOut(c.member)
 }
 
-// takeOut answers for an id that is not listed without a look at the commit: so does OpenBao.
+// takeOut, like OpenBao, succeeds for an unlisted id without checking that its removal has committed.
 func (s *Server) takeOut(id string) delivery.Answer {
 	if !s.options.Core.Lists(id) {
 		return removed
@@ -65,7 +65,8 @@ func concluded(err error) delivery.Answer {
 	return removed
 }
 
-// failing takes the fault's steps and answers as it says; a step that fails by itself is answered truthfully.
+// failing runs the fault's steps and returns its response. If a step itself fails, it returns that
+// error.
 func (s *Server) failing(fault faults.Removal, c *call) delivery.Answer {
 	if err := fault.CarryOut(s.options.Core, c.member, s.port.Wait); err != nil {
 		return concluded(err)
@@ -84,7 +85,7 @@ func (s *Server) failing(fault faults.Removal, c *call) delivery.Answer {
 	}
 }
 
-// passOn has the active node do it, unless the client wants nobody else.
+// passOn forwards the request to the active node, unless the client has disabled forwarding.
 func (s *Server) passOn(c *call, do func(ctx context.Context, leader string) error, done delivery.Answer) delivery.Answer {
 	leader := s.activeNode()
 	if isToStay(c) || leader == "" {
@@ -98,7 +99,7 @@ func (s *Server) passOn(c *call, do func(ctx context.Context, leader string) err
 	return done
 }
 
-// redirect names the active node; an ex-leader that knows no other has nobody to name.
+// redirect points to the active node. A former leader may not know one.
 func (s *Server) redirect(c *call) delivery.Answer {
 	leader := s.activeNode()
 	if leader == "" {
@@ -109,7 +110,7 @@ func (s *Server) redirect(c *call) delivery.Answer {
 	return to
 }
 
-// activeNode is where the last leader that this node followed hears its peers; "" after it led itself.
+// activeNode is the peer address of the last leader that this node followed, or "" if that was itself.
 func (s *Server) activeNode() string {
 	if address, id := s.options.Core.Leader(); address != "" {
 		found := ""

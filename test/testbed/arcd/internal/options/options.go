@@ -27,15 +27,15 @@ type Options struct {
 
 	HTTPAddr, TLSCert, TLSKey string
 	AdminToken, ReadToken     string
-	// UsersFile has rqlite's users; without it nobody is asked who he is.
+	// UsersFile lists rqlite's users. Without it, no authentication is required.
 	UsersFile string
-	// RqliteRelease is the version that a node which plays rqlite reports and imitates.
+	// RqliteRelease is the emulated release of rqlite.
 	RqliteRelease string
-	// Reloaded plays an OpenBao that has read its configuration file again.
+	// Reloaded emulates an OpenBao that has reloaded its configuration file.
 	Reloaded bool
 	// LoginSubject and LoginAudience are the claims that OpenBao's Kubernetes login accepts.
 	LoginSubject, LoginAudience string
-	// Auth says whether a token is asked for.
+	// Auth says whether a token is required.
 	Auth        bool
 	ControlAddr string
 	RequestLog  string
@@ -50,7 +50,7 @@ type Options struct {
 	// BootstrapExpect is how many nodes of rqlite make a cluster together.
 	BootstrapExpect int
 	TimeScale       float64
-	// CommitTimeout is how long the leader keeps a commit to itself when nothing else is sent.
+	// CommitTimeout is how long an idle leader waits before it announces a commit.
 	CommitTimeout time.Duration
 	HostsFile     string
 

@@ -14,7 +14,7 @@ const (
 	joinTimeout = 16 * time.Second
 )
 
-// boot looks for a cluster once, at the start: a removed node that starts again joins again, one that runs on does not.
+// boot looks for a cluster only at startup, so a removed node rejoins only if it restarts.
 func (p *Peers) boot(ctx context.Context) {
 	if p.options.KeepsOut && !p.core.WasEmpty() {
 		return
@@ -61,7 +61,7 @@ func (p *Peers) joinThrough(ctx context.Context, seed string, request question) 
 	return err
 }
 
-// tellSeeds says to all, and to itself, that this node has no cluster.
+// tellSeeds notifies every seed, and this node itself, that it has no cluster.
 func (p *Peers) tellSeeds(ctx context.Context) {
 	if p.options.BootstrapExpect == 0 {
 		return
@@ -78,7 +78,8 @@ func (p *Peers) tellSeeds(ctx context.Context) {
 	}
 }
 
-// noticed makes the cluster once enough nodes without one are known. Whoever has data already is refused that by Raft.
+// noticed bootstraps the cluster once enough empty nodes are known. Raft refuses that on a node with
+// data.
 func (p *Peers) noticed(id, address string) {
 	_, leader := p.core.Leader()
 	p.mu.Lock()
@@ -106,7 +107,7 @@ func (p *Peers) Leave() {
 		leader, _ := p.core.Leader()
 		ctx, cancel := context.WithTimeout(context.Background(), joinTimeout)
 		defer cancel()
-		// Whoever runs the node may do so.
+		// A node needs no credentials to remove itself.
 		_, err = p.ask(ctx, p.Beside(leader), question{Kind: leave, ID: p.options.NodeID})
 	}
 	if err != nil {

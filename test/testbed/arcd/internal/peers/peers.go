@@ -1,5 +1,5 @@
-// Package peers is how the nodes of rqlite and OpenBao speak to each other beside Raft: finding each other, joining, asking who
-// is there, passing on what only the leader can do. The real ones do so on Raft's port.
+// Package peers is the protocol of rqlite and OpenBao nodes outside Raft: discovery, joins, liveness
+// probes and forwarding to the leader. The real stores use the Raft port for it.
 package peers
 
 import (
@@ -16,7 +16,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/talk"
 )
 
-// Options describe how a node speaks to the others beside Raft.
+// Options describe a node's peer protocol.
 type Options struct {
 	NodeID string
 	// BindAddr has the port on which all nodes of a cluster listen.
@@ -30,12 +30,12 @@ type Options struct {
 	KeepsOut bool
 	// APIAddress is where clients reach this node.
 	APIAddress string
-	// MayRemove judges whoever had a follower pass a removal on.
+	// MayRemove authorizes a removal that a follower has forwarded.
 	MayRemove func(Credentials) bool
 	Links     *link.Links
 }
 
-// Peers is one node's part in it.
+// Peers is one node's end of the protocol.
 type Peers struct {
 	options  Options
 	core     *consensus.Core
@@ -45,7 +45,7 @@ type Peers struct {
 	loops    sync.WaitGroup
 
 	mu sync.Mutex
-	// waiting are the nodes without a cluster that have told this one of themselves, with their Raft addresses.
+	// waiting maps the empty nodes that have notified this one to their Raft addresses.
 	waiting map[string]string
 }
 
@@ -55,7 +55,7 @@ const (
 	who    kind = "who"
 	join   kind = "join"
 	notify kind = "notify"
-	// remove is a client's removal that a follower passes on, leave a node's own.
+	// remove is a client's removal, forwarded by a follower. leave is a node's own removal.
 	remove kind = "remove"
 	leave  kind = "leave"
 	// write adds an entry to the log.
@@ -71,7 +71,7 @@ type question struct {
 	From    Credentials `json:"from,omitzero"`
 }
 
-// Credentials are what a client shows, by HTTP Basic or as a token.
+// Credentials are a client's HTTP Basic credentials or token.
 type Credentials struct {
 	Username string `json:"username,omitempty"`
 	Password string `json:"password,omitempty"`
@@ -80,7 +80,7 @@ type Credentials struct {
 
 type reply struct {
 	APIAddress string `json:"api_address,omitempty"`
-	// Leader is whom to ask instead.
+	// Leader is the address to retry at.
 	Leader string `json:"leader,omitempty"`
 	Error  string `json:"error,omitempty"`
 }
@@ -107,7 +107,7 @@ func Start(options Options, core *consensus.Core) (*Peers, error) {
 	return p, nil
 }
 
-// Stop ends all of it without telling anybody.
+// Stop shuts down without notifying the peers.
 func (p *Peers) Stop() {
 	p.stop()
 	p.listener.Close()
@@ -181,7 +181,7 @@ func failed(err error) reply {
 	return reply{}
 }
 
-// Beside is where the node with this Raft address hears its peers; "" stays "".
+// Beside returns the peer address for a Raft address, or "" for "".
 func (p *Peers) Beside(raftAddress string) string {
 	host, _, err := net.SplitHostPort(raftAddress)
 	if err != nil {
@@ -202,7 +202,7 @@ func (p *Peers) ask(ctx context.Context, address string, q question) (reply, err
 	return answer, nil
 }
 
-// RemoveFor passes a client's removal on to the leader, who hears at this address.
+// RemoveFor forwards a client's removal to the leader at this address.
 func (p *Peers) RemoveFor(ctx context.Context, leader, id string, from Credentials) error {
 	_, err := p.ask(ctx, leader, question{Kind: remove, ID: id, From: from})
 	return err
@@ -216,12 +216,12 @@ func (p *Peers) WriteThrough(ctx context.Context, leader string) error {
 
 var errNoAnswer = errors.New("timeout waiting for node to respond")
 
-// Meet asks whoever listens there for the address at which clients reach it.
+// Meet returns the API address of the node at this peer address.
 func (p *Peers) Meet(ctx context.Context, address string, timeout time.Duration) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	found, err := p.ask(ctx, address, question{Kind: who})
-	// Closed: by ourselves, when its time was up.
+	// This side closes the connection when its timeout expires.
 	isLate := errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, net.ErrClosed)
 	if isLate || errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return "", errNoAnswer

@@ -1,4 +1,4 @@
-// Package registry is one node's own, unreplicated idea of its peers and their health.
+// Package registry is one node's own, unreplicated view of its peers and their health.
 package registry
 
 import (
@@ -36,12 +36,12 @@ func New(local table.Node, startedAt time.Time, wall *clock.Clock) *Registry {
 	return &Registry{local: entry, clock: wall, entries: map[string]Entry{local.ID: entry}}
 }
 
-// Local is what the node knows of itself, whatever the cluster thinks of it.
+// Local is the node's own entry, whether or not it is a member.
 func (r *Registry) Local() Entry {
 	return r.shown(r.local)
 }
 
-// Entries lists all nodes in no particular order: Arc's answers have none.
+// Entries lists all nodes in no particular order, as Arc does.
 func (r *Registry) Entries() []Entry {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
@@ -77,8 +77,8 @@ func (r *Registry) Peers() []Entry {
 	return peers
 }
 
-// NodeAdded registers a node afresh. It starts as healthy without a heartbeat, also when it was
-// known before and is dead: Arc forgets what it knew.
+// NodeAdded registers a node as healthy and without a heartbeat. As in Arc, this also resets a node
+// that was known to be dead.
 func (r *Registry) NodeAdded(node table.Node) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -1,4 +1,4 @@
-// Package requestlog records every request to the admin API, so that tests can say who was asked what.
+// Package requestlog records every request to the admin API, for tests to check.
 package requestlog
 
 import (
@@ -18,7 +18,7 @@ const (
 	Received Phase = "received"
 	// Answered: the status is known and is about to be sent.
 	Answered Phase = "answered"
-	// Abandoned: a request ended without an answer, because a fault withheld it or the client had gone.
+	// Abandoned: a request ended without a response, because of a fault or a disconnected client.
 	Abandoned Phase = "abandoned"
 )
 
@@ -31,7 +31,7 @@ type Line struct {
 	Path   string    `json:"path"`
 	// ID is the node that the path names, as sent.
 	ID string `json:"id,omitempty"`
-	// Member is whom a removal is about where its body says it.
+	// Member is the target of a removal, if the body names it.
 	Member       string `json:"member,omitempty"`
 	Status       int    `json:"status,omitempty"`
 	TokenPresent bool   `json:"tokenPresent"`

@@ -12,7 +12,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/delivery"
 )
 
-// listed is a member as the asked node reaches it at this moment.
+// listed is a member, as the queried node currently reaches it.
 type listed struct {
 	ID         string  `json:"id"`
 	APIAddress string  `json:"api_addr,omitempty"`
@@ -26,7 +26,8 @@ type listed struct {
 	Error      string  `json:"error,omitempty"`
 }
 
-// nodes waits for the slowest member. Whoever answers at a member's address counts as the member.
+// nodes waits for the slowest member. Any node that responds at a member's address counts as that
+// member.
 func (s *Server) nodes(c *call) delivery.Answer {
 	if !s.isOpen() {
 		return refusal(http.StatusServiceUnavailable, "store nodes: store not open")

@@ -6,7 +6,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/delivery"
 )
 
-// readiness is what a kubelet asks for.
+// readiness serves the kubelet's probe.
 func (s *Server) readiness(c *call) delivery.Answer {
 	lines := "[+]node ok"
 	if !c.query.Has("noleader") {

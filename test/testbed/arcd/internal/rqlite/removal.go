@@ -10,7 +10,8 @@ import (
 
 var removed = empty(http.StatusOK)
 
-// removal checks in rqlite's order: permission, method, body, leader. Only one that would really begin can meet a fault.
+// removal checks in rqlite's order: permission, method, body, leader. Faults apply only to a removal
+// that passes the checks.
 func (s *Server) removal(c *call) delivery.Answer {
 	switch {
 	case c.request.Method != http.MethodDelete:
@@ -36,7 +37,7 @@ func concluded(err error) delivery.Answer {
 	return removed
 }
 
-// elsewhere names the leader to a client that wants to know it, and passes the removal on for all others.
+// elsewhere redirects to the leader if the client asked for that, and otherwise forwards the removal.
 func (s *Server) elsewhere(c *call) delivery.Answer {
 	raftAddress, _ := s.options.Core.Leader()
 	leader := s.options.Peers.Beside(raftAddress)
@@ -57,7 +58,8 @@ func (s *Server) elsewhere(c *call) delivery.Answer {
 	return concluded(s.options.Peers.RemoveFor(ctx, leader, c.member, c.from))
 }
 
-// failing takes the fault's steps and answers as it says; a step that fails by itself is answered truthfully.
+// failing runs the fault's steps and returns its response. If a step itself fails, it returns that
+// error.
 func (s *Server) failing(fault faults.Removal, c *call) delivery.Answer {
 	if err := fault.CarryOut(s.options.Core, c.member, s.port.Wait); err != nil {
 		return concluded(err)

@@ -25,7 +25,7 @@ const (
 // Options describe one API server.
 type Options struct {
 	NodeID, BindAddr string
-	// Release is the version of rqlite whose answers are given.
+	// Release is the emulated release of rqlite.
 	Release string
 	// TLSCert and TLSKey are PEM files; both empty means plain HTTP.
 	TLSCert, TLSKey string
@@ -36,11 +36,11 @@ type Options struct {
 	Requests        *requestlog.Log
 }
 
-// Server answers rqlite's API, as far as it is about the cluster.
+// Server serves the cluster routes of rqlite's API.
 type Server struct {
 	options Options
 	port    *delivery.Server
-	// frozen is the status that a lagging node goes on showing.
+	// frozen is the stale status that a lagging node keeps returning.
 	frozen atomic.Pointer[delivery.Fields]
 }
 
@@ -67,14 +67,14 @@ type call struct {
 	query   url.Values
 	timeout time.Duration
 	from    peers.Credentials
-	// member is whom a removal is about; isValid: its body says so as rqlite wants it.
+	// member is the target of a removal. isValid reports whether the body has rqlite's format.
 	member  string
 	isValid bool
-	// fault is the name of the fault that shaped the answer, if one did.
+	// fault is the name of the fault that shaped the response, if any.
 	fault string
 }
 
-// ServeHTTP logs, decides and answers.
+// ServeHTTP logs the request and responds to it.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	c := &call{request: r, query: r.URL.Query(), timeout: defaultTimeout}
 	c.from.Username, c.from.Password, _ = r.BasicAuth()
@@ -134,7 +134,7 @@ func refusal(status int, text string) delivery.Answer {
 	return delivery.Answer{Status: status, Body: delivery.Text(text + "\n")}
 }
 
-// isOpen is false while the node seems to start.
+// isOpen is false while the node pretends to be starting.
 func (s *Server) isOpen() bool {
 	return s.options.Faults.Clustered()
 }

@@ -13,7 +13,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/faults"
 )
 
-// status answers for key=store, the one part that is about the cluster.
+// status serves key=store, the only section about the cluster.
 func (s *Server) status(c *call) delivery.Answer {
 	if c.query.Get("key") != "store" {
 		return refusal(http.StatusNotImplemented, "the test node tells only of key=store")
@@ -49,7 +49,7 @@ func truthful(raft faults.Raft) faults.Raft {
 	return raft
 }
 
-// freeze keeps the present status if that is what is to be shown from now on.
+// freeze saves the current status if a fault requires stale responses.
 func (s *Server) freeze(settings faults.Settings) {
 	if settings.FreezesView() {
 		store := s.store(truthful)
@@ -57,7 +57,7 @@ func (s *Server) freeze(settings faults.Settings) {
 	}
 }
 
-// thawed is an old answer with a fresh heartbeat in it: a follower that lags still hears its leader.
+// thawed is a stale response with a fresh heartbeat: a lagging follower still hears from its leader.
 func (s *Server) thawed(frozen delivery.Fields) delivery.Fields {
 	store := maps.Clone(frozen)
 	raft := maps.Clone(store["raft"].(delivery.Fields))
@@ -70,7 +70,7 @@ func (s *Server) store(bend func(faults.Raft) faults.Raft) delivery.Fields {
 	core := s.options.Core
 	members, err := core.Membership()
 	if err != nil {
-		// Raft has been shut down; it goes on showing what it knew last.
+		// After Raft has shut down, it keeps reporting its last state.
 		members = nil
 	}
 	leaderAddress, leader := core.Leader()
@@ -94,7 +94,8 @@ func (s *Server) servers(members []consensus.Member) []delivery.Fields {
 	return all
 }
 
-// figures are hashicorp/raft's own, of which rqlite makes numbers where it can, and some of its own.
+// figures are hashicorp/raft's statistics, converted to numbers where possible, and some of rqlite's
+// own.
 func figures(raft faults.Raft, votes bool) delivery.Fields {
 	all := delivery.Fields{"voter": votes, "log_size": 32768, "log_size_friendly": "33 kB"}
 	for name, text := range raft.Stats {

@@ -9,7 +9,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/peers"
 )
 
-// Users are those of the file that rqlite takes by -auth; nil: nobody is asked who he is.
+// Users are the users in rqlite's -auth file. Nil disables authentication.
 type Users []user
 
 type user struct {
@@ -34,7 +34,7 @@ func ReadUsers(path string) (Users, error) {
 	return users, nil
 }
 
-// Allow says whether these credentials have the permission, by themselves or as everybody (`*`) has.
+// Allow reports whether these credentials, or the user `*`, have the permission.
 func (u Users) Allow(given peers.Credentials, permission string) bool {
 	if u == nil {
 		return true

@@ -12,7 +12,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/generation"
 )
 
-// Listener hears of each change after it was applied on this node.
+// Listener is notified of each change after it is applied on this node.
 type Listener interface {
 	NodeAdded(Node)
 	NodeRemoved(id string)
@@ -83,7 +83,7 @@ func encode(c command) []byte {
 	return encoded
 }
 
-// Apply executes one committed command and returns an error when it is none.
+// Apply executes one committed command, and returns an error if it is invalid.
 func (t *Table) Apply(entry *raft.Log) any {
 	var c command
 	if err := json.Unmarshal(entry.Data, &c); err != nil {

@@ -12,7 +12,7 @@ import (
 	"raftcluster.dev/testbed/arcd/internal/generation"
 )
 
-// record is a listener that writes down what it hears.
+// record is a listener that records its notifications.
 type record []string
 
 func (r *record) NodeAdded(node Node)   { *r = append(*r, "+"+node.ID) }

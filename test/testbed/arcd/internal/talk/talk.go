@@ -1,4 +1,5 @@
-// Package talk is how nodes speak to each other beside Raft: one JSON object a line, one question a connection.
+// Package talk is the wire format of the nodes' protocols outside Raft: one JSON object per line, and
+// one request per connection.
 package talk
 
 import (
@@ -14,9 +15,9 @@ import (
 
 const (
 	dialTimeout = 2 * time.Second
-	// hearTimeout bounds how long an accepted connection may take to say something.
+	// hearTimeout bounds how long an accepted connection may take to send its request.
 	hearTimeout = 5 * time.Second
-	// maxLine keeps a stranger on the port from filling the memory.
+	// maxLine limits the memory that an unknown client can use.
 	maxLine = 64 << 10
 )
 
@@ -30,7 +31,7 @@ func Say(conn net.Conn, value any) error {
 	return err
 }
 
-// Hear reads the one line that a peer says on a connection that it opened.
+// Hear reads the request line from an accepted connection.
 func Hear(conn net.Conn, value any) error {
 	conn.SetReadDeadline(time.Now().Add(hearTimeout))
 	return read(conn, value)
@@ -44,7 +45,7 @@ func read(conn net.Conn, value any) error {
 	return json.Unmarshal(line, value)
 }
 
-// Tell says something that nobody answers.
+// Tell sends a message that gets no reply.
 func Tell(links *link.Links, address string, message any) error {
 	conn, err := links.Dial(address, dialTimeout)
 	if err != nil {
@@ -55,7 +56,7 @@ func Tell(links *link.Links, address string, message any) error {
 	return Say(conn, message)
 }
 
-// Ask says something and reads the answer, until ctx ends.
+// Ask sends a request and reads the reply, until ctx ends.
 func Ask(ctx context.Context, links *link.Links, address string, message, answer any) error {
 	timeout := dialTimeout
 	if deadline, has := ctx.Deadline(); has {
