@@ -7,7 +7,7 @@ import { guardedLabel } from '../scripts/guard/policy.ts';
 import { raftCluster, statefulSet, statusOf } from '../test/e2e/guard/situation.ts';
 import type { Bed } from '../test/testbed/bed.ts';
 import { startBed } from '../test/testbed/bed.ts';
-import { KubeAnswerError } from '../test/testbed/kube-answer-error.ts';
+import { KubeResponseError } from '../test/testbed/kube-response-error.ts';
 import { waitUntil } from '../test/testbed/wait-until.ts';
 import { median, printTable } from './table.ts';
 
@@ -87,7 +87,7 @@ async function scale(
     });
     return { milliseconds: performance.now() - from, isRefused: false };
   } catch (error) {
-    if (!(error instanceof KubeAnswerError && error.status === 403)) throw error;
+    if (!(error instanceof KubeResponseError && error.status === 403)) throw error;
     return { milliseconds: performance.now() - from, isRefused: true };
   }
 }

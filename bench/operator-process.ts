@@ -65,7 +65,7 @@ export async function startOperator(
   });
   if (operator.pid !== undefined) born(operator.pid);
   const ready = async (): Promise<boolean> => {
-    if (operator.over) throw new Error(`the operator has ended: ${operator.lastWords()}`);
+    if (operator.over) throw new Error(`the operator has ended: ${operator.logTail()}`);
     return (await statusOf(`http://${health}/readyz`)) === 200;
   };
   await waitUntil('the operator to be ready', { timeout: 60_000, interval: 2 }, ready);

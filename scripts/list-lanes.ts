@@ -2,10 +2,11 @@
  * `make test-list` prints the steps of every lane with their commands. `--check` fails if a test is in no lane, and `--parts`
  * prints the names of the long lane's parts as JSON, for the workflow's matrix.
  */
+import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 
 import { core } from './lanes/core.ts';
-import { notRunBy, scenarioGroupsNotRunBy, testFiles } from './lanes/coverage.ts';
+import { notRunBy, scenarioGroupsNotRunBy, scenariosOfNoStore, testFiles } from './lanes/coverage.ts';
 import { extended } from './lanes/extended.ts';
 import { parts } from './lanes/long.ts';
 import { commandLine } from './steps/step.ts';
@@ -24,8 +25,11 @@ if (values.parts) {
   const groups = scenarioGroupsNotRunBy(steps).map((command) => `the scenario group of \`${command}\``);
   const missing = [...notRunBy(steps, files), ...groups];
   for (const test of missing) console.log(`Error: ${test} is in no lane. Add a step for it in scripts/lanes.`);
-  if (missing.length === 0) console.log(`All ${files.length} test files and all scenario groups are in a lane`);
-  process.exitCode = missing.length === 0 ? 0 : 1;
+  const unnamed = scenariosOfNoStore(readFileSync('test/e2e/scenarios/catalog.ts', 'utf8'));
+  for (const name of unnamed) console.log(`Error: the scenario ${name} is in no lane. Name it in test/e2e/stores.ts.`);
+  const isComplete = missing.length + unnamed.length === 0;
+  if (isComplete) console.log(`All ${files.length} test files and all scenario groups are in a lane`);
+  process.exitCode = isComplete ? 0 : 1;
 } else {
   for (const { command, steps } of lanes) {
     console.log(command);

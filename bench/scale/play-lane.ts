@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 
-import { dyingWithUs } from '../../test/testbed/dying-with-us.ts';
+import { killedWithParent } from '../../test/testbed/killed-with-parent.ts';
 import type { Figures } from './lane/phases.ts';
 
 /** What one contestant did. `late`: milliseconds from when each removal was due until it was sent, one cluster at a time. */
@@ -15,7 +15,7 @@ export interface Lane {
 export async function playLane(args: readonly string[]): Promise<Lane> {
   const lane = join(import.meta.dirname, 'lane', 'main.ts');
   const command = ['--map-root-user', '--net', process.execPath, lane, ...args];
-  const child = spawn(...dyingWithUs('unshare', command), { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(...killedWithParent('unshare', command), { stdio: ['ignore', 'pipe', 'inherit'] });
   const ended = new Promise<number | null>((resolve, reject) => child.once('close', resolve).once('error', reject));
   const output = await text(child.stdout);
   const code = await ended;

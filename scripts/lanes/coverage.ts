@@ -53,6 +53,17 @@ export function scenarioGroupsNotRunBy(steps: readonly Step[]): readonly string[
   return [...(runsAll ? [] : ['make e2e']), ...missingStores.map((name) => `make e2e STORE=${name}`)];
 }
 
+/** The scenarios in the source text of `test/e2e/scenarios/catalog.ts` that no row of the store table names. */
+export function scenariosOfNoStore(catalog: string): readonly string[] {
+  const sets = Object.values(stores).flatMap((row) => [row.scenarios, row.defaultVersionScenarios ?? {}]);
+  const named = new Set<string>(
+    sets.flatMap(({ basic = [], extended = [], full = [] }) => [basic, extended, full].flat(2)),
+  );
+  return [...catalog.matchAll(/^export \{(.*?)\}/gms)]
+    .flatMap(([, names = '']) => names.match(/\w+(?=\s*(?:,|$))/g) ?? [])
+    .filter((name) => !named.has(name));
+}
+
 function runs({ command, args, folder = '.' }: Step, file: string): boolean {
   switch (command) {
     case 'node':

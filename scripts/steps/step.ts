@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { styleText } from 'node:util';
 
-import { dyingWithUs } from '../../test/testbed/dying-with-us.ts';
+import { killedWithParent } from '../../test/testbed/killed-with-parent.ts';
 import { cpuTime, duration, measured } from './cpu-time.ts';
 import { forwardSignals, unlessInterrupted } from './interruption.ts';
 
@@ -88,7 +88,7 @@ async function run({ command, args, env, folder, shown, unavailable }: Step): Pr
   await unlessInterrupted();
   if (unavailable !== undefined) return { code: 1, output: `Error: cannot run here: ${unavailable}`, cpu: 0 };
   // SIGKILL cannot be forwarded, so the kernel must kill both the measuring shell and the command with their parents.
-  const child = spawn(...dyingWithUs(...measured(...dyingWithUs(command, args))), {
+  const child = spawn(...killedWithParent(...measured(...killedWithParent(command, args))), {
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     // Some programs print colors whenever CI is set.

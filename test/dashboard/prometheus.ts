@@ -52,7 +52,7 @@ export class Prometheus {
     bed.onStop(() => child.stop(5_000).then(() => undefined));
     const prometheus = new Prometheus(`http://${address}`);
     await waitUntil('Prometheus to scrape every replica', { timeout: 60_000 }, async () => {
-      if (child.over) throw new Error(child.lastWords());
+      if (child.over) throw new Error(child.logTail());
       const up = await prometheus.at('sum(up)', Date.now() / 1000).catch(() => []);
       return up[0]?.points[0]?.[1] === targets.length;
     });

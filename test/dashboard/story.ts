@@ -124,7 +124,7 @@ async function replica(bed: Bed, pod: string): Promise<Replica> {
     log,
   });
   const port = await waitUntil(`${pod} to start`, patience, () => {
-    if (process_.over) throw new Error(process_.lastWords());
+    if (process_.over) throw new Error(process_.logTail());
     return /"metricsPort":(\d+)/.exec(readFileSync(log, 'utf8'))?.[1];
   });
   return { pod, process: process_, address: `${host}:${port}` };

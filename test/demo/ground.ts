@@ -24,5 +24,5 @@ export interface Ground {
   /** Shows what the operator logs. */
   readonly logCommand: string;
   /** The end of the operator's log, for a message. */
-  readonly lastWords: () => string;
+  readonly logTail: () => string;
 }

@@ -65,6 +65,6 @@ async function fail(error: unknown): Promise<void> {
   if (error instanceof Error && error.cause instanceof Error) screen.output(error.cause.message);
   if (stage === undefined) return;
   screen.output(await stage.kubectl('get', 'raft', '-o', 'wide').catch(() => ''));
-  screen.output(`Last lines of the operator log:\n${stage.ground.lastWords()}`);
+  screen.output(`Last lines of the operator log:\n${stage.ground.logTail()}`);
   await stage.bed.stop();
 }

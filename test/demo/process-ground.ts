@@ -38,7 +38,7 @@ export async function processGround(say: (line: string) => void, images: BedOpti
     ended: ended.signal,
     storeManifests: (_, manifests) => manifests,
     logCommand: `tail -f ${log}`,
-    lastWords: () => operator?.lastWords() ?? '',
+    logTail: () => operator?.logTail() ?? '',
   };
 }
 

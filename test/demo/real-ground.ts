@@ -6,7 +6,7 @@ import { withMarks } from '../cluster/pods/store-pods.ts';
 import type { Ground } from './ground.ts';
 
 /** Characters of the operator's log in a message. */
-const LAST_WORDS = 2_000;
+const LOG_TAIL = 2_000;
 
 /** Two nodes with kubelet and containerd; the operator comes as its users install it. */
 export async function realGround(say: (line: string) => void): Promise<Ground> {
@@ -20,6 +20,6 @@ export async function realGround(say: (line: string) => void): Promise<Ground> {
     ended: new AbortController().signal,
     storeManifests: (store, manifests) => withMarks(manifests, cluster.pods.folder(store)),
     logCommand: `kubectl logs -n ${namespace} -l app.kubernetes.io/name=${name} -f`,
-    lastWords: () => cluster.pods.logs(namespace).slice(-LAST_WORDS),
+    logTail: () => cluster.pods.logs(namespace).slice(-LOG_TAIL),
   };
 }

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { dyingWithUs } from '../testbed/dying-with-us.ts';
+import { killedWithParent } from '../testbed/killed-with-parent.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
 import type { Stage } from './stage.ts';
 
@@ -23,7 +23,7 @@ export async function watchRaft({ bed, kubeconfig, screen, set, store }: Stage):
   const room = { ...ROOM, LEADER: store.idLength };
   const began = performance.now();
   const child = spawn(
-    ...dyingWithUs(bed.controlPlane.kubectl, [`--kubeconfig=${kubeconfig}`, 'get', 'raft', '--watch']),
+    ...killedWithParent(bed.controlPlane.kubectl, [`--kubeconfig=${kubeconfig}`, 'get', 'raft', '--watch']),
     {
       stdio: ['ignore', 'pipe', 'ignore'],
       env: { PATH: process.env['PATH'] ?? '', HOME: bed.run.folder('home') },

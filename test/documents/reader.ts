@@ -98,7 +98,7 @@ export class Reader {
     const tooLong = setTimeout(() => shell.signal('SIGKILL'), PATIENCE);
     const { code } = await shell.exited;
     clearTimeout(tooLong);
-    assert.equal(code, 0, `${script}\n${shell.lastWords()}`);
+    assert.equal(code, 0, `${script}\n${shell.logTail()}`);
   }
 
   #start(script: string): Managed {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { core } from '../../scripts/lanes/core.ts';
-import { notRunBy, scenarioGroupsNotRunBy, testFiles } from '../../scripts/lanes/coverage.ts';
+import { notRunBy, scenarioGroupsNotRunBy, scenariosOfNoStore, testFiles } from '../../scripts/lanes/coverage.ts';
 import { extended } from '../../scripts/lanes/extended.ts';
 import { parts, selectParts } from '../../scripts/lanes/long.ts';
 import { selectSteps } from '../../scripts/lanes/select-steps.ts';
@@ -45,6 +45,11 @@ describe('the check that every test is in a lane', () => {
     const others = all.filter(({ name }) => !/^(vault|rqlite): |all scenarios$/.test(name));
     expect(scenarioGroupsNotRunBy(all)).toEqual([]);
     expect(scenarioGroupsNotRunBy(others)).toEqual(['make e2e', 'make e2e STORE=rqlite', 'make e2e STORE=vault']);
+  });
+
+  test('reports a scenario in the catalog that no store runs', () => {
+    const catalog = "export { quorumLost, forgotten } from './a.ts';\nexport {\n  other as planned,\n} from './b.ts';";
+    expect(scenariosOfNoStore(catalog)).toEqual(['forgotten']);
   });
 
   test('reports new files in places where no step looks', () => {

@@ -9,7 +9,7 @@ export interface ArcAccess {
   readonly token?: string;
 }
 
-export interface ArcAnswer {
+export interface ArcResponse {
   readonly status: number;
   readonly body: unknown;
 }
@@ -35,7 +35,7 @@ export class ArcNode {
     this.#token = access.token;
   }
 
-  get(path: string): Promise<ArcAnswer> {
+  get(path: string): Promise<ArcResponse> {
     return send(this.#origin, 'GET', path, this.#token);
   }
 
@@ -79,7 +79,7 @@ export class ArcNode {
   }
 
   /** Transfers leadership to this voter. */
-  async handOverTo(id: string): Promise<void> {
+  async transferLeadershipTo(id: string): Promise<void> {
     await this.#control('POST', `/step-down?to=${id}`);
   }
 
@@ -106,7 +106,7 @@ async function send(
   path: string,
   token: string | undefined,
   content?: unknown,
-): Promise<ArcAnswer> {
+): Promise<ArcResponse> {
   const { statusCode, body } = await agent.request({
     origin,
     method,

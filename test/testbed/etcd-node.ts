@@ -63,7 +63,7 @@ export class EtcdNode {
   }
 
   /** Transfers leadership from this server to the named member. */
-  async handOverTo(name: string): Promise<void> {
+  async transferLeadershipTo(name: string): Promise<void> {
     const successor = (await this.members()).find((member) => member.name === name);
     if (successor === undefined) throw new Error(`${name} is no member`);
     await this.call('/v3/maintenance/transfer-leadership', { targetID: BigInt(`0x${successor.id}`).toString() });

@@ -1,7 +1,7 @@
 import { parseAllDocuments } from 'yaml';
 import type { KubeConnection, KubeQuery } from './kube-connection.ts';
 import { type KubeObject, type KubeRef, type Manifest, refOf } from './kube-object.ts';
-import { KubeAnswerError } from './kube-answer-error.ts';
+import { KubeResponseError } from './kube-response-error.ts';
 import { Resources } from './kube-resources.ts';
 
 const FIELD_MANAGER = 'testbed';
@@ -37,7 +37,7 @@ export class KubeClient {
     try {
       return await this.get<T>(ref);
     } catch (error) {
-      if (error instanceof KubeAnswerError && error.status === 404) return undefined;
+      if (error instanceof KubeResponseError && error.status === 404) return undefined;
       throw error;
     }
   }
@@ -79,7 +79,7 @@ export class KubeClient {
     try {
       await this.connection.send('DELETE', await this.resources.path(ref), { body });
     } catch (error) {
-      if (!(error instanceof KubeAnswerError && error.status === 404)) throw error;
+      if (!(error instanceof KubeResponseError && error.status === 404)) throw error;
     }
   }
 

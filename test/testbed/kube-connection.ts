@@ -1,5 +1,5 @@
 import { Pool } from 'undici';
-import { KubeAnswerError } from './kube-answer-error.ts';
+import { KubeResponseError } from './kube-response-error.ts';
 
 /** Milliseconds for one request. On a busy machine, some take more than 15 s. */
 const DEADLINE = 60_000;
@@ -55,7 +55,7 @@ export class KubeConnection {
       signal: AbortSignal.timeout(DEADLINE),
     });
     const text = await body.text();
-    if (statusCode >= 300) throw new KubeAnswerError(method, path, statusCode, text);
+    if (statusCode >= 300) throw new KubeResponseError(method, path, statusCode, text);
     return text.startsWith('{') ? (JSON.parse(text) as unknown) : text;
   }
 
@@ -68,7 +68,7 @@ export class KubeConnection {
       headersTimeout: DEADLINE,
       signal,
     });
-    if (statusCode >= 300) throw new KubeAnswerError('GET', path, statusCode, await body.text());
+    if (statusCode >= 300) throw new KubeResponseError('GET', path, statusCode, await body.text());
     const decoder = new TextDecoder();
     let rest = '';
     for await (const chunk of body) {

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
-import { dyingWithUs } from './dying-with-us.ts';
+import { killedWithParent } from './killed-with-parent.ts';
 import { within } from './wait-until.ts';
 
 export interface ProcessSpec {
@@ -55,7 +55,7 @@ export class Managed {
   constructor(spec: ProcessSpec) {
     this.name = spec.name;
     this.log = spec.log;
-    const [file, args] = dyingWithUs(spec.file, spec.args);
+    const [file, args] = killedWithParent(spec.file, spec.args);
     const output = openSync(spec.log, 'a', 0o600);
     this.#child = spawn(file, args, {
       detached: true,
@@ -96,7 +96,7 @@ export class Managed {
   }
 
   /** The end of its output, for a message. */
-  lastWords(bytes = 2_000): string {
+  logTail(bytes = 2_000): string {
     return existsSync(this.log) ? readFileSync(this.log, 'utf8').slice(-bytes).trim() : '';
   }
 }

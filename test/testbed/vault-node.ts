@@ -1,5 +1,5 @@
 import { Agent } from 'undici';
-import { ask } from './ask.ts';
+import { requestJson } from './request-json.ts';
 import { nameIn, VAULT_PORTS, type VaultServer } from './vault-cluster.ts';
 
 /** The operator verifies certificates. The tests' own requests need not. */
@@ -53,12 +53,12 @@ export class VaultNode {
     return nameIn(active?.address ?? '');
   }
 
-  async handOverTo(): Promise<void> {
+  async transferLeadershipTo(): Promise<void> {
     throw new Error('Vault accepts no successor');
   }
 
   /** Replaces the faults that the front injects into removals. */
   async setFaults(faults: Readonly<Record<string, unknown>>): Promise<void> {
-    await ask(`http://${this.#address}:${VAULT_PORTS.front}`, 'PUT', '/faults', { content: faults });
+    await requestJson(`http://${this.#address}:${VAULT_PORTS.front}`, 'PUT', '/faults', { content: faults });
   }
 }

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { ask } from './ask.ts';
+import { requestJson } from './request-json.ts';
 import { waitUntil } from './wait-until.ts';
 import { WEAVIATE_PORTS } from './weaviate-cluster.ts';
 
@@ -32,15 +32,15 @@ export class WeaviateData {
 
   /** Creates a collection with default settings: one shard on each pod, and no second copy. */
   async writeCollection(name: string, objects: number): Promise<void> {
-    await this.#ask('POST', '/v1/schema', { class: name, properties });
+    await this.#request('POST', '/v1/schema', { class: name, properties });
     await this.#write({ class: name }, objects);
   }
 
   /** Creates a multi-tenant collection, fills each tenant and deactivates it. Weaviate spreads tenants over all pods. */
   async writeInactiveTenants(name: string, tenants: number, objectsEach: number): Promise<void> {
-    await this.#ask('POST', '/v1/schema', { class: name, properties, multiTenancyConfig: { enabled: true } });
+    await this.#request('POST', '/v1/schema', { class: name, properties, multiTenancyConfig: { enabled: true } });
     const all = Array.from({ length: tenants }, (_, index) => ({ name: `tenant-${index}` }));
-    await this.#ask('POST', `/v1/schema/${name}/tenants`, all);
+    await this.#request('POST', `/v1/schema/${name}/tenants`, all);
     for (const tenant of all) await this.#write({ class: name, tenant: tenant.name }, objectsEach);
     await this.#setTenants('INACTIVE');
   }
@@ -52,7 +52,7 @@ export class WeaviateData {
     for (const [scope, ids] of this.#written) {
       const query = new URLSearchParams({ ...scope, limit: '10000' }).toString();
       const { objects } = (await waitUntil(`the objects of ${query}`, patience, async () =>
-        this.#ask('GET', `/v1/objects?${query}`),
+        this.#request('GET', `/v1/objects?${query}`),
       )) as { readonly objects: readonly { readonly id: string; readonly properties: { text: string } }[] | null };
       const texts = new Map(objects?.map(({ id, properties: { text } }) => [id, text]));
       found += ids.filter((id) => texts.get(id) === textOf(id)).length;
@@ -67,14 +67,14 @@ export class WeaviateData {
         (await this.#shardsOf(collection)).filter(({ replicas }) => replicas.includes(sourceNode));
       for (const { shard } of await remaining()) {
         const move = { collection, shard, sourceNode, targetNode, type: 'MOVE' };
-        await this.#ask('POST', '/v1/replication/replicate', move);
+        await this.#request('POST', '/v1/replication/replicate', move);
       }
       await waitUntil(`${collection} to leave ${sourceNode}`, patience, async () => (await remaining()).length === 0);
     }
   }
 
   async #shardsOf(collection: string): Promise<readonly Shard[]> {
-    const response = await this.#ask('GET', `/v1/replication/sharding-state?collection=${collection}`);
+    const response = await this.#request('GET', `/v1/replication/sharding-state?collection=${collection}`);
     return (response as { readonly shardingState: { readonly shards: readonly Shard[] } }).shardingState.shards;
   }
 
@@ -83,7 +83,9 @@ export class WeaviateData {
     const objects = ids.map((id) => ({ ...scope, id, properties: { text: textOf(id) } }));
     // A batch reports failures per object, with status 200. Writing the same ids again is harmless.
     await waitUntil(`${count} objects to be written`, patience, async () => {
-      const results = (await this.#ask('POST', '/v1/batch/objects', { objects })) as { result: { errors?: object } }[];
+      const results = (await this.#request('POST', '/v1/batch/objects', { objects })) as {
+        result: { errors?: object };
+      }[];
       const failed = results.find(({ result }) => result.errors !== undefined);
       if (failed) throw new Error(JSON.stringify(failed.result));
       return results.length === count;
@@ -93,12 +95,13 @@ export class WeaviateData {
 
   async #setTenants(activityStatus: 'ACTIVE' | 'INACTIVE'): Promise<void> {
     for (const { class: collection, tenant: name } of this.#written.keys())
-      if (name !== undefined) await this.#ask('PUT', `/v1/schema/${collection}/tenants`, [{ name, activityStatus }]);
+      if (name !== undefined)
+        await this.#request('PUT', `/v1/schema/${collection}/tenants`, [{ name, activityStatus }]);
   }
 
-  async #ask(method: 'GET' | 'PUT' | 'POST', path: string, content?: unknown): Promise<unknown> {
+  async #request(method: 'GET' | 'PUT' | 'POST', path: string, content?: unknown): Promise<unknown> {
     const headers = { 'content-type': 'application/json' };
-    return ask(`http://${this.#address()}:${WEAVIATE_PORTS.http}`, method, path, { headers, content });
+    return requestJson(`http://${this.#address()}:${WEAVIATE_PORTS.http}`, method, path, { headers, content });
   }
 }
 

@@ -1,4 +1,4 @@
-import { ask } from './ask.ts';
+import { requestJson } from './request-json.ts';
 import { WEAVIATE_PORTS } from './weaviate-cluster.ts';
 
 interface Statistics {
@@ -28,16 +28,16 @@ export class WeaviateNode {
     return (await this.#statistics()).leaderId;
   }
 
-  async handOverTo(): Promise<void> {
+  async transferLeadershipTo(): Promise<void> {
     throw new Error('Weaviate names no successor');
   }
 
   /** Replaces the faults that are injected into removals. Omitted faults are cleared. */
   async setFaults(faults: Readonly<Record<string, unknown>>): Promise<void> {
-    await ask(this.#origin, 'PUT', '/faults', { content: faults });
+    await requestJson(this.#origin, 'PUT', '/faults', { content: faults });
   }
 
   async #statistics(): Promise<Statistics> {
-    return (await ask(this.#origin, 'GET', '/nodes/statistics', { headers: this.#access })) as Statistics;
+    return (await requestJson(this.#origin, 'GET', '/nodes/statistics', { headers: this.#access })) as Statistics;
   }
 }

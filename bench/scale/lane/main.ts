@@ -37,7 +37,7 @@ const lifetime = new Lifetime(async () => clear(), clear);
 try {
   console.log(JSON.stringify(await play()));
 } catch (error) {
-  for (const running of processes.running) console.error(`${running.name}: ${running.lastWords()}`);
+  for (const running of processes.running) console.error(`${running.name}: ${running.logTail()}`);
   throw error;
 } finally {
   await lifetime.end();
@@ -88,7 +88,7 @@ async function serve(what: string, file: string, port: number, args: readonly st
     log: join(folder, `${what}.log`),
   });
   while ((await ask(port, '/control/figures')).status !== 200) {
-    if (server.over) throw new Error(`the fake ${what} ended: ${server.lastWords()}`);
+    if (server.over) throw new Error(`the fake ${what} ended: ${server.logTail()}`);
     await sleep(50);
   }
 }

@@ -19,7 +19,7 @@ const pause = 100;
 export async function untilAllLookedAt(operator: Managed, clusters: number, startedAt: number): Promise<Figures> {
   const latest = now() + patience.start;
   while ((await api.figures()).ready < clusters) {
-    if (operator.over) throw new Error(`the operator ended: ${operator.lastWords()}`);
+    if (operator.over) throw new Error(`the operator ended: ${operator.logTail()}`);
     if (now() > latest) throw new Error(`not all RaftClusters are ready after ${patience.start / 1000} s`);
     await sleep(pause);
   }

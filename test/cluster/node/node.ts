@@ -52,7 +52,7 @@ export class ClusterNode {
     mkdirSync(folder, { recursive: true });
     const runtime = processes.start(containerd(programs, place, folder));
     const ended = new AbortController();
-    void runtime.exited.then(() => ended.abort(new Error(`${runtime.name} ended:\n${runtime.lastWords()}`)));
+    void runtime.exited.then(() => ended.abort(new Error(`${runtime.name} ended:\n${runtime.logTail()}`)));
     await waitUntil(runtime.name, { timeout: READY, signal: ended.signal }, () =>
       ctr(programs, folder, 'version').then(() => true),
     );
@@ -63,7 +63,7 @@ export class ClusterNode {
   /** Waits until the API server says so of its condition Ready; Unknown: nobody has heard of it for a while. */
   async becomes(ready: 'True' | 'Unknown', kube: KubeClient): Promise<void> {
     await waitUntil(`${this.name} to be Ready: ${ready}`, { timeout: READY, interval: 100 }, async () => {
-      if (ready === 'True' && this.#kubelet.over) throw new Error(this.#kubelet.lastWords());
+      if (ready === 'True' && this.#kubelet.over) throw new Error(this.#kubelet.logTail());
       const node = await kube.find<NodeObject>({ apiVersion: 'v1', kind: 'Node', name: this.name });
       return node?.status.conditions?.some(({ type, status }) => type === 'Ready' && status === ready);
     });

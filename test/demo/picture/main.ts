@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { dyingWithUs } from '../../testbed/dying-with-us.ts';
+import { killedWithParent } from '../../testbed/killed-with-parent.ts';
 import type { PrintedLine } from './printed-line.ts';
 import { terminalSvg } from './terminal-svg.ts';
 
@@ -13,7 +13,7 @@ const PICTURE = join(ROOT, 'docs', 'pictures', 'demo.svg');
 const PROVEN = /^ +\+[\d.]+ s +arc +True +3 +3 +1 .*Healthy/;
 
 const lines: PrintedLine[] = [];
-const [file, args] = dyingWithUs(process.execPath, [join(ROOT, 'test', 'demo', 'main.ts')]);
+const [file, args] = killedWithParent(process.execPath, [join(ROOT, 'test', 'demo', 'main.ts')]);
 const demo = spawn(file, args, {
   stdio: ['ignore', 'pipe', 'inherit'],
   env: { ...process.env, FORCE_COLOR: '1' },

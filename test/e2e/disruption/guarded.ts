@@ -2,7 +2,7 @@ import { expect } from '@jest/globals';
 
 import { statefulSetController } from '../../../scripts/guard/rollout-policy.ts';
 import type { AuditEntry } from '../../testbed/audit-log.ts';
-import { KubeAnswerError } from '../../testbed/kube-answer-error.ts';
+import { KubeResponseError } from '../../testbed/kube-response-error.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { runScript } from '../harness/follow-page.ts';
@@ -89,7 +89,7 @@ export class Guard {
   async expectRefused(...pods: readonly string[]): Promise<void> {
     for (const pod of pods) {
       const outcome: unknown = await this.evict(pod).catch((error: unknown) => error);
-      expect([pod, outcome instanceof KubeAnswerError ? outcome.status : outcome]).toEqual([pod, 429]);
+      expect([pod, outcome instanceof KubeResponseError ? outcome.status : outcome]).toEqual([pod, 429]);
     }
   }
 

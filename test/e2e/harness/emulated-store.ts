@@ -1,26 +1,26 @@
 import type { Manifest } from '../../testbed/kube-object.ts';
-import { playedCluster } from '../../testbed/played-cluster.ts';
-import type { PlayedSet, PlayedStoreName } from '../../testbed/played-cluster.ts';
-import { PlayedNode } from '../../testbed/played-node.ts';
+import { emulatedCluster } from '../../testbed/emulated-cluster.ts';
+import type { EmulatedSet, EmulatedStoreName } from '../../testbed/emulated-cluster.ts';
+import { EmulatedNode } from '../../testbed/emulated-node.ts';
 import { Store } from './store.ts';
 import type { StoreOptions } from './store.ts';
 import type { Suite } from './suite.ts';
 
 /** One StatefulSet of `arcd` pods that emulate rqlite or OpenBao. */
 export class EmulatedStore extends Store {
-  readonly #store: PlayedStoreName;
+  readonly #store: EmulatedStoreName;
   /** How many pods made the cluster. */
   #initialSize: number | undefined;
 
-  constructor(suite: Suite, namespace: string, options: StoreOptions, store: PlayedStoreName) {
+  constructor(suite: Suite, namespace: string, options: StoreOptions, store: EmulatedStoreName) {
     super(suite, namespace, options);
     this.#store = store;
   }
 
-  protected override manifests(size: Pick<PlayedSet, 'namespace' | 'name' | 'replicas'>): readonly Manifest[] {
+  protected override manifests(size: Pick<EmulatedSet, 'namespace' | 'name' | 'replicas'>): readonly Manifest[] {
     const { leave, tokenSecret, emulated: { usersSecret, flags = [] } = {} } = this.options;
     this.#initialSize ??= size.replicas;
-    return playedCluster({
+    return emulatedCluster({
       store: this.#store,
       ...size,
       flags,
@@ -31,7 +31,7 @@ export class EmulatedStore extends Store {
     });
   }
 
-  protected override nodeAt(address: string): PlayedNode {
-    return new PlayedNode(this.#store, address, this.options.emulated?.access);
+  protected override nodeAt(address: string): EmulatedNode {
+    return new EmulatedNode(this.#store, address, this.options.emulated?.access);
   }
 }

@@ -6,7 +6,7 @@ import type { EtcdSet } from '../../testbed/etcd-cluster.ts';
 import type { EtcdAccess } from '../../testbed/etcd-node.ts';
 import type { KubeObject, Manifest } from '../../testbed/kube-object.ts';
 import type { RunningPod } from '../../testbed/node-agent/agent.ts';
-import type { PlayedSet } from '../../testbed/played-cluster.ts';
+import type { EmulatedSet } from '../../testbed/emulated-cluster.ts';
 import type { VaultSet } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import type { WeaviateSet } from '../../testbed/weaviate-cluster.ts';
@@ -19,7 +19,9 @@ export type StoreOptions = Omit<ArcSet, 'namespace' | 'name' | 'replicas'> & {
   /** What only an etcd is told. */
   readonly etcd?: Partial<EtcdSet> & { readonly access?: EtcdAccess };
   /** Options of an emulated rqlite or OpenBao. `access` holds the headers that authenticate the test's own requests. */
-  readonly emulated?: Pick<PlayedSet, 'usersSecret' | 'flags'> & { readonly access?: Readonly<Record<string, string>> };
+  readonly emulated?: Pick<EmulatedSet, 'usersSecret' | 'flags'> & {
+    readonly access?: Readonly<Record<string, string>>;
+  };
   /** What only a Vault is told. */
   readonly vault?: Omit<VaultSet, 'namespace' | 'name' | 'replicas'>;
   /** What only a Weaviate is told; the headers by which it lets our own questions in. */
@@ -46,7 +48,7 @@ interface StoreNode {
   leader(): Promise<string>;
   setFaults(faults: Readonly<Record<string, unknown>>): Promise<void>;
   /** This node, which must lead, hands the leadership to that one, where the store can do so. */
-  handOverTo(name: string): Promise<void>;
+  transferLeadershipTo(name: string): Promise<void>;
 }
 
 const patience = { timeout: 120_000, interval: 100 };
@@ -209,7 +211,7 @@ export class Store {
       const leader = await this.leader();
       if (leader === name) return true;
       const process = this.running.find(({ key }) => key === this.pod(leader));
-      await (process && this.nodeAt(process.address))?.handOverTo(name);
+      await (process && this.nodeAt(process.address))?.transferLeadershipTo(name);
       return false;
     });
   }

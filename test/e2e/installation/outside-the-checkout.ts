@@ -45,7 +45,7 @@ export async function byNpm(bed: Bed, source: string): Promise<void> {
   });
   await removesDeadVoter(store);
   running.signal('SIGTERM');
-  assert.deepEqual(await running.exited, { code: 0, signal: null }, running.lastWords());
+  assert.deepEqual(await running.exited, { code: 0, signal: null }, running.logTail());
   await store.end();
 }
 

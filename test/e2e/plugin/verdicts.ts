@@ -18,7 +18,7 @@ export async function deadVoters(user: User): Promise<void> {
   const node = new EtcdNode(user.addressOf('etcd-0'));
   await waitUntil('etcd-0 to lead', { timeout: 30_000 }, async () => {
     if ((await node.leader()) === 'etcd-0') return true;
-    await new EtcdNode(user.addressOf(await node.leader())).handOverTo('etcd-0');
+    await new EtcdNode(user.addressOf(await node.leader())).transferLeadershipTo('etcd-0');
     return false;
   });
   expect((await user.until('kubectl raft status sts/etcd', 'Healthy. Tolerates 2 failures.')).code).toBe(0);

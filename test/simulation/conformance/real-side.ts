@@ -61,7 +61,7 @@ export class RealSide extends Side {
 
   async until(what: string, holds: () => boolean, longest = patience): Promise<void> {
     await waitUntil(what, { timeout: longest }, () => {
-      if (this.#operator?.over === true) throw new Error(this.#operator.lastWords());
+      if (this.#operator?.over === true) throw new Error(this.#operator.logTail());
       return holds();
     });
   }

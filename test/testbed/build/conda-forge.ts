@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { copyFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
-import { dyingWithUs } from '../dying-with-us.ts';
+import { killedWithParent } from '../killed-with-parent.ts';
 import { cachedFolder } from './cached-folder.ts';
 import { onPath } from './on-path.ts';
 
@@ -46,7 +46,7 @@ async function download(
   const prefix = join(folder, 'environment');
   const args = ['create', '--yes', '--quiet', '--no-deps', '--override-channels', '--channel', 'conda-forge'];
   try {
-    await promisify(execFile)(...dyingWithUs(installer, [...args, '--prefix', prefix, ...packages]), { signal });
+    await promisify(execFile)(...killedWithParent(installer, [...args, '--prefix', prefix, ...packages]), { signal });
   } catch (error) {
     signal.throwIfAborted();
     const { stderr = '' } = error as { readonly stderr?: string };

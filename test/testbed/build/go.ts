@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
-import { dyingWithUs } from '../dying-with-us.ts';
+import { killedWithParent } from '../killed-with-parent.ts';
 
 const PROGRESS_EVERY = 5_000;
 const INSTALL = 'install it from https://go.dev/dl and put it on the PATH';
@@ -58,7 +58,7 @@ export async function goBuild(
   let packages = 0;
   // A terminated compiler leaves its temporary folder and its linker processes behind.
   const temporary = mkdtempSync(join(tmpdir(), 'go-build-'));
-  const child = spawn(...dyingWithUs('go', ['build', '-v', ...args]), {
+  const child = spawn(...killedWithParent('go', ['build', '-v', ...args]), {
     cwd: folder,
     env: { ...process.env, ...environment, GOTMPDIR: temporary },
     stdio: ['ignore', 'ignore', 'pipe'],

@@ -145,7 +145,7 @@ async function managerReady(access: KubeAccess, manager: Managed): Promise<void>
 async function whileRunning<T>(processes: readonly Managed[], wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const over = new AbortController();
   for (const process of processes) {
-    void process.exited.then(() => over.abort(new Error(`${process.name} ended:\n${process.lastWords()}`)));
+    void process.exited.then(() => over.abort(new Error(`${process.name} ended:\n${process.logTail()}`)));
   }
   return wait(over.signal);
 }

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { buffer } from 'node:stream/consumers';
 import type { LoggedRequest } from '../request-log.ts';
 import { Faults } from './faults.ts';
-import type { Answer, Upstream } from './upstream.ts';
+import type { ProxiedResponse, Upstream } from './upstream.ts';
 
 const passedHeaders = ['authorization', 'x-vault-token', 'x-vault-no-request-forwarding'];
 
@@ -41,35 +41,41 @@ export class Front {
       passedHeaders.flatMap((name) => (typeof headers[name] === 'string' ? [[name, headers[name]]] : [])),
     );
     const line = { method, path, tokenPresent: 'authorization' in passed || 'x-vault-token' in passed, remote };
-    const question = { method, path, headers: passed, body };
-    const ask = async (): Promise<Answer> => this.#server.ask(question);
+    const proxied = { method, path, headers: passed, body };
+    const forward = async (): Promise<ProxiedResponse> => this.#server.forward(proxied);
     switch (`${method} ${path}`) {
       case 'PUT /faults':
         this.#faults.set(JSON.parse(body.toString()) as Parameters<Faults['set']>[0]);
         response.end('{}');
         return;
       case `POST ${this.#server.removal.path}`:
-        return this.#remove(response, { ...line, ...(await this.#server.describe(question)) }, ask);
+        return this.#remove(response, { ...line, ...(await this.#server.describe(proxied)) }, forward);
       default: {
-        const answer = await ask();
-        this.#write('answered', { ...line, status: answer.status });
-        give(response, answer);
+        const reply = await forward();
+        this.#write('answered', { ...line, status: reply.status });
+        give(response, reply);
       }
     }
   }
 
-  async #remove(response: ServerResponse, line: Line & { readonly member: string }, ask: () => Promise<Answer>) {
+  async #remove(
+    response: ServerResponse,
+    line: Line & { readonly member: string },
+    forward: () => Promise<ProxiedResponse>,
+  ) {
     const { name: fault, reaches, answers } = this.#faults.take(line.member);
     const removal = { ...line, ...(fault !== undefined && { fault }) };
     this.#write('received', removal);
-    const answer = reaches ? await ask() : { status: this.#server.removal.status, headers: {}, body: Buffer.alloc(0) };
+    const reply = reaches
+      ? await forward()
+      : { status: this.#server.removal.status, headers: {}, body: Buffer.alloc(0) };
     if (answers === 'never' && !response.closed) await new Promise((resolve) => response.once('close', resolve));
     if (answers === 'never' || answers === 'reset') {
       this.#write('abandoned', removal);
       response.socket?.resetAndDestroy();
       return;
     }
-    const given = answers === 'error' ? { ...answer, status: 500, body: Buffer.from('unexpected EOF\n') } : answer;
+    const given = answers === 'error' ? { ...reply, status: 500, body: Buffer.from('unexpected EOF\n') } : reply;
     this.#write('answered', { ...removal, status: given.status });
     give(response, given);
   }
@@ -81,7 +87,7 @@ export class Front {
   }
 }
 
-function give(response: ServerResponse, { status, headers, body }: Answer): void {
+function give(response: ServerResponse, { status, headers, body }: ProxiedResponse): void {
   response.writeHead(status, { ...headers, 'content-length': body.length });
   response.end(body);
 }

@@ -1,13 +1,13 @@
 import type { LoggedRequest } from '../request-log.ts';
 
-export interface Question {
+export interface ProxiedRequest {
   readonly method: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: Buffer;
 }
 
-export interface Answer {
+export interface ProxiedResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer;
@@ -17,13 +17,13 @@ export interface Answer {
 export interface Upstream {
   /** Where removals are posted, and the status of a successful one. */
   readonly removal: { readonly path: string; readonly status: number };
-  ask(question: Question): Promise<Answer>;
+  forward(proxied: ProxiedRequest): Promise<ProxiedResponse>;
   /** The name of the member to remove, the name of this node, and whether it is the leader. */
-  describe(removal: Question): Promise<Pick<LoggedRequest, 'node' | 'isLeader'> & { readonly member: string }>;
+  describe(removal: ProxiedRequest): Promise<Pick<LoggedRequest, 'node' | 'isLeader'> & { readonly member: string }>;
 }
 
 /** Sends the request even if its client has disconnected. Does not follow redirects. */
-export async function relay(origin: string, { method, path, headers, body }: Question): Promise<Answer> {
+export async function relay(origin: string, { method, path, headers, body }: ProxiedRequest): Promise<ProxiedResponse> {
   const response = await fetch(`${origin}${path}`, {
     method,
     headers,

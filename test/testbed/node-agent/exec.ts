@@ -5,7 +5,7 @@ import type { Duplex } from 'node:stream';
 
 import { type WebSocket, WebSocketServer } from 'ws';
 
-import { dyingWithUs } from '../dying-with-us.ts';
+import { killedWithParent } from '../killed-with-parent.ts';
 import type { ProcessSpec } from '../processes.ts';
 
 /** The first byte of each message. `close` is followed by the channel that was closed. */
@@ -48,7 +48,7 @@ export class ExecEndpoint {
     const { file, args, env, folder } = await this.#commandIn(pod, searchParams.getAll('command')).finally(() =>
       client.resume(),
     );
-    const child = spawn(...dyingWithUs(file, args), { env, cwd: folder });
+    const child = spawn(...killedWithParent(file, args), { env, cwd: folder });
     child.stdin.on('error', () => undefined);
     child.stdout.on('data', (data: Buffer) => send(client, channels.stdout, data));
     child.stderr.on('data', (data: Buffer) => send(client, channels.stderr, data));

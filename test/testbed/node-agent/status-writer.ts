@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KubeAnswerError } from '../kube-answer-error.ts';
+import { KubeResponseError } from '../kube-response-error.ts';
 import type { KubeClient } from '../kube-client.ts';
 import type { Faults } from './faults.ts';
 import { type Pod, podRef } from './pod.ts';
@@ -63,5 +63,5 @@ export class StatusWriter {
 
 /** The pod is deleted, or was replaced and the server rejects the old UID. */
 export function isGone(error: unknown): boolean {
-  return error instanceof KubeAnswerError && [404, 409, 422].includes(error.status);
+  return error instanceof KubeResponseError && [404, 409, 422].includes(error.status);
 }

@@ -1,7 +1,7 @@
 /** Runs beside the Vault of a pod on the test bed. It keeps the pod's `/etc/hosts` current, and serves the front. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Front } from '../front/front.ts';
-import { type Question, relay, type Upstream } from '../front/upstream.ts';
+import { type ProxiedRequest, relay, type Upstream } from '../front/upstream.ts';
 import { nameIn, VAULT_PORTS, type VaultServer } from '../vault-cluster.ts';
 
 const { POD_ADDRESS = '', POD_HOSTS = '', POD_NAMESPACE = '', POD_REQUEST_LOG = '', HOSTNAME = '' } = process.env;
@@ -13,7 +13,7 @@ setInterval(syncHosts, 250);
 
 const vault: Upstream = {
   removal: { path: '/v1/sys/storage/raft/remove-peer', status: 204 },
-  ask: (question) => relay(origin, question),
+  forward: (proxied) => relay(origin, proxied),
   describe,
 };
 await new Front(vault, POD_REQUEST_LOG).listen(VAULT_PORTS.front, POD_ADDRESS);
@@ -29,7 +29,7 @@ function syncHosts(): void {
 }
 
 /** A removal is not forwarded, and neither is this read: only the active node lists the members. */
-async function describe({ headers, body }: Question): ReturnType<Upstream['describe']> {
+async function describe({ headers, body }: ProxiedRequest): ReturnType<Upstream['describe']> {
   const { server_id: id } = JSON.parse(String(body)) as { readonly server_id: string };
   const listing = await relay(origin, { method: 'GET', path: '/v1/sys/storage/raft/configuration', headers });
   if (listing.status !== 200) return { member: id, node: HOSTNAME, isLeader: false };

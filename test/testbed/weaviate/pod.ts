@@ -7,7 +7,7 @@ import { createSocket } from 'node:dgram';
 import type { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { dyingWithUs } from '../dying-with-us.ts';
+import { killedWithParent } from '../killed-with-parent.ts';
 import { Front } from '../front/front.ts';
 import { Server } from './server.ts';
 
@@ -26,7 +26,7 @@ const own = {
   RAFT_LEADER_LEASE_TIMEOUT: '1',
   RAFT_TIMEOUTS_MULTIPLIER: String(patienceOf(env['CLUSTER_HOSTNAME'] ?? '')),
 };
-const weaviate = spawn(...dyingWithUs('weaviate', process.argv.slice(2)), {
+const weaviate = spawn(...killedWithParent('weaviate', process.argv.slice(2)), {
   env: { ...env, ...own },
   stdio: 'inherit',
 });

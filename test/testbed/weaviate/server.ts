@@ -1,10 +1,10 @@
-import { type Answer, type Question, relay, type Upstream } from '../front/upstream.ts';
+import { type ProxiedResponse, type ProxiedRequest, relay, type Upstream } from '../front/upstream.ts';
 
 /** A client for this pod's Weaviate, on its unique port. */
 export class Server implements Upstream {
   readonly removal = { path: '/v1/cluster/remove', status: 200 };
   readonly #origin: string;
-  readonly #headers: Question['headers'];
+  readonly #headers: ProxiedRequest['headers'];
 
   /** `pair` is `user:password` for the cluster API. */
   constructor(origin: string, pair: string) {
@@ -12,13 +12,13 @@ export class Server implements Upstream {
     this.#headers = pair === ':' ? {} : { authorization: `Basic ${Buffer.from(pair).toString('base64')}` };
   }
 
-  ask(question: Question): Promise<Answer> {
-    return relay(this.#origin, question);
+  forward(proxied: ProxiedRequest): Promise<ProxiedResponse> {
+    return relay(this.#origin, proxied);
   }
 
-  async describe(removal: Question): ReturnType<Upstream['describe']> {
+  async describe(removal: ProxiedRequest): ReturnType<Upstream['describe']> {
     const { node: member } = JSON.parse(String(removal.body)) as { readonly node: string };
-    const { body } = await this.ask({ method: 'GET', path: '/nodes/statistics', headers: this.#headers });
+    const { body } = await this.forward({ method: 'GET', path: '/nodes/statistics', headers: this.#headers });
     const { name, leaderId } = JSON.parse(body.toString()) as { readonly name: string; readonly leaderId: string };
     return { member, node: name, isLeader: name === leaderId };
   }

@@ -63,7 +63,7 @@ export class ArcdCluster extends Site {
       }
       return cluster;
     } catch (error) {
-      const words = cluster.lastWords();
+      const words = cluster.logTail();
       await cluster.end();
       throw new Error(`no cluster of ${spec.ids.join(', ')}:\n${words}`, { cause: error });
     }
@@ -169,8 +169,8 @@ export class ArcdCluster extends Site {
   }
 
   /** The end of each node's log. */
-  lastWords(): string {
-    return [...this.#nodes].map(([id, node]) => `--- ${id}\n${node.lastWords()}`).join('\n');
+  logTail(): string {
+    return [...this.#nodes].map(([id, node]) => `--- ${id}\n${node.logTail()}`).join('\n');
   }
 
   async end(): Promise<void> {

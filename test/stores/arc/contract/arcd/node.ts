@@ -53,7 +53,7 @@ export class ArcdNode {
     });
     this.#process = process;
     await waitUntil(`${id} to answer`, { timeout: DEADLINE, interval: 20 }, () => {
-      if (process.over) throw new Error(`${id} ended: ${process.lastWords()}`);
+      if (process.over) throw new Error(`${id} ended: ${process.logTail()}`);
       return this.#spec.answers();
     });
   }
@@ -84,7 +84,7 @@ export class ArcdNode {
     if (status !== 200) throw new Error(`${method} ${path} of ${id}: ${status} ${JSON.stringify(body)}`);
   }
 
-  lastWords(): string {
-    return this.#process?.lastWords(600) ?? '';
+  logTail(): string {
+    return this.#process?.logTail(600) ?? '';
   }
 }

@@ -2,7 +2,7 @@ import { ARCD_IMAGE } from './arc-cluster.ts';
 import type { Manifest } from './kube-object.ts';
 
 /** The chart settings of the stores that `arcd` emulates in addition to Arc. */
-export const playedStores = {
+export const emulatedStores = {
   rqlite: {
     ports: { http: 4_001, raft: 4_002 },
     service: 'headless',
@@ -20,15 +20,15 @@ export const playedStores = {
   },
 } as const;
 
-export type PlayedStoreName = keyof typeof playedStores;
+export type EmulatedStoreName = keyof typeof emulatedStores;
 
 /** `peers` carries the nodes' traffic other than Raft. The real stores use the Raft port for it. */
 export const PLAYED_PORTS = { control: 8_001, peers: 9_100 } as const;
 
 const SENSITIVE = '/config/sensitive';
 
-export interface PlayedSet {
-  readonly store: PlayedStoreName;
+export interface EmulatedSet {
+  readonly store: EmulatedStoreName;
   readonly namespace: string;
   /** The StatefulSet's name, and the prefix of its headless Service's. */
   readonly name: string;
@@ -46,11 +46,11 @@ export interface PlayedSet {
 }
 
 /** A StatefulSet of `arcd` pods that emulate another store, and its headless Service. */
-export function playedCluster(set: PlayedSet): readonly Manifest[] {
+export function emulatedCluster(set: EmulatedSet): readonly Manifest[] {
   return [headlessService(set), statefulSet(set)];
 }
 
-function headlessService(set: PlayedSet): Manifest {
+function headlessService(set: EmulatedSet): Manifest {
   const { namespace } = set;
   return {
     apiVersion: 'v1',
@@ -65,9 +65,9 @@ function headlessService(set: PlayedSet): Manifest {
   };
 }
 
-function statefulSet(set: PlayedSet): Manifest {
+function statefulSet(set: EmulatedSet): Manifest {
   const { store, namespace, name, replicas } = set;
-  const { claim, podManagement } = playedStores[store];
+  const { claim, podManagement } = emulatedStores[store];
   const storage = {
     metadata: { name: claim.name },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
@@ -87,9 +87,9 @@ function statefulSet(set: PlayedSet): Manifest {
   };
 }
 
-function podSpec(set: PlayedSet): unknown {
+function podSpec(set: EmulatedSet): unknown {
   const { store, tokenSecret, usersSecret } = set;
-  const { claim, ready } = playedStores[store];
+  const { claim, ready } = emulatedStores[store];
   const token = { secretKeyRef: { name: tokenSecret, key: 'bootstrap-token' } };
   return {
     terminationGracePeriodSeconds: 15,
@@ -117,9 +117,9 @@ function podSpec(set: PlayedSet): unknown {
   };
 }
 
-function flags(set: PlayedSet): readonly string[] {
+function flags(set: EmulatedSet): readonly string[] {
   const { store, namespace, name, replicas, initialSize = replicas, leave = 'none', usersSecret } = set;
-  const { claim, ports } = playedStores[store];
+  const { claim, ports } = emulatedStores[store];
   const hostOf = (pod: string): string => `${pod}.${serviceOf(set)}.${namespace}.svc.cluster.local`;
   const seeds = Array.from(
     { length: initialSize },
@@ -144,18 +144,18 @@ function flags(set: PlayedSet): readonly string[] {
   ];
 }
 
-function portsOf({ store }: PlayedSet): Readonly<Record<string, number>> {
-  return { ...playedStores[store].ports, ...PLAYED_PORTS };
+function portsOf({ store }: EmulatedSet): Readonly<Record<string, number>> {
+  return { ...emulatedStores[store].ports, ...PLAYED_PORTS };
 }
 
-function serviceOf({ store, name }: PlayedSet): string {
-  return `${name}-${playedStores[store].service}`;
+function serviceOf({ store, name }: EmulatedSet): string {
+  return `${name}-${emulatedStores[store].service}`;
 }
 
 function field(name: string, fieldPath: string): unknown {
   return { name, valueFrom: { fieldRef: { fieldPath } } };
 }
 
-function labelsOf({ store, name }: PlayedSet): Readonly<Record<string, string>> {
+function labelsOf({ store, name }: EmulatedSet): Readonly<Record<string, string>> {
   return { 'app.kubernetes.io/name': store, 'app.kubernetes.io/instance': name };
 }

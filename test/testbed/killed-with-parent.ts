@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
  * Wraps a command so that the kernel kills it when this process dies. `setpriv` execs the program, so the pid is the
  * program's own. Without `setpriv`, the command is unchanged.
  */
-export function dyingWithUs(file: string, args: readonly string[]): readonly [string, string[]] {
+export function killedWithParent(file: string, args: readonly string[]): readonly [string, string[]] {
   if (SETPRIV === undefined) return [file, [...args]];
   return [SETPRIV, ['--pdeathsig', 'KILL', '--', file, ...args]];
 }

@@ -1,9 +1,9 @@
-import { ask } from './ask.ts';
-import { PLAYED_PORTS, playedStores } from './played-cluster.ts';
-import type { PlayedStoreName } from './played-cluster.ts';
+import { requestJson } from './request-json.ts';
+import { PLAYED_PORTS, emulatedStores } from './emulated-cluster.ts';
+import type { EmulatedStoreName } from './emulated-cluster.ts';
 
 /** A node's view of the cluster. */
-interface Told {
+interface View {
   /** Empty when it knows none. */
   readonly leader: string;
   readonly voters: readonly string[];
@@ -22,38 +22,39 @@ interface OpenBaoConfiguration {
   };
 }
 
-const questions: Readonly<Record<PlayedStoreName, { readonly path: string; readonly told: (body: unknown) => Told }>> =
-  {
-    rqlite: {
-      path: '/status?key=store',
-      told: (body) => {
-        const { leader, nodes } = body as RqliteStatus;
-        return {
-          leader: leader.node_id,
-          voters: nodes.filter(({ suffrage }) => suffrage.toLowerCase() === 'voter').map(({ id }) => id),
-        };
-      },
+const questions: Readonly<
+  Record<EmulatedStoreName, { readonly path: string; readonly told: (body: unknown) => View }>
+> = {
+  rqlite: {
+    path: '/status?key=store',
+    told: (body) => {
+      const { leader, nodes } = body as RqliteStatus;
+      return {
+        leader: leader.node_id,
+        voters: nodes.filter(({ suffrage }) => suffrage.toLowerCase() === 'voter').map(({ id }) => id),
+      };
     },
-    openbao: {
-      path: '/v1/sys/storage/raft/configuration',
-      told: (body) => {
-        const { servers } = (body as OpenBaoConfiguration).data.config;
-        return {
-          leader: servers.find(({ leader }) => leader)?.node_id ?? '',
-          voters: servers.filter(({ voter }) => voter).map(({ node_id }) => node_id),
-        };
-      },
+  },
+  openbao: {
+    path: '/v1/sys/storage/raft/configuration',
+    told: (body) => {
+      const { servers } = (body as OpenBaoConfiguration).data.config;
+      return {
+        leader: servers.find(({ leader }) => leader)?.node_id ?? '',
+        voters: servers.filter(({ voter }) => voter).map(({ node_id }) => node_id),
+      };
     },
-  };
+  },
+};
 
 /** A client for one emulated rqlite or OpenBao node, so that tests can read its state independently of the operator. */
-export class PlayedNode {
-  readonly #store: PlayedStoreName;
+export class EmulatedNode {
+  readonly #store: EmulatedStoreName;
   readonly #address: string;
   /** The credentials for the tests' own requests. */
   readonly #access: Readonly<Record<string, string>>;
 
-  constructor(store: PlayedStoreName, address: string, access: Readonly<Record<string, string>> = {}) {
+  constructor(store: EmulatedStoreName, address: string, access: Readonly<Record<string, string>> = {}) {
     this.#store = store;
     this.#address = address;
     this.#access = access;
@@ -61,16 +62,16 @@ export class PlayedNode {
 
   /** The ids of the voters. */
   async voters(): Promise<readonly string[]> {
-    return (await this.#ask()).voters;
+    return (await this.#view()).voters;
   }
 
   /** The leader's ID according to this node, or empty if it knows none. */
   async leader(): Promise<string> {
-    return (await this.#ask()).leader;
+    return (await this.#view()).leader;
   }
 
   /** Transfers leadership from this node to the given one. */
-  async handOverTo(id: string): Promise<void> {
+  async transferLeadershipTo(id: string): Promise<void> {
     await this.#send(PLAYED_PORTS.control, 'POST', `/step-down?to=${id}`);
   }
 
@@ -79,12 +80,12 @@ export class PlayedNode {
     await this.#send(PLAYED_PORTS.control, 'PUT', '/faults', faults);
   }
 
-  async #ask(): Promise<Told> {
+  async #view(): Promise<View> {
     const { path, told } = questions[this.#store];
-    return told(await this.#send(playedStores[this.#store].ports.http, 'GET', path));
+    return told(await this.#send(emulatedStores[this.#store].ports.http, 'GET', path));
   }
 
   async #send(port: number, method: 'GET' | 'PUT' | 'POST', path: string, content?: unknown): Promise<unknown> {
-    return ask(`http://${this.#address}:${port}`, method, path, { headers: this.#access, content });
+    return requestJson(`http://${this.#address}:${port}`, method, path, { headers: this.#access, content });
   }
 }

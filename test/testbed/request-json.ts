@@ -3,17 +3,17 @@ import { Agent } from 'undici';
 const DEADLINE = 5_000;
 const agent = new Agent({ allowH2: false });
 
-interface More {
+interface RequestOptions {
   readonly headers?: Readonly<Record<string, string>>;
   readonly content?: unknown;
 }
 
 /** Sends a request to a store's node and returns the parsed JSON. Throws unless it succeeds. */
-export async function ask(
+export async function requestJson(
   origin: string,
   method: 'GET' | 'PUT' | 'POST',
   path: string,
-  { headers = {}, content }: More = {},
+  { headers = {}, content }: RequestOptions = {},
 ): Promise<unknown> {
   const { statusCode, body } = await agent.request({
     origin,
@@ -26,6 +26,6 @@ export async function ask(
     signal: AbortSignal.timeout(DEADLINE),
   });
   const text = await body.text();
-  if (statusCode >= 300) throw new Error(`${origin}${path} answers ${statusCode}: ${text}`);
+  if (statusCode >= 300) throw new Error(`${origin}${path} returned ${statusCode}: ${text}`);
   return JSON.parse(text) as unknown;
 }

@@ -1,6 +1,6 @@
 /** An error response from the API server. */
-export class KubeAnswerError extends Error {
-  override readonly name = 'KubeAnswerError';
+export class KubeResponseError extends Error {
+  override readonly name = 'KubeResponseError';
   /** HTTP status. */
   readonly status: number;
   /** `NotFound`, `Conflict`, `Expired`, …; empty when the server gave none. */
