@@ -62,7 +62,7 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
     scalingWait: scaling?.scalingWait,
     releaseTimer: guard.releaseTimer,
     refusedBudget: guard.refusedBudget,
-    upcoming: predictRemoval(next, context),
+    predictedRemoval: predictRemoval(next, context),
   };
   return {
     status,
