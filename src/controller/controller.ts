@@ -1,24 +1,23 @@
-import { isSameRequest } from '../api/request.ts';
 import { KubeError } from '../kube/kube-error.ts';
 import type { StoreEvent } from '../kube/watch/object-store.ts';
 import { pollIntervalOf } from '../membership/model/settings.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
-import { Debouncer } from './queue/debouncer.ts';
-import { MinSafeScheduler } from './queue/min-safe-scheduler.ts';
+import type { BudgetScope } from './budgets/budget-watch.ts';
+import { usesBudgets } from './budgets/budget.ts';
 import { changeOf, setsOf } from './cache/caches.ts';
 import type { Caches } from './cache/caches.ts';
+import { isSameIntent, isSameRemovalRecord, StaleReadError } from './cache/changes.ts';
 import type { MemoryStore } from './cache/memory-store.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './cache/projections.ts';
-import type { Reconciler } from './reconciler.ts';
-import type { ReconcileLogs } from './report/reconcile-logs.ts';
 import { keyOf } from './cache/resource.ts';
-import type { StatusStore } from './report/status-store.ts';
-import { StaleReadError } from './cache/changes.ts';
+import { Debouncer } from './queue/debouncer.ts';
+import { MinSafeScheduler } from './queue/min-safe-scheduler.ts';
 import { queueLabels } from './queue/work-queue.ts';
 import type { WorkQueue } from './queue/work-queue.ts';
-import { usesBudgets } from './budgets/budget.ts';
-import type { BudgetScope } from './budgets/budget-watch.ts';
+import type { Reconciler } from './reconciler.ts';
+import type { ReconcileLogs } from './report/reconcile-logs.ts';
+import type { StatusStore } from './report/status-store.ts';
 
 /** RaftClusters looked at side by side: passes wait most of the time, those over clusters that hang for seconds. */
 const workers = 64;
@@ -235,24 +234,6 @@ export class Controller {
       log.error({ error }, `${what} failed with an internal error, will retry`);
     }
   }
-}
-
-/** Whether an update changes nothing that people want. */
-function isSameIntent(before: CachedCluster, after: CachedCluster): boolean {
-  return (
-    before.metadata.generation === after.metadata.generation &&
-    before.metadata.deletionTimestamp === after.metadata.deletionTimestamp &&
-    isSameRequest(before.metadata.annotations, after.metadata.annotations)
-  );
-}
-
-/** What another replica does to the record changes what a pass would do. */
-function isSameRemovalRecord(before: CachedCluster, after: CachedCluster): boolean {
-  return recordOf(before) === recordOf(after);
-}
-
-function recordOf({ status }: CachedCluster): string {
-  return 'invalid' in status ? 'invalid' : `${status.removal?.holder} ${status.removal?.startedAt}`;
 }
 
 /** Whether an update changes nothing by which a pod can become one that is not wanted. */

@@ -3,9 +3,8 @@ import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.t
 import { AdminAccess, isPerPodName } from '../../controller/admin/admin-access.ts';
 import type { Credentials } from '../../controller/admin/credentials.ts';
 import { Caches } from '../../controller/cache/caches.ts';
-import type { ReadableCluster } from '../../controller/observe/facts.ts';
+import type { CachedCluster, CachedPod, CachedSet, ReadableCluster } from '../../controller/cache/projections.ts';
 import { Observer } from '../../controller/observe/observer.ts';
-import type { CachedCluster, CachedPod, CachedSet } from '../../controller/cache/projections.ts';
 import { ObjectStore } from '../../kube/watch/object-store.ts';
 import { buildContext } from '../../membership/assess/build-context.ts';
 import { decide } from '../../membership/decide.ts';

@@ -1,14 +1,14 @@
 import type { StoreEvent } from '../../kube/watch/object-store.ts';
-import { newMemory } from '../../membership/state/memory.ts';
-import type { Memory } from '../../membership/state/memory.ts';
-import { fenceWindow } from '../../membership/state/verify-removal.ts';
 import { afterPodEvent, afterSetEvent } from '../../membership/state/absence-timers.ts';
 import type { AbsenceTimers } from '../../membership/state/absence-timers.ts';
+import { newMemory } from '../../membership/state/memory.ts';
+import type { Memory } from '../../membership/state/memory.ts';
+import type { RemovalAttempt } from '../../membership/state/removal-progress.ts';
+import { fenceWindow } from '../../membership/state/verify-removal.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { changeOf } from './caches.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
-import type { RemovalAttempt } from '../../membership/state/removal-progress.ts';
 
 /**
  * What is remembered of every RaftCluster, bound to its UID. Watch events end absence timers here at once, so that no fact
@@ -26,7 +26,7 @@ export class MemoryStore {
 
   /** `longestAct`: how long a removal that a predecessor of a new RaftCluster sent may still take effect, milliseconds. */
   getOrCreate(cluster: CachedCluster, longestAct: number): Memory {
-    const known = this.#find(cluster);
+    const known = this.get(cluster);
     if (known) return known;
     const fresh = newMemory(
       cluster.uid,
@@ -38,8 +38,9 @@ export class MemoryStore {
   }
 
   /** What is remembered already; looking adds nothing. */
-  get(cluster: CachedCluster): Memory | undefined {
-    return this.#find(cluster);
+  get({ namespace, name, uid }: CachedCluster): Memory | undefined {
+    const memory = this.#byNamespace.get(namespace)?.get(name);
+    return memory?.uid === uid ? memory : undefined;
   }
 
   /** Whether anybody of the RaftCluster `namespace/name` is sighted to be gone. */
@@ -55,7 +56,7 @@ export class MemoryStore {
 
   /** Begins absence timers that are new, and ends none. Answers whether there are any. */
   startAbsenceTimers(cluster: CachedCluster, absenceTimers: AbsenceTimers): boolean {
-    const memory = this.#find(cluster);
+    const memory = this.get(cluster);
     if (!memory || [...absenceTimers].every(([key, { since }]) => memory.absenceTimers.get(key)?.since === since))
       return false;
     this.put(cluster, { ...memory, absenceTimers: new Map([...memory.absenceTimers, ...absenceTimers]) });
@@ -64,26 +65,26 @@ export class MemoryStore {
 
   /** A removal of this process is on its way. */
   startRemoval(cluster: CachedCluster, attempt: RemovalAttempt): void {
-    const memory = this.#find(cluster);
+    const memory = this.get(cluster);
     if (memory) this.put(cluster, { ...memory, attempt });
   }
 
   /** Revises what is known of the removal in flight, if it still is that of this very RaftCluster. */
   updateRemoval(cluster: CachedCluster, startedAt: string, change: Partial<RemovalAttempt>): void {
-    const memory = this.#find(cluster);
+    const memory = this.get(cluster);
     if (memory?.attempt?.startedAt === startedAt)
       this.put(cluster, { ...memory, attempt: { ...memory.attempt, ...change } });
   }
 
   /** The API server refused a step towards the wanted size. */
   recordRefusedStep(cluster: CachedCluster, refusedStep: NonNullable<Memory['refusedStep']>): void {
-    const memory = this.#find(cluster);
+    const memory = this.get(cluster);
     if (memory) this.put(cluster, { ...memory, refusedStep });
   }
 
   /** A leader was asked to hand over. */
   recordTransfer(cluster: CachedCluster, leadershipTransfer: NonNullable<Memory['leadershipTransfer']>): void {
-    const memory = this.#find(cluster);
+    const memory = this.get(cluster);
     if (memory) this.put(cluster, { ...memory, leadershipTransfer });
   }
 
@@ -92,13 +93,13 @@ export class MemoryStore {
     cluster: CachedCluster,
     refusals: Pick<Memory, 'isWritingBudget' | 'refusedBudget' | 'refusedEviction'>,
   ): void {
-    const memory = this.#find(cluster);
+    const memory = this.get(cluster);
     if (memory) this.put(cluster, { ...memory, ...refusals });
   }
 
   /** A new pod was to get its place, or its vote: how long it was gone before says nothing any more. */
   recordLearnerChange(cluster: CachedCluster, pod: string, learnerChange: NonNullable<Memory['learnerChange']>): void {
-    const memory = this.#find(cluster);
+    const memory = this.get(cluster);
     if (memory)
       this.put(cluster, {
         ...memory,
@@ -132,11 +133,6 @@ export class MemoryStore {
       if (absenceTimers !== memory.absenceTimers)
         names?.set(name, { ...memory, absenceTimers, predictedRemoval: undefined });
     }
-  }
-
-  #find({ namespace, name, uid }: CachedCluster): Memory | undefined {
-    const known = this.#byNamespace.get(namespace)?.get(name);
-    return known?.uid === uid ? known : undefined;
   }
 
   /** A RaftCluster that has no status, or is younger than that, may have had a predecessor whose removal still acts. */

@@ -1,5 +1,6 @@
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { DecodedRaftCluster } from '../../api/decode.ts';
+import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { sharedText } from '../../api/shared-text.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.ts';
@@ -8,9 +9,19 @@ import { parseTime } from '../../ports/wall-time.ts';
 import { packLabels, selectorText } from './labels.ts';
 import { startupIn } from './pod-template.ts';
 
-/** What is kept of each watched object: what decisions need, and no more. */
+// The caches keep only the fields of a watched object that decisions need.
 
 export interface CachedCluster extends Identified, DecodedRaftCluster {}
+
+/** A RaftCluster with a valid status, which may therefore be overwritten. */
+export interface ReportableCluster extends CachedCluster {
+  readonly status: RaftClusterStatus;
+}
+
+/** A RaftCluster with a valid spec and status. */
+export interface ReadableCluster extends ReportableCluster {
+  readonly spec: RaftClusterSpec;
+}
 
 export interface CachedSet extends Identified, SetFacts {}
 
@@ -29,6 +40,10 @@ export function projectCluster(object: KubeObject, before?: CachedCluster): Cach
   const decoded = decodeRaftCluster(object, before);
   const { name, namespace, uid, resourceVersion } = decoded.metadata;
   return { name, namespace, uid, resourceVersion, ...decoded };
+}
+
+export function isReadable(cluster: CachedCluster): cluster is ReadableCluster {
+  return !('invalid' in cluster.spec) && !('invalid' in cluster.status);
 }
 
 export function projectSet(object: KubeObject): CachedSet {

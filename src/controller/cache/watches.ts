@@ -1,18 +1,18 @@
 import type { KubeClient } from '../../kube/kube-client.ts';
 import type { KubeError } from '../../kube/kube-error.ts';
 import type { Identified, KubeObject } from '../../kube/kube-object.ts';
-import type { StoreEvent } from '../../kube/watch/object-store.ts';
-import { Reflector } from '../../kube/watch/reflector.ts';
 import { pods, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
+import type { StoreEvent } from '../../kube/watch/object-store.ts';
+import { Reflector } from '../../kube/watch/reflector.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Sampled } from '../../ports/metrics.ts';
 import type { Random } from '../../ports/random.ts';
+import { podNameLabel } from './labels.ts';
 import { projectCluster, projectPod, projectSet } from './projections.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 import { raftClusters } from './resource.ts';
-import { podNameLabel } from './labels.ts';
 
 export interface WatchListener {
   onCluster(event: StoreEvent<CachedCluster>): void;

@@ -9,11 +9,11 @@ import type { Budget, BudgetChange, Reservation } from '../../membership/model/b
 import type { Clock } from '../../ports/clock.ts';
 import { budgetObject, describeRefusal, projectBudget } from '../budgets/budget.ts';
 import type { BudgetSource } from '../budgets/budget.ts';
+import { StaleReadError } from '../cache/changes.ts';
 import type { MemoryStore } from '../cache/memory-store.ts';
 import type { CachedCluster } from '../cache/projections.ts';
-import type { ReconcileLogs } from '../report/reconcile-logs.ts';
 import { keyOf, raftClusters } from '../cache/resource.ts';
-import { StaleReadError } from '../cache/changes.ts';
+import type { ReconcileLogs } from '../report/reconcile-logs.ts';
 import { admissionTimeout, finishesSoon } from './execution.ts';
 
 /** Reads pass no admission. Milliseconds. */

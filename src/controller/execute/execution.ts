@@ -2,7 +2,7 @@ import type { Action, Confirmed } from '../../membership/model/action.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
-import type { ReportableCluster } from '../report/status-store.ts';
+import type { ReportableCluster } from '../cache/projections.ts';
 
 /** What the executor gives a handler once the action is recorded and has passed the fence. */
 export interface Execution<A extends Action> {

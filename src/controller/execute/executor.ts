@@ -4,18 +4,18 @@ import type { Confirmed } from '../../membership/model/action.ts';
 import { isAddressed } from '../admin/admin-access.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
 import type { Caches } from '../cache/caches.ts';
+import { StaleReadError } from '../cache/changes.ts';
+import type { ReportableCluster } from '../cache/projections.ts';
+import { keyOf } from '../cache/resource.ts';
 import type { FreshState } from '../observe/observer.ts';
 import type { ReconcileLogs } from '../report/reconcile-logs.ts';
-import type { ReportableCluster } from '../report/status-store.ts';
-import { keyOf } from '../cache/resource.ts';
-import { StaleReadError } from '../cache/changes.ts';
+import type { BudgetWriter } from './budget-writer.ts';
+import type { Evictor } from './evictor.ts';
 import type { Fence } from './fence.ts';
 import type { LeadershipTransferrer } from './leadership-transferrer.ts';
 import type { LearnerManager } from './learner-manager.ts';
 import type { Remover } from './remover.ts';
 import type { Scaler } from './scaler.ts';
-import type { BudgetWriter } from './budget-writer.ts';
-import type { Evictor } from './evictor.ts';
 
 export interface ExecutorOptions {
   readonly fence: Fence;

@@ -5,12 +5,11 @@ import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { fenceWindow } from '../../membership/state/verify-removal.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { ReadableCluster } from '../observe/facts.ts';
+import { isSameFence, StaleReadError } from '../cache/changes.ts';
 import { projectCluster } from '../cache/projections.ts';
-import type { CachedCluster } from '../cache/projections.ts';
+import type { ReadableCluster, ReportableCluster } from '../cache/projections.ts';
 import { raftClusters } from '../cache/resource.ts';
-import type { ReportableCluster, StatusStore } from '../report/status-store.ts';
-import { StaleReadError } from '../cache/changes.ts';
+import type { StatusStore } from '../report/status-store.ts';
 
 /** Milliseconds for the write of a record, and for the read after a conflict. */
 const recordTimeout = 1000;
@@ -107,22 +106,4 @@ function fencedFields({ removal, scaling }: RaftClusterStatus) {
     removal: removal && { ...removal, receiverUid: undefined, pod: undefined, dataExpiresAt: undefined },
     scaling,
   };
-}
-
-/** Whether all that a decision rests on is unchanged; annotations, labels and what the status only tells may differ. */
-function isSameFence(before: ReadableCluster, now: CachedCluster): now is ReportableCluster {
-  return (
-    !('invalid' in now.status) &&
-    before.uid === now.uid &&
-    before.metadata.generation === now.metadata.generation &&
-    before.metadata.deletionTimestamp === now.metadata.deletionTimestamp &&
-    isDeepStrictEqual(decisionInputsOf(before.status), decisionInputsOf(now.status))
-  );
-}
-
-/** The cache may have been late for long: another replica may know a later leader, or other sets, by now. */
-function decisionInputsOf({ statefulSets = [], ...status }: RaftClusterStatus): readonly unknown[] {
-  const { removal, removals, pendingRemovals, scaling, leftovers, decommissioned, term, leaderPodUid, disks } = status;
-  const sets = statefulSets.map(({ name, uid, confirmedMemberId }) => [name, uid, confirmedMemberId]);
-  return [removal, removals, pendingRemovals, scaling, leftovers, decommissioned, term, leaderPodUid, disks, sets];
 }

@@ -4,9 +4,9 @@ import type { RemovalRecord } from '../../membership/model/records.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccessCache } from '../admin/admin-access-cache.ts';
 import type { MemoryStore } from '../cache/memory-store.ts';
+import type { ReportableCluster } from '../cache/projections.ts';
 import { keyOf } from '../cache/resource.ts';
 import type { ReconcileLogs } from '../report/reconcile-logs.ts';
-import type { ReportableCluster } from '../report/status-store.ts';
 import type { StoreExecution } from './execution.ts';
 import type { Fence } from './fence.ts';
 

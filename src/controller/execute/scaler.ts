@@ -1,12 +1,12 @@
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { persistentVolumeClaims, statefulSets } from '../../kube/resource.ts';
-import type { Clock } from '../../ports/clock.ts';
-import type { MemoryStore } from '../cache/memory-store.ts';
-import type { FreshState } from '../observe/observer.ts';
-import type { CachedCluster } from '../cache/projections.ts';
-import { StaleReadError } from '../cache/changes.ts';
 import type { Action, OldPvcs, Replicas, Scale } from '../../membership/model/action.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { StaleReadError } from '../cache/changes.ts';
+import type { MemoryStore } from '../cache/memory-store.ts';
+import type { CachedCluster } from '../cache/projections.ts';
+import type { FreshState } from '../observe/observer.ts';
 import type { Execution } from './execution.ts';
 
 /** Milliseconds for the request: it takes effect at once or, since it names the state it is about, never. */
@@ -42,7 +42,7 @@ export class Scaler {
     const refusal =
       (step.oldData && (await this.#oldPvcProblem(cluster.namespace, step.oldData))) ??
       (action.kind === 'Scale' ? undefined : await this.#update(observed, step, true));
-    if (refusal === undefined || guardVerdict.test(refusal)) return true;
+    if (refusal === undefined) return true;
     this.#refuse(cluster, step.to, refusal);
     return false;
   }
@@ -74,7 +74,7 @@ export class Scaler {
       if (!(error instanceof KubeError)) throw error;
       if (error.code === 'conflict') throw new StaleReadError(changed);
       if (error.code !== 'forbidden' && error.code !== 'invalid') throw error;
-      return explainRefusal(error);
+      return isTrial && guardVerdict.test(error.message) ? undefined : explainRefusal(error);
     }
   }
 

@@ -1,17 +1,97 @@
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { persistentVolumeClaims } from '../../kube/resource.ts';
+import { disksOfInterest, pvcsOfInterest, pvcsOfVoters } from '../../membership/assess/storage.ts';
 import { needsPlacement } from '../../membership/checks/data-checks.ts';
-import type { DataComparison, DataPlacement } from '../../membership/model/evidence.ts';
-import type { Facts, PvcFacts } from '../../membership/model/observation.ts';
+import type { DataComparison, DataPlacement, Reading } from '../../membership/model/evidence.ts';
+import type { DiskFacts, Facts, PvcFacts } from '../../membership/model/observation.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { isFollowed } from '../../membership/views/cluster-state.ts';
-import { isComparisonDue } from '../../membership/views/history.ts';
+import { isComparisonDue, isUneventful } from '../../membership/views/history.ts';
 import { buildRaftState } from '../../membership/views/raft-state.ts';
 import type { RaftState } from '../../membership/views/raft-state.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import type { AddressedPod, AdminAccess } from '../admin/admin-access.ts';
+import type { Caches } from '../cache/caches.ts';
+import type { ReadableCluster } from '../cache/projections.ts';
+import { DiskReader } from './disk-reader.ts';
+import { factsOf } from './facts.ts';
+import type { StorePoller } from './poller.ts';
+
+/** Reads where the members' data is and whether it is intact: PVCs, volumes, hashes and shards. */
+export class DataReader {
+  readonly #caches: Caches;
+  readonly #client: Pick<KubeClient, 'get'>;
+  readonly #clock: Clock;
+  readonly #poller: Pick<StorePoller, 'podsToQuery'>;
+  readonly #disks: DiskReader;
+  readonly #hashes: HashReader;
+
+  constructor(caches: Caches, client: Pick<KubeClient, 'get'>, clock: Clock, poller: Pick<StorePoller, 'podsToQuery'>) {
+    this.#caches = caches;
+    this.#client = client;
+    this.#clock = clock;
+    this.#poller = poller;
+    this.#disks = new DiskReader(client, clock);
+    this.#hashes = new HashReader(clock);
+  }
+
+  /** What shows whether members still have their data: PVCs, and a comparison. At rest it sends no request. */
+  async readHistory(
+    cluster: ReadableCluster,
+    access: AdminAccess,
+    readings: readonly Reading[],
+    signal: AbortSignal,
+  ): Promise<Pick<Facts, 'pvcs' | 'comparison'>> {
+    const { namespace, spec, status } = cluster;
+    const comparesData = access.driver.compareData !== undefined;
+    const isSettled = comparesData
+      ? isUneventful(status, readings)
+      : readings.some(({ result }) => result.kind === 'view' && result.view.role === 'Leader');
+    const skipped = comparesData ? ({ comparison: { kind: 'skipped' } } as const) : {};
+    if (isSettled && !status.removals?.some(({ pod }) => pod !== undefined)) return skipped;
+    const settings = settingsOf(namespace, spec);
+    const seen = factsOf(this.#caches, cluster, readings, 'unknown');
+    const judgement = buildRaftState(seen, settings, this.#clock.now().monotonic);
+    const names = new Set([
+      ...pvcsOfInterest(seen, settings),
+      ...pvcsOfVoters(seen, settings, judgement, comparesData),
+    ]);
+    const pvcs = names.size > 0 ? { pvcs: await readPvcs(this.#client, namespace, [...names], signal) } : {};
+    if (isSettled || !comparesData) return { ...pvcs, ...skipped };
+    const query = { facts: { ...seen, ...pvcs }, settings, judgement, access, pods: this.#poller.podsToQuery(cluster) };
+    return { ...pvcs, comparison: await this.#hashes.read(query, signal) };
+  }
+
+  /** Undefined: nobody is new, and nobody missing. */
+  async readDisks(
+    cluster: ReadableCluster,
+    readings: readonly Reading[],
+    signal: AbortSignal,
+    cacheKey?: object,
+  ): Promise<DiskFacts | undefined> {
+    const settings = settingsOf(cluster.namespace, cluster.spec);
+    const facts = factsOf(this.#caches, cluster, readings, 'unknown');
+    const judgement = buildRaftState(facts, settings, this.#clock.now().monotonic);
+    const interest = disksOfInterest(facts, settings, judgement);
+    if (!cacheKey) return this.#disks.read(cluster.namespace, interest, signal);
+    return this.#disks.readRecent({ cacheKey, namespace: cluster.namespace, pods: facts.pods }, interest, signal);
+  }
+
+  async readPlacement(
+    cluster: ReadableCluster,
+    access: AdminAccess,
+    readings: readonly Reading[],
+    signal: AbortSignal,
+  ): Promise<DataPlacement | undefined> {
+    const settings = settingsOf(cluster.namespace, cluster.spec);
+    const facts = factsOf(this.#caches, cluster, readings, 'unknown');
+    const pods = this.#poller.podsToQuery(cluster);
+    return readPlacement({ facts, settings, access, pods, clock: this.#clock, signal });
+  }
+}
 
 /** etcd commits nothing to disk while it hashes. A repeat waits this many times as long as the last attempt took. */
 const pauseFactor = 10;
@@ -33,7 +113,7 @@ interface Attempt {
 }
 
 /** Compares the data of the live voters with the leader's, when the core calls for it. */
-export class HashReader {
+class HashReader {
   readonly #clock: Pick<Clock, 'now'>;
   readonly #attempts = new WeakMap<AdminAccess, Attempt>();
 
@@ -84,7 +164,7 @@ interface PlacementQuery {
 }
 
 /** Reads from the leader which members hold shards. Never cached. Undefined if no check needs it, or there is no leader. */
-export async function readPlacement(query: PlacementQuery): Promise<DataPlacement | undefined> {
+async function readPlacement(query: PlacementQuery): Promise<DataPlacement | undefined> {
   const { facts, settings, access, pods, clock } = query;
   const { readPlacement: read, traits } = access.driver;
   const raft = buildRaftState(facts, settings, clock.now().monotonic);
@@ -101,7 +181,7 @@ export async function readPlacement(query: PlacementQuery): Promise<DataPlacemen
 }
 
 /** Milliseconds for each read. They run in parallel, within the 3 s of the fence. */
-const timeout = 800;
+const pvcTimeout = 800;
 
 /** Reads when these PVCs were created. PVCs are not watched. A failed read is a fact, not an error. */
 export async function readPvcs(
@@ -112,7 +192,11 @@ export async function readPvcs(
 ): Promise<ReadonlyMap<string, PvcFacts>> {
   const read = async (name: string): Promise<PvcFacts> => {
     try {
-      const { metadata } = await client.get(persistentVolumeClaims, { namespace, name }, { timeout, signal });
+      const { metadata } = await client.get(
+        persistentVolumeClaims,
+        { namespace, name },
+        { timeout: pvcTimeout, signal },
+      );
       const createdAt = parseTime(metadata.creationTimestamp ?? '');
       if (createdAt === undefined) return 'unreadable';
       return { createdAt, ...(metadata.deletionTimestamp !== undefined && { isDeleting: true }) };

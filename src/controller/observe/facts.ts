@@ -1,25 +1,14 @@
-import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { isGuardLifted, requestedAt } from '../../api/request.ts';
+import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
+import { asNamed } from '../../membership/model/identity.ts';
+import type { Named } from '../../membership/model/identity.ts';
 import { exceededReplicaLimit } from '../../membership/model/observation.ts';
 import type { ClusterFacts, Facts, OtherCluster, PodFacts } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
-import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Caches } from '../cache/caches.ts';
 import type { CachedCluster } from '../cache/projections.ts';
-import { asNamed } from '../../membership/model/identity.ts';
-import type { Named } from '../../membership/model/identity.ts';
-
-/** A RaftCluster whose spec and status are understood. */
-export interface ReadableCluster extends CachedCluster {
-  readonly spec: RaftClusterSpec;
-  readonly status: RaftClusterStatus;
-}
-
-export function isReadable(cluster: CachedCluster): cluster is ReadableCluster {
-  return !('invalid' in cluster.spec) && !('invalid' in cluster.status);
-}
 
 /** Everything about a RaftCluster that the caches and the answers of a round say. */
 export function factsOf(

@@ -11,8 +11,8 @@ import type { Clock } from '../../ports/clock.ts';
 import { isAddressed } from '../admin/admin-access.ts';
 import type { AddressedPod, AdminAccess } from '../admin/admin-access.ts';
 import type { Caches } from '../cache/caches.ts';
+import type { ReadableCluster } from '../cache/projections.ts';
 import { factsOf, usableSettings } from './facts.ts';
-import type { ReadableCluster } from './facts.ts';
 import { pollMembers } from './poll-members.ts';
 
 /** Whose pods are asked, and by what. */

@@ -1,8 +1,7 @@
 import { pollIntervalOf } from '../../membership/model/settings.ts';
 import type { Memory, PredictedRemoval } from '../../membership/state/memory.ts';
 import type { Random } from '../../ports/random.ts';
-import type { ReadableCluster } from '../observe/facts.ts';
-import type { CachedCluster } from '../cache/projections.ts';
+import type { CachedCluster, ReadableCluster } from '../cache/projections.ts';
 
 /** Suspended, with no removal left to verify: the store is not polled. */
 export function isFullySuspended({ spec, status }: ReadableCluster): boolean {

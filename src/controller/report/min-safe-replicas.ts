@@ -2,7 +2,7 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { provisionalStatus } from '../../membership/status/provisional.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Caches } from '../cache/caches.ts';
-import { isReadable } from '../observe/facts.ts';
+import { isReadable } from '../cache/projections.ts';
 import type { Observer } from '../observe/observer.ts';
 import { reportTimeout } from './status-store.ts';
 import type { StatusStore } from './status-store.ts';

@@ -10,19 +10,14 @@ import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeErrorCode } from '../../kube/kube-error.ts';
 import type { StatusWriter } from '../../kube/status-writer.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { StaleReadError } from '../cache/changes.ts';
+import { isSameExceptLabels, StaleReadError } from '../cache/changes.ts';
 import { projectCluster } from '../cache/projections.ts';
-import type { CachedCluster } from '../cache/projections.ts';
+import type { CachedCluster, ReportableCluster } from '../cache/projections.ts';
 import { keyOf, raftClusters } from '../cache/resource.ts';
+import type { RemovalCounts } from './cluster-metrics.ts';
 import { PrunedFields } from './pruned-fields.ts';
 import type { ReconcileLogs } from './reconcile-logs.ts';
-import type { RemovalCounts } from './cluster-metrics.ts';
 import { removalsFinishedBetween, statusEventsBetween } from './status-events.ts';
-
-/** A RaftCluster onto whose status one can be written: what it holds is understood. */
-export interface ReportableCluster extends CachedCluster {
-  readonly status: RaftClusterStatus;
-}
 
 interface UnconfirmedWrite {
   readonly uid: string;
@@ -215,20 +210,11 @@ export async function writeReport(
     } catch (error) {
       if (!(error instanceof KubeError) || error.code !== 'conflict' || attempts === maxAttempts) throw error;
       const now = projectCluster(await client.get(raftClusters, { namespace, name }, options));
-      if (!isSameButForLabels(cluster, now)) throw error;
+      if (!isSameExceptLabels(cluster, now)) throw error;
       base = { ...now, status: cluster.status };
     }
   }
   // The cache now has the written object, so the watch event of that change will be dropped as old.
   if (!isSameRequest(cluster.metadata.annotations, base.metadata.annotations))
     throw new StaleReadError(`the annotations of RaftCluster ${namespace}/${name} have changed since it was read`);
-}
-
-function isSameButForLabels(before: ReportableCluster, now: ReturnType<typeof projectCluster>): boolean {
-  return (
-    before.uid === now.uid &&
-    before.metadata.generation === now.metadata.generation &&
-    before.metadata.deletionTimestamp === now.metadata.deletionTimestamp &&
-    isDeepStrictEqual(before.status, now.status)
-  );
 }

@@ -2,21 +2,20 @@ import { describe, expect, test } from '@jest/globals';
 
 import { perStore } from '../../../src/api/stores.ts';
 import { AdminAccessCache } from '../../../src/controller/admin/admin-access-cache.ts';
-import { isReadable } from '../../../src/controller/observe/facts.ts';
-import type { ReadableCluster } from '../../../src/controller/observe/facts.ts';
-import { projectCluster, projectPod } from '../../../src/controller/cache/projections.ts';
 import { isAddressed } from '../../../src/controller/admin/admin-access.ts';
 import type { AddressedPod } from '../../../src/controller/admin/admin-access.ts';
 import { TlsClients } from '../../../src/controller/admin/tls-clients.ts';
-import type { Reading, ReadFailure } from '../../../src/membership/model/evidence.ts';
+import { isReadable, projectCluster, projectPod } from '../../../src/controller/cache/projections.ts';
+import type { ReadableCluster } from '../../../src/controller/cache/projections.ts';
+import type { ReadFailure, Reading } from '../../../src/membership/model/evidence.ts';
 import { formatTime } from '../../../src/ports/wall-time.ts';
+import { ManualClock } from '../../kube/manual-clock.ts';
+import { testLog } from '../../kube/test-log.ts';
 import { selfSigned } from '../../ports/self-signed.ts';
 import { answered as httpAnswer, ScriptedHttp } from '../../stores/scripted-http.ts';
-import { ManualClock } from '../../kube/manual-clock.ts';
 import { FakeKube } from '../fakes/fake-kube.ts';
 import { FakeHttp, FakeStore } from '../fakes/fake-store.ts';
 import { pod, raftCluster, secret } from '../fakes/objects.ts';
-import { testLog } from '../../kube/test-log.ts';
 
 const key = 'store/arc';
 const { signal } = new AbortController();

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { isReadable } from '../../../src/controller/observe/facts.ts';
+import { isReadable } from '../../../src/controller/cache/projections.ts';
 import { World } from '../fakes/world.ts';
 
 const asked = (world: World) => world.store.requests.filter((request) => request.startsWith('ask '));
