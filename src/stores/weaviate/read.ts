@@ -29,8 +29,8 @@ function remedyFor({ session }: AdminNode): string {
 }
 
 /** What a Weaviate node says of itself and the cluster. Throws `InvalidResponse` where it contradicts itself. */
-export function toView({ name, leaderId, raftSchema }: StartedStatistics): View {
-  const configuration = raftSchema.latestConfiguration.map(toMember);
+export function toView({ name, leaderId, raft }: StartedStatistics): View {
+  const configuration = raft.latestConfiguration.map(toMember);
   // A node that has yet to join lists nobody.
   if (configuration.length > 0) checkMembers(configuration, 'raft.latestConfiguration');
   return {
@@ -38,14 +38,14 @@ export function toView({ name, leaderId, raftSchema }: StartedStatistics): View 
     name,
     // No answer of Weaviate tells one cluster from another.
     clusterName: '',
-    role: roleOf(raftSchema),
+    role: roleOf(raft),
     leaderId: leaderId === '' ? null : leaderId,
-    term: raftSchema.term,
-    lastLogTerm: raftSchema.lastLogTerm,
-    lastLogIndex: raftSchema.lastLogIndex,
-    commitIndex: raftSchema.commitIndex,
+    term: raft.term,
+    lastLogTerm: raft.lastLogTerm,
+    lastLogIndex: raft.lastLogIndex,
+    commitIndex: raft.commitIndex,
     configuration,
-    leaderContact: parseLastContact(raftSchema.lastContact, 'raft.lastContact'),
+    leaderContact: parseLastContact(raft.lastContact, 'raft.lastContact'),
     confirmed: false,
     forwarded: false,
     // It shows nobody whom it hears: the public API asks every member anew, and fails when one is dead.
@@ -55,12 +55,12 @@ export function toView({ name, leaderId, raftSchema }: StartedStatistics): View 
 
 const suffrages = ['Voter', 'Nonvoter', 'Staging'] as const;
 
-function toMember({ id, address, suffrage }: StartedStatistics['raftSchema']['latestConfiguration'][number]): Member {
+function toMember({ id, address, suffrage }: StartedStatistics['raft']['latestConfiguration'][number]): Member {
   return { id, name: id, suffrage: suffrages[suffrage], address };
 }
 
 /** Raft is asked for its state first and for the last contact last: where they differ, leadership changed meanwhile. */
-function roleOf({ state, lastContact }: StartedStatistics['raftSchema']): RaftRole {
+function roleOf({ state, lastContact }: StartedStatistics['raft']): RaftRole {
   if ((state === 'Leader') !== (lastContact === '0'))
     throw new InvalidResponse('raft: state and lastContact disagree on the role');
   return state;
@@ -105,16 +105,16 @@ const statisticsSchema = z.object({
   name: printableText.min(1),
   leaderId: printableText,
   /** Absent until its Raft has started. */
-  raftSchema: raftSchema.optional(),
+  raft: raftSchema.optional(),
 });
 
 type Statistics = z.output<typeof statisticsSchema>;
-type StartedStatistics = Statistics & { readonly raftSchema: z.output<typeof raftSchema> };
+type StartedStatistics = Statistics & { readonly raft: z.output<typeof raftSchema> };
 
 /** `GET /nodes/statistics` with status 200; `undefined`: the node is starting. Throws `InvalidAnswer`. */
 export function decodeStatistics(body: Uint8Array): StartedStatistics | undefined {
   const statistics = decodeResponse(statisticsSchema, body);
-  return statistics.raftSchema && { ...statistics, raftSchema: statistics.raftSchema };
+  return statistics.raft && { ...statistics, raft: statistics.raft };
 }
 
 const nodeStatusSchema = z.object({ version: printableText.min(1).max(64) });
