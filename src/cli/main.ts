@@ -2,9 +2,9 @@
 // oxlint-disable-next-line import/no-unassigned-import -- must run before the other imports
 import './node-version.ts';
 import { createClock } from '../ports/clock.ts';
-import { Terminal } from './output/terminal.ts';
+import { Terminal } from './io/terminal.ts';
 import { run } from './program.ts';
-import { exitCodes } from './verdict.ts';
+import { exitCodes } from './io/outcome.ts';
 
 const { stdout, stderr, env, argv } = process;
 

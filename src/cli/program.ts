@@ -2,7 +2,8 @@ import { Command, CommanderError } from 'commander';
 
 import manifest from '../../package.json' with { type: 'json' };
 import { storeTypes } from '../api/stores.ts';
-import { parseChoice, parseCount, parseName, parseSecret, parseTargets, withShortValues } from './arguments.ts';
+import { parseChoice, parseCount, parseName, parseSecret, parseTargets, withShortValues } from './io/arguments.ts';
+import type { StoreFlags } from './io/arguments.ts';
 import { check } from './commands/check.ts';
 import type { CheckFlags } from './commands/check.ts';
 import { explain } from './commands/explain.ts';
@@ -11,12 +12,10 @@ import { scan } from './commands/scan.ts';
 import type { ScanFlags } from './commands/scan.ts';
 import { status } from './commands/status.ts';
 import type { StatusFlags } from './commands/status.ts';
-import type { StoreFlags } from './discover/flags.ts';
-import { messageOf } from './failure.ts';
-import { openSession } from './session.ts';
-import type { GlobalFlags, Host, Session } from './session.ts';
-import { exitCodes } from './verdict.ts';
-import type { Verdict } from './verdict.ts';
+import { exitCodes, messageOf } from './io/outcome.ts';
+import type { Verdict } from './io/outcome.ts';
+import { openSession } from './kube/session.ts';
+import type { GlobalFlags, Host, Session } from './kube/session.ts';
 
 const epilogue = `
 Examples:

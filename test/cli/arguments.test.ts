@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 
-import { parseSecret, parseTargets } from '../../src/cli/arguments.ts';
-import { Failure } from '../../src/cli/failure.ts';
+import { parseSecret, parseTargets } from '../../src/cli/io/arguments.ts';
+import { Failure } from '../../src/cli/io/outcome.ts';
 
 const seeded = { seed: 1, numRuns: 300 };
 const name = fc.stringMatching(/^[a-z0-9]([-a-z0-9]{0,20}[a-z0-9])?$/);

@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 
-import { deriveMemberId } from '../../src/cli/discover/member-id.ts';
+import { deriveMemberId } from '../../src/cli/discover/manifest.ts';
 import { anchors, serverNameIn } from '../../src/cli/discover/tls.ts';
 import { groupOf, groupsIn } from '../../src/cli/discover/workloads.ts';
 import { memberNameFor } from '../../src/membership/model/identity.ts';

@@ -6,8 +6,7 @@ import { afterAll, expect, test } from '@jest/globals';
 
 import { reasons, reasonTexts } from '../../src/api/reasons.ts';
 import { checkVersion, supportedMinors } from '../../src/cli/check/prerequisites.ts';
-import { createTunnelClient } from '../../src/cli/inspect/tunnel-client.ts';
-import { Tunnels } from '../../src/cli/inspect/tunnels.ts';
+import { createTunnelClient, Tunnels } from '../../src/cli/inspect/tunnels.ts';
 import { Tunnel } from '../../src/cli/kube/port-forward.ts';
 import { run } from '../../src/cli/program.ts';
 import { createClock } from '../../src/ports/clock.ts';

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
 
 import { scan } from '../../src/cli/commands/scan.ts';
-import type { Session } from '../../src/cli/session.ts';
+import type { Session } from '../../src/cli/kube/session.ts';
 import { statefulSets } from '../../src/kube/resource.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
 import { screen } from './screen.ts';

@@ -1,4 +1,4 @@
-import { Terminal } from '../../src/cli/output/terminal.ts';
+import { Terminal } from '../../src/cli/io/terminal.ts';
 
 /** A terminal that records what is written to it. */
 export function screen({ isTTY = false, env = {} }: { isTTY?: boolean; env?: Record<string, string> } = {}) {

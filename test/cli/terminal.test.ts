@@ -2,8 +2,7 @@ import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { parse } from 'yaml';
 
-import { escapeText } from '../../src/cli/output/escape.ts';
-import { table } from '../../src/cli/output/table.ts';
+import { escapeText, table } from '../../src/cli/io/terminal.ts';
 import { screen } from './screen.ts';
 
 const seeded = { seed: 1, numRuns: 300 };

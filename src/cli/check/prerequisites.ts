@@ -1,9 +1,8 @@
 import { pods, statefulSets } from '../../kube/resource.ts';
 import type { Api } from '../kube/api.ts';
-import { checkNeed, withVerbs } from './permissions.ts';
-import { clusterRoleBindings, clusterRoles, crds, deployments, namespaces, priorityClasses } from './resources.ts';
-import { failed, passed } from './result.ts';
+import { checkNeed, failed, passed, withVerbs } from './result.ts';
 import type { Result } from './result.ts';
+import { clusterRoleBindings, clusterRoles, crds, deployments, namespaces, priorityClasses } from './resources.ts';
 
 /** The minor versions of Kubernetes that the test suite runs on. */
 export const supportedMinors = { oldest: 31, newest: 37 } as const;

@@ -13,17 +13,15 @@ import {
   serviceAccounts,
   statefulSets,
 } from '../../kube/resource.ts';
-import { Failure } from '../failure.ts';
+import { Failure } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
-import { readRaftCluster } from '../kube/raft-cluster.ts';
+import { readRaftCluster } from '../report/from-raft-cluster.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { conditionOf } from '../report/report.ts';
-import type { Operator } from './deployment.ts';
-import { checkNeed, withVerbs } from './permissions.ts';
-import type { Need } from './permissions.ts';
+import type { Operator } from './installation.ts';
+import { attempt, checkNeed, failed, passed, withVerbs } from './result.ts';
+import type { Need, Result } from './result.ts';
 import { namespaces } from './resources.ts';
-import { attempt, failed, passed } from './result.ts';
-import type { Result } from './result.ts';
 
 const guardLabel = 'raftcluster.dev/scale-down-guard';
 

@@ -1,16 +1,15 @@
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import { checkCrd } from '../check/crd.ts';
-import { checkOperator, findOperators } from '../check/deployment.ts';
-import type { Operator } from '../check/deployment.ts';
+import { checkCrd, checkOperator, findOperators } from '../check/installation.ts';
+import type { Operator } from '../check/installation.ts';
 import { checkPrerequisites, checkVersion } from '../check/prerequisites.ts';
 import { checkRaftCluster } from '../check/raft-cluster.ts';
 import { attempt, failed, passed } from '../check/result.ts';
 import type { Result } from '../check/result.ts';
-import type { Line } from '../output/terminal.ts';
-import type { Session } from '../session.ts';
-import { worstOf } from '../verdict.ts';
-import type { Verdict } from '../verdict.ts';
+import type { Line } from '../io/terminal.ts';
+import type { Session } from '../kube/session.ts';
+import { worstOf } from '../io/outcome.ts';
+import type { Verdict } from '../io/outcome.ts';
 
 export interface CheckFlags {
   readonly pre?: true;

@@ -1,7 +1,7 @@
 import { reasons, reasonTexts } from '../../api/reasons.ts';
-import { Failure } from '../failure.ts';
-import { table } from '../output/table.ts';
-import type { Format, Terminal } from '../output/terminal.ts';
+import { Failure } from '../io/outcome.ts';
+import { table } from '../io/terminal.ts';
+import type { Format, Terminal } from '../io/terminal.ts';
 
 /** Prints the entry of docs/reference/reasons.md for a reason, or all reasons. Needs no cluster. */
 export function explain(terminal: Terminal, output: Format | undefined, typed: string | undefined): void {

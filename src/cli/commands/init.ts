@@ -1,14 +1,13 @@
 import { group, kind, version } from '../../api/raftcluster.ts';
-import type { Targets } from '../arguments.ts';
-import type { StoreFlags } from '../discover/flags.ts';
+import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { secretKeyOf, specOf } from '../discover/manifest.ts';
 import { describeSource } from '../discover/values.ts';
-import { Failure } from '../failure.ts';
+import { Failure } from '../io/outcome.ts';
+import type { Verdict } from '../io/outcome.ts';
+import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { inspectNamed } from '../inspect/named-sets.ts';
 import { reportFromPods } from '../report/from-pods.ts';
-import type { Session } from '../session.ts';
-import type { Verdict } from '../verdict.ts';
+import type { Session } from '../kube/session.ts';
 
 /** Prints the manifest in any case. The verdict is on the manifest: healthy if its settings work, whatever they find. */
 export async function init(session: Session, targets: Targets, flags: StoreFlags): Promise<Verdict> {

@@ -3,17 +3,16 @@ import { stores } from '../../api/stores.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { groupsIn } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
-import { messageOf } from '../failure.ts';
+import { messageOf, worstOf } from '../io/outcome.ts';
+import type { Verdict } from '../io/outcome.ts';
 import { inspect } from '../inspect/inspect.ts';
 import { listPods } from '../kube/snapshot.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import { table } from '../output/table.ts';
-import type { Line } from '../output/terminal.ts';
+import { table } from '../io/terminal.ts';
+import type { Line } from '../io/terminal.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import type { Report } from '../report/report.ts';
-import type { Session } from '../session.ts';
-import { worstOf } from '../verdict.ts';
-import type { Verdict } from '../verdict.ts';
+import type { Session } from '../kube/session.ts';
 
 export interface ScanFlags {
   readonly allNamespaces?: true;

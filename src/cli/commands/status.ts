@@ -3,20 +3,17 @@ import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { formatTime } from '../../ports/wall-time.ts';
-import type { Targets } from '../arguments.ts';
-import type { StoreFlags } from '../discover/flags.ts';
-import { Failure } from '../failure.ts';
-import { inspectNamed } from '../inspect/named-sets.ts';
-import { readRaftCluster } from '../kube/raft-cluster.ts';
+import type { StoreFlags, Targets } from '../io/arguments.ts';
+import { Failure, worstOf } from '../io/outcome.ts';
+import type { Verdict } from '../io/outcome.ts';
+import { inspectNamed } from '../inspect/inspect.ts';
+import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-cluster.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
-import { reportText } from '../output/report-text.ts';
+import { reportText } from '../report/text.ts';
 import { reportFromPods } from '../report/from-pods.ts';
-import { reportFromRaftCluster } from '../report/from-raft-cluster.ts';
 import { previewOf } from '../report/preview.ts';
 import type { Report } from '../report/report.ts';
-import type { Session } from '../session.ts';
-import { worstOf } from '../verdict.ts';
-import type { Verdict } from '../verdict.ts';
+import type { Session } from '../kube/session.ts';
 
 export interface StatusFlags extends StoreFlags {
   readonly replicas?: number;

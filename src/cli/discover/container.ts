@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 
 import { specOf } from '../../controller/cache/pod-template.ts';
 import type { ContainerSpec } from '../../stores/common/driver.ts';
-import { at, listAt, textAt } from '../kube/fields.ts';
+import { at, listAt, textAt } from '../kube/api.ts';
 
 /** A key of a Secret or ConfigMap in the namespace of the pod. */
 export interface KeyRef {

@@ -3,10 +3,10 @@ import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 
 import { stores } from '../../api/stores.ts';
-import { Failure, messageOf } from '../failure.ts';
+import { Failure, messageOf } from '../io/outcome.ts';
 import { Container } from './container.ts';
 import type { KeyRef, Source } from './container.ts';
-import type { StoreFlags } from './flags.ts';
+import type { StoreFlags } from '../io/arguments.ts';
 import type { UsersFile } from './stores.ts';
 import type { Found, Values } from './values.ts';
 import type { Workload } from './workloads.ts';

@@ -1,10 +1,9 @@
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { configMaps, secrets } from '../../kube/resource.ts';
-import type { SecretFlag } from '../arguments.ts';
-import { Failure } from '../failure.ts';
-import { Forbidden } from '../kube/api.ts';
+import type { SecretFlag } from '../io/arguments.ts';
+import { Failure } from '../io/outcome.ts';
+import { at, Forbidden, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
-import { at, textAt } from '../kube/fields.ts';
 import type { KeyRef, Source } from './container.ts';
 
 export interface Found<S extends Source = Source> {

@@ -1,23 +1,24 @@
 import { stores } from '../../api/stores.ts';
+import { statefulSets } from '../../kube/resource.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
 import { findCredentials, withheldFrom } from '../discover/credentials.ts';
 import type { Credential, StoreCredentials } from '../discover/credentials.ts';
-import type { StoreFlags } from '../discover/flags.ts';
-import { validSpecOf } from '../discover/manifest.ts';
+import { deriveMemberId, validSpecOf } from '../discover/manifest.ts';
 import type { Derived } from '../discover/manifest.ts';
-import { deriveMemberId } from '../discover/member-id.ts';
 import { anchors, presentedChain, serverNameIn } from '../discover/tls.ts';
 import { describeSource, Values } from '../discover/values.ts';
+import { groupOf } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
-import { Failure } from '../failure.ts';
-import { snapshotOf } from '../kube/snapshot.ts';
+import type { StoreFlags } from '../io/arguments.ts';
+import { Failure } from '../io/outcome.ts';
+import type { Session } from '../kube/session.ts';
+import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
-import type { Session } from '../session.ts';
 import { observe } from './observe.ts';
 import type { Observed, Query } from './observe.ts';
 import { Tunnels } from './tunnels.ts';
 
-export interface Request {
+interface Request {
   readonly group: Group;
   /** The StatefulSets that the user named. */
   readonly named: readonly string[];
@@ -182,4 +183,15 @@ function memberIdsIn({ context: { raft, settings } }: Observed): readonly (reado
     const template = deriveMemberId(set, settings.namespace, pods);
     return template === undefined || template === '{pod}' ? [] : [[set, template] as const];
   });
+}
+
+/** Inspects the store of the StatefulSets that the user named. */
+export async function inspectNamed(
+  session: Session,
+  request: Omit<Request, 'group' | 'pods' | 'mayUseSecrets'>,
+): Promise<Inspection> {
+  const { api, namespace } = session;
+  const objects = await api.list(statefulSets, { namespace });
+  const group = groupOf(objects, { namespace, names: request.named }, request.flags.store);
+  return inspect(session, { ...request, group, pods: await listPods(api, namespace), mayUseSecrets: true });
 }

@@ -14,11 +14,10 @@ import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { drivers } from '../../stores/drivers.ts';
-import { Failure } from '../failure.ts';
+import { Failure } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import { slowClock } from './slow-clock.ts';
-import { createTunnelClient } from './tunnel-client.ts';
+import { createTunnelClient } from './tunnels.ts';
 import type { Tunnels } from './tunnels.ts';
 
 export interface Query {
@@ -110,4 +109,24 @@ function cachesOf({ sets, pods }: Snapshot): Caches {
   for (const set of sets.values()) setStore.set(set);
   for (const pod of pods.values()) for (const event of podStore.set(pod)) caches.indexPod(event);
   return caches;
+}
+
+const factor = 100;
+
+/**
+ * The clock that the operator's rule gets in the plugin. Its limits, such as 250 ms for a straggler and 2 s for the age of
+ * a response, suit a client in the cluster that is about to act. Over port forwarding they would report healthy members as
+ * not live. On this clock only the request timeouts, which run in real time, end a wait.
+ */
+function slowClock(real: Clock): Clock {
+  return {
+    now: () => {
+      const { monotonic, wall } = real.now();
+      return { monotonic: monotonic / factor, wall };
+    },
+    after: (delay, action) => real.after(delay * factor, action),
+    deadline: (delay, parent) => real.deadline(delay * factor, parent),
+    // A pause between two requests is not a limit.
+    sleep: async (delay, signal) => real.sleep(delay, signal),
+  };
 }

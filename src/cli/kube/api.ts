@@ -10,7 +10,7 @@ import type { KubeRequest } from '../../kube/kube-transport.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { noMetrics } from '../../ports/metrics.ts';
-import { Failure } from '../failure.ts';
+import { Failure } from '../io/outcome.ts';
 
 export interface Permission {
   readonly verb: string;
@@ -118,4 +118,20 @@ function explained(error: unknown, permission: Permission): unknown {
   if (!(error instanceof KubeError)) return error;
   if (error.status === 401) return new Failure('The API server rejected your credentials. Log in again.');
   return error.code === 'forbidden' ? new Forbidden(permission) : error;
+}
+
+/** A nested field of an object from the API server. */
+export function at(value: unknown, ...path: readonly string[]): unknown {
+  return path.reduce(field, value);
+}
+
+export function listAt(value: unknown, ...path: readonly string[]): readonly unknown[] {
+  const found = at(value, ...path);
+  return Array.isArray(found) ? found : [];
+}
+
+/** Undefined for anything but a string with content. */
+export function textAt(value: unknown, ...path: readonly string[]): string | undefined {
+  const found = at(value, ...path);
+  return typeof found === 'string' && found !== '' ? found : undefined;
 }

@@ -5,7 +5,7 @@ import { KubeConfig, PortForward } from '@kubernetes/client-node';
 
 import type { Authorization, KubeConnection } from '../../kube/kube-config.ts';
 import { pods } from '../../kube/resource.ts';
-import { Failure, messageOf } from '../failure.ts';
+import { Failure, messageOf } from '../io/outcome.ts';
 import { Forbidden } from './api.ts';
 
 export interface PodPort {

@@ -3,8 +3,8 @@ import type { CachedPod, CachedSet } from '../../controller/cache/projections.ts
 import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { pods } from '../../kube/resource.ts';
+import { listAt, textAt } from './api.ts';
 import type { Api } from './api.ts';
-import { listAt, textAt } from './fields.ts';
 
 export interface Pod extends CachedPod {
   readonly spec: unknown;

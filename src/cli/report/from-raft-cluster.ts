@@ -1,4 +1,7 @@
+import { decodeRaftCluster } from '../../api/decode.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import { Failure } from '../io/outcome.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { byName } from './from-pods.ts';
 import { memberReport } from './members.ts';
@@ -66,4 +69,14 @@ function staleness({ generation, spec, status }: StoredCluster): string | undefi
   if (status.observedGeneration !== generation)
     return 'The operator has not reconciled the current spec. If this persists, run `kubectl raft check`.';
   return spec.suspend ? 'Suspended: the operator does not poll the store while spec.suspend is true.' : undefined;
+}
+
+/** Throws `Failure` for a RaftCluster that this version cannot read. */
+export function readRaftCluster(object: KubeObject): StoredCluster {
+  const { metadata, spec, status } = decodeRaftCluster(object);
+  const unreadable = (cause: string) =>
+    new Failure(`Cannot read RaftCluster ${metadata.name}: ${cause}. If the operator is newer, upgrade this plugin.`);
+  if ('invalid' in spec) throw unreadable(spec.invalid);
+  if ('invalid' in status) throw unreadable(status.invalid);
+  return { name: metadata.name, generation: metadata.generation, spec, status };
 }

@@ -1,6 +1,10 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { dataRisk } from '../../membership/checks/data-checks.ts';
 import { inRange, podName } from '../../membership/model/observation.ts';
+import type { Context } from '../../membership/state/context.ts';
+import { memberTarget } from '../../membership/state/target.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
+import { inWords } from '../../page/signs/duration.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 
 export interface MemberReport {
@@ -57,4 +61,18 @@ function standingOf(
   // A StatefulSet without pods cannot confirm its member IDs, and has no pod that could own this one either.
   const isMisread = reason === 'IdentityMismatch' && set.statusReplicas > 0;
   return { podStatus: 'scaled away', state: doubts.has(reason) || isMisread ? 'unknown' : 'dead' };
+}
+
+/** What removing these members could cost, by the operator's own check. One line for each member at risk. */
+export function dataRisks(members: readonly MemberReport[], context: Context): readonly string[] {
+  const { facts, settings, raft, traits } = context;
+  return raft.configuration
+    .filter((member) => members.some(({ id }) => id === member.id))
+    .flatMap((member) => {
+      if (traits.data.kind !== 'files') return dataRisk(memberTarget(member, facts, settings), context) ?? [];
+      if (raft.leader?.view.mayHoldUnpublished?.has(member.id) !== true) return [];
+      const retention = inWords(traits.data.retention);
+      return `${member.name} may hold unpublished files, which the store can delete ${retention} after its removal.`;
+    })
+    .toSorted();
 }

@@ -2,10 +2,10 @@ import { counted } from '../../api/counted.ts';
 import { podName } from '../../membership/model/observation.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
-import { inTermsOfFlags } from '../discover/flags.ts';
-import { Failure } from '../failure.ts';
+import { inTermsOfFlags } from '../io/arguments.ts';
+import { Failure } from '../io/outcome.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { dataRisks } from './data-risks.ts';
+import { dataRisks } from './members.ts';
 import type { Preview, Report } from './report.ts';
 
 /** What scaling one StatefulSet down in one step would do. Whether that is safe is the operator's `minSafeReplicas`. */

@@ -3,7 +3,7 @@ import { counted } from '../../api/counted.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StoreType } from '../../api/stores.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
-import type { Verdict } from '../verdict.ts';
+import type { Verdict } from '../io/outcome.ts';
 import type { MemberReport } from './members.ts';
 
 /** What `status` and `scan` print, and the schema of their JSON and YAML. A count that is not known is absent. */

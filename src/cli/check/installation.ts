@@ -1,16 +1,16 @@
+import { customResourceDefinition } from '../../api/crd.ts';
+import { version } from '../../api/raftcluster.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import type { ObjectKey } from '../../kube/kube-client.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { events, leases, pods, statefulSets } from '../../kube/resource.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import { Forbidden } from '../kube/api.ts';
+import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
-import { at, listAt, textAt } from '../kube/fields.ts';
-import type { Session } from '../session.ts';
-import { checkNeed, withVerbs } from './permissions.ts';
-import { deployments } from './resources.ts';
-import { attempt, failed, passed } from './result.ts';
+import type { Session } from '../kube/session.ts';
+import { attempt, checkNeed, failed, passed, withVerbs } from './result.ts';
 import type { Result } from './result.ts';
+import { crds, deployments } from './resources.ts';
 
 /** A Deployment of the operator. */
 export interface Operator {
@@ -103,4 +103,29 @@ function operatorOf(deployment: KubeObject): Operator {
     replicas: Number(at(deployment, 'spec', 'replicas') ?? 1),
     available: Number(at(deployment, 'status', 'availableReplicas') ?? 0),
   };
+}
+
+/** Whether the CRD is installed, and has every field that this version knows. */
+export async function checkCrd(api: Api): Promise<Result> {
+  const expected = customResourceDefinition();
+  const { name } = expected.metadata;
+  const installed = await api.find(crds, { name });
+  if (!installed) return failed('CRD', `${name} is not installed.`, 'Install the operator (docs/installation.md).');
+  const missing = missingFields(schemaOf(expected), schemaOf(installed));
+  if (missing.length === 0) return passed('CRD', `${name} is up to date.`);
+  const fields = missing.slice(0, 3).join(', ') + (missing.length > 3 ? ` and ${missing.length - 3} more` : '');
+  return failed('CRD', `${name} is older than this plugin: it lacks ${fields}.`, 'Upgrade the CRD with the operator.');
+}
+
+function schemaOf(crd: unknown): unknown {
+  const served = listAt(crd, 'spec', 'versions').find((each) => at(each, 'name') === version);
+  return at(served, 'schema', 'openAPIV3Schema');
+}
+
+function missingFields(expected: unknown, installed: unknown): readonly string[] {
+  const propertiesOf = (schema: unknown) => at(schema, 'properties') ?? at(schema, 'items', 'properties');
+  return Object.entries(propertiesOf(expected) ?? {}).flatMap(([name, schema]) => {
+    const found = at(propertiesOf(installed), name);
+    return found === undefined ? name : missingFields(schema, found).map((path) => `${name}.${path}`);
+  });
 }

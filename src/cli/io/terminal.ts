@@ -3,12 +3,11 @@ import { styleText } from 'node:util';
 import { stringify } from 'yaml';
 
 import type { Environment } from '../../http/proxy-from-environment.ts';
-import type { Verdict } from '../verdict.ts';
-import { escapeData, escapeText } from './escape.ts';
+import type { Verdict } from './outcome.ts';
 
 export type Format = 'json' | 'yaml';
 
-export type Span = string | { readonly text: string; readonly tone: Verdict };
+type Span = string | { readonly text: string; readonly tone: Verdict };
 export type Line = Span | readonly Span[];
 
 interface Stream {
@@ -78,4 +77,31 @@ export class Terminal {
     const text = escapeText(span.text);
     return this.#hasColour ? styleText(colours[span.tone], text, { validateStream: false }) : text;
   }
+}
+
+/** Rows with aligned columns. */
+export function table(rows: readonly (readonly Span[])[]): readonly Line[] {
+  const widthOf = (cell: Span = '') => escapeText(typeof cell === 'string' ? cell : cell.text).length;
+  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => widthOf(row[column]))));
+  return rows.map((row) =>
+    row.flatMap((cell, column) => [cell, ' '.repeat((widths[column] ?? 0) - widthOf(cell) + 2)]),
+  );
+}
+
+/** Control characters, line separators, lone surrogates, and format characters such as those that reverse text. */
+const unsafe = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
+
+/** Text that a terminal shows as it is, on one line. */
+export function escapeText(text: string): string {
+  return text.replaceAll(unsafe, (character) => {
+    const code = (character.codePointAt(0) ?? 0).toString(16);
+    return code.length <= 2 ? `\\x${code.padStart(2, '0')}` : `\\u{${code}}`;
+  });
+}
+
+/** Plain data with every string escaped. JSON and YAML would pass some of these characters, and `jq -r` restores all. */
+function escapeData(data: unknown): unknown {
+  return JSON.parse(
+    JSON.stringify(data, (_, value: unknown) => (typeof value === 'string' ? escapeText(value) : value)),
+  );
 }

@@ -1,10 +1,10 @@
 import { inWords } from '../../page/signs/duration.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import type { MemberReport } from '../report/members.ts';
-import type { Report } from '../report/report.ts';
-import type { Verdict } from '../verdict.ts';
-import { table } from './table.ts';
-import type { Line } from './terminal.ts';
+import type { MemberReport } from './members.ts';
+import type { Report } from './report.ts';
+import type { Verdict } from '../io/outcome.ts';
+import { table } from '../io/terminal.ts';
+import type { Line } from '../io/terminal.ts';
 
 const tones: Readonly<Record<MemberReport['state'], Verdict>> = {
   live: 'healthy',

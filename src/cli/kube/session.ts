@@ -2,19 +2,57 @@ import { statSync } from 'node:fs';
 import { delimiter } from 'node:path';
 
 import { KubeConfig } from '@kubernetes/client-node';
+import manifest from '../../../package.json' with { type: 'json' };
 
 import type { Environment } from '../../http/proxy-from-environment.ts';
 import { connectionOf } from '../../kube/kube-config.ts';
 import type { KubeConnection } from '../../kube/kube-config.ts';
-import { Failure, messageOf } from '../failure.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { Failure, messageOf } from '../io/outcome.ts';
+import type { Format, Terminal } from '../io/terminal.ts';
+import { Api } from './api.ts';
+import { portForwarder } from './port-forward.ts';
+import type { Forward } from './port-forward.ts';
 
-export interface KubeconfigFlags {
+/** What the process supplies. */
+export interface Host {
+  readonly terminal: Terminal;
+  readonly clock: Clock;
+  readonly env: Environment;
+}
+
+export interface GlobalFlags extends KubeconfigFlags {
+  readonly namespace?: string;
+  readonly output?: Format;
+}
+
+/** One run of a command against one Kubernetes cluster. */
+export interface Session extends Host {
+  readonly api: Api;
+  readonly forward: Forward;
+  readonly namespace: string;
+  /** Undefined: text. */
+  readonly output: Format | undefined;
+}
+
+export async function openSession(flags: GlobalFlags, host: Host): Promise<Session> {
+  const connection = { ...(await connect(flags, host.env)), userAgent: `kubectl-raft/${manifest.version}` };
+  return {
+    ...host,
+    api: new Api(connection, host.clock),
+    forward: portForwarder(connection),
+    namespace: flags.namespace ?? (connection.namespace || 'default'),
+    output: flags.output,
+  };
+}
+
+interface KubeconfigFlags {
   readonly kubeconfig?: string;
   readonly context?: string;
 }
 
 /** Finds the API server and the credentials that kubectl would use with the same flags. Throws `Failure`. */
-export async function connect(flags: KubeconfigFlags, env: Environment): Promise<KubeConnection> {
+async function connect(flags: KubeconfigFlags, env: Environment): Promise<KubeConnection> {
   try {
     return await connectionOf(() => load(flags, env), env);
   } catch (error) {
