@@ -2,7 +2,7 @@ import { Command, CommanderError } from 'commander';
 
 import manifest from '../../package.json' with { type: 'json' };
 import { storeTypes } from '../api/stores.ts';
-import { parseChoice, parseCount, parseName, parseSecret, parseTargets, withShortValues } from './io/arguments.ts';
+import { parseChoice, parseCount, parseName, parseSecret, parseTargets, splitShortFlags } from './io/arguments.ts';
 import type { StoreFlags } from './io/arguments.ts';
 import { check } from './commands/check.ts';
 import type { CheckFlags } from './commands/check.ts';
@@ -27,7 +27,7 @@ Examples:
 Exit status: 0 healthy, 1 findings, 2 unknown or an error.`;
 
 /** Runs one command line and returns its exit code. Never throws. */
-export async function run(words: readonly string[], host: Host): Promise<number> {
+export async function run(args: readonly string[], host: Host): Promise<number> {
   let verdict: Verdict = 'healthy';
   const program = createProgram(host);
   const connected = async (command: (session: Session) => Promise<Verdict>): Promise<void> => {
@@ -77,7 +77,7 @@ export async function run(words: readonly string[], host: Host): Promise<number>
     .action((reason: string | undefined) => explain(host.terminal, program.opts<GlobalFlags>().output, reason));
 
   try {
-    await program.parseAsync(withShortValues(words), { from: 'user' });
+    await program.parseAsync(splitShortFlags(args), { from: 'user' });
     return exitCodes[verdict];
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : exitCodes.unknown;

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 
 import { parseSecret, parseTargets } from '../../src/cli/io/arguments.ts';
-import { Failure } from '../../src/cli/io/outcome.ts';
+import { CommandError } from '../../src/cli/io/outcome.ts';
 
 const seeded = { seed: 1, numRuns: 300 };
 const name = fc.stringMatching(/^[a-z0-9]([-a-z0-9]{0,20}[a-z0-9])?$/);
@@ -55,7 +55,7 @@ test('any other text gives valid names or a message', () => {
       try {
         ({ names } = parseTargets(words, 'StatefulSet'));
       } catch (error) {
-        return error instanceof Failure;
+        return error instanceof CommandError;
       }
       return names.every((each) => /^[a-z0-9][-a-z0-9.]*$/.test(each));
     }),

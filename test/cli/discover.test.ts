@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 
 import { deriveMemberId } from '../../src/cli/discover/manifest.ts';
-import { anchors, serverNameIn } from '../../src/cli/discover/tls.ts';
+import { isTrustAnchor, serverNameIn } from '../../src/cli/discover/tls.ts';
 import { groupOf, groupsIn } from '../../src/cli/discover/workloads.ts';
 import { memberNameFor } from '../../src/membership/model/identity.ts';
 import { certificate } from '../ports/self-signed.ts';
@@ -123,7 +123,7 @@ test.each([
 test('only the CA that signed the server certificate is chosen', () => {
   const [issuer, other] = [certificate(), certificate()];
   const chain = [new X509Certificate(certificate({ name: 'db', issuer }).cert)];
-  expect([other.cert + issuer.cert, other.cert, 'text'].map((bundle) => anchors(bundle, chain))).toEqual([
+  expect([other.cert + issuer.cert, other.cert, 'text'].map((bundle) => isTrustAnchor(bundle, chain))).toEqual([
     true,
     false,
     false,

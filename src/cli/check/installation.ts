@@ -8,8 +8,8 @@ import { parseTime } from '../../ports/wall-time.ts';
 import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
-import { attempt, checkNeed, failed, passed, withVerbs } from './result.ts';
-import type { Result } from './result.ts';
+import { checkPermissions, failed, passed, unlessForbidden, withVerbs } from './result.ts';
+import type { CheckResult } from './result.ts';
 import { crds, deployments } from './resources.ts';
 
 /** A Deployment of the operator. */
@@ -18,7 +18,7 @@ export interface Operator {
   readonly name: string;
   readonly account: Required<ObjectKey>;
   /** Undefined: all namespaces. */
-  readonly watches: string | undefined;
+  readonly watchedNamespace: string | undefined;
   /** Undefined: it runs without leader election. */
   readonly leaseNamespace: string | undefined;
   readonly replicas: number;
@@ -39,8 +39,8 @@ export async function findOperators(api: Api, namespace: string): Promise<readon
   return found.map(operatorOf);
 }
 
-export async function checkOperator(session: Session, operator: Operator): Promise<readonly Result[]> {
-  const { account, watches: namespace } = operator;
+export async function checkOperator(session: Session, operator: Operator): Promise<readonly CheckResult[]> {
+  const { account, watchedNamespace: namespace } = operator;
   const permissions = [
     ...[raftClusters, statefulSets, pods].flatMap((resource) =>
       withVerbs(['get', 'list', 'watch'], { resource, namespace }),
@@ -48,24 +48,31 @@ export async function checkOperator(session: Session, operator: Operator): Promi
     { verb: 'update', resource: raftClusters, subresource: 'status', namespace },
     ...withVerbs(['create', 'patch'], { resource: events, namespace }),
   ];
-  const need = { check: 'Operator permissions', permissions, fix: 'Apply its roles again (docs/reference/rbac.md).' };
+  const required = {
+    check: 'Operator permissions',
+    permissions,
+    fix: 'Apply its roles again (docs/reference/rbac.md).',
+  };
   return [
     checkDeployment(operator),
-    ...(await attempt('Leader election', async () => checkLease(session, operator))),
-    ...(await checkNeed(session.api, need, account)),
+    ...(await unlessForbidden('Leader election', async () => checkLease(session, operator))),
+    ...(await checkPermissions(session.api, required, account)),
   ];
 }
 
-function checkDeployment({ namespace, name, replicas, available, watches }: Operator): Result {
+function checkDeployment({ namespace, name, replicas, available, watchedNamespace }: Operator): CheckResult {
   const state = `Deployment ${namespace}/${name} has ${available} of ${replicas} replicas available`;
   if (available > 0 && available >= replicas)
-    return passed('Operator', `${state}, and watches ${watches ?? 'all namespaces'}.`);
+    return passed('Operator', `${state}, and watches ${watchedNamespace ?? 'all namespaces'}.`);
   const scale = `kubectl scale deployment ${name} -n ${namespace} --replicas=2`;
   const describe = `kubectl describe pods -n ${namespace} -l ${labelSelector}`;
   return failed('Operator', `${state}.`, replicas === 0 ? `Run \`${scale}\`.` : `See why with \`${describe}\`.`);
 }
 
-async function checkLease({ api, clock }: Session, { namespace, name, leaseNamespace }: Operator): Promise<Result> {
+async function checkLease(
+  { api, clock }: Session,
+  { namespace, name, leaseNamespace }: Operator,
+): Promise<CheckResult> {
   const check = 'Leader election';
   if (leaseNamespace === undefined) return passed(check, 'Disabled.');
   const spec = at(await api.find(leases, { namespace: leaseNamespace, name: 'raftcluster-operator' }), 'spec');
@@ -98,7 +105,7 @@ function operatorOf(deployment: KubeObject): Operator {
     namespace,
     name,
     account: { namespace, name: textAt(podSpec, 'serviceAccountName') ?? 'default' },
-    watches: setting('namespace'),
+    watchedNamespace: setting('namespace'),
     leaseNamespace: setting('leader-elect') === 'false' ? undefined : (setting('leader-elect-namespace') ?? namespace),
     replicas: Number(at(deployment, 'spec', 'replicas') ?? 1),
     available: Number(at(deployment, 'status', 'availableReplicas') ?? 0),
@@ -106,7 +113,7 @@ function operatorOf(deployment: KubeObject): Operator {
 }
 
 /** Whether the CRD is installed, and has every field that this version knows. */
-export async function checkCrd(api: Api): Promise<Result> {
+export async function checkCrd(api: Api): Promise<CheckResult> {
   const expected = customResourceDefinition();
   const { name } = expected.metadata;
   const installed = await api.find(crds, { name });

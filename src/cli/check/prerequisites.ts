@@ -1,13 +1,13 @@
 import { pods, statefulSets } from '../../kube/resource.ts';
 import type { Api } from '../kube/api.ts';
-import { checkNeed, failed, passed, withVerbs } from './result.ts';
-import type { Result } from './result.ts';
+import { checkPermissions, failed, passed, withVerbs } from './result.ts';
+import type { CheckResult } from './result.ts';
 import { clusterRoleBindings, clusterRoles, crds, deployments, namespaces, priorityClasses } from './resources.ts';
 
 /** The minor versions of Kubernetes that the test suite runs on. */
 export const supportedMinors = { oldest: 31, newest: 37 } as const;
 
-export function checkVersion(version: string): Result {
+export function checkVersion(version: string): CheckResult {
   const { oldest, newest } = supportedMinors;
   const minor = Number(/^v?1\.(\d+)/.exec(version)?.[1]);
   if (minor < oldest) return failed('Kubernetes', `${version} is too old.`, `Upgrade to 1.${oldest} or newer.`);
@@ -16,7 +16,7 @@ export function checkVersion(version: string): Result {
 }
 
 /** What the user needs for the plugin in `namespace`, and for a default installation. */
-export async function checkPrerequisites(api: Api, namespace: string): Promise<readonly Result[]> {
+export async function checkPrerequisites(api: Api, namespace: string): Promise<readonly CheckResult[]> {
   const forPlugin = {
     check: 'Permissions for scan, status and init',
     permissions: [
@@ -36,5 +36,5 @@ export async function checkPrerequisites(api: Api, namespace: string): Promise<r
     ],
     fix: 'Ask a cluster administrator, who can also install only the CRD (docs/installation.md, "In one namespace").',
   };
-  return (await Promise.all([forPlugin, toInstall].map(async (need) => checkNeed(api, need)))).flat();
+  return (await Promise.all([forPlugin, toInstall].map(async (required) => checkPermissions(api, required)))).flat();
 }

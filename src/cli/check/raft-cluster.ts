@@ -13,14 +13,14 @@ import {
   serviceAccounts,
   statefulSets,
 } from '../../kube/resource.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
 import { readRaftCluster } from '../report/from-raft-cluster.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { conditionOf } from '../report/report.ts';
 import type { Operator } from './installation.ts';
-import { attempt, checkNeed, failed, passed, withVerbs } from './result.ts';
-import type { Need, Result } from './result.ts';
+import { checkPermissions, failed, passed, unlessForbidden, withVerbs } from './result.ts';
+import type { CheckResult, PermissionCheck } from './result.ts';
 import { namespaces } from './resources.ts';
 
 const guardLabel = 'raftcluster.dev/scale-down-guard';
@@ -30,21 +30,27 @@ export async function checkRaftCluster(
   api: Api,
   object: KubeObject,
   operators: readonly Operator[],
-): Promise<readonly Result[]> {
+): Promise<readonly CheckResult[]> {
   const { name, namespace = '' } = object.metadata;
   const subject = `RaftCluster ${namespace}/${name}`;
   const cluster = tryToRead(object);
   if (typeof cluster === 'string') return [{ check: subject, verdict: 'unknown', message: cluster }];
   const { spec, status } = cluster;
-  const operator = operators.find(({ watches = namespace }) => watches === namespace);
+  const operator = operators.find(({ watchedNamespace = namespace }) => watchedNamespace === namespace);
   const guarded = conditionOf(status, 'DisruptionGuarded');
   const isEnforced = spec.scaleDownGuard === 'Enforce';
   const results = [
     ...(await Promise.all(
-      operator ? needsOf(spec, namespace).map(async (need) => checkNeed(api, need, operator.account)) : [],
+      operator
+        ? requiredPermissions(spec, namespace).map(async (required) =>
+            checkPermissions(api, required, operator.account),
+          )
+        : [],
     )),
-    isEnforced ? await attempt('scale-down guard', async () => checkScaleDownGuard(api, namespace)) : [],
-    spec.disruptionGuard?.rollouts === true ? await attempt('rollout policy', async () => checkRolloutPolicy(api)) : [],
+    isEnforced ? await unlessForbidden('scale-down guard', async () => checkScaleDownGuard(api, namespace)) : [],
+    spec.disruptionGuard?.rollouts === true
+      ? await unlessForbidden('rollout policy', async () => checkRolloutPolicy(api))
+      : [],
     guarded ? fromCondition('disruption guard', guarded) : [],
   ];
   const parts = results.flat().map((result) => ({ ...result, check: `${subject}, ${result.check}` }));
@@ -55,12 +61,12 @@ function tryToRead(object: KubeObject): StoredCluster | string {
   try {
     return readRaftCluster(object);
   } catch (error) {
-    if (error instanceof Failure) return error.message;
+    if (error instanceof CommandError) return error.message;
     throw error;
   }
 }
 
-function checkReady(check: string, { generation, spec, status }: StoredCluster, isUnwatched: boolean): Result {
+function checkReady(check: string, { generation, spec, status }: StoredCluster, isUnwatched: boolean): CheckResult {
   if (isUnwatched)
     return failed(check, 'No operator watches its namespace.', 'Install one there, or one for all namespaces.');
   const ready = conditionOf(status, 'Ready');
@@ -73,7 +79,7 @@ function checkReady(check: string, { generation, spec, status }: StoredCluster, 
   return spec.suspend ? passed(check, 'Suspended by spec.suspend.') : fromCondition(check, ready);
 }
 
-function fromCondition(check: string, { type, status, reason, message }: Condition): Result {
+function fromCondition(check: string, { type, status, reason, message }: Condition): CheckResult {
   if (status === 'True') return passed(check, `${type} (${reason}).`);
   const known = reasons.find((each) => each === reason);
   const fix = known && reasonTexts[known].cure;
@@ -86,7 +92,10 @@ function fromCondition(check: string, { type, status, reason, message }: Conditi
 }
 
 /** The permissions that this spec needs beyond the basic ones. */
-function needsOf({ admin, replicas, removal, disruptionGuard }: RaftClusterSpec, namespace: string): readonly Need[] {
+function requiredPermissions(
+  { admin, replicas, removal, disruptionGuard }: RaftClusterSpec,
+  namespace: string,
+): readonly PermissionCheck[] {
   const enable = (component: string, value: string) => `Apply config/${component}, or set ${value}=true in the chart.`;
   const { tokenSecretRef, passwordSecretRef, caSecretRef, clientCertificateSecretRef, caConfigMapRef, restApi } = admin;
   const account = admin.kubernetesAuth?.serviceAccountRef;
@@ -97,7 +106,7 @@ function needsOf({ admin, replicas, removal, disruptionGuard }: RaftClusterSpec,
     clientCertificateSecretRef,
     restApi?.apiKeySecretRef,
   ];
-  const needs: readonly Need[] = [
+  const checks: readonly PermissionCheck[] = [
     {
       check: 'access to credentials',
       permissions: [
@@ -136,10 +145,10 @@ function needsOf({ admin, replicas, removal, disruptionGuard }: RaftClusterSpec,
       fix: enable('rbac-disruption', `disruptionGuard.${disruptionGuard?.rollouts ? 'rollouts' : 'evictions'}`),
     },
   ];
-  return needs.filter(({ permissions }) => permissions.length > 0);
+  return checks.filter(({ permissions }) => permissions.length > 0);
 }
 
-async function checkScaleDownGuard(api: Api, namespace: string): Promise<Result> {
+async function checkScaleDownGuard(api: Api, namespace: string): Promise<CheckResult> {
   const check = 'scale-down guard';
   if (!(await api.find(admissionPolicyBindings, { name: 'raftcluster-scale-down-enforce' })))
     return failed(check, 'The admission policy is not installed.', 'Install it (docs/guides/scale-down-guard.md).');
@@ -149,7 +158,7 @@ async function checkScaleDownGuard(api: Api, namespace: string): Promise<Result>
   return failed(check, 'The namespace has not opted in.', `Run \`${label}\`.`);
 }
 
-async function checkRolloutPolicy(api: Api): Promise<Result> {
+async function checkRolloutPolicy(api: Api): Promise<CheckResult> {
   if (await api.find(admissionPolicyBindings, { name: rolloutPolicyName }))
     return passed('rollout policy', 'Installed.');
   const fix = 'Apply config/rbac-disruption, or set disruptionGuard.rollouts=true in the chart.';

@@ -4,26 +4,26 @@ import { describePermission, Forbidden } from '../kube/api.ts';
 import type { Api, Permission } from '../kube/api.ts';
 
 /** One line of `check`. */
-export interface Result {
+export interface CheckResult {
   readonly check: string;
   readonly verdict: Verdict;
   readonly message: string;
   readonly fix?: string;
 }
 
-export function passed(check: string, message: string): Result {
+export function passed(check: string, message: string): CheckResult {
   return { check, verdict: 'healthy', message };
 }
 
-export function failed(check: string, message: string, fix: string): Result {
+export function failed(check: string, message: string, fix: string): CheckResult {
   return { check, verdict: 'findings', message, fix };
 }
 
 /** The results of `run`. If the user may not make one of its requests, the check is unknown and the others continue. */
-export async function attempt(
+export async function unlessForbidden(
   check: string,
-  run: () => Promise<Result | readonly Result[]>,
-): Promise<readonly Result[]> {
+  run: () => Promise<CheckResult | readonly CheckResult[]>,
+): Promise<readonly CheckResult[]> {
   try {
     return [await run()].flat();
   } catch (error) {
@@ -32,22 +32,26 @@ export async function attempt(
   }
 }
 
-export interface Need {
+export interface PermissionCheck {
   readonly check: string;
   readonly permissions: readonly Permission[];
   readonly fix: string;
 }
 
 /** Whether the user, or else the operator's `account`, has all these permissions. */
-export async function checkNeed(api: Api, need: Need, account?: Required<ObjectKey>): Promise<readonly Result[]> {
-  const { check, permissions, fix } = need;
-  return attempt(check, async () => {
+export async function checkPermissions(
+  api: Api,
+  required: PermissionCheck,
+  account?: Required<ObjectKey>,
+): Promise<readonly CheckResult[]> {
+  const { check, permissions, fix } = required;
+  return unlessForbidden(check, async () => {
     const allowed = await Promise.all(permissions.map(async (permission) => api.allows(permission, account)));
     const missing = permissions.filter((_, index) => !allowed[index]);
     if (missing.length === 0) return passed(check, 'Granted.');
     const byTarget = Map.groupBy(missing, (permission) => describePermission({ ...permission, verb: '' }));
     const described = [...byTarget].map(
-      ([target, alike]) => `${[...new Set(alike.map(({ verb }) => verb))].join(', ')} ${target}`,
+      ([target, denied]) => `${[...new Set(denied.map(({ verb }) => verb))].join(', ')} ${target}`,
     );
     return failed(check, `${account ? 'The operator' : 'You'} cannot ${described.join('; ')}.`, fix);
   });

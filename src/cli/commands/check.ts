@@ -4,8 +4,8 @@ import { checkCrd, checkOperator, findOperators } from '../check/installation.ts
 import type { Operator } from '../check/installation.ts';
 import { checkPrerequisites, checkVersion } from '../check/prerequisites.ts';
 import { checkRaftCluster } from '../check/raft-cluster.ts';
-import { attempt, failed, passed } from '../check/result.ts';
-import type { Result } from '../check/result.ts';
+import { failed, passed, unlessForbidden } from '../check/result.ts';
+import type { CheckResult } from '../check/result.ts';
 import type { Line } from '../io/terminal.ts';
 import type { Session } from '../kube/session.ts';
 import { worstOf } from '../io/outcome.ts';
@@ -30,16 +30,16 @@ export async function check(session: Session, flags: CheckFlags): Promise<Verdic
   return worstOf(results.map(({ verdict }) => verdict));
 }
 
-async function checkInstallation(session: Session, { allNamespaces }: CheckFlags): Promise<readonly Result[]> {
+async function checkInstallation(session: Session, { allNamespaces }: CheckFlags): Promise<readonly CheckResult[]> {
   const { api, namespace } = session;
   let operators: readonly Operator[] = [];
-  const crd = await attempt('CRD', async () => checkCrd(api));
-  const running = await attempt('Operator', async () => {
+  const crd = await unlessForbidden('CRD', async () => checkCrd(api));
+  const running = await unlessForbidden('Operator', async () => {
     operators = await findOperators(api, namespace);
     if (operators.length === 0) return failed('Operator', 'No Deployment found.', 'Install it (docs/installation.md).');
     return (await Promise.all(operators.map(async (operator) => checkOperator(session, operator)))).flat();
   });
-  const clusters = await attempt('RaftClusters', async () => {
+  const clusters = await unlessForbidden('RaftClusters', async () => {
     const objects = await api.list(raftClusters, allNamespaces ? {} : { namespace }).catch((error: unknown) => {
       // The CRD has its own line.
       if (error instanceof KubeError && error.code === 'unknownKind') return undefined;
@@ -47,13 +47,13 @@ async function checkInstallation(session: Session, { allNamespaces }: CheckFlags
     });
     if (objects?.length === 0)
       return passed('RaftClusters', `None${allNamespaces ? '' : ` in namespace ${namespace}`}.`);
-    const results: Result[] = [];
+    const results: CheckResult[] = [];
     for (const object of objects ?? []) results.push(...(await checkRaftCluster(api, object, operators)));
     return results;
   });
   return [...crd, ...running, ...clusters];
 }
 
-function lineOf({ check: name, verdict, message, fix }: Result): Line {
+function lineOf({ check: name, verdict, message, fix }: CheckResult): Line {
   return [{ text: marks[verdict], tone: verdict }, ` ${name}: ${message}${fix === undefined ? '' : ` Fix: ${fix}`}`];
 }

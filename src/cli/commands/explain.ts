@@ -1,20 +1,20 @@
 import { reasons, reasonTexts } from '../../api/reasons.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import { table } from '../io/terminal.ts';
 import type { Format, Terminal } from '../io/terminal.ts';
 
 /** Prints the entry of docs/reference/reasons.md for a reason, or all reasons. Needs no cluster. */
-export function explain(terminal: Terminal, output: Format | undefined, typed: string | undefined): void {
+export function explain(terminal: Terminal, output: Format | undefined, input: string | undefined): void {
   const entries = reasons.toSorted().map((reason) => {
     const { meaning, cure } = reasonTexts[reason];
     return { reason, meaning, action: cure || 'Nothing.' };
   });
-  if (typed === undefined) {
+  if (input === undefined) {
     if (output) return terminal.printData({ items: entries }, output);
     return terminal.print(table([['REASON', 'MEANING'], ...entries.map(({ reason, meaning }) => [reason, meaning])]));
   }
-  const entry = entries.find(({ reason }) => lettersOf(reason) === lettersOf(typed));
-  if (!entry) throw new Failure(`"${typed}" is not a known reason. ${suggestion(typed)}`);
+  const entry = entries.find(({ reason }) => lettersOf(reason) === lettersOf(input));
+  if (!entry) throw new CommandError(`"${input}" is not a known reason. ${suggestion(input)}`);
   if (output) return terminal.printData(entry, output);
   terminal.print([`${entry.reason}: ${entry.meaning}`, '', `What to do: ${entry.action}`]);
 }
@@ -23,8 +23,8 @@ function lettersOf(text: string): string {
   return text.toLowerCase().replaceAll(/[^a-z]/g, '');
 }
 
-function suggestion(typed: string): string {
-  const start = lettersOf(typed).slice(0, 5);
+function suggestion(input: string): string {
+  const start = lettersOf(input).slice(0, 5);
   const similar = start.length < 3 ? [] : reasons.filter((reason) => lettersOf(reason).includes(start));
   return similar.length > 0 ? `Did you mean ${similar.join(' or ')}?` : 'Run `kubectl raft explain` to list them.';
 }

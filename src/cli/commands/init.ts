@@ -2,7 +2,7 @@ import { group, kind, version } from '../../api/raftcluster.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { secretKeyOf, specOf } from '../discover/manifest.ts';
 import { describeSource } from '../discover/values.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
@@ -12,19 +12,22 @@ import type { Session } from '../kube/session.ts';
 /** Prints the manifest in any case. The verdict is on the manifest: healthy if its settings work, whatever they find. */
 export async function init(session: Session, targets: Targets, flags: StoreFlags): Promise<Verdict> {
   const { terminal, namespace, output = 'yaml' } = session;
-  if (targets.kind !== 'StatefulSet') throw new Failure('init needs a StatefulSet: write sts/NAME.');
+  if (targets.kind !== 'StatefulSet') throw new CommandError('init needs a StatefulSet: write sts/NAME.');
   terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named: targets.names, flags, isForManifest: true });
   const report = reportFromPods(inspection);
   const metadata = { name: report.name, namespace };
-  terminal.printData({ apiVersion: `${group}/${version}`, kind, metadata, spec: specOf(inspection.derived) }, output);
+  terminal.printData(
+    { apiVersion: `${group}/${version}`, kind, metadata, spec: specOf(inspection.discovered) },
+    output,
+  );
 
   const missing = missingSecrets(inspection);
   const { state, raft } = inspection.context;
   const isVerified = state.quorumHealthy !== 'Unknown' && raft.views.length > 0 && raft.misnamed.length === 0;
   const tested = `${raft.views.length} of ${podCount(inspection)} pods responded with these settings`;
-  const tell = (text: string) => terminal.note(`${namespace}/${report.name}: ${text}`);
-  tell(`${tested}. ${report.summary}`);
+  const note = (text: string) => terminal.note(`${namespace}/${report.name}: ${text}`);
+  note(`${tested}. ${report.summary}`);
   const isComplete = isVerified && raft.views.length === podCount(inspection);
   terminal.note(...(isComplete ? [] : report.notes), ...missing);
   if (isVerified && missing.length === 0) return 'healthy';
@@ -37,7 +40,7 @@ function podCount({ snapshot: { sets, pods } }: Inspection): number {
 }
 
 /** Credentials that worked for the plugin, but that a RaftCluster cannot refer to. */
-function missingSecrets({ derived: { credentials } }: Inspection): readonly string[] {
+function missingSecrets({ discovered: { credentials } }: Inspection): readonly string[] {
   return (['token', 'password'] as const).flatMap((what) => {
     const credential = credentials[what];
     if (!credential || secretKeyOf(credential)) return [];

@@ -4,7 +4,7 @@ import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
-import { Failure, worstOf } from '../io/outcome.ts';
+import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-cluster.ts';
@@ -26,12 +26,13 @@ const watchInterval = 2000;
 export async function status(session: Session, { kind, names }: Targets, flags: StatusFlags): Promise<Verdict> {
   const { watch, ...others } = flags;
   const [name] = names;
-  if (kind === 'StatefulSet' && watch) throw new Failure('--watch needs a RaftCluster: pass its name without sts/.');
+  if (kind === 'StatefulSet' && watch)
+    throw new CommandError('--watch needs a RaftCluster: pass its name without sts/.');
   if (kind === 'RaftCluster' && names.length > 1)
-    throw new Failure('Name one RaftCluster, or StatefulSets as sts/NAME.');
+    throw new CommandError('Name one RaftCluster, or StatefulSets as sts/NAME.');
   if (kind === 'RaftCluster' && Object.keys(others).length > 0)
-    throw new Failure(`--replicas and the connection flags need a StatefulSet, such as sts/${name}.`);
-  if (watch) return follow(session, name);
+    throw new CommandError(`--replicas and the connection flags need a StatefulSet, such as sts/${name}.`);
+  if (watch) return watchRaftCluster(session, name);
   const report = kind === 'StatefulSet' ? await fromPods(session, names, flags) : await fromRaftCluster(session, name);
   print(session, report);
   return worstOf([report.verdict, report.preview?.verdict ?? 'healthy']);
@@ -50,7 +51,7 @@ async function fromRaftCluster({ api, namespace }: Session, name: string): Promi
   const object = await api.find(raftClusters, { namespace, name });
   if (!object) {
     const action = `To query a StatefulSet directly, run \`kubectl raft status sts/${name} -n ${namespace}\`.`;
-    throw new Failure(`RaftCluster ${name} does not exist in namespace ${namespace}. ${action}`);
+    throw new CommandError(`RaftCluster ${name} does not exist in namespace ${namespace}. ${action}`);
   }
   const cluster = readRaftCluster(object);
   const found = await Promise.all(
@@ -61,7 +62,7 @@ async function fromRaftCluster({ api, namespace }: Session, name: string): Promi
 }
 
 /** Polls, because the report also depends on pods and StatefulSets. Ends only with an error or a signal. */
-async function follow(session: Session, name: string): Promise<never> {
+async function watchRaftCluster(session: Session, name: string): Promise<never> {
   const { terminal, clock, output } = session;
   for (let shown: string | undefined; ; await clock.sleep(watchInterval)) {
     try {

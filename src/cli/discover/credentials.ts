@@ -3,15 +3,15 @@ import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 
 import { stores } from '../../api/stores.ts';
-import { Failure, messageOf } from '../io/outcome.ts';
+import { CommandError, messageOf } from '../io/outcome.ts';
 import { Container } from './container.ts';
 import type { KeyRef, Source } from './container.ts';
 import type { StoreFlags } from '../io/arguments.ts';
 import type { UsersFile } from './stores.ts';
-import type { Found, Values } from './values.ts';
+import type { ResolvedValue, ValueReader } from './values.ts';
 import type { Workload } from './workloads.ts';
 
-export interface Credential<S extends Source = Source> extends Found<S> {
+export interface Credential<S extends Source = Source> extends ResolvedValue<S> {
   /** The user named it. Otherwise the pod template references it. */
   readonly isNamed: boolean;
   /** It is only a part of `source`. */
@@ -23,7 +23,7 @@ export interface Credential<S extends Source = Source> extends Found<S> {
 export interface StoreCredentials {
   readonly token?: Credential | undefined;
   readonly password?: Credential | undefined;
-  readonly username?: Found | undefined;
+  readonly username?: ResolvedValue | undefined;
   readonly apiKey?: Credential<KeyRef> | undefined;
   readonly certificate?: Credential<KeyRef> | undefined;
   readonly privateKey?: Credential<KeyRef> | undefined;
@@ -32,7 +32,7 @@ export interface StoreCredentials {
 export interface CredentialQuery {
   readonly workload: Workload;
   readonly flags: StoreFlags;
-  readonly values: Values;
+  readonly values: ValueReader;
   readonly isTls: boolean;
   /** The credentials are for a RaftCluster. */
   readonly isForManifest: boolean;
@@ -70,25 +70,25 @@ async function namedLogin({ flags, values, workload }: CredentialQuery): Promise
   const { tokenSecret, tokenFile, passwordSecret } = flags;
   const { name, auth } = stores[workload.type];
   if ([tokenSecret, tokenFile, passwordSecret].filter((flag) => flag !== undefined).length > 1)
-    throw new Failure('Pass only one of --token-secret, --token-file and --password-secret.');
+    throw new CommandError('Pass only one of --token-secret, --token-file and --password-secret.');
   if (passwordSecret) {
-    if (!auth.password) throw new Failure(`${name} does not use passwords. Pass --token-secret.`);
+    if (!auth.password) throw new CommandError(`${name} does not use passwords. Pass --token-secret.`);
     const password = named(await values.named(passwordSecret, 'password'));
     // As in the operator, only a Secret in the shape of kubernetes.io/basic-auth names the user.
-    const beside = password.source.key === 'password' ? [{ ...password.source, key: 'username' }] : [];
-    return { password, username: await values.first(beside) };
+    const sameSecret = password.source.key === 'password' ? [{ ...password.source, key: 'username' }] : [];
+    return { password, username: await values.first(sameSecret) };
   }
   if (tokenSecret === undefined && tokenFile === undefined) return undefined;
-  if (!auth.token) throw new Failure(`${name} does not use tokens. Pass --password-secret.`);
+  if (!auth.token) throw new CommandError(`${name} does not use tokens. Pass --password-secret.`);
   return { token: named(tokenSecret ? await values.named(tokenSecret, 'token') : await readToken(tokenFile ?? '')) };
 }
 
-async function readToken(path: string): Promise<Found> {
+async function readToken(path: string): Promise<ResolvedValue> {
   const text = await readFile(path, 'utf8').catch((error: unknown) => {
     // Without the path, which may be a token that was pasted in its place.
-    throw new Failure(`Cannot read the file of --token-file: ${messageOf(error).replace(/,.*/s, '')}.`);
+    throw new CommandError(`Cannot read the file of --token-file: ${messageOf(error).replace(/,.*/s, '')}.`);
   });
-  if (text.trim() === '') throw new Failure(`File ${path} is empty.`);
+  if (text.trim() === '') throw new CommandError(`File ${path} is empty.`);
   return literal(`file ${path}`, text.trim());
 }
 
@@ -146,21 +146,21 @@ async function clientCertificate({ flags, values, workload, isTls }: CredentialQ
   for (const { cert, key } of isTls ? (workload.hints.clientCertificates ?? []) : []) {
     const privateKey = derived(await values.first(key.filter(({ kind }) => kind === 'Secret')));
     // A RaftCluster takes both from one Secret.
-    const beside = cert.filter(({ kind, name }) => kind === 'Secret' && name === privateKey?.source.name);
-    const certificate = derived(await values.first(beside));
+    const sameSecret = cert.filter(({ kind, name }) => kind === 'Secret' && name === privateKey?.source.name);
+    const certificate = derived(await values.first(sameSecret));
     if (certificate) return { certificate, privateKey };
   }
   return {};
 }
 
-function named<S extends Source>(found: Found<S>): Credential<S> {
+function named<S extends Source>(found: ResolvedValue<S>): Credential<S> {
   return { ...found, isNamed: true };
 }
 
-function derived<S extends Source>(found: Found<S> | undefined): Credential<S> | undefined {
+function derived<S extends Source>(found: ResolvedValue<S> | undefined): Credential<S> | undefined {
   return found && { ...found, isNamed: false };
 }
 
-function literal(origin: string, value: string): Found {
+function literal(origin: string, value: string): ResolvedValue {
   return { source: { kind: 'literal', origin, value }, value };
 }

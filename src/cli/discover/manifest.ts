@@ -5,13 +5,13 @@ import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { memberNameFor } from '../../membership/model/identity.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import type { KeyRef } from './container.ts';
 import type { Credential, StoreCredentials } from './credentials.ts';
 import type { Group } from './workloads.ts';
 
 /** Everything that is known about how to reach the pods of a store. */
-export interface Derived {
+export interface DiscoveredStore {
   readonly group: Group;
   readonly port: number;
   readonly isTls: boolean;
@@ -23,9 +23,9 @@ export interface Derived {
 }
 
 /** The spec of a RaftCluster in Observe mode, without fields that have their default value. */
-export function specOf(derived: Derived) {
-  const { group, memberIds } = derived;
-  const admin = { ...endpointOf(derived), ...loginOf(derived), ...restApiOf(derived) };
+export function specOf(discovered: DiscoveredStore) {
+  const { group, memberIds } = discovered;
+  const admin = { ...endpointOf(discovered), ...loginOf(discovered), ...restApiOf(discovered) };
   return {
     store: { type: group[0].type },
     members: group.map(({ set: { name } }) => ({
@@ -37,11 +37,11 @@ export function specOf(derived: Derived) {
   };
 }
 
-/** The same as the operator reads it. Throws `Failure` if the API server would reject it. */
-export function validSpecOf(derived: Derived): RaftClusterSpec {
+/** The same as the operator reads it. Throws `CommandError` if the API server would reject it. */
+export function validSpecOf(discovered: DiscoveredStore): RaftClusterSpec {
   const metadata = { name: '-', namespace: '-', uid: '-', resourceVersion: '-', generation: 1, creationTimestamp: '-' };
-  const { spec } = decodeRaftCluster({ metadata, spec: specOf(derived) });
-  if ('invalid' in spec) throw new Failure(`Invalid setting: ${inTermsOfFlags(spec.invalid)}.`);
+  const { spec } = decodeRaftCluster({ metadata, spec: specOf(discovered) });
+  if ('invalid' in spec) throw new CommandError(`Invalid setting: ${inTermsOfFlags(spec.invalid)}.`);
   return spec;
 }
 
@@ -51,7 +51,7 @@ export function secretKeyOf(credential: Credential | undefined): Pick<KeyRef, 'n
   return source?.kind === 'Secret' ? { name: source.name, key: source.key } : undefined;
 }
 
-function endpointOf({ group, port, isTls, serverName, ca, credentials: { certificate, privateKey } }: Derived) {
+function endpointOf({ group, port, isTls, serverName, ca, credentials: { certificate, privateKey } }: DiscoveredStore) {
   return {
     ...(port !== stores[group[0].type].port && { port }),
     ...(isTls && { scheme: 'HTTPS' }),
@@ -68,7 +68,7 @@ function endpointOf({ group, port, isTls, serverName, ca, credentials: { certifi
   };
 }
 
-function loginOf({ group, credentials: { token, password, username } }: Derived) {
+function loginOf({ group, credentials: { token, password, username } }: DiscoveredStore) {
   const tokenSecretRef = secretKeyOf(token);
   const passwordSecretRef = secretKeyOf(password);
   if (!passwordSecretRef) return tokenSecretRef && { tokenSecretRef };
@@ -82,7 +82,7 @@ function loginOf({ group, credentials: { token, password, username } }: Derived)
   return { ...(!isImplied && name !== undefined && { username: name }), passwordSecretRef };
 }
 
-function restApiOf({ group: [{ hints }], credentials: { apiKey } }: Derived) {
+function restApiOf({ group: [{ hints }], credentials: { apiKey } }: DiscoveredStore) {
   const { restPort: port = defaultRestPort } = hints;
   const restApi = {
     ...(port !== defaultRestPort && { port }),

@@ -28,7 +28,7 @@ export async function presentedChain(socket: Duplex, clock: Clock): Promise<read
 }
 
 /** Whether a PEM bundle contains a certificate of the chain, or an issuer of one. */
-export function anchors(bundle: string, chain: readonly X509Certificate[]): boolean {
+export function isTrustAnchor(bundle: string, chain: readonly X509Certificate[]): boolean {
   return (bundle.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).some((pem) => {
     try {
       const ca = new X509Certificate(pem);

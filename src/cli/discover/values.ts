@@ -1,21 +1,21 @@
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { configMaps, secrets } from '../../kube/resource.ts';
 import type { SecretFlag } from '../io/arguments.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import { at, Forbidden, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { KeyRef, Source } from './container.ts';
 
-export interface Found<S extends Source = Source> {
+export interface ResolvedValue<S extends Source = Source> {
   readonly source: S;
   /** Never printed. */
   readonly value: string;
 }
 
 /** Reads keys of the Secrets and ConfigMaps of one namespace, each object once. */
-export class Values {
+export class ValueReader {
   /** Why a candidate could not be read. */
-  readonly obstacles = new Set<string>();
+  readonly readErrors = new Set<string>();
   readonly #api: Pick<Api, 'find'>;
   readonly #namespace: string;
   readonly #mayUseSecrets: boolean;
@@ -31,7 +31,7 @@ export class Values {
   async first<S extends Source>(
     candidates: readonly S[] = [],
     test: (value: string) => boolean = () => true,
-  ): Promise<Found<S> | undefined> {
+  ): Promise<ResolvedValue<S> | undefined> {
     for (const source of candidates) {
       const value = await this.#tryToRead(source);
       if (value !== undefined && test(value)) return { source, value };
@@ -39,30 +39,30 @@ export class Values {
     return undefined;
   }
 
-  /** A key that the user named. Without a key it is `usualKey`, or the Secret's only one. Throws `Failure`. */
-  async named({ flag, name, key }: SecretFlag, usualKey: string): Promise<Found<KeyRef>> {
+  /** A key that the user named. Without a key it is `usualKey`, or the Secret's only one. Throws `CommandError`. */
+  async named({ flag, name, key }: SecretFlag, usualKey: string): Promise<ResolvedValue<KeyRef>> {
     const secret = await this.#object({ kind: 'Secret', name });
     // The name is not quoted: it may be a credential that was pasted in its place.
-    if (!secret) throw new Failure(`The Secret of ${flag} does not exist in namespace ${this.#namespace}.`);
+    if (!secret) throw new CommandError(`The Secret of ${flag} does not exist in namespace ${this.#namespace}.`);
     const keys = Object.keys(at(secret, 'data') ?? {});
     const source = { kind: 'Secret', name, key: key ?? (keys.length === 1 ? keys.join('') : usualKey) } as const;
     const value = await this.#read(source);
     if (value !== undefined) return { source, value };
-    throw new Failure(
+    throw new CommandError(
       `Key ${source.key} of Secret ${name} is missing or empty. Its keys: ${keys.join(', ') || 'none'}.`,
     );
   }
 
   async #tryToRead(source: Source): Promise<string | undefined> {
     if (!this.#mayUseSecrets) {
-      this.obstacles.add('Its pods reference credentials or certificates. Pass --use-secrets to use them.');
+      this.readErrors.add('Its pods reference credentials or certificates. Pass --use-secrets to use them.');
       return undefined;
     }
     try {
       return source.kind === 'literal' ? source.value : await this.#read(source);
     } catch (error) {
       if (!(error instanceof Forbidden)) throw error;
-      this.obstacles.add(error.message);
+      this.readErrors.add(error.message);
       return undefined;
     }
   }

@@ -3,7 +3,7 @@ import type { StoreType } from '../../api/stores.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import { at } from '../kube/api.ts';
 import { Container } from './container.ts';
 import { profiles } from './stores.ts';
@@ -39,11 +39,11 @@ export function groupOf(
   const named = names.map((name) => {
     const object = objects.find(({ metadata }) => metadata.name === name);
     if (!object)
-      throw new Failure(`StatefulSet ${name} does not exist in namespace ${namespace}.${alternatives(objects)}`);
+      throw new CommandError(`StatefulSet ${name} does not exist in namespace ${namespace}.${alternatives(objects)}`);
     const workload = workloadOf(object, type);
     if (workload) return workload;
     const choices = storeTypes.join('|');
-    throw new Failure(
+    throw new CommandError(
       `StatefulSet ${name} is not recognised as a supported store. If it is one, pass --store=${choices}.`,
     );
   });
@@ -55,7 +55,7 @@ export function groupOf(
   const [first, ...rest] = inOrder([...named, ...siblings]);
   if (first && rest.every((workload) => workload.type === first.type)) return [first, ...rest];
   const found = named.map((each) => `${each.set.name} runs ${stores[each.type].name}`).join(', ');
-  throw new Failure(`The StatefulSets do not form one Raft cluster: ${found}.`);
+  throw new CommandError(`The StatefulSets do not form one Raft cluster: ${found}.`);
 }
 
 function alternatives(objects: readonly KubeObject[]): string {

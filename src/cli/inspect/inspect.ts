@@ -4,13 +4,13 @@ import { ordinalIn } from '../../membership/views/responses.ts';
 import { findCredentials, withheldFrom } from '../discover/credentials.ts';
 import type { Credential, StoreCredentials } from '../discover/credentials.ts';
 import { deriveMemberId, validSpecOf } from '../discover/manifest.ts';
-import type { Derived } from '../discover/manifest.ts';
-import { anchors, presentedChain, serverNameIn } from '../discover/tls.ts';
-import { describeSource, Values } from '../discover/values.ts';
+import type { DiscoveredStore } from '../discover/manifest.ts';
+import { isTrustAnchor, presentedChain, serverNameIn } from '../discover/tls.ts';
+import { describeSource, ValueReader } from '../discover/values.ts';
 import { groupOf } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
 import type { StoreFlags } from '../io/arguments.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
@@ -18,7 +18,7 @@ import { observe } from './observe.ts';
 import type { Observed, Query } from './observe.ts';
 import { Tunnels } from './tunnels.ts';
 
-interface Request {
+interface InspectOptions {
   readonly group: Group;
   /** The StatefulSets that the user named. */
   readonly named: readonly string[];
@@ -30,38 +30,38 @@ interface Request {
 }
 
 export interface Inspection extends Observed {
-  readonly derived: Derived;
+  readonly discovered: DiscoveredStore;
   readonly snapshot: Snapshot;
   /** Why a pod was not reached, by name, where the cause is not the store. */
   readonly unreached: ReadonlyMap<string, string>;
   /** Why credentials or certificates of the pod template were not used. */
-  readonly obstacles: readonly string[];
+  readonly readErrors: readonly string[];
 }
 
 /** Derives how to reach a store from its pod template, and queries its pods through port forwarding. */
-export async function inspect(session: Session, request: Request): Promise<Inspection> {
-  const { flags, named } = request;
-  const [workload] = request.group;
+export async function inspect(session: Session, options: InspectOptions): Promise<Inspection> {
+  const { flags, named } = options;
+  const [workload] = options.group;
   const { set, type, hints, container } = workload;
   const port = flags.port ?? hints.port ?? stores[type].port;
   const isImplied = [flags.caSecret, flags.serverName, flags.clientCertSecret].some((flag) => flag !== undefined);
   const isTls = flags.scheme ? flags.scheme === 'HTTPS' : isImplied || (hints.isTls ?? container.isProbedWithTls(port));
-  const values = new Values(session.api, set.namespace, request.mayUseSecrets);
+  const values = new ValueReader(session.api, set.namespace, options.mayUseSecrets);
   const credentials = await findCredentials({
     workload,
     flags,
     values,
     isTls,
-    isForManifest: request.isForManifest === true,
+    isForManifest: options.isForManifest === true,
   });
   const namedCa = flags.caSecret && (await values.named(flags.caSecret, 'ca.crt'));
-  const tell = (text: string): void => session.terminal.note(`${set.namespace}/${set.name}: ${text}`);
+  const note = (text: string): void => session.terminal.note(`${set.namespace}/${set.name}: ${text}`);
 
-  const group = eligibleSets(request, credentials, tell);
+  const group = eligibleSets(options, credentials, note);
   const snapshot = snapshotOf(
     set.namespace,
     group.map((each) => each.set),
-    request.pods,
+    options.pods,
   );
   const { eligible, unreached } = eligiblePods(snapshot, named, credentials);
   const { memberId } = flags;
@@ -69,53 +69,53 @@ export async function inspect(session: Session, request: Request): Promise<Inspe
   const given = { group, port, isTls, serverName: flags.serverName, ca: namedCa?.source, credentials, memberIds };
   // Before anything is sent.
   validSpecOf(given);
-  for (const line of describeUse(credentials, hints.sideEffect)) tell(line);
+  for (const line of describeUse(credentials, hints.sideEffect)) note(line);
 
   const tunnels = new Tunnels(session.forward);
   try {
     await tunnels.prepare(eligible, port);
     const server = isTls ? await firstCertificate(session, tunnels, eligible, port) : undefined;
     const candidates = [...container.filesNamed('ca.crt'), ...(hints.ca ?? [])];
-    const ca = namedCa ?? (server && (await values.first(candidates, (pem) => anchors(pem, server.chain))));
-    if (ca) tell(`using the CA in ${describeSource(ca.source)}.`);
+    const ca = namedCa ?? (server && (await values.first(candidates, (pem) => isTrustAnchor(pem, server.chain))));
+    if (ca) note(`using the CA in ${describeSource(ca.source)}.`);
     const serverName = flags.serverName ?? (server && serverNameIn(server.certificate, server.pod));
-    const query = async (derived: Derived): Promise<Observed> =>
+    const query = async (discovered: DiscoveredStore): Promise<Observed> =>
       observe({
-        spec: validSpecOf(derived),
+        spec: validSpecOf(discovered),
         snapshot,
         api: session.api,
         credentials: valuesOf(credentials, ca?.value),
         username: credentials.username?.value,
         tunnels,
         clock: session.clock,
-        scaling: request.scaling,
+        scaling: options.scaling,
       });
 
     const assumed = { ...given, ca: ca?.source, serverName };
     const first = await query(assumed);
-    const learnt = memberIdsIn(first).filter(([name]) => !memberIds.has(name));
-    const derived = { ...assumed, memberIds: new Map([...memberIds, ...learnt]) };
-    const observed = learnt.length > 0 ? await query(derived) : first;
+    const inferred = memberIdsIn(first).filter(([name]) => !memberIds.has(name));
+    const discovered = { ...assumed, memberIds: new Map([...memberIds, ...inferred]) };
+    const observed = inferred.length > 0 ? await query(discovered) : first;
     for (const { name, uid } of eligible) {
       const failure = tunnels.failureOf(uid);
       if (failure !== undefined) unreached.set(name, failure);
     }
-    return { ...observed, derived, snapshot, unreached, obstacles: [...values.obstacles] };
+    return { ...observed, discovered, snapshot, unreached, readErrors: [...values.readErrors] };
   } finally {
     tunnels.close();
   }
 }
 
 /** A RaftCluster sends its credentials to all its StatefulSets, so a sibling that must not get them is left out. */
-function eligibleSets(request: Request, credentials: StoreCredentials, tell: (text: string) => void): Group {
-  const { group, named, isForManifest = false } = request;
+function eligibleSets(options: InspectOptions, credentials: StoreCredentials, note: (text: string) => void): Group {
+  const { group, named, isForManifest = false } = options;
   const [first = group[0], ...rest] = group.filter(({ set, podSpec }) => {
     const isNamed = named.includes(set.name);
     const withheld = withheldFrom(podSpec, isNamed, credentials);
     if (!withheld || (isNamed && !isForManifest)) return true;
     const cause = `StatefulSet ${set.name} does not reference ${describeSource(withheld.source)}`;
-    if (isNamed) throw new Failure(`${cause}. To let the operator send it there, name it with a flag.`);
-    tell(`${cause}, and is skipped. To include it, name both with a flag and sts/${set.name}.`);
+    if (isNamed) throw new CommandError(`${cause}. To let the operator send it there, name it with a flag.`);
+    note(`${cause}, and is skipped. To include it, name both with a flag and sts/${set.name}.`);
     return false;
   });
   return [first, ...rest];
@@ -188,10 +188,10 @@ function memberIdsIn({ context: { raft, settings } }: Observed): readonly (reado
 /** Inspects the store of the StatefulSets that the user named. */
 export async function inspectNamed(
   session: Session,
-  request: Omit<Request, 'group' | 'pods' | 'mayUseSecrets'>,
+  options: Omit<InspectOptions, 'group' | 'pods' | 'mayUseSecrets'>,
 ): Promise<Inspection> {
   const { api, namespace } = session;
   const objects = await api.list(statefulSets, { namespace });
-  const group = groupOf(objects, { namespace, names: request.named }, request.flags.store);
-  return inspect(session, { ...request, group, pods: await listPods(api, namespace), mayUseSecrets: true });
+  const group = groupOf(objects, { namespace, names: options.named }, options.flags.store);
+  return inspect(session, { ...options, group, pods: await listPods(api, namespace), mayUseSecrets: true });
 }

@@ -14,7 +14,7 @@ import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { drivers } from '../../stores/drivers.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { createTunnelClient } from './tunnels.ts';
@@ -47,7 +47,7 @@ export async function observe(query: Query): Promise<Observed> {
   const driver = drivers[spec.store.type];
   const settings = settingsOf(snapshot.namespace, spec);
   const tooLarge = exceededReplicaLimit(settings, (name) => snapshot.sets.get(name));
-  if (tooLarge) throw new Failure(tooLarge.invalid);
+  if (tooLarge) throw new CommandError(tooLarge.invalid);
   const http = createTunnelClient(query.tunnels, tlsOf(query));
   const access = new AdminAccess({
     store: settings.store,
@@ -111,7 +111,7 @@ function cachesOf({ sets, pods }: Snapshot): Caches {
   return caches;
 }
 
-const factor = 100;
+const slowdown = 100;
 
 /**
  * The clock that the operator's rule gets in the plugin. Its limits, such as 250 ms for a straggler and 2 s for the age of
@@ -122,10 +122,10 @@ function slowClock(real: Clock): Clock {
   return {
     now: () => {
       const { monotonic, wall } = real.now();
-      return { monotonic: monotonic / factor, wall };
+      return { monotonic: monotonic / slowdown, wall };
     },
-    after: (delay, action) => real.after(delay * factor, action),
-    deadline: (delay, parent) => real.deadline(delay * factor, parent),
+    after: (delay, action) => real.after(delay * slowdown, action),
+    deadline: (delay, parent) => real.deadline(delay * slowdown, parent),
     // A pause between two requests is not a limit.
     sleep: async (delay, signal) => real.sleep(delay, signal),
   };

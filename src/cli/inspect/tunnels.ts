@@ -8,7 +8,7 @@ import { ConnectionPool } from '../../http/connection-pool.ts';
 import type { Connection } from '../../http/connection-pool.ts';
 import { Connector } from '../../http/connector.ts';
 import type { HttpClient, HttpClientOptions, HttpRequest, TlsOptions } from '../../ports/http.ts';
-import { Failure, messageOf } from '../io/outcome.ts';
+import { CommandError, messageOf } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
 import type { Forward, Tunnel } from '../kube/port-forward.ts';
 
@@ -47,7 +47,7 @@ export class Tunnels {
   /** A connection that nothing has used yet. */
   async take(uid: string, port: number): Promise<Tunnel> {
     const pod = this.#pods.get(uid);
-    if (!pod) throw new Failure('The pod has no tunnel.');
+    if (!pod) throw new CommandError('The pod has no tunnel.');
     const unused = port === this.#port ? this.#unused.get(uid) : undefined;
     if (unused) this.#unused.delete(uid);
     return unused?.readable === true ? unused : this.#open(pod, port);

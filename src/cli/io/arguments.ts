@@ -1,5 +1,5 @@
 import type { StoreType } from '../../api/stores.ts';
-import { Failure } from './outcome.ts';
+import { CommandError } from './outcome.ts';
 
 export interface Targets {
   readonly kind: 'StatefulSet' | 'RaftCluster';
@@ -21,13 +21,13 @@ const kinds: readonly (readonly [RegExp, Targets['kind']])[] = [
 const objectName = /^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$/;
 
 /** Reads `TYPE/NAME...`, `TYPE NAME...` or `NAME...`, as kubectl does. A bare name is of the kind `implied`. */
-export function parseTargets(words: readonly string[], implied: Targets['kind']): Targets {
-  const [head = '', ...rest] = words.map((word) => word.trim());
+export function parseTargets(args: readonly string[], implied: Targets['kind']): Targets {
+  const [head = '', ...rest] = args.map((word) => word.trim());
   const leading = rest.length > 0 ? kindOf(head) : undefined;
   const targets = (leading ? rest : [head, ...rest]).map((word) => parseTarget(word, leading ?? implied));
   const [first, ...others] = targets;
   if (!first || others.some(({ kind }) => kind !== first.kind))
-    throw new Failure('Name either StatefulSets (sts/NAME) or one RaftCluster (NAME), not both.');
+    throw new CommandError('Name either StatefulSets (sts/NAME) or one RaftCluster (NAME), not both.');
   const more = new Set(others.map(({ name }) => name).filter((name) => name !== first.name));
   return { kind: first.kind, names: [first.name, ...more] };
 }
@@ -35,7 +35,8 @@ export function parseTargets(words: readonly string[], implied: Targets['kind'])
 function parseTarget(word: string, implied: Targets['kind']) {
   const slash = word.indexOf('/');
   const kind = slash < 0 ? implied : kindOf(word.slice(0, slash));
-  if (!kind) throw new Failure(`"${word}" is not a StatefulSet or a RaftCluster. Write sts/NAME, and -n NAMESPACE.`);
+  if (!kind)
+    throw new CommandError(`"${word}" is not a StatefulSet or a RaftCluster. Write sts/NAME, and -n NAMESPACE.`);
   return { kind, name: parseName(word.slice(slash + 1), kind) };
 }
 
@@ -46,30 +47,30 @@ function kindOf(word: string): Targets['kind'] | undefined {
 export function parseName(text: string, kind: string): string {
   const name = text.trim();
   if (objectName.test(name)) return name;
-  throw new Failure(`"${text}" is not a valid ${kind} name: use lower-case letters, digits, '-' and '.'.`);
+  throw new CommandError(`"${text}" is not a valid ${kind} name: use lower-case letters, digits, '-' and '.'.`);
 }
 
 /** Reads `NAME`, `NAME:KEY` or `secret/NAME:KEY`. The error does not quote the text, which may be a pasted credential. */
 export function parseSecret(text: string, flag: string): SecretFlag {
   const [, name = '', key] = /^(?:secrets?\/)?([^:/]+)(?:[:/]([-.\w]+))?$/i.exec(text.trim()) ?? [];
-  if (!objectName.test(name)) throw new Failure(`${flag} takes the name of a Secret, as NAME or NAME:KEY.`);
+  if (!objectName.test(name)) throw new CommandError(`${flag} takes the name of a Secret, as NAME or NAME:KEY.`);
   return { flag, name, ...(key !== undefined && { key }) };
 }
 
 export function parseCount(text: string, flag: string): number {
   if (/^\d{1,9}$/.test(text.trim())) return Number(text);
-  throw new Failure(`${flag} takes a whole number, not "${text}".`);
+  throw new CommandError(`${flag} takes a whole number, not "${text}".`);
 }
 
 export function parseChoice<T extends string>(text: string, flag: string, choices: readonly T[]): T {
   const choice = choices.find((each) => each.toLowerCase() === text.trim().toLowerCase());
-  if (choice === undefined) throw new Failure(`${flag} takes one of ${choices.join(', ')}, not "${text}".`);
+  if (choice === undefined) throw new CommandError(`${flag} takes one of ${choices.join(', ')}, not "${text}".`);
   return choice;
 }
 
 /** kubectl also accepts `-n=demo`, which the argument parser would read as the value `=demo`. */
-export function withShortValues(words: readonly string[]): readonly string[] {
-  return words.flatMap((word) => (/^-[no]=/.test(word) ? [word.slice(0, 2), word.slice(3)] : word));
+export function splitShortFlags(args: readonly string[]): readonly string[] {
+  return args.flatMap((word) => (/^-[no]=/.test(word) ? [word.slice(0, 2), word.slice(3)] : word));
 }
 
 /** What the user says about a store. Each flag overrides what the pod template shows. */

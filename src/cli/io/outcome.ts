@@ -8,8 +8,8 @@ export function worstOf(verdicts: readonly Verdict[]): Verdict {
 }
 
 /** Why a command cannot give an answer. The message is for the user: the state, the cause and the action. */
-export class Failure extends Error {
-  override readonly name = 'Failure';
+export class CommandError extends Error {
+  override readonly name = 'CommandError';
 }
 
 export function messageOf(error: unknown): string {

@@ -10,7 +10,7 @@ import type { KubeRequest } from '../../kube/kube-transport.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { noMetrics } from '../../ports/metrics.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 
 export interface Permission {
   readonly verb: string;
@@ -22,7 +22,7 @@ export interface Permission {
 }
 
 /** The API server denied a request. */
-export class Forbidden extends Failure {
+export class Forbidden extends CommandError {
   constructor(permission: Permission) {
     super(`Missing permission: ${describePermission(permission)}.`);
   }
@@ -60,7 +60,7 @@ export class Api {
       return await this.get(resource, key);
     } catch (error) {
       if (error instanceof KubeError && error.status === 404) return undefined;
-      throw explained(error, { verb: 'get', resource, ...key });
+      throw translateError(error, { verb: 'get', resource, ...key });
     }
   }
 
@@ -75,7 +75,7 @@ export class Api {
       } while (from !== undefined);
       return items;
     } catch (error) {
-      throw explained(error, { verb: 'list', resource, namespace: selection.namespace });
+      throw translateError(error, { verb: 'list', resource, namespace: selection.namespace });
     }
   }
 
@@ -103,7 +103,7 @@ export class Api {
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ apiVersion: `${reviews.group}/v1`, kind, spec }),
     }).catch((error: unknown) => {
-      throw explained(error, { verb: 'create', resource: { ...reviews, namespaced: false } });
+      throw translateError(error, { verb: 'create', resource: { ...reviews, namespaced: false } });
     });
     return field(field(review, 'status'), 'allowed') === true;
   }
@@ -114,9 +114,9 @@ export class Api {
   }
 }
 
-function explained(error: unknown, permission: Permission): unknown {
+function translateError(error: unknown, permission: Permission): unknown {
   if (!(error instanceof KubeError)) return error;
-  if (error.status === 401) return new Failure('The API server rejected your credentials. Log in again.');
+  if (error.status === 401) return new CommandError('The API server rejected your credentials. Log in again.');
   return error.code === 'forbidden' ? new Forbidden(permission) : error;
 }
 

@@ -5,7 +5,7 @@ import { KubeConfig, PortForward } from '@kubernetes/client-node';
 
 import type { Authorization, KubeConnection } from '../../kube/kube-config.ts';
 import { pods } from '../../kube/resource.ts';
-import { Failure, messageOf } from '../io/outcome.ts';
+import { CommandError, messageOf } from '../io/outcome.ts';
 import { Forbidden } from './api.ts';
 
 export interface PodPort {
@@ -14,7 +14,7 @@ export interface PodPort {
   readonly port: number;
 }
 
-/** Opens one TCP connection to a pod through the API server. Throws `Forbidden` or `Failure`. */
+/** Opens one TCP connection to a pod through the API server. Throws `Forbidden` or `CommandError`. */
 export type Forward = (to: PodPort) => Promise<Tunnel>;
 
 /** Milliseconds for the WebSocket handshake, which passes the API server, the kubelet and the container runtime. */
@@ -29,7 +29,7 @@ export function portForwarder(connection: KubeConnection): Forward {
       return tunnel;
     } catch (error) {
       const cause = messageOf(error);
-      if (!cause.endsWith('response: 403')) throw new Failure(`Port forwarding failed: ${cause}.`);
+      if (!cause.endsWith('response: 403')) throw new CommandError(`Port forwarding failed: ${cause}.`);
       // A WebSocket starts with GET. Kubernetes 1.35 and newer also require create.
       throw new Forbidden({
         verb: 'get and create',

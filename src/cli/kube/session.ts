@@ -8,7 +8,7 @@ import type { Environment } from '../../http/proxy-from-environment.ts';
 import { connectionOf } from '../../kube/kube-config.ts';
 import type { KubeConnection } from '../../kube/kube-config.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { Failure, messageOf } from '../io/outcome.ts';
+import { CommandError, messageOf } from '../io/outcome.ts';
 import type { Format, Terminal } from '../io/terminal.ts';
 import { Api } from './api.ts';
 import { portForwarder } from './port-forward.ts';
@@ -51,28 +51,30 @@ interface KubeconfigFlags {
   readonly context?: string;
 }
 
-/** Finds the API server and the credentials that kubectl would use with the same flags. Throws `Failure`. */
+/** Finds the API server and the credentials that kubectl would use with the same flags. Throws `CommandError`. */
 async function connect(flags: KubeconfigFlags, env: Environment): Promise<KubeConnection> {
   try {
     return await connectionOf(() => load(flags, env), env);
   } catch (error) {
     // A YAML error continues with an excerpt of the file, which holds credentials.
     const [cause] = messageOf(error).trim().split('\n');
-    throw error instanceof Failure ? error : new Failure(`Cannot load the kubeconfig or its credentials: ${cause}`);
+    throw error instanceof CommandError
+      ? error
+      : new CommandError(`Cannot load the kubeconfig or its credentials: ${cause}`);
   }
 }
 
 function load({ kubeconfig, context }: KubeconfigFlags, env: Environment): KubeConfig {
   const listed = env['KUBECONFIG'] ? env['KUBECONFIG'].split(delimiter).filter(hasContent) : undefined;
   const files = kubeconfig === undefined ? listed : [kubeconfig];
-  if (files?.length === 0) throw new Failure('No kubeconfig found: the files in KUBECONFIG are missing or empty.');
+  if (files?.length === 0) throw new CommandError('No kubeconfig found: the files in KUBECONFIG are missing or empty.');
   const config = new KubeConfig();
   if (files) config.loadFromOptions(merge(files));
   else config.loadFromDefault();
   if (context !== undefined) config.setCurrentContext(context);
   if (config.getContextObject(config.currentContext)) return config;
   const state = config.currentContext ? `has no context "${config.currentContext}"` : 'has no current context';
-  throw new Failure(`The kubeconfig ${state}. Pass --context with a name from \`kubectl config get-contexts\`.`);
+  throw new CommandError(`The kubeconfig ${state}. Pass --context with a name from \`kubectl config get-contexts\`.`);
 }
 
 function hasContent(file: string): boolean {

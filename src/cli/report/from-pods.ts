@@ -6,12 +6,12 @@ import { inTermsOfFlags } from '../io/arguments.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { dataRisks, memberReport } from './members.ts';
 import type { MemberReport } from './members.ts';
-import { conclude, faultsIn, gainOf } from './report.ts';
+import { conclude, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
 
 /** The report on a store that the plugin queried itself. */
 export function reportFromPods(inspection: Inspection): Report {
-  const { status, context, snapshot, derived } = inspection;
+  const { status, context, snapshot, discovered } = inspection;
   const responded = new Set(context.raft.views.map(({ view }) => view.memberId));
   const members = (status.members ?? [])
     .map((row) => memberReport(row, status, snapshot, responded.has(row.id)))
@@ -27,10 +27,10 @@ export function reportFromPods(inspection: Inspection): Report {
     ...causes,
     ...lossNotes(inspection),
     ...accessAdvice(inspection),
-    ...gainOf(conclusion),
+    ...toleranceGainNotes(conclusion),
     ...dataRisks(dead, context),
   ];
-  const [{ set, type }] = derived.group;
+  const [{ set, type }] = discovered.group;
   return {
     namespace: set.namespace,
     name: set.name,
@@ -90,14 +90,14 @@ function podCauses({ context, unreached }: Inspection, members: readonly MemberR
   );
 }
 
-function accessAdvice({ context, obstacles, derived }: Inspection): readonly string[] {
+function accessAdvice({ context, readErrors, discovered }: Inspection): readonly string[] {
   const failures = new Set(
     context.raft.newest.values().map(({ result }) => result.kind === 'failed' && result.failure),
   );
   const isRefused = failures.has('unauthorized') || failures.has('forbidden');
-  if (obstacles.length > 0) return isRefused || failures.has('tls') ? obstacles : [];
+  if (readErrors.length > 0) return isRefused || failures.has('tls') ? readErrors : [];
   if (!isRefused) return [];
-  const [{ set, type }] = derived.group;
+  const [{ set, type }] = discovered.group;
   const { auth }: Store = stores[type];
   const flag = auth.password ? '--password-secret' : '--token-secret';
   return [`Name valid credentials: kubectl raft status sts/${set.name} -n ${set.namespace} ${flag}=NAME[:KEY]`];

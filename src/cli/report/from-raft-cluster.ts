@@ -1,11 +1,11 @@
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { byName } from './from-pods.ts';
 import { memberReport } from './members.ts';
-import { conclude, conditionOf, faultsIn, gainOf } from './report.ts';
+import { conclude, conditionOf, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
 
 export interface StoredCluster {
@@ -30,7 +30,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     .toSorted(byName);
   const conclusion = conclude(status, members);
   const health = conditionOf(status, 'QuorumHealthy');
-  const unwell = members.flatMap(({ id, state, name: member }) => {
+  const notLive = members.flatMap(({ id, state, name: member }) => {
     const row = rows.find((each) => each.id === id);
     return row && !row.live && (health?.status === 'True' || state === 'dead') ? { member, message: row.message } : [];
   });
@@ -43,10 +43,10 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
   const notes = [
     ...faults,
     ...(health?.status === 'Unknown' ? [health.message] : []),
-    ...[...Map.groupBy([...unwell, ...absent], ({ message }) => message)].map(
+    ...[...Map.groupBy([...notLive, ...absent], ({ message }) => message)].map(
       ([message, alike]) => `${alike.map(({ member }) => member).join(', ')}: ${message}`,
     ),
-    ...gainOf(conclusion),
+    ...toleranceGainNotes(conclusion),
     ...(isBehind
       ? ['The status does not show the latest pod changes. If this persists, run `kubectl raft check`.']
       : []),
@@ -71,11 +71,13 @@ function staleness({ generation, spec, status }: StoredCluster): string | undefi
   return spec.suspend ? 'Suspended: the operator does not poll the store while spec.suspend is true.' : undefined;
 }
 
-/** Throws `Failure` for a RaftCluster that this version cannot read. */
+/** Throws `CommandError` for a RaftCluster that this version cannot read. */
 export function readRaftCluster(object: KubeObject): StoredCluster {
   const { metadata, spec, status } = decodeRaftCluster(object);
   const unreadable = (cause: string) =>
-    new Failure(`Cannot read RaftCluster ${metadata.name}: ${cause}. If the operator is newer, upgrade this plugin.`);
+    new CommandError(
+      `Cannot read RaftCluster ${metadata.name}: ${cause}. If the operator is newer, upgrade this plugin.`,
+    );
   if ('invalid' in spec) throw unreadable(spec.invalid);
   if ('invalid' in status) throw unreadable(status.invalid);
   return { name: metadata.name, generation: metadata.generation, spec, status };

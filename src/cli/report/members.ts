@@ -26,7 +26,12 @@ export interface MemberReport {
 }
 
 /** With these, an absent pod does not show that the member is gone. */
-const doubts: ReadonlySet<string> = new Set(['IdentityAmbiguous', 'StillAlive', 'Hibernating', 'TargetReplaced']);
+const inconclusiveReasons: ReadonlySet<string> = new Set([
+  'IdentityAmbiguous',
+  'StillAlive',
+  'Hibernating',
+  'TargetReplaced',
+]);
 
 /** Combines a member's row in the status with its pod as it is now. `hasResponded`: the member itself gave a view. */
 export function memberReport(
@@ -37,14 +42,14 @@ export function memberReport(
 ): MemberReport {
   const { id, name = id, statefulSet, ordinal } = row;
   const pod = statefulSet === undefined || ordinal === undefined ? undefined : podName(statefulSet, ordinal);
-  const { podStatus, state } = standingOf(row, status, snapshot, hasResponded);
+  const { podStatus, state } = stateOf(row, status, snapshot, hasResponded);
   const isVoter = row.suffrage === 'Voter';
   const liveRole = [id, name].includes(status.leader ?? '') ? 'leader' : 'follower';
   const voterRole = state === 'live' && status.leader !== undefined ? liveRole : 'voter';
   return { name, id, isVoter, role: isVoter ? voterRole : 'non-voter', ...(pod && { pod }), podStatus, state };
 }
 
-function standingOf(
+function stateOf(
   { statefulSet = '', ordinal, live, reason }: MemberRow,
   status: RaftClusterStatus,
   { sets, pods }: Snapshot,
@@ -54,13 +59,13 @@ function standingOf(
   if (!set || ordinal === undefined) return { podStatus: '-', state: live ? 'live' : 'unknown' };
   const pod = pods.get(podName(set.name, ordinal));
   if (pod) {
-    const isJudged = hasResponded && status.liveVoters !== undefined;
-    return { podStatus: pod.phase, state: live ? 'live' : isJudged ? 'not live' : 'unknown' };
+    const isAssessed = hasResponded && status.liveVoters !== undefined;
+    return { podStatus: pod.phase, state: live ? 'live' : isAssessed ? 'not live' : 'unknown' };
   }
   if (inRange(set, ordinal)) return { podStatus: 'missing', state: 'not live' };
   // A StatefulSet without pods cannot confirm its member IDs, and has no pod that could own this one either.
   const isMisread = reason === 'IdentityMismatch' && set.statusReplicas > 0;
-  return { podStatus: 'scaled away', state: doubts.has(reason) || isMisread ? 'unknown' : 'dead' };
+  return { podStatus: 'scaled away', state: inconclusiveReasons.has(reason) || isMisread ? 'unknown' : 'dead' };
 }
 
 /** What removing these members could cost, by the operator's own check. One line for each member at risk. */

@@ -3,7 +3,7 @@ import { podName } from '../../membership/model/observation.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
-import { Failure } from '../io/outcome.ts';
+import { CommandError } from '../io/outcome.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { dataRisks } from './members.ts';
 import type { Preview, Report } from './report.ts';
@@ -15,7 +15,7 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
   const row = status.statefulSets?.find(({ name }) => name === statefulSet);
   if (!set || !row) throw new TypeError(`StatefulSet ${statefulSet} was not inspected`);
   if (replicas >= set.replicas)
-    throw new Failure(
+    throw new CommandError(
       `--replicas=${replicas} is not a scale-down: ${statefulSet} has ${counted(set.replicas, 'replica')}.`,
     );
   const about = { statefulSet, replicas };

@@ -51,32 +51,38 @@ export function conclude(
   const findings = [...memberFindings(members), ...clusterFindings(status)];
   const unknown = members.filter(({ state }) => state === 'unknown').length;
   // Such a pod may lead a second cluster.
-  const silent = status.absentees?.filter(({ why }) => ['Unreachable', 'Unauthorized', 'NotAsked'].includes(why)) ?? [];
+  const unqueried =
+    status.absentees?.filter(({ why }) => ['Unreachable', 'Unauthorized', 'NotAsked'].includes(why)) ?? [];
   const health = conditionOf(status, 'QuorumHealthy');
   const isKnown = health !== undefined && health.status !== 'Unknown';
-  const doubts = [
+  const unknowns = [
     ...(isKnown ? [] : [`Cannot verify the leader${health ? ` (${health.reason})` : ''}.`]),
     ...(isKnown && unknown > 0 ? [`${counted(unknown, 'member')} unknown.`] : []),
-    ...(isKnown && silent.length > 0 ? [`Cannot query ${silent.map(({ pod }) => pod).join(', ')}.`] : []),
+    ...(isKnown && unqueried.length > 0 ? [`Cannot query ${unqueried.map(({ pod }) => pod).join(', ')}.`] : []),
   ];
-  const verdict = findings.length > 0 ? 'findings' : doubts.length > 0 ? 'unknown' : 'healthy';
-  const margin = health?.status === 'True' ? marginOf(counts, members) : [];
-  const summary = [...(verdict === 'healthy' ? ['Healthy.'] : []), ...findings, ...doubts, ...margin].join(' ');
+  const verdict = findings.length > 0 ? 'findings' : unknowns.length > 0 ? 'unknown' : 'healthy';
+  const margin = health?.status === 'True' ? toleranceSummary(counts, members) : [];
+  const summary = [...(verdict === 'healthy' ? ['Healthy.'] : []), ...findings, ...unknowns, ...margin].join(' ');
   return { verdict, summary, ...counts, members };
 }
 
 /** What removing the dead voters would gain, if anything. */
-export function gainOf({ voters = 0, liveVoters = 0, deadVoters = 0, faultTolerance: now }: Counts): readonly string[] {
+export function toleranceGainNotes({
+  voters = 0,
+  liveVoters = 0,
+  deadVoters = 0,
+  faultTolerance: now,
+}: Counts): readonly string[] {
   const after = faultTolerance(voters - deadVoters, liveVoters);
   if (now === undefined || now < 0 || after <= now) return [];
-  const whom = ['the dead voter', 'both'][deadVoters - 1] ?? `all ${deadVoters}`;
-  return [`Removing ${whom} raises fault tolerance from ${now} to ${after}.`];
+  const removed = ['the dead voter', 'both'][deadVoters - 1] ?? `all ${deadVoters}`;
+  return [`Removing ${removed} raises fault tolerance from ${now} to ${after}.`];
 }
 
 function countsOf({ voters, quorum, liveVoters: known }: RaftClusterStatus, members: readonly MemberReport[]): Counts {
   if (voters === undefined || quorum === undefined) return {};
-  const count = (wanted: MemberReport['state']) =>
-    members.filter(({ isVoter, state }) => isVoter && state === wanted).length;
+  const count = (memberState: MemberReport['state']) =>
+    members.filter(({ isVoter, state }) => isVoter && state === memberState).length;
   const counts = { voters, deadVoters: count('dead'), quorum };
   if (known === undefined) return counts;
   return { ...counts, liveVoters: count('live'), faultTolerance: faultTolerance(voters, count('live')) };
@@ -118,7 +124,10 @@ function clusterFindings(status: RaftClusterStatus): readonly string[] {
   return faultsIn(status).map(({ type, reason }) => headlines[reason] ?? `${type}: ${reason}.`);
 }
 
-function marginOf({ faultTolerance: tolerance = -1 }: Counts, members: readonly MemberReport[]): readonly string[] {
+function toleranceSummary(
+  { faultTolerance: tolerance = -1 }: Counts,
+  members: readonly MemberReport[],
+): readonly string[] {
   const isExact = !members.some(({ isVoter, state }) => isVoter && state === 'unknown');
   if (tolerance > 0) return [`Tolerates ${isExact ? '' : 'at least '}${counted(tolerance, 'failure')}.`];
   if (tolerance < 0) return [];
