@@ -8,7 +8,7 @@ import { exitCodes } from './io/outcome.ts';
 
 const { stdout, stderr, env, argv } = process;
 
-// A reader such as `head` has seen enough. Node.js would print a stack trace and exit with 1, which means findings.
+// A reader such as `head` closed the pipe. Node.js would print a stack trace and exit with 1, which means findings.
 stdout.on('error', () => process.exit(exitCodes.unknown));
 process.on('uncaughtException', (error) => {
   new Terminal(stdout, stderr, env).error(error.message);

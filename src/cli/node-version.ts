@@ -1,4 +1,4 @@
-/** Imported first, so that an old Node.js is named before it fails on a missing feature. */
+/** Imported first, so that an old Node.js gets a clear error before it fails on a missing feature. */
 const oldest = 24;
 
 if (Number.parseInt(process.versions.node, 10) < oldest) {

@@ -40,11 +40,11 @@ test.each([
   ['sts/../secrets', 'not a valid StatefulSet name'],
   ['sts/Etcd', 'lower-case'],
   ['sts/a b', 'not both'],
-])('%s is refused with its cause', (line, cause) => {
+])('%s is rejected with its cause', (line, cause) => {
   expect(() => parseTargets(line.split(' '), 'RaftCluster')).toThrow(cause);
 });
 
-test('any other text gives valid names or a message', () => {
+test('arbitrary text yields valid names or an error message', () => {
   const word = fc.oneof(
     fc.string(),
     fc.string().map((text) => `sts/${text}`),
@@ -74,7 +74,7 @@ test('a Secret is read with or without its kind and key', () => {
   );
 });
 
-test('a credential in place of a Secret is not repeated', () => {
+test('an error does not quote a credential passed as a Secret name', () => {
   expect(() => parseSecret('hvs.CAESIcanary', '--token-secret')).toThrow(
     /^--token-secret takes the name of a Secret, as NAME or NAME:KEY\.$/,
   );

@@ -8,13 +8,13 @@ async function importsOf(entry: string): Promise<readonly string[]> {
   return Object.entries(metafile.inputs).flatMap(([file, { imports }]) => [file, ...imports.map(({ path }) => path)]);
 }
 
-test('the operator’s bundle has nothing of the plugin', async () => {
+test('the operator’s bundle contains no plugin code', async () => {
   const isOfPlugin = (path: string) => /^(src\/cli\/|(commander|yaml|ws)$)/.test(path);
   expect((await importsOf('src/cli/main.ts')).filter(isOfPlugin)).toContain('commander');
   expect((await importsOf('src/main.ts')).filter(isOfPlugin)).toEqual([]);
 });
 
-test('the plugin has the operator’s rule and drivers, and none of its executors', async () => {
+test('the plugin’s bundle contains the operator’s decision code and drivers, but no executor', async () => {
   const files = await importsOf('src/cli/main.ts');
   expect(files).toEqual(expect.arrayContaining(['src/membership/decide.ts', 'src/stores/drivers.ts']));
   expect(files.filter((file) => file.startsWith('src/controller/execute/'))).toEqual([]);

@@ -31,7 +31,7 @@ test.each([
   [['sh', '-c', 'run -auth \\\n -other'], 'true'],
   [['-auth=false'], 'false'],
   [['-no-auth'], undefined],
-])('the switch in %j is %s', (args, expected) => expect(new Container({ args }, {}).flag('auth')).toBe(expected));
+])('the boolean flag in %j is %s', (args, expected) => expect(new Container({ args }, {}).flag('auth')).toBe(expected));
 
 const whole = { name: 'v', secret: { secretName: 's' } };
 const listed = { name: 'v', secret: { secretName: 's', items: [{ key: 'k', path: 'dir/file' }] } };
@@ -46,7 +46,7 @@ test.each([
   ['listed items', mount('/tls'), listed, '/tls/dir/file', false],
   ['a projected volume', mount('/tls'), projected, '/tls//file', false],
   ['a subPath', mount('/etc/cert', 'k'), whole, '/etc/cert', false],
-])('with %s, a path leads to its key', (_, spec, volume, path, hasOtherKeys) => {
+])('with %s, a path resolves to its key', (_, spec, volume, path, hasOtherKeys) => {
   const container = new Container(spec, { volumes: [volume] });
   expect(container.fileAt(path)).toEqual([{ kind: 'Secret', name: 's', key: 'k' }]);
   expect(container.fileAt('/tls-other/k')).toEqual([]);
@@ -55,7 +55,7 @@ test.each([
   expect(container.references({ kind: 'Secret', name: 'other', key: 'k' })).toBe(false);
 });
 
-test('whatever a path or variable leads to, the container references', () => {
+test('a path or variable resolves only to keys that the container references', () => {
   const small = fc.constantFrom('a', 'b', 'a/b');
   const path = fc
     .array(fc.constantFrom('a', 'b', '..', '.', ''), { maxLength: 4 })
@@ -80,7 +80,7 @@ test('whatever a path or variable leads to, the container references', () => {
   expect(files).toBeGreaterThan(20);
 });
 
-test('a variable leads to a Secret also through another variable', () => {
+test('a variable resolves to a Secret through another variable', () => {
   const env = [
     { name: 'ROOT', valueFrom: { secretKeyRef: { name: 's', key: 'k' } } },
     { name: 'ALIAS', value: '$(ROOT)' },

@@ -56,14 +56,14 @@ test.each([
   [container('postgres:18')],
   [container('etcd', ['etcd', 'grpc-proxy', 'start'])],
   [container('etcd-backup', [], { ETCD_ENDPOINTS: 'http://etcd:2379' })],
-])('%j is no store, unless --store says so', (other) => {
+])('%j is not recognised as a store without --store', (other) => {
   const target = { namespace: 'demo', names: ['app'] };
   expect(groupsIn([set('app', other)])).toEqual([]);
   expect(() => groupOf([set('app', other)], target, undefined)).toThrow('pass --store=');
   expect(groupOf([set('app', other)], target, 'Etcd')).toMatchObject([{ type: 'Etcd' }]);
 });
 
-test('read-only rqlite nodes follow their voters, and another release stays apart', () => {
+test('groups read-only rqlite nodes with their voters, and another release separately', () => {
   const rqlite = (release: string, ...args: readonly string[]) =>
     container('rqlite', [`-disco-config={"name":"${release}"}`, ...args]);
   const sets = [set('a-readonly', rqlite('a', '-raft-non-voter=true')), set('a', rqlite('a')), set('b', rqlite('b'))];
@@ -82,7 +82,7 @@ test('a pod template of any shape is read without an error', () => {
   );
 });
 
-test('a derived memberId also gives the IDs of pods that are gone', () => {
+test('a derived memberId also yields the IDs of deleted pods', () => {
   const text = fc.stringMatching(/^[a-z0-9.-]{0,6}$/);
   fc.assert(
     fc.property(text, fc.constantFrom('{pod}', '{ordinal}'), text, fc.nat(20), (prefix, placeholder, suffix, start) => {
@@ -97,7 +97,7 @@ test('a derived memberId also gives the IDs of pods that are gone', () => {
 });
 
 test.each([[['db-1', 'db-2']], [['db-0-17', 'db-1-23']], [['3f0a9c']], [['db-0\n']]])(
-  'no memberId gives %j',
+  'derives no memberId from %j',
   (members) => {
     expect(
       deriveMemberId(

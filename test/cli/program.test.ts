@@ -59,7 +59,7 @@ test.each(['--help', '--version', 'help init'])('%s exits with 0', async (line) 
   expect(await plugin(...line.split(' '))).toEqual({ code: 0, err: '', out: expect.stringMatching(/\S/) });
 });
 
-test('a broken kubeconfig is not quoted', async () => {
+test('an error does not quote an invalid kubeconfig', async () => {
   const file = join(folder, 'broken');
   writeFileSync(file, 'users:\n- user:\n    token: canary\n   name: [\n');
   const { code, err } = await plugin('scan', '--kubeconfig', file);
@@ -75,7 +75,7 @@ test('check accepts the Kubernetes versions that are tested', () => {
   ]);
 });
 
-test('the client that drivers get sends no change, even over an open connection', async () => {
+test('the tunnel client never sends a membership change, even over an open connection', async () => {
   const sent: string[] = [];
   class Store extends Tunnel {
     override _write(chunk: Buffer, _: BufferEncoding, done: () => void): void {

@@ -68,7 +68,7 @@ test.each<[string, Situation, string, string]>([
   ['responds without following', down({ version: '3.7.0' }), 'not live', 'findings'],
   ['has no pod although it is desired', { pods: 2, ...down() }, 'not live', 'findings'],
   ['was scaled away and is gone', { replicas: 2, ...down({ reason: 'Settling' }) }, 'dead', 'findings'],
-  ['went while the operator was down', { replicas: 2 }, 'dead', 'findings'],
+  ['was scaled away while the operator was down', { replicas: 2 }, 'dead', 'findings'],
   ['was scaled away and still has a pod', { replicas: 2, pods: 3, ...down() }, 'unknown', 'unknown'],
   ['has no pod but sends heartbeats', { replicas: 2, ...down({ reason: 'StillAlive' }) }, 'unknown', 'unknown'],
   ['may belong to another pod', { replicas: 2, ...down({ reason: 'IdentityMismatch' }) }, 'unknown', 'unknown'],
@@ -85,7 +85,9 @@ test.each<[string, Situation]>([
     'a pod that may run another cluster',
     { status: { absentees: [{ pod: 'db-3', why: 'Unauthorized', message: '-' }] } },
   ],
-])('a status with %s is not called healthy', (_, situation) => expect(reportOf(situation).verdict).toBe('unknown'));
+])('a status with %s is not reported as healthy', (_, situation) =>
+  expect(reportOf(situation).verdict).toBe('unknown'),
+);
 
 test('a pod that is not a member is named with its cause, once', () => {
   const absentees = [

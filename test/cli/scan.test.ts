@@ -24,13 +24,13 @@ function startScan() {
   return { waiting, written, verdict: scan(session, { allNamespaces: true }) };
 }
 
-test('slow stores do not make scan start more of them', async () => {
+test('scan keeps its concurrency limit when stores are slow', async () => {
   const { waiting } = startScan();
   await setImmediate();
   expect(waiting).toHaveLength(8);
 });
 
-test('a store that hangs holds up no other, and keeps its row', async () => {
+test('a store that hangs blocks no other store, and keeps its row', async () => {
   const { waiting, written, verdict } = startScan();
   await waitUntil('all other stores', { timeout: 10_000, interval: 1 }, () => {
     for (const release of waiting.slice(1)) release();

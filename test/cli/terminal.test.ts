@@ -96,7 +96,7 @@ test.each([
 test.each([
   [true, '\r\x1B[K1 of 2\r\x1B[Knote\n\r\x1B[K1 of 2\r\x1B[K'],
   [false, 'note\n'],
-])('progress shows only on a terminal (%s), and gives way to other output', (isTTY, expected) => {
+])('progress is shown only on a terminal (%s), and is erased before other output', (isTTY, expected) => {
   const { terminal, written } = screen({ isTTY });
   terminal.progress('1 of 2');
   terminal.note('note');

@@ -17,9 +17,9 @@ export interface Operator {
   readonly namespace: string;
   readonly name: string;
   readonly account: Required<ObjectKey>;
-  /** Undefined: all namespaces. */
+  /** Undefined if it watches all namespaces. */
   readonly watchedNamespace: string | undefined;
-  /** Undefined: it runs without leader election. */
+  /** Undefined if leader election is disabled. */
   readonly leaseNamespace: string | undefined;
   readonly replicas: number;
   readonly available: number;
@@ -29,7 +29,7 @@ const labelSelector = 'app.kubernetes.io/name=raftcluster-operator';
 /** Milliseconds by which the user's clock may differ from the operator's. */
 const clockSkew = 60_000;
 
-/** In all namespaces, or else in the user's own. */
+/** Searches all namespaces, or only `namespace` if that is forbidden. */
 export async function findOperators(api: Api, namespace: string): Promise<readonly Operator[]> {
   const found = await api.list(deployments, { labelSelector }).catch(async (error: unknown) => {
     const own = error instanceof Forbidden ? await api.list(deployments, { labelSelector, namespace }) : [];
@@ -112,7 +112,7 @@ function operatorOf(deployment: KubeObject): Operator {
   };
 }
 
-/** Whether the CRD is installed, and has every field that this version knows. */
+/** Checks that the CRD is installed and has every field that this version knows. */
 export async function checkCrd(api: Api): Promise<CheckResult> {
   const expected = customResourceDefinition();
   const { name } = expected.metadata;

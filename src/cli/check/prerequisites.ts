@@ -15,7 +15,7 @@ export function checkVersion(version: string): CheckResult {
   return passed('Kubernetes', `${version} ${note}.`);
 }
 
-/** What the user needs for the plugin in `namespace`, and for a default installation. */
+/** Checks the user's permissions to run the plugin in `namespace` and to install the operator with defaults. */
 export async function checkPrerequisites(api: Api, namespace: string): Promise<readonly CheckResult[]> {
   const forPlugin = {
     check: 'Permissions for scan, status and init',

@@ -25,7 +25,7 @@ import { namespaces } from './resources.ts';
 
 const guardLabel = 'raftcluster.dev/scale-down-guard';
 
-/** Whether a RaftCluster is Ready, and whether what its spec asks for is installed and permitted. */
+/** Checks that a RaftCluster is Ready, and that the features its spec enables are installed and permitted. */
 export async function checkRaftCluster(
   api: Api,
   object: KubeObject,

@@ -3,7 +3,7 @@ import type { Verdict } from '../io/outcome.ts';
 import { describePermission, Forbidden } from '../kube/api.ts';
 import type { Api, Permission } from '../kube/api.ts';
 
-/** One line of `check`. */
+/** One line of `kubectl raft check`. */
 export interface CheckResult {
   readonly check: string;
   readonly verdict: Verdict;
@@ -19,7 +19,7 @@ export function failed(check: string, message: string, fix: string): CheckResult
   return { check, verdict: 'findings', message, fix };
 }
 
-/** The results of `run`. If the user may not make one of its requests, the check is unknown and the others continue. */
+/** Runs a check. If a request is forbidden, its result is unknown and the other checks continue. */
 export async function unlessForbidden(
   check: string,
   run: () => Promise<CheckResult | readonly CheckResult[]>,
@@ -38,7 +38,7 @@ export interface PermissionCheck {
   readonly fix: string;
 }
 
-/** Whether the user, or else the operator's `account`, has all these permissions. */
+/** Checks that `account` (default: the current user) has all the permissions. */
 export async function checkPermissions(
   api: Api,
   required: PermissionCheck,

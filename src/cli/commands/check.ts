@@ -41,7 +41,7 @@ async function checkInstallation(session: Session, { allNamespaces }: CheckFlags
   });
   const clusters = await unlessForbidden('RaftClusters', async () => {
     const objects = await api.list(raftClusters, allNamespaces ? {} : { namespace }).catch((error: unknown) => {
-      // The CRD has its own line.
+      // `checkCrd` reports a missing CRD.
       if (error instanceof KubeError && error.code === 'unknownKind') return undefined;
       throw error;
     });

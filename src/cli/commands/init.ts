@@ -9,7 +9,7 @@ import type { Inspection } from '../inspect/inspect.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import type { Session } from '../kube/session.ts';
 
-/** Prints the manifest in any case. The verdict is on the manifest: healthy if its settings work, whatever they find. */
+/** Always prints the manifest. The verdict is healthy if its settings work, even if the store is unhealthy. */
 export async function init(session: Session, targets: Targets, flags: StoreFlags): Promise<Verdict> {
   const { terminal, namespace, output = 'yaml' } = session;
   if (targets.kind !== 'StatefulSet') throw new CommandError('init needs a StatefulSet: write sts/NAME.');

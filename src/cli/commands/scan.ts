@@ -19,7 +19,7 @@ export interface ScanFlags {
   readonly useSecrets?: true;
 }
 
-/** Stores that are queried at once. With more, a slow API server would let healthy stores time out. */
+/** Stores queried concurrently. With more, healthy stores would time out behind a slow API server. */
 const concurrency = 8;
 
 export async function scan(session: Session, flags: ScanFlags): Promise<Verdict> {
@@ -51,7 +51,7 @@ export async function scan(session: Session, flags: ScanFlags): Promise<Verdict>
   return worstOf(reports.map(({ verdict }) => verdict));
 }
 
-/** Never throws: one store's failure is one row. */
+/** Never throws. An error becomes that store's row. */
 async function reportOn(
   session: Session,
   group: Group,

@@ -61,7 +61,7 @@ async function fromRaftCluster({ api, namespace }: Session, name: string): Promi
   return reportFromRaftCluster(cluster, snapshotOf(namespace, sets, await listPods(api, namespace)));
 }
 
-/** Polls, because the report also depends on pods and StatefulSets. Ends only with an error or a signal. */
+/** Polls, because the report also depends on pods and StatefulSets. Runs until an error or a signal. */
 async function watchRaftCluster(session: Session, name: string): Promise<never> {
   const { terminal, clock, output } = session;
   for (let shown: string | undefined; ; await clock.sleep(watchInterval)) {

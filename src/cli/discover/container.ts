@@ -54,7 +54,7 @@ export class Container {
   /** Where a variable may come from, in order of precedence. */
   sourcesOf(name: string): readonly Source[] {
     const value = this.variable(name);
-    // One variable may stand for another: `$(ROOT_PASSWORD)`.
+    // A variable may reference another, as in `$(ROOT_PASSWORD)`.
     const origin = value === undefined ? name : /^\$\((\w+)\)$/.exec(value)?.[1];
     if (origin === undefined)
       return [{ kind: 'literal', origin: `variable ${name} of the pod template`, value: value ?? '' }];

@@ -12,9 +12,9 @@ import type { ResolvedValue, ValueReader } from './values.ts';
 import type { Workload } from './workloads.ts';
 
 export interface Credential<S extends Source = Source> extends ResolvedValue<S> {
-  /** The user named it. Otherwise the pod template references it. */
+  /** True if it comes from a flag, false if it comes from the pod template. */
   readonly isNamed: boolean;
-  /** It is only a part of `source`. */
+  /** True if the value is only a part of `source`. */
   readonly isEmbedded?: boolean;
   /** Another key with the same value, which a RaftCluster can refer to. */
   readonly copy?: KeyRef | undefined;
@@ -34,7 +34,7 @@ export interface CredentialQuery {
   readonly flags: StoreFlags;
   readonly values: ValueReader;
   readonly isTls: boolean;
-  /** The credentials are for a RaftCluster. */
+  /** True if the credentials will be referenced by a RaftCluster manifest. */
   readonly isForManifest: boolean;
 }
 
@@ -50,8 +50,9 @@ export async function findCredentials(query: CredentialQuery): Promise<StoreCred
 }
 
 /**
- * The first credential that a pod with this spec must not get. It may get a Secret key that it references itself, and what
- * the user named together with its StatefulSet. A user who can only create pods thus gains nothing from being queried.
+ * The first credential that must not be sent to a pod with this spec. A pod may receive a Secret key that it references
+ * itself, or a credential that the user named together with its StatefulSet. A user who can only create pods therefore
+ * gains nothing when they are queried.
  */
 export function withheldFrom(podSpec: unknown, isOfNamedSet: boolean, found: StoreCredentials): Credential | undefined {
   const containers = Container.allIn(podSpec);
@@ -74,7 +75,7 @@ async function namedLogin({ flags, values, workload }: CredentialQuery): Promise
   if (passwordSecret) {
     if (!auth.password) throw new CommandError(`${name} does not use passwords. Pass --token-secret.`);
     const password = named(await values.named(passwordSecret, 'password'));
-    // As in the operator, only a Secret in the shape of kubernetes.io/basic-auth names the user.
+    // As in the operator, the username is read only from a Secret with the keys of kubernetes.io/basic-auth.
     const sameSecret = password.source.key === 'password' ? [{ ...password.source, key: 'username' }] : [];
     return { password, username: await values.first(sameSecret) };
   }
@@ -85,7 +86,7 @@ async function namedLogin({ flags, values, workload }: CredentialQuery): Promise
 
 async function readToken(path: string): Promise<ResolvedValue> {
   const text = await readFile(path, 'utf8').catch((error: unknown) => {
-    // Without the path, which may be a token that was pasted in its place.
+    // Omit the path, which may be a token pasted by mistake.
     throw new CommandError(`Cannot read the file of --token-file: ${messageOf(error).replace(/,.*/s, '')}.`);
   });
   if (text.trim() === '') throw new CommandError(`File ${path} is empty.`);
@@ -118,7 +119,7 @@ async function userIn(usersFile: UsersFile, { flags, values, isForManifest }: Cr
       ? (admins.find(({ username }) => username === usersFile.username) ?? admins[0])
       : known.find(({ username }) => username === flags.username);
   if (!user) return {};
-  // The pod does not reference the copy, so it counts only if the pod has that very password already.
+  // The pod does not reference the copy, so accept it only if it equals the password that the pod already has.
   const copy = await values.first(isForManifest ? [usersFile.copyOf(file.source)] : [], (it) => it === user.password);
   return {
     password: { source: file.source, value: user.password, isNamed: false, isEmbedded: true, copy: copy?.source },
@@ -130,7 +131,7 @@ function parseUsers(text: string): z.output<typeof users> {
   try {
     return users.parse(JSON.parse(text));
   } catch {
-    // The error would quote the file.
+    // Drop the error, which would quote passwords from the file.
     return [];
   }
 }

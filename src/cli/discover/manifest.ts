@@ -10,7 +10,7 @@ import type { KeyRef } from './container.ts';
 import type { Credential, StoreCredentials } from './credentials.ts';
 import type { Group } from './workloads.ts';
 
-/** Everything that is known about how to reach the pods of a store. */
+/** The StatefulSets of a store and the settings for connecting to its pods. */
 export interface DiscoveredStore {
   readonly group: Group;
   readonly port: number;
@@ -18,7 +18,7 @@ export interface DiscoveredStore {
   readonly serverName: string | undefined;
   readonly ca: KeyRef | undefined;
   readonly credentials: StoreCredentials;
-  /** By StatefulSet, where the member is not named after its pod. */
+  /** `memberId` templates by StatefulSet, for members that are not named after their pods. */
   readonly memberIds: ReadonlyMap<string, string>;
 }
 
@@ -37,7 +37,7 @@ export function specOf(discovered: DiscoveredStore) {
   };
 }
 
-/** The same as the operator reads it. Throws `CommandError` if the API server would reject it. */
+/** The spec as the operator decodes it. Throws `CommandError` if the API server would reject it. */
 export function validSpecOf(discovered: DiscoveredStore): RaftClusterSpec {
   const metadata = { name: '-', namespace: '-', uid: '-', resourceVersion: '-', generation: 1, creationTimestamp: '-' };
   const { spec } = decodeRaftCluster({ metadata, spec: specOf(discovered) });
@@ -93,13 +93,13 @@ function restApiOf({ group: [{ hints }], credentials: { apiKey } }: DiscoveredSt
 
 interface NamedPod {
   readonly ordinal: number;
-  /** What the pod calls its member. */
+  /** The member name that the pod reports. */
   readonly member: string;
 }
 
 /** A `memberId` template that gives every one of these pods the name that it reports. Undefined if there is none. */
 export function deriveMemberId(set: string, namespace: string, pods: readonly NamedPod[]): string | undefined {
-  // Ordinal 0 is the least telling: a name may contain that digit for other reasons.
+  // Use the highest ordinal, because a name may contain 0 for other reasons.
   const [last] = pods.toSorted((a, b) => b.ordinal - a.ordinal);
   if (!last || !/^[-A-Za-z0-9._:@]{1,200}$/.test(last.member)) return undefined;
   const { member, ordinal } = last;

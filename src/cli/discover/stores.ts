@@ -2,7 +2,7 @@ import type { StoreType } from '../../api/stores.ts';
 import { runsEtcd } from '../../stores/etcd/startup.ts';
 import type { Container, KeyRef, Source } from './container.ts';
 
-/** What a container shows about the admin API of its store. Lists are candidates, of which the first that exists counts. */
+/** Admin API settings derived from a container. Each list holds candidates, and the first that exists is used. */
 export interface Hints {
   readonly port?: number | undefined;
   readonly isTls?: boolean | undefined;
@@ -15,9 +15,9 @@ export interface Hints {
   readonly restPort?: number | undefined;
   /** StatefulSets of one namespace with the same value form one Raft cluster. */
   readonly cluster?: string | undefined;
-  /** Its pods join a cluster that another StatefulSet bootstraps. */
+  /** True if the pods join a cluster that another StatefulSet bootstraps. */
   readonly isAuxiliary?: boolean;
-  /** What a query changes in the store. */
+  /** A note for the user if a query writes to the store. */
   readonly sideEffect?: string;
 }
 
@@ -35,7 +35,7 @@ interface Profile {
   readonly hints: (container: Container) => Hints;
 }
 
-/** How each store and its charts configure a pod. The first match counts. */
+/** How each store and its charts configure a pod. The first matching profile is used. */
 export const profiles: Readonly<Record<StoreType, Profile>> = {
   Arc: {
     matches: ({ spec }) => spec.env.keys().some((name) => name.startsWith('ARC_CLUSTER_')),

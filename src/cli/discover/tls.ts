@@ -39,7 +39,7 @@ export function isTrustAnchor(bundle: string, chain: readonly X509Certificate[])
   });
 }
 
-/** A name in the certificate of `pod` that should hold for its peers too. Undefined: verify the pod IP. */
+/** A name in the pod's certificate that should also be valid for its peers. Undefined means the pod IP is verified. */
 export function serverNameIn(
   certificate: X509Certificate,
   { name, subdomain, namespace }: Pick<CachedPod, 'name' | 'subdomain' | 'namespace'>,

@@ -14,7 +14,7 @@ export interface ResolvedValue<S extends Source = Source> {
 
 /** Reads keys of the Secrets and ConfigMaps of one namespace, each object once. */
 export class ValueReader {
-  /** Why a candidate could not be read. */
+  /** Messages for the candidates that could not be read. */
   readonly readErrors = new Set<string>();
   readonly #api: Pick<Api, 'find'>;
   readonly #namespace: string;
@@ -39,10 +39,12 @@ export class ValueReader {
     return undefined;
   }
 
-  /** A key that the user named. Without a key it is `usualKey`, or the Secret's only one. Throws `CommandError`. */
+  /**
+   * Reads the key that a flag names. It defaults to the Secret's only key, or else `usualKey`. Throws `CommandError`.
+   */
   async named({ flag, name, key }: SecretFlag, usualKey: string): Promise<ResolvedValue<KeyRef>> {
     const secret = await this.#object({ kind: 'Secret', name });
-    // The name is not quoted: it may be a credential that was pasted in its place.
+    // Omit the name, which may be a credential pasted by mistake.
     if (!secret) throw new CommandError(`The Secret of ${flag} does not exist in namespace ${this.#namespace}.`);
     const keys = Object.keys(at(secret, 'data') ?? {});
     const source = { kind: 'Secret', name, key: key ?? (keys.length === 1 ? keys.join('') : usualKey) } as const;

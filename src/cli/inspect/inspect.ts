@@ -32,7 +32,7 @@ interface InspectOptions {
 export interface Inspection extends Observed {
   readonly discovered: DiscoveredStore;
   readonly snapshot: Snapshot;
-  /** Why a pod was not reached, by name, where the cause is not the store. */
+  /** By pod name, why a pod was not reached, if the store is not the cause. */
   readonly unreached: ReadonlyMap<string, string>;
   /** Why credentials or certificates of the pod template were not used. */
   readonly readErrors: readonly string[];
@@ -67,7 +67,7 @@ export async function inspect(session: Session, options: InspectOptions): Promis
   const { memberId } = flags;
   const memberIds = new Map(memberId === undefined ? [] : named.map((name) => [name, memberId]));
   const given = { group, port, isTls, serverName: flags.serverName, ca: namedCa?.source, credentials, memberIds };
-  // Before anything is sent.
+  // Validate the settings before anything is sent.
   validSpecOf(given);
   for (const line of describeUse(credentials, hints.sideEffect)) note(line);
 
@@ -106,7 +106,9 @@ export async function inspect(session: Session, options: InspectOptions): Promis
   }
 }
 
-/** A RaftCluster sends its credentials to all its StatefulSets, so a sibling that must not get them is left out. */
+/**
+ * The operator sends a RaftCluster's credentials to all its StatefulSets, so skip siblings that must not receive them.
+ */
 function eligibleSets(options: InspectOptions, credentials: StoreCredentials, note: (text: string) => void): Group {
   const { group, named, isForManifest = false } = options;
   const [first = group[0], ...rest] = group.filter(({ set, podSpec }) => {

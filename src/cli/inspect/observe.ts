@@ -40,7 +40,7 @@ export interface Observed {
   readonly context: Context;
 }
 
-/** One poll by the operator's `Observer`, assessed by its `decide`. The action that `decide` returns is dropped. */
+/** Polls once with the operator's `Observer` and assesses the result with `decide`, whose action is discarded. */
 export async function observe(query: Query): Promise<Observed> {
   const { spec, snapshot, scaling } = query;
   const clock = slowClock(query.clock);
@@ -71,7 +71,7 @@ export async function observe(query: Query): Promise<Observed> {
     caches: cachesOf(snapshot),
     client: { get: async (resource, key) => query.api.get(resource, key) },
     clock,
-    // A busy observer skips its test of the right to remove, which for some stores is a removal request.
+    // A busy observer skips the removal permission probe, which for some stores is a removal request.
     isBusy: () => true,
   });
   const memory = newMemory(cluster.uid, clock.now().monotonic, 0);
@@ -114,9 +114,9 @@ function cachesOf({ sets, pods }: Snapshot): Caches {
 const slowdown = 100;
 
 /**
- * The clock that the operator's rule gets in the plugin. Its limits, such as 250 ms for a straggler and 2 s for the age of
- * a response, suit a client in the cluster that is about to act. Over port forwarding they would report healthy members as
- * not live. On this clock only the request timeouts, which run in real time, end a wait.
+ * Slows the clock for the operator's code. Its limits, such as 250 ms for a straggler and 2 s for the age of a
+ * response, suit an in-cluster client that is about to act. Over port forwarding they would report healthy members as
+ * not live. With this clock only request timeouts, which run in real time, end a wait.
  */
 function slowClock(real: Clock): Clock {
   return {

@@ -53,7 +53,7 @@ export class Tunnels {
     return unused?.readable === true ? unused : this.#open(pod, port);
   }
 
-  /** Why the admin API of this pod could not be reached, if Kubernetes said so. */
+  /** Why the admin API of this pod could not be reached, if Kubernetes reported a cause. */
   failureOf(uid: string): string | undefined {
     const reported = this.#latest.get(uid)?.failure;
     if (reported === undefined) return this.#failures.get(uid);

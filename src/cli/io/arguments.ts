@@ -20,7 +20,7 @@ const kinds: readonly (readonly [RegExp, Targets['kind']])[] = [
 ];
 const objectName = /^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$/;
 
-/** Reads `TYPE/NAME...`, `TYPE NAME...` or `NAME...`, as kubectl does. A bare name is of the kind `implied`. */
+/** Parses `TYPE/NAME...`, `TYPE NAME...` or `NAME...`, as kubectl does. A bare name has the kind `implied`. */
 export function parseTargets(args: readonly string[], implied: Targets['kind']): Targets {
   const [head = '', ...rest] = args.map((word) => word.trim());
   const leading = rest.length > 0 ? kindOf(head) : undefined;
@@ -73,7 +73,7 @@ export function splitShortFlags(args: readonly string[]): readonly string[] {
   return args.flatMap((word) => (/^-[no]=/.test(word) ? [word.slice(0, 2), word.slice(3)] : word));
 }
 
-/** What the user says about a store. Each flag overrides what the pod template shows. */
+/** Connection flags. Each overrides the value derived from the pod template. */
 export interface StoreFlags {
   readonly store?: StoreType;
   readonly port?: number;
@@ -104,7 +104,7 @@ const flagsByField: Readonly<Record<string, string>> = {
   'members[].memberId': '--member-id',
 };
 
-/** The operator's messages name fields of a RaftCluster. Without one, the user sets flags. */
+/** Replaces RaftCluster fields in an operator message with the equivalent flags. */
 export function inTermsOfFlags(message: string): string {
   return message.replaceAll(
     /\bspec\.((?:store|admin|members\[\d*\])(?:\.\w+)+)/g,

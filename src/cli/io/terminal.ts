@@ -18,7 +18,7 @@ interface Stream {
 const colours = { healthy: 'green', findings: 'red', unknown: 'yellow' } as const;
 const eraseLine = '\r\x1b[K';
 
-/** The only way to the user's screen. Everything is escaped here, so no caller can pass on a control character. */
+/** All output is written and escaped here, so that no caller can print a control character. */
 export class Terminal {
   readonly #out: Stream;
   readonly #err: Stream;
@@ -52,7 +52,7 @@ export class Terminal {
     this.#out.write(text);
   }
 
-  /** On standard error, so that the result can be piped. */
+  /** Writes to standard error, so that the result can be piped. */
   note(...lines: readonly string[]): void {
     const progress = this.#progress;
     this.progress('');
@@ -91,7 +91,7 @@ export function table(rows: readonly (readonly Span[])[]): readonly Line[] {
 /** Control characters, line separators, lone surrogates, and format characters such as those that reverse text. */
 const unsafe = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
-/** Text that a terminal shows as it is, on one line. */
+/** Escapes text so that a terminal shows it literally, on one line. */
 export function escapeText(text: string): string {
   return text.replaceAll(unsafe, (character) => {
     const code = (character.codePointAt(0) ?? 0).toString(16);

@@ -17,7 +17,7 @@ export interface Permission {
   readonly resource: Resource;
   readonly subresource?: string;
   readonly name?: string;
-  /** Undefined: all namespaces, or a resource without any. */
+  /** Undefined for all namespaces or a cluster-scoped resource. */
   readonly namespace?: string | undefined;
 }
 
@@ -38,7 +38,7 @@ export function describePermission({ verb, resource, subresource, name, namespac
 /** Milliseconds for one request. */
 const timeout = 30_000;
 
-/** The API server, with no method that changes anything. Throws `Forbidden` or `KubeError`. */
+/** A read-only client for the API server. Throws `Forbidden` or `KubeError`. */
 export class Api {
   readonly #client: KubeClient;
   /** For responses that are not stored objects. */
@@ -84,7 +84,7 @@ export class Api {
     return String(field(await this.#send({ what: 'GET version', method: 'GET', path: '/version' }), 'gitVersion'));
   }
 
-  /** Whether the current user, or else `account`, has the permission. A review is not stored. */
+  /** Whether `account` (default: the current user) has the permission. The API server does not store access reviews. */
   async allows(permission: Permission, account?: Required<ObjectKey>): Promise<boolean> {
     const { resource, ...attributes } = permission;
     const kind = account ? 'SubjectAccessReview' : 'SelfSubjectAccessReview';
@@ -130,7 +130,7 @@ export function listAt(value: unknown, ...path: readonly string[]): readonly unk
   return Array.isArray(found) ? found : [];
 }
 
-/** Undefined for anything but a string with content. */
+/** Undefined unless the field is a non-empty string. */
 export function textAt(value: unknown, ...path: readonly string[]): string | undefined {
   const found = at(value, ...path);
   return typeof found === 'string' && found !== '' ? found : undefined;

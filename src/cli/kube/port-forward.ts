@@ -43,14 +43,14 @@ export function portForwarder(connection: KubeConnection): Forward {
 
 /** A forwarded connection. */
 export class Tunnel extends Duplex {
-  /** What the node reported, such as that nothing listens on the port. */
+  /** The error that the node reported, such as a refused connection. */
   failure: string | undefined;
   readonly #input = new PassThrough();
   #close = (): void => {};
 
   constructor() {
     super({ allowHalfOpen: false });
-    // It can fail before anything reads from it.
+    // The tunnel can fail before a reader attaches an error handler.
     this.on('error', () => {});
   }
 

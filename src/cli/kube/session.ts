@@ -14,7 +14,7 @@ import { Api } from './api.ts';
 import { portForwarder } from './port-forward.ts';
 import type { Forward } from './port-forward.ts';
 
-/** What the process supplies. */
+/** The dependencies that `main.ts` injects. */
 export interface Host {
   readonly terminal: Terminal;
   readonly clock: Clock;
@@ -31,7 +31,7 @@ export interface Session extends Host {
   readonly api: Api;
   readonly forward: Forward;
   readonly namespace: string;
-  /** Undefined: text. */
+  /** Undefined for text output. */
   readonly output: Format | undefined;
 }
 

@@ -54,14 +54,16 @@ function stateCause({ context: { state, raft } }: Inspection): readonly string[]
   return isOfPod ? [] : [message];
 }
 
-/** What the conditions leave out because the plugin knows no history: the case of a lost quorum, and a failed comparison. */
+/**
+ * Notes on a possible quorum loss or a failed comparison. The conditions omit both, because the plugin has no history.
+ */
 function lossNotes({ context: { state, facts, settings, raft }, unreached }: Inspection): readonly string[] {
   const { comparison } = facts;
   if (comparison?.kind === 'failed') return [`The data of the members was not compared: ${comparison.cause}.`];
   if (state.problem?.reason !== 'AdminUnreachable' || raft.claims.highest) return [];
   const loss = dataLossAdvice(facts, settings, raft);
   if (loss !== undefined) return [loss];
-  // If the plugin reached no pod, the cause is more likely on its own side.
+  // If no pod was reached, the cause is more likely on the plugin's side.
   if (raft.newest.keys().every((pod) => unreached.has(pod))) return [];
   return [
     'Cannot determine whether quorum is lost, or which voters still have their data. Before you scale up or restart a pod, ' +
@@ -69,13 +71,13 @@ function lossNotes({ context: { state, facts, settings, raft }, unreached }: Ins
   ];
 }
 
-/** One line for each distinct reason why members are not live or pods gave no view. */
+/** One line for each distinct reason why members are not live or pods returned no view. */
 function podCauses({ context, unreached }: Inspection, members: readonly MemberReport[]): readonly string[] {
   const { raft } = context;
   const causes = new Map<string, string>();
   for (const [pod, { result }] of raft.newest) {
     if (result.kind === 'view') continue;
-    // Without the address, so that pods with the same problem share a line.
+    // Strip the address, so that pods with the same problem share a line.
     const message = result.message.replace(/^(GET|POST) https?:\S+: /, '');
     causes.set(pod, unreached.get(pod) ?? (/[.?!]$/.test(message) ? message : `${message}.`));
   }

@@ -64,7 +64,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
   };
 }
 
-/** Why the status says nothing about the present. */
+/** Why the status is stale, or undefined if it is current. */
 function staleness({ generation, spec, status }: StoredCluster): string | undefined {
   if (status.observedGeneration !== generation)
     return 'The operator has not reconciled the current spec. If this persists, run `kubectl raft check`.';

@@ -12,7 +12,7 @@ export interface MemberReport {
   readonly id: string;
   readonly isVoter: boolean;
   readonly role: 'leader' | 'follower' | 'voter' | 'non-voter';
-  /** Absent: it belongs to none of the StatefulSets. */
+  /** Absent if the member belongs to none of the StatefulSets. */
   readonly pod?: string;
   readonly podStatus: string;
   /**
@@ -21,11 +21,11 @@ export interface MemberReport {
    * - `unknown`: its pod exists and was not reached, or it has no known pod.
    */
   readonly state: 'live' | 'dead' | 'not live' | 'unknown';
-  /** What the operator does about it. Only from a RaftCluster. */
+  /** The member's reason in the status. Set only in a report on a RaftCluster. */
   readonly reason?: string;
 }
 
-/** With these, an absent pod does not show that the member is gone. */
+/** With these reasons, an absent pod does not show that the member is dead. */
 const inconclusiveReasons: ReadonlySet<string> = new Set([
   'IdentityAmbiguous',
   'StillAlive',
@@ -33,7 +33,7 @@ const inconclusiveReasons: ReadonlySet<string> = new Set([
   'TargetReplaced',
 ]);
 
-/** Combines a member's row in the status with its pod as it is now. `hasResponded`: the member itself gave a view. */
+/** Combines a member's status row with its current pod. `hasResponded` is true if the member itself returned a view. */
 export function memberReport(
   row: MemberRow,
   status: RaftClusterStatus,
@@ -68,7 +68,7 @@ function stateOf(
   return { podStatus: 'scaled away', state: inconclusiveReasons.has(reason) || isMisread ? 'unknown' : 'dead' };
 }
 
-/** What removing these members could cost, by the operator's own check. One line for each member at risk. */
+/** One line for each of these members whose removal could lose data, according to the operator's data check. */
 export function dataRisks(members: readonly MemberReport[], context: Context): readonly string[] {
   const { facts, settings, raft, traits } = context;
   return raft.configuration

@@ -8,7 +8,7 @@ import type { Inspection } from '../inspect/inspect.ts';
 import { dataRisks } from './members.ts';
 import type { Preview, Report } from './report.ts';
 
-/** What scaling one StatefulSet down in one step would do. Whether that is safe is the operator's `minSafeReplicas`. */
+/** Previews scaling one StatefulSet down in one step. The operator's `minSafeReplicas` decides whether it is safe. */
 export function previewOf(inspection: Inspection, report: Report, statefulSet: string, replicas: number): Preview {
   const { status, snapshot, context } = inspection;
   const set = snapshot.sets.get(statefulSet);

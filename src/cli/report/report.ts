@@ -115,7 +115,7 @@ export function faultsIn(status: RaftClusterStatus): readonly Condition[] {
   return [
     health?.status === 'False' && health,
     sync?.reason === 'MemberMissing' && sync,
-    // Otherwise it only repeats why the state is unknown.
+    // Without a healthy quorum, Stalled only repeats why the state is unknown.
     health?.status === 'True' && stalled?.status === 'True' && stalled,
   ].filter((condition) => condition !== false);
 }

@@ -13,7 +13,7 @@ const tones: Readonly<Record<MemberReport['state'], Verdict>> = {
   unknown: 'unknown',
 };
 
-/** A report for people: the verdict first. `now` is wall time in milliseconds. */
+/** Renders a report as text, verdict first. `now` is wall time in milliseconds. */
 export function reportText(report: Report, now: number): readonly Line[] {
   const { namespace, name, verdict, summary, members, notes, preview, removals = [] } = report;
   const paragraphs: readonly (readonly Line[])[] = [
