@@ -4,7 +4,7 @@ import { dataLossAdvice } from '../../membership/assess/quorum-advice.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { dataRisks, memberReport } from './members.ts';
+import { byName, dataRisks, memberReport } from './members.ts';
 import type { MemberReport } from './members.ts';
 import { conclude, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
@@ -39,10 +39,6 @@ export function reportFromPods(inspection: Inspection): Report {
     ...conclusion,
     notes: notes.map(inTermsOfFlags),
   };
-}
-
-export function byName(a: MemberReport, b: MemberReport): number {
-  return a.name.localeCompare(b.name, 'en', { numeric: true });
 }
 
 /** Why no leader is verified, unless the cause is a pod that `podCauses` names. */

@@ -3,8 +3,7 @@ import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.t
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import { byName } from './from-pods.ts';
-import { memberReport } from './members.ts';
+import { byName, memberReport } from './members.ts';
 import { conclude, conditionOf, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
 

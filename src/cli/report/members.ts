@@ -81,3 +81,7 @@ export function dataRisks(members: readonly MemberReport[], context: Context): r
     })
     .toSorted();
 }
+
+export function byName(a: MemberReport, b: MemberReport): number {
+  return a.name.localeCompare(b.name, 'en', { numeric: true });
+}
