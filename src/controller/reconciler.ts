@@ -152,7 +152,7 @@ export class Reconciler {
     const { predictedRemoval } = memory;
     if (predictedRemoval && isDue(predictedRemoval, before, memory, now)) {
       // Once: if nothing comes of it, the next pass finds out from the caches what to tell people.
-      this.#remember(before, { memory: { ...memory, upcoming: undefined } });
+      this.#remember(before, { memory: { ...memory, predictedRemoval: undefined } });
       return this.#confirmations.run(async () => this.#confirm(key, before, access, predictedRemoval.intent, signal));
     }
     const observed = await this.#closeBudgetOnError(before, observer.cached(before, access, memory, signal));
