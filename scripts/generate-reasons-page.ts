@@ -1,10 +1,10 @@
 import { reasonTexts } from '../src/api/reasons.ts';
 
-/** docs/reference/reasons.md: every reason with its meaning and its cure. */
+/** docs/reference/reasons.md: every reason with its meaning and its remedy. */
 export function reasonsPage(): string {
   const rows = Object.entries(reasonTexts)
     .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
-    .map(([reason, { meaning, cure }]) => `| \`${reason}\` | ${meaning} | ${cure || 'Nothing.'} |`);
+    .map(([reason, { meaning, remedy }]) => `| \`${reason}\` | ${meaning} | ${remedy || 'Nothing.'} |`);
   return `<!-- Generated from src/api/reasons.ts by \`make generate\`; do not edit. -->
 
 # Reasons

@@ -95,7 +95,7 @@ export class Operator {
       log,
       controller: 'raftcluster.dev/operator',
       instance: holder,
-      foremost: removalAction,
+      priorityAction: removalAction,
       isBusy: () => queue.depth > busyDepth,
     });
     const clients = new TlsClients(options.createHttpClient);

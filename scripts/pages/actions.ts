@@ -21,7 +21,7 @@ const scaling = { fields: ['spec.replicas'], permission: 'rbac.scaleStatefulSets
 const rollouts = { fields: ['spec.disruptionGuard.rollouts'], permission: 'disruptionGuard.rollouts' } as const;
 const addingMembers = {
   ...scaling,
-  needs: 'admits',
+  needs: 'addsLearners',
   fields: [...scaling.fields, 'spec.scaling.addMembers: true'],
 } as const;
 
@@ -41,7 +41,7 @@ const uses: Record<Action['kind'], readonly [Use, ...Use[]]> = {
       fields: ['spec.removal.lostDisks: Remove'],
       permission: 'rbac.readVolumes',
     },
-    { what: 'Remove a live member before its pod is scaled away', needs: 'endsWhenRemoved', ...scaling },
+    { what: 'Remove a live member before its pod is scaled away', needs: 'exitsWhenRemoved', ...scaling },
     { what: 'Remove a learner whose pod never started', ...addingMembers },
   ],
   Scale: [

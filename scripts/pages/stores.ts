@@ -41,8 +41,8 @@ const listed = (versions: readonly string[]): string => versions.join(', ') || '
 const capabilities: readonly (readonly [string, (store: Store) => string])[] = [
   ['All data is in the Raft log', ({ data }) => (data === 'raftLog' ? 'yes' : `no: ${data}`)],
   ['A removed pod rejoins with its old volume', (store) => yesNo(store.capabilities.rejoins)],
-  ['Planned scaling removes a member before its pod stops', (store) => yesNo(store.capabilities.endsWhenRemoved)],
-  ['[`scaling.addMembers`](../guides/scaling.md)', (store) => yesNo(store.capabilities.admits)],
+  ['Planned scaling removes a member before its pod stops', (store) => yesNo(store.capabilities.exitsWhenRemoved)],
+  ['[`scaling.addMembers`](../guides/scaling.md)', (store) => yesNo(store.capabilities.addsLearners)],
   ['[`removal.lostDisks`](../guides/lost-disks.md)', (store) => yesNo(store.capabilities.idBoundToVolume)],
 ];
 

@@ -2,23 +2,23 @@
 export const accessReasons = {
   AdminUnreachable: {
     meaning: 'Too few admin endpoints respond to determine the state of the cluster.',
-    cure:
+    remedy:
       'Check the pod in the message, spec.admin.port, spec.admin.scheme, NetworkPolicies, and that the TLS ' +
       'certificates of the pods are trusted.',
   },
   TokenExpiring: {
     meaning:
       'Event: the static Vault or OpenBao token has reached its maximum TTL, and expires at the time in the message.',
-    cure: 'Put a periodic token into the Secret of spec.admin.tokenSecretRef, or use spec.admin.kubernetesAuth.',
+    remedy: 'Put a periodic token into the Secret of spec.admin.tokenSecretRef, or use spec.admin.kubernetesAuth.',
   },
   AdminUnauthorized: {
     meaning: 'The credentials are missing or were rejected.',
-    cure:
+    remedy:
       'Check the Secrets referenced in spec.admin, or the login error in the message. The message also says when the ' +
       'operator retries, and how to retry now.',
   },
   AdminForbidden: {
     meaning: 'The credentials are valid but not allowed to remove members.',
-    cure: 'Grant the permission that the message names. docs/stores/README.md lists it for each store.',
+    remedy: 'Grant the permission that the message names. docs/stores/README.md lists it for each store.',
   },
 } as const;

@@ -18,17 +18,21 @@ const onlyWhenTrue: ReadonlySet<ConditionType> = new Set(['SizeContested', 'Reco
  * time) only when the condition's status changes; reason, message and observedGeneration are always those of `next`.
  */
 export function setCondition(previous: readonly Condition[], next: ConditionState, now: string): Condition[] {
-  const conditions: Condition[] = [];
+  const updated: Condition[] = [];
   for (const type of conditionTypes) {
     const before = previous.find((known) => known.type === type);
-    const after = type === next.type ? following(before, next, now) : before;
-    if (after) conditions.push(after);
+    const after = type === next.type ? withTransitionTime(before, next, now) : before;
+    if (after) updated.push(after);
   }
-  return conditions;
+  return updated;
 }
 
 /** What becomes of one condition, dated as `setCondition` says; undefined: it is not listed. */
-export function following(before: Condition | undefined, next: ConditionState, now: string): Condition | undefined {
+export function withTransitionTime(
+  before: Condition | undefined,
+  next: ConditionState,
+  now: string,
+): Condition | undefined {
   if (onlyWhenTrue.has(next.type) && next.status !== 'True') return undefined;
   return { ...next, lastTransitionTime: before?.status === next.status ? before.lastTransitionTime : now };
 }

@@ -43,61 +43,64 @@ const rawObject = z.compile(
  * A spec that cannot be used is `invalid`, and so is a status whose memory cannot be understood: to forget a removal in
  * flight or sent, an accepted StatefulSet or an honoured entry could remove a member twice, or one that must stay. Of
  * the rest of a status, which every pass concludes anew, fields and list entries that cannot be understood are left out.
- * Throws a ZodError only for what is no object of an API server at all. `before` is an earlier state of it on the same server:
+ * Throws a ZodError only for what is no object of an API server at all. `previous` is an earlier state of it on the same server:
  * while its generation is the same, so is its spec.
  */
-export function decodeRaftCluster(raw: unknown, before?: DecodedRaftCluster): DecodedRaftCluster {
+export function decodeRaftCluster(raw: unknown, previous?: DecodedRaftCluster): DecodedRaftCluster {
   const object = rawObject.parse(raw);
   const { uid, generation } = object.metadata;
-  const isSameSpec = before?.metadata.uid === uid && before.metadata.generation === generation;
+  const isSameSpec = previous?.metadata.uid === uid && previous.metadata.generation === generation;
   return {
     metadata: object.metadata,
-    spec: isSameSpec ? before.spec : decoded(wholeSpec, object.spec, 'spec'),
+    spec: isSameSpec ? previous.spec : decodeOrInvalid(compiledSpec, object.spec, 'spec'),
     status: decodeStatus(object.status),
   };
 }
 
-const { removal, removals, pendingRemovals, statefulSets, leftovers, decommissioned, ...picture } =
+const { removal, removals, pendingRemovals, statefulSets, leftovers, decommissioned, ...observedFields } =
   raftClusterStatus.shape;
 /** What a status remembers; the rest is its picture of what was seen. */
-const memory = z.object({ removal, removals, pendingRemovals, statefulSets, leftovers, decommissioned });
+const persistedState = z.object({ removal, removals, pendingRemovals, statefulSets, leftovers, decommissioned });
 
 /** Read with every write and every event: compiled that takes a third of the time. */
-const wholeStatus = z.compile(raftClusterStatus);
+const compiledStatus = z.compile(raftClusterStatus);
 /** Read of all RaftClusters at once at a start. */
-const wholeSpec = z.compile(raftClusterSpec);
+const compiledSpec = z.compile(raftClusterSpec);
 
 function decodeStatus(raw: Readonly<Record<string, unknown>>): RaftClusterStatus | Invalid {
-  const whole = wholeStatus.safeParse(raw);
-  if (whole.success) return asWritten(whole.data);
-  const remembered = decoded(memory, raw, 'status');
-  if ('invalid' in remembered) return remembered;
-  const understood = Object.entries(picture)
-    .map(([name, schema]) => [name, salvaged(schema, raw[name])])
+  const whole = compiledStatus.safeParse(raw);
+  if (whole.success) return withoutDefaultGeneration(whole.data);
+  const persisted = decodeOrInvalid(persistedState, raw, 'status');
+  if ('invalid' in persisted) return persisted;
+  const validEntries = Object.entries(observedFields)
+    .map(([name, schema]) => [name, dropInvalid(schema, raw[name])])
     .filter(([, value]) => value !== undefined);
-  return { ...remembered, ...asWritten(raftClusterStatus.parse(Object.fromEntries(understood))) };
+  return { ...persisted, ...withoutDefaultGeneration(raftClusterStatus.parse(Object.fromEntries(validEntries))) };
 }
 
 /** Without the generation that stands for none. */
-function asWritten({ observedGeneration, ...rest }: z.output<typeof raftClusterStatus>): RaftClusterStatus {
+function withoutDefaultGeneration({
+  observedGeneration,
+  ...rest
+}: z.output<typeof raftClusterStatus>): RaftClusterStatus {
   const isWritten = observedGeneration !== undefined && observedGeneration !== unwrittenStatus.observedGeneration;
   return { ...(isWritten && { observedGeneration }), ...rest };
 }
 
 /** `value`, or of a list the entries that can be understood, or nothing. */
-function salvaged(schema: z.ZodType, value: unknown): unknown {
+function dropInvalid(schema: z.ZodType, value: unknown): unknown {
   const whole = schema.safeParse(value);
   if (whole.success || !Array.isArray(value)) return whole.data;
   return schema.safeParse(value.filter((entry) => schema.safeParse([entry]).success)).data;
 }
 
-function decoded<T>(schema: z.ZodType<T>, value: unknown, path: string): T | Invalid {
+function decodeOrInvalid<T>(schema: z.ZodType<T>, value: unknown, path: string): T | Invalid {
   const result = schema.safeParse(value);
-  return result.success ? result.data : { invalid: clipped(inWords(result.error, path)) };
+  return result.success ? result.data : { invalid: clipped(formatIssues(result.error, path)) };
 }
 
 /** One sentence a field. Of several about one field the last: rules come after patterns, and name the cure. */
-function inWords({ issues }: z.ZodError, root: string): string {
+function formatIssues({ issues }: z.ZodError, root: string): string {
   const fields = new Map(issues.map(({ path, message }) => [pathOf(root, path), message]));
   return [...fields].map(([field, message]) => `${field}: ${message}`).join('; ');
 }

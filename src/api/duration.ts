@@ -1,4 +1,4 @@
-import { Recent } from './recent.ts';
+import { RecentCache } from './recent.ts';
 
 /**
  * The durations that a spec may hold: whole hours, minutes and seconds, each with its unit (`60s`, `5m`, `1m30s`). Every
@@ -9,11 +9,11 @@ export const durationPattern = /^([0-9]{1,5}[hms]){1,3}$/;
 const milliseconds: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1_000 };
 
 /** The same few are asked for with every request. */
-const known = new Recent<string, number>(100);
+const parsed = new RecentCache<string, number>(100);
 
 /** Milliseconds. Throws a RangeError for a text that does not match `durationPattern`; a decoded spec holds none. */
 export function parseDuration(text: string): number {
-  return known.get(text, readDuration);
+  return parsed.get(text, readDuration);
 }
 
 function readDuration(text: string): number {

@@ -9,194 +9,197 @@ interface ReasonText {
   /** What is so, in one sentence. */
   readonly meaning: string;
   /** What a person does about it; `''`: nothing. */
-  readonly cure: string;
+  readonly remedy: string;
 }
 
 const texts = {
   InRange: {
     meaning: 'The pod is desired by its StatefulSet, so its member is kept even if it is not live.',
-    cure: '',
+    remedy: '',
   },
   Settling: {
     meaning:
       'The pod is gone. The operator is waiting for spec.removal.delay to elapse, or for the store to report the ' +
       'member as silent for long enough.',
-    cure: '',
+    remedy: '',
   },
-  RemovingVoter: { meaning: 'The member is being removed, or is next to be removed.', cure: '' },
-  Removed: { meaning: 'Event: the member was removed, and the result was verified.', cure: '' },
+  RemovingVoter: { meaning: 'The member is being removed, or is next to be removed.', remedy: '' },
+  Removed: { meaning: 'Event: the member was removed, and the result was verified.', remedy: '' },
   NotRemoved: {
     meaning: 'Event: the removal did not take effect. The operator retries after a backoff.',
-    cure: 'If this repeats, check the logs of the leader (status.leader): it responds but does not remove the member.',
+    remedy:
+      'If this repeats, check the logs of the leader (status.leader): it responds but does not remove the member.',
   },
-  CleaningUp: { meaning: 'Event: leftover records of a former member are being removed from the store.', cure: '' },
+  CleaningUp: { meaning: 'Event: leftover records of a former member are being removed from the store.', remedy: '' },
   RemovalUnconfirmed: {
     meaning: 'A removal request was sent and its result cannot be verified yet, or it failed and will be retried.',
-    cure:
+    remedy:
       'The message says what prevents verification. Restore unavailable voters first: the removal can still take ' +
       'effect when they return.',
   },
-  Queued: { meaning: 'Another removal is in flight. Members are removed one at a time.', cure: '' },
+  Queued: { meaning: 'Another removal is in flight. Members are removed one at a time.', remedy: '' },
   ObserveOnly: {
     meaning: 'All safety checks pass, but spec.removal.mode is Observe.',
-    cure: 'Set spec.removal.mode to Automatic to enable removals.',
+    remedy: 'Set spec.removal.mode to Automatic to enable removals.',
   },
   BudgetSpent: {
     meaning: 'The limit of spec.removal.maxPerHour removals in the last hour has been reached.',
-    cure: 'Wait, or increase spec.removal.maxPerHour if this many removals are intended.',
+    remedy: 'Wait, or increase spec.removal.maxPerHour if this many removals are intended.',
   },
   SetNotObserved: {
     meaning: 'The StatefulSet controller has not yet observed the latest spec of the StatefulSet.',
-    cure: 'If this persists, check that kube-controller-manager is running and can reach the API server.',
+    remedy: 'If this persists, check that kube-controller-manager is running and can reach the API server.',
   },
   PodPresent: {
     meaning: 'The pod was scaled away but still exists.',
-    cure:
+    remedy:
       'If the pod is not deleted, check the StatefulSet controller. Delete a pod that the StatefulSet does not own ' +
       'manually.',
   },
   PodTerminating: {
     meaning: 'The pod is terminating, so its process may still be running.',
-    cure: 'If its node is permanently lost, delete the Node object or force-delete the pod.',
+    remedy: 'If its node is permanently lost, delete the Node object or force-delete the pod.',
   },
   Protected: {
     meaning:
       'The ordinal is protected, because a first pod that restarts with an empty volume could bootstrap a second ' +
       'cluster.',
-    cure: 'If the member is permanently gone, add its ID to spec.decommission.',
+    remedy: 'If the member is permanently gone, add its ID to spec.decommission.',
   },
   Unmanaged: {
     meaning: 'The member does not belong to any StatefulSet in spec.members.',
-    cure: 'Add its StatefulSet to spec.members. If the member is permanently gone, add its ID to spec.decommission.',
+    remedy: 'Add its StatefulSet to spec.members. If the member is permanently gone, add its ID to spec.decommission.',
   },
   IdentityAmbiguous: {
     meaning: 'The member ID maps to more than one pod, or its address and its ID refer to different pods.',
-    cure: 'Change the spec.members[].memberId templates so that every pod has a unique ID.',
+    remedy: 'Change the spec.members[].memberId templates so that every pod has a unique ID.',
   },
   IdentityMismatch: {
     meaning:
       'A pod reports an ID that does not match spec.members[].memberId, or no pod has confirmed the template yet.',
-    cure: 'Correct spec.members[].memberId. If all pods of the StatefulSet are gone, use spec.decommission.',
+    remedy: 'Correct spec.members[].memberId. If all pods of the StatefulSet are gone, use spec.decommission.',
   },
   TargetConflict: {
     meaning:
       'An older RaftCluster in the namespace lists the same StatefulSet. The operator acts only on the older one.',
-    cure: 'Delete one of the two RaftClusters, or remove the StatefulSet from one of them.',
+    remedy: 'Delete one of the two RaftClusters, or remove the StatefulSet from one of them.',
   },
   TargetMissing: {
     meaning: 'A StatefulSet in spec.members does not exist or is being deleted.',
-    cure:
+    remedy:
       'Create the StatefulSet or correct spec.members[].statefulSet. Use spec.decommission for members that will ' +
       'not return.',
   },
   TargetReplaced: {
     meaning:
       'A StatefulSet was recreated under the same name. The operator accepts it once all its pods are live members.',
-    cure: 'Wait until every pod of the new StatefulSet has joined, or use spec.decommission.',
+    remedy: 'Wait until every pod of the new StatefulSet has joined, or use spec.decommission.',
   },
   Hibernating: {
     meaning:
       'All StatefulSets of the cluster are scaled to 0. The operator treats this as hibernation, not as a scale-down.',
-    cure: 'Scale up to resume. No member is removed in the meantime.',
+    remedy: 'Scale up to resume. No member is removed in the meantime.',
   },
   StillAlive: {
     meaning: 'The pod is gone, but a process still responds or sends heartbeats as this member.',
-    cure: 'Find and stop the process that still runs with this member ID.',
+    remedy: 'Find and stop the process that still runs with this member ID.',
   },
   DecommissionSpent: {
     meaning: 'This spec.decommission entry was already applied, and the ID has rejoined since.',
-    cure: 'Remove the entry from spec.decommission. Add it again only if the member is permanently gone again.',
+    remedy: 'Remove the entry from spec.decommission. Add it again only if the member is permanently gone again.',
   },
   Absent: {
     meaning: 'This ID in spec.decommission is not a member.',
-    cure: 'Remove the entry from spec.decommission.',
+    remedy: 'Remove the entry from spec.decommission.',
   },
   TargetIsLeader: {
     meaning: 'The member is the leader, or the node that would receive the removal request.',
-    cure: '',
+    remedy: '',
   },
   QuorumGuard: {
     meaning: 'Removing this member would leave too few live voters for quorum.',
-    cure: 'Restore the voters that are not live. The QuorumHealthy condition lists each with its cause.',
+    remedy: 'Restore the voters that are not live. The QuorumHealthy condition lists each with its cause.',
   },
   MinVoters: {
     meaning: 'The removal would leave fewer voters than spec.removal.minVoters.',
-    cure: 'Lower spec.removal.minVoters, or scale up.',
+    remedy: 'Lower spec.removal.minVoters, or scale up.',
   },
   DataAtRisk: {
     meaning: 'Removing the member could destroy data that is stored outside the Raft log.',
-    cure: 'Scale back up with the member’s PVC, move its replicas to other members, then scale down again. To accept the loss instead, add the member’s status.members[].departure to spec.removal.acceptDataLoss.',
+    remedy:
+      'Scale back up with the member’s PVC, move its replicas to other members, then scale down again. To accept the loss instead, add the member’s status.members[].departure to spec.removal.acceptDataLoss.',
   },
   DataMayExpire: {
     meaning:
       'Event: a removed Arc writer may have had unpublished files, which Arc can delete a day after the removal.',
-    cure: 'Before the time in the event, scale back up with the writer’s PVC so that it can publish them.',
+    remedy: 'Before the time in the event, scale back up with the writer’s PVC so that it can publish them.',
   },
   NoLeader: {
     meaning: 'Enough voters respond to form a quorum, but they have no leader.',
-    cure:
+    remedy:
       'Wait for an election. If none succeeds within a minute, check the logs of the responding voters and that ' +
       'they can reach each other on the Raft port.',
   },
   QuorumLost: {
     meaning: 'Too few voters are live for quorum, so the store cannot elect a leader.',
-    cure: 'Follow the message, which says whether enough voters still have their data. Do not start pods on empty volumes. Removing members cannot help: without quorum, no membership change commits.',
+    remedy:
+      'Follow the message, which says whether enough voters still have their data. Do not start pods on empty volumes. Removing members cannot help: without quorum, no membership change commits.',
   },
   SplitBrain: {
     meaning: 'Several nodes claim to be the leader, or the nodes belong to different clusters or hold different data.',
-    cure:
+    remedy:
       'Stop the pods of the wrong cluster. The message gives the term and voter count of each. No member is ' +
       'removed in the meantime.',
   },
   ViewsDisagree: {
     meaning: 'The nodes do not yet agree on the leader, term or Raft configuration.',
-    cure:
+    remedy:
       'This usually resolves within seconds. If it persists, check the logs of the nodes in the message and that ' +
       'they can reach the leader on the Raft port.',
   },
   ...accessReasons,
   NotClustered: {
     meaning: 'The pods respond, but report that clustering is not enabled.',
-    cure: 'Check the clustering settings and licence of the store.',
+    remedy: 'Check the clustering settings and licence of the store.',
   },
   StoreAlarm: {
     meaning: 'The store has raised an alarm and rejects requests, for example because it has run out of space.',
-    cure: 'Fix the cause that the message names, then disarm the alarm in the store.',
+    remedy: 'Fix the cause that the message names, then disarm the alarm in the store.',
   },
   StoreAnswerInvalid: {
     meaning: 'The response of a node cannot be parsed.',
-    cure:
+    remedy:
       'Check that spec.admin.port is the admin port of the store and that the store version is supported. No ' +
       'member is removed in the meantime.',
   },
   StoreUnsupported: {
     meaning: 'This version of the store has no endpoint to remove members.',
-    cure: 'Upgrade the store (Arc: v26.05.1 or newer).',
+    remedy: 'Upgrade the store (Arc: v26.05.1 or newer).',
   },
   LeaderUnmanaged: {
     meaning: 'The leader is outside the StatefulSets in spec.members, so the operator cannot query it.',
-    cure: 'Add its StatefulSet to spec.members.',
+    remedy: 'Add its StatefulSet to spec.members.',
   },
   InvalidSpec: {
     meaning: 'The spec is invalid, or a StatefulSet has too many replicas. The message names the field.',
-    cure: 'Correct the field.',
+    remedy: 'Correct the field.',
   },
   DeadVoterPending: {
     meaning: 'A dead member is still in the Raft configuration.',
-    cure:
+    remedy:
       'If spec.removal.mode is Observe, set it to Automatic or remove the member manually. If the RemovalBlocked ' +
       'condition is True, follow its message. Otherwise the operator removes the member when its wait ends.',
   },
   MemberMissing: {
     meaning:
       'A desired pod is not in the Raft configuration, and is running with clustering enabled or is crash-looping.',
-    cure:
+    remedy:
       'Check the logs of the pod in the message. Pods must join on their own, unless spec.scaling.addMembers lets ' +
       'the operator add them (etcd only).',
   },
   NoMargin: {
     meaning: 'At least one StatefulSet cannot be scaled down safely right now.',
-    cure:
+    remedy:
       'Before scaling down, restore voters that are not live and wait for rollouts to finish. ' +
       'status.statefulSets[].minSafeReplicas gives the lowest safe replica count.',
   },
@@ -204,63 +207,66 @@ const texts = {
     meaning:
       'The pod is desired but is crash-looping. If it lost its volume, its member can never return, and the pod ' +
       'cannot start until that member is removed.',
-    cure: 'Check the logs of the pod. docs/runbooks/lost-disk.md explains how to confirm volume loss and restore the voter.',
+    remedy:
+      'Check the logs of the pod. docs/runbooks/lost-disk.md explains how to confirm volume loss and restore the voter.',
   },
   DisksUnseen: {
     meaning:
       'spec.removal.lostDisks is Remove, but the operator cannot detect volume loss for a pod. The message gives ' +
       'the cause.',
-    cure:
+    remedy:
       'If permissions are missing, apply config/rbac-disks or set rbac.readVolumes in the chart. If the pod has no ' +
       'PersistentVolume, or also writes to another volume, unset the field: the member of such a pod is never ' +
       'removed for volume loss.',
   },
   VoterNotLive: {
     meaning: 'A voter whose pod is desired is not live. Quorum holds, but losing one more voter will break it.',
-    cure: 'Fix the pod in the message, which also gives the cause. Do not stop any other pod until it is back.',
+    remedy: 'Fix the pod in the message, which also gives the cause. Do not stop any other pod until it is back.',
   },
-  Healthy: { meaning: 'The cluster has a verified leader and a quorum of live voters.', cure: '' },
-  InSync: { meaning: 'There are no dead members, and every clustered pod is a member.', cure: '' },
-  ScaleDownPossible: { meaning: 'Every StatefulSet can be scaled down by one pod safely.', cure: '' },
-  NotBlocked: { meaning: 'No removal is blocked by a safety check.', cure: '' },
-  SizeReached: { meaning: 'The StatefulSet matches spec.replicas, and every pod is a live member.', cure: '' },
+  Healthy: { meaning: 'The cluster has a verified leader and a quorum of live voters.', remedy: '' },
+  InSync: { meaning: 'There are no dead members, and every clustered pod is a member.', remedy: '' },
+  ScaleDownPossible: { meaning: 'Every StatefulSet can be scaled down by one pod safely.', remedy: '' },
+  NotBlocked: { meaning: 'No removal is blocked by a safety check.', remedy: '' },
+  SizeReached: { meaning: 'The StatefulSet matches spec.replicas, and every pod is a live member.', remedy: '' },
   ScalingDown: {
     meaning: 'The operator is scaling the StatefulSet down to spec.replicas, one pod at a time.',
-    cure: '',
+    remedy: '',
   },
   ScalingUp: {
     meaning:
       'The operator is scaling the StatefulSet up to spec.replicas. Each pod must become a live member before the ' +
       'next is added.',
-    cure: '',
+    remedy: '',
   },
   ScalingWaits: {
     meaning:
       'The next step towards spec.replicas could break quorum right now. Scaling continues when the step is safe.',
-    cure: 'The message says what the step is waiting for.',
+    remedy: 'The message says what the step is waiting for.',
   },
   ScalingBlocked: {
     meaning: 'The next step towards spec.replicas is unsafe or not permitted, or has been waiting for ten minutes.',
-    cure: 'Make the change that the message describes, or set spec.replicas to the current replicas of the StatefulSet.',
+    remedy:
+      'Make the change that the message describes, or set spec.replicas to the current replicas of the StatefulSet.',
   },
   ScalingOverruled: {
     meaning:
       'Another client set the replicas of the StatefulSet to a value other than spec.replicas. The operator does ' +
       'not revert it.',
-    cure:
+    remedy:
       'Manage replicas in one place: remove the replica count from the other tool, or remove spec.replicas from ' +
       'the RaftCluster.',
   },
   ScaleDownOneWay: {
     meaning:
       'Fewer pods were requested, and a pod cannot join again after its member is removed, or the pod template does not show that it can.',
-    cure: 'Scale back up before the removal, or change the pod template before you next scale up (docs/guides/old-data.md).',
+    remedy:
+      'Scale back up before the removal, or change the pod template before you next scale up (docs/guides/old-data.md).',
   },
   SizeOwnedElsewhere: {
     meaning:
       'The tool in the message scaled the StatefulSet down ahead of the operator. If its next release does so ' +
       'again in one step, quorum will be lost.',
-    cure:
+    remedy:
       'Install the scale-down guard and set spec.scaleDownGuard to Enforce to deny such a step. Alternatively, set ' +
       'the replica count in the tool to match spec.replicas and run the command in the message. The warning also ' +
       'clears when the tool next updates the StatefulSet without changing its replicas.',
@@ -268,11 +274,11 @@ const texts = {
   ...disruptionReasons,
   CRDOutdated: {
     meaning: 'The installed CRD is older than the operator, so the API server drops newer spec and status fields.',
-    cure: 'Upgrade the CRD, then apply your RaftCluster manifests again to restore erased fields.',
+    remedy: 'Upgrade the CRD, then apply your RaftCluster manifests again to restore erased fields.',
   },
   Suspended: {
     meaning: 'spec.suspend is true, so the operator neither polls nor changes the store.',
-    cure: 'Set spec.suspend to false.',
+    remedy: 'Set spec.suspend to false.',
   },
 } as const satisfies Record<string, ReasonText>;
 

@@ -1,19 +1,19 @@
 /** What was worked out for the last few keys. Of thousands of RaftClusters only some are looked at at a time. */
-export class Recent<K, V> {
-  readonly #most: number;
+export class RecentCache<K, V> {
+  readonly #capacity: number;
   #new = new Map<K, V>();
   #old = new Map<K, V>();
 
-  /** At least `most` keys are remembered, and at most twice as many. */
-  constructor(most: number) {
-    this.#most = most;
+  /** At least `capacity` keys are remembered, and at most twice as many. */
+  constructor(capacity: number) {
+    this.#capacity = capacity;
   }
 
-  get(key: K, workOut: (key: K) => V): V {
-    const known = this.#new.get(key);
-    if (known !== undefined) return known;
-    const value = this.#old.get(key) ?? workOut(key);
-    if (this.#new.size === this.#most) {
+  get(key: K, compute: (key: K) => V): V {
+    const cached = this.#new.get(key);
+    if (cached !== undefined) return cached;
+    const value = this.#old.get(key) ?? compute(key);
+    if (this.#new.size === this.#capacity) {
       this.#old = this.#new;
       this.#new = new Map();
     }

@@ -27,7 +27,7 @@ const tokenOnly = storesWith(({ auth }) => !auth.password);
 const passwordOnly = storesWith(({ auth }) => !auth.token);
 const withLogin = storesWith(({ auth }) => auth.kubernetes === true);
 const sharded = storesWith(({ data }) => data === 'shards');
-const admitting = storesWith(({ capabilities }) => capabilities.admits);
+const withLearners = storesWith(({ capabilities }) => capabilities.addsLearners);
 const volumeBound = storesWith(({ capabilities }) => capabilities.idBoundToVolume);
 
 function typeIn(types: readonly StoreType[]): string {
@@ -92,21 +92,21 @@ export const raftClusterSpec = withRules(
   {
     cel: '!has(self.replicas) || has(self.scaling) && has(self.scaling.statefulSet) || size(self.members) == 1',
     message: 'requires spec.scaling.statefulSet when spec.members lists more than one StatefulSet',
-    holds: ({ replicas: size, scaling: about, members: sets }) =>
-      size === undefined || about?.statefulSet !== undefined || sets.length === 1,
+    holds: ({ replicas: size, scaling: options, members: sets }) =>
+      size === undefined || options?.statefulSet !== undefined || sets.length === 1,
     field: 'replicas',
   },
   {
     cel: '!has(self.scaling) || !has(self.scaling.statefulSet) || self.members.exists(m, m.statefulSet == self.scaling.statefulSet)',
     message: 'must be a StatefulSet listed in spec.members',
-    holds: ({ scaling: about, members: sets }) =>
-      about?.statefulSet === undefined || sets.some(({ statefulSet }) => statefulSet === about.statefulSet),
+    holds: ({ scaling: options, members: sets }) =>
+      options?.statefulSet === undefined || sets.some(({ statefulSet }) => statefulSet === options.statefulSet),
     field: 'scaling.statefulSet',
   },
   {
-    cel: `!has(self.scaling) || !has(self.scaling.addMembers) || !self.scaling.addMembers || ${typeIn(admitting)}`,
-    message: `is only supported for ${admitting.join(' and ')}: members of other stores join automatically`,
-    holds: ({ store: { type }, scaling: about }) => about?.addMembers !== true || admitting.includes(type),
+    cel: `!has(self.scaling) || !has(self.scaling.addMembers) || !self.scaling.addMembers || ${typeIn(withLearners)}`,
+    message: `is only supported for ${withLearners.join(' and ')}: members of other stores join automatically`,
+    holds: ({ store: { type }, scaling: options }) => options?.addMembers !== true || withLearners.includes(type),
     field: 'scaling.addMembers',
   },
   {

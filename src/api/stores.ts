@@ -11,8 +11,8 @@ export const stores = {
     auth: { token: true, password: false, removalRight: 'admin permission in Arc' },
     capabilities: {
       rejoins: true,
-      endsWhenRemoved: false,
-      admits: false,
+      exitsWhenRemoved: false,
+      addsLearners: false,
       idBoundToVolume: false,
       transfersLeadership: false,
       promotesLearners: false,
@@ -32,8 +32,8 @@ export const stores = {
     chartBudget: 'In the Bitnami chart, set pdb.create to false.',
     capabilities: {
       rejoins: false,
-      endsWhenRemoved: true,
-      admits: true,
+      exitsWhenRemoved: true,
+      addsLearners: true,
       idBoundToVolume: true,
       transfersLeadership: true,
       promotesLearners: true,
@@ -48,8 +48,8 @@ export const stores = {
     chartBudget: 'The rqlite chart has no value for that: drop it with a Helm post-renderer.',
     capabilities: {
       rejoins: true,
-      endsWhenRemoved: false,
-      admits: false,
+      exitsWhenRemoved: false,
+      addsLearners: false,
       idBoundToVolume: false,
       transfersLeadership: false,
       promotesLearners: false,
@@ -69,8 +69,8 @@ export const stores = {
     chartBudget: 'In the chart, set server.ha.disruptionBudget.enabled to false.',
     capabilities: {
       rejoins: false,
-      endsWhenRemoved: false,
-      admits: false,
+      exitsWhenRemoved: false,
+      addsLearners: false,
       idBoundToVolume: false,
       transfersLeadership: false,
       promotesLearners: true,
@@ -91,8 +91,8 @@ export const stores = {
     chartBudget: 'In the chart, set server.ha.disruptionBudget.enabled to false.',
     capabilities: {
       rejoins: false,
-      endsWhenRemoved: false,
-      admits: false,
+      exitsWhenRemoved: false,
+      addsLearners: false,
       idBoundToVolume: false,
       transfersLeadership: false,
       promotesLearners: true,
@@ -106,8 +106,8 @@ export const stores = {
     auth: { token: false, password: true, removalRight: 'the credentials of the Weaviate cluster API' },
     capabilities: {
       rejoins: true,
-      endsWhenRemoved: false,
-      admits: false,
+      exitsWhenRemoved: false,
+      addsLearners: false,
       idBoundToVolume: false,
       transfersLeadership: false,
       promotesLearners: false,
@@ -153,9 +153,9 @@ export interface StoreCapabilities {
   /** A removed member can join again on its old data. Otherwise it exits, or runs without a vote, until that is deleted. */
   readonly rejoins: boolean;
   /** A live member exits when it is removed, so it can be removed before its pod stops. */
-  readonly endsWhenRemoved: boolean;
+  readonly exitsWhenRemoved: boolean;
   /** The operator can add a learner before its first start, and promote it once it runs. */
-  readonly admits: boolean;
+  readonly addsLearners: boolean;
   /** A member's ID belongs to its volume: with an empty one the pod cannot return as the same member. */
   readonly idBoundToVolume: boolean;
   /** The operator can ask the leader to pass leadership to another voter. */

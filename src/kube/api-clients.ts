@@ -12,7 +12,7 @@ const connectTimeout = 5_000;
 const requestConnections = 8;
 const watchConnections = 32;
 /** Milliseconds that requests have to end when their connections are given up. */
-const farewell = 60_000;
+const drainTimeout = 60_000;
 
 /**
  * The connections to one API server. They are made anew when the CA or the client certificate has changed: a server judges
@@ -34,7 +34,7 @@ export class ApiClients {
 
   /** The connections made with `tls`; those made otherwise are given up. */
   with(tls: TlsOptions | undefined): ApiClientPair {
-    if (this.#current !== undefined && isSame(this.#current.tls, tls)) return this.#current.pair;
+    if (this.#current !== undefined && isSameTls(this.#current.tls, tls)) return this.#current.pair;
     if (this.#current !== undefined) this.#retire(this.#current.pair);
     const options = { ...(tls && { tls }), ...(this.#proxy !== undefined && { proxy: this.#proxy }), connectTimeout };
     const pair = {
@@ -42,30 +42,30 @@ export class ApiClients {
       watches: this.#create({ ...options, connections: watchConnections }),
     };
     this.#current = { tls, pair };
-    if (this.#closed) void end(pair);
+    if (this.#closed) void closePair(pair);
     return pair;
   }
 
   /** Ends all connections, for good. */
   async close(): Promise<void> {
     this.#closed = true;
-    await Promise.all([...this.#retired, ...(this.#current ? [this.#current.pair] : [])].map(end));
+    await Promise.all([...this.#retired, ...(this.#current ? [this.#current.pair] : [])].map(closePair));
   }
 
   #retire(pair: ApiClientPair): void {
     this.#retired.add(pair);
-    this.#clock.after(farewell, () => {
+    this.#clock.after(drainTimeout, () => {
       this.#retired.delete(pair);
-      void end(pair);
+      void closePair(pair);
     });
   }
 }
 
-async function end({ requests, watches }: ApiClientPair): Promise<void> {
+async function closePair({ requests, watches }: ApiClientPair): Promise<void> {
   await Promise.all([requests.close(), watches.close()]);
 }
 
-function isSame(one: TlsOptions | undefined, other: TlsOptions | undefined): boolean {
+function isSameTls(one: TlsOptions | undefined, other: TlsOptions | undefined): boolean {
   if (one === undefined || other === undefined) return one === other;
   return (
     one.ca === other.ca &&

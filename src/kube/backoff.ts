@@ -9,11 +9,11 @@ export class Backoff {
     this.#random = random;
   }
 
-  /** Milliseconds until the next try: 1 s to 1.5 s, then twice that, up to `longest`; more when the server asks for more. */
-  next(longest: number, retryAfter = 0): number {
+  /** Milliseconds until the next try: 1 s to 1.5 s, then twice that, up to `maxDelay`; more when the server asks for more. */
+  next(maxDelay: number, retryAfter = 0): number {
     const delay = 1000 * 2 ** this.#failures * (1 + this.#random.fraction() / 2);
-    if (delay < longest) this.#failures += 1;
-    return Math.max(Math.min(delay, longest), Math.min(retryAfter, longestRetryAfter));
+    if (delay < maxDelay) this.#failures += 1;
+    return Math.max(Math.min(delay, maxDelay), Math.min(retryAfter, maxRetryAfter));
   }
 
   /** After a success that lasted. */
@@ -23,4 +23,4 @@ export class Backoff {
 }
 
 /** A server that asks for more is asked sooner: nobody would notice that it recovered. */
-const longestRetryAfter = 60_000;
+const maxRetryAfter = 60_000;

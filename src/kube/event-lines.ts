@@ -1,22 +1,22 @@
 /** What waits in one of several lines, each with room of its own: one that is full pushes nothing out of another. */
-export class EventLines<T> {
-  readonly #lines: readonly { readonly room: number; readonly waiting: Set<T> }[];
+export class PriorityQueue<T> {
+  readonly #levels: readonly { readonly capacity: number; readonly waiting: Set<T> }[];
 
-  /** `rooms`: how many may wait in each line; the first is served before the second. */
-  constructor(rooms: readonly number[]) {
-    this.#lines = rooms.map((room) => ({ room, waiting: new Set() }));
+  /** `capacities`: how many may wait in each line; the first is served before the second. */
+  constructor(capacities: readonly number[]) {
+    this.#levels = capacities.map((capacity) => ({ capacity, waiting: new Set() }));
   }
 
   /** Puts `item` into a line, once; answers whether it waits there: not if the line is full. */
-  add(item: T, line: number): boolean {
-    const found = this.#lines[line];
-    if (!found || (found.waiting.size >= found.room && !found.waiting.has(item))) return false;
+  add(item: T, priority: number): boolean {
+    const found = this.#levels[priority];
+    if (!found || (found.waiting.size >= found.capacity && !found.waiting.has(item))) return false;
     found.waiting.add(item);
     return true;
   }
 
   take(): T | undefined {
-    for (const { waiting } of this.#lines)
+    for (const { waiting } of this.#levels)
       for (const item of waiting) {
         waiting.delete(item);
         return item;
@@ -26,13 +26,13 @@ export class EventLines<T> {
 
   /** How many wait. */
   get size(): number {
-    return this.#lines.reduce((sum, { waiting }) => sum + waiting.size, 0);
+    return this.#levels.reduce((sum, { waiting }) => sum + waiting.size, 0);
   }
 
   /** Answers how many waited. */
   clear(): number {
     const count = this.size;
-    for (const { waiting } of this.#lines) waiting.clear();
+    for (const { waiting } of this.#levels) waiting.clear();
     return count;
   }
 }

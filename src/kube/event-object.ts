@@ -34,8 +34,8 @@ export interface Repeats {
 }
 
 /** Bytes; the API server refuses a longer note. */
-const longestNote = 1024;
-const longestInstance = 128;
+const maxNoteBytes = 1024;
+const maxInstanceBytes = 128;
 
 /** An event as the API server takes it (`events.k8s.io/v1`). */
 export function toEventObject(
@@ -49,11 +49,11 @@ export function toEventObject(
     metadata: { namespace: regarding.namespace, name: repeats.name },
     eventTime: formatMicroTime(repeats.firstWall),
     reportingController: controller,
-    reportingInstance: cut(instance, longestInstance),
+    reportingInstance: truncate(instance, maxInstanceBytes),
     type,
     reason,
     action,
-    note: cut(note, longestNote),
+    note: truncate(note, maxNoteBytes),
     regarding,
     ...(repeats.count > 1 ? toSeries(repeats) : {}),
   };
@@ -65,7 +65,7 @@ export function toSeries({ count, lastWall }: Repeats): object {
 }
 
 /** At most `limit` bytes of UTF-8, ending in an ellipsis where something is missing. */
-function cut(text: string, limit: number): string {
+function truncate(text: string, limit: number): string {
   if (Buffer.byteLength(text) <= limit) return text;
   const bytes = new TextEncoder().encode(text);
   const ellipsis = '…';

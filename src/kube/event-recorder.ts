@@ -2,7 +2,7 @@ import type { Clock, Timer } from '../ports/clock.ts';
 import type { Log } from '../ports/log.ts';
 import type { Random } from '../ports/random.ts';
 import { Backoff } from './backoff.ts';
-import { EventLines } from './event-lines.ts';
+import { PriorityQueue } from './event-lines.ts';
 import { toEventObject, toSeries } from './event-object.ts';
 import type { Reporter, EventNote } from './event-object.ts';
 import type { KubeClient } from './kube-client.ts';
@@ -15,7 +15,7 @@ export interface EventRecorderOptions extends Reporter {
   readonly random: Random;
   readonly log: Log;
   /** The action whose events matter most: they are written before all others, and none of those takes their room. */
-  readonly foremost: string;
+  readonly priorityAction: string;
   /** Whether there is so much to do that telling of it would hold it up. */
   readonly isBusy: () => boolean;
 }
@@ -39,26 +39,26 @@ interface Series {
 /** Milliseconds within which the same event counts as a repeat, as in client-go. */
 const seriesWindow = 6 * 60_000;
 /** Milliseconds between two writes of one series. */
-const seriesPause = 30_000;
+const seriesWriteInterval = 30_000;
 /** How many series are remembered for their repeats. */
-const mostSeries = 2_000;
+const maxSeries = 2_000;
 /**
  * How many may wait: of the foremost action, warnings, and others. The first are two for each removal; one that waits takes
  * about 1 kB.
  */
-const rooms = [10_000, 1_000, 1_000];
+const queueCapacities = [10_000, 1_000, 1_000];
 /** Milliseconds that events wait for those who act, and between two looks whether they are still busy. */
-const [longestCourtesy, courtesy] = [10_000, 100];
+const [maxDeferral, busyPollInterval] = [10_000, 100];
 /** With more in line none waits: what waits when the operator is stopped has two seconds to be written. */
-const mostCourteous = 500;
+const maxDeferredEvents = 500;
 /** Requests under way at once: half the connections to the API server. */
-const mostWriters = 4;
+const maxWriters = 4;
 const requestTimeout = 5_000;
-const mostAttempts = 3;
-const longestBackoff = 10_000;
+const maxAttempts = 3;
+const maxBackoff = 10_000;
 /** An API server that is away takes no event at all: those of the foremost action wait for it for so long. Milliseconds. */
-const longestAway = 60 * 60_000;
-const away: ReadonlySet<KubeErrorCode> = new Set(['throttled', 'unavailable', 'timeout', 'network']);
+const maxOutage = 60 * 60_000;
+const outageCodes: ReadonlySet<KubeErrorCode> = new Set(['throttled', 'unavailable', 'timeout', 'network']);
 
 /**
  * Records events (`events.k8s.io/v1`) in the background. Recording never fails and never waits: what cannot be delivered is
@@ -67,11 +67,11 @@ const away: ReadonlySet<KubeErrorCode> = new Set(['throttled', 'unavailable', 't
 export class EventRecorder {
   readonly #options: EventRecorderOptions;
   readonly #series = new Map<string, Series>();
-  readonly #lines = new EventLines<Series>(rooms);
+  readonly #queue = new PriorityQueue<Series>(queueCapacities);
   readonly #writers = new Set<Promise<void>>();
   readonly #closing = new AbortController();
   /** Until when events wait for those who act. */
-  #courteousUntil = 0;
+  #deferUntil = 0;
   #lost = 0;
   /** When the newest series began, by the wall clock, in whole microseconds: fractions of a millisecond do not add up. */
   #newest = 0;
@@ -90,7 +90,7 @@ export class EventRecorder {
     const key = JSON.stringify([event.regarding.uid, event.type, event.reason, event.action, event.note]);
     const known = this.#series.get(key);
     if (known === undefined || now - known.last >= seriesWindow) {
-      this.#schedule(this.#begin(event, key, now, wall));
+      this.#schedule(this.#startSeries(event, key, now, wall));
       return;
     }
     known.count += 1;
@@ -102,19 +102,19 @@ export class EventRecorder {
   /** Delivers what is waiting, for at most `timeout` milliseconds; nothing is delivered afterwards. */
   async flush(timeout: number): Promise<void> {
     const timer = this.#options.clock.after(timeout, () => this.#closing.abort());
-    this.#courteousUntil = 0;
-    await this.#written();
+    this.#deferUntil = 0;
+    await this.#waitForWriters();
     // Repeats that would have waited for their turn.
     for (const series of this.#series.values()) {
       series.timer?.cancel();
       if (series.count > series.written && !this.#closing.signal.aborted) this.#enqueue(series);
     }
-    await this.#written();
+    await this.#waitForWriters();
     timer.cancel();
     this.#closing.abort();
   }
 
-  #begin(event: EventNote, key: string, now: number, wall: number): Series {
+  #startSeries(event: EventNote, key: string, now: number, wall: number): Series {
     const id = this.#options.random.uuid().replaceAll('-', '').slice(0, 16);
     const name = `${event.regarding.name.slice(0, 200)}.${id}`;
     // Several writers put down what began in one millisecond in any order: its microseconds tell which was first.
@@ -127,7 +127,7 @@ export class EventRecorder {
     this.#series.delete(key);
     this.#series.set(key, series);
     const [oldest] = this.#series.keys();
-    if (this.#series.size > mostSeries && oldest !== undefined) this.#series.delete(oldest);
+    if (this.#series.size > maxSeries && oldest !== undefined) this.#series.delete(oldest);
     return series;
   }
 
@@ -141,43 +141,43 @@ export class EventRecorder {
 
   #enqueue(series: Series): void {
     series.timer = undefined;
-    if (this.#closing.signal.aborted || !this.#lines.add(series, this.#lineOf(series.event))) {
-      this.#lose(series);
+    if (this.#closing.signal.aborted || !this.#queue.add(series, this.#priorityOf(series.event))) {
+      this.#drop(series);
       return;
     }
-    if (this.#writers.size === mostWriters) return;
-    if (this.#writers.size === 0) this.#courteousUntil = this.#options.clock.now().monotonic + longestCourtesy;
+    if (this.#writers.size === maxWriters) return;
+    if (this.#writers.size === 0) this.#deferUntil = this.#options.clock.now().monotonic + maxDeferral;
     const writer: Promise<void> = this.#deliverAll().finally(() => this.#writers.delete(writer));
     this.#writers.add(writer);
   }
 
-  #lineOf({ action, type }: EventNote): number {
-    if (action === this.#options.foremost) return 0;
+  #priorityOf({ action, type }: EventNote): number {
+    if (action === this.#options.priorityAction) return 0;
     return type === 'Warning' ? 1 : 2;
   }
 
-  async #written(): Promise<void> {
+  async #waitForWriters(): Promise<void> {
     while (this.#writers.size > 0) await Promise.all(this.#writers);
   }
 
   async #deliverAll(): Promise<void> {
     const backoff = new Backoff(this.#options.random);
     for (;;) {
-      while (this.#isCourteous) await this.#options.clock.sleep(courtesy);
-      const series = this.#lines.take();
+      while (this.#shouldDefer) await this.#options.clock.sleep(busyPollInterval);
+      const series = this.#queue.take();
       if (!series) return;
       series.isBeingWritten = true;
       const error = await this.#deliver(series, backoff);
       series.isBeingWritten = false;
       if (error) this.#giveUp(series, error);
       else if (series.count > series.written) this.#schedule(series);
-      if (this.#closing.signal.aborted) this.#lost += this.#lines.clear();
+      if (this.#closing.signal.aborted) this.#lost += this.#queue.clear();
     }
   }
 
-  get #isCourteous(): boolean {
+  get #shouldDefer(): boolean {
     const { clock, isBusy } = this.#options;
-    return isBusy() && clock.now().monotonic < this.#courteousUntil && this.#lines.size < mostCourteous;
+    return isBusy() && clock.now().monotonic < this.#deferUntil && this.#queue.size < maxDeferredEvents;
   }
 
   /** Answers why it could not be written. */
@@ -186,15 +186,15 @@ export class EventRecorder {
     for (let attempt = 1; ; attempt += 1) {
       const error = await this.#write(series, signal);
       if (error === undefined) backoff.reset();
-      if (error === undefined || signal.aborted || !this.#isWorthAnother(series, error, attempt)) return error;
-      await this.#options.clock.sleep(backoff.next(longestBackoff, error.retryAfter), signal).catch(() => {});
+      if (error === undefined || signal.aborted || !this.#shouldRetry(series, error, attempt)) return error;
+      await this.#options.clock.sleep(backoff.next(maxBackoff, error.retryAfter), signal).catch(() => {});
     }
   }
 
-  #isWorthAnother({ event, last }: Series, { code }: KubeError, attempt: number): boolean {
-    if (away.has(code) && event.action === this.#options.foremost)
-      return this.#options.clock.now().monotonic - last < longestAway;
-    return attempt < mostAttempts && (away.has(code) || code === 'internal');
+  #shouldRetry({ event, last }: Series, { code }: KubeError, attempt: number): boolean {
+    if (outageCodes.has(code) && event.action === this.#options.priorityAction)
+      return this.#options.clock.now().monotonic - last < maxOutage;
+    return attempt < maxAttempts && (outageCodes.has(code) || code === 'internal');
   }
 
   async #write(series: Series, signal: AbortSignal): Promise<KubeError | undefined> {
@@ -211,19 +211,19 @@ export class EventRecorder {
       if (error.code !== 'alreadyExists') return error;
     }
     series.written = count;
-    series.nextWrite = clock.now().monotonic + seriesPause;
+    series.nextWrite = clock.now().monotonic + seriesWriteInterval;
     return undefined;
   }
 
   #giveUp(series: Series, { code, message }: KubeError): void {
     const { reason, regarding } = series.event;
     const { kind, namespace, name } = regarding;
-    this.#lose(series);
+    this.#drop(series);
     const about = { kind, namespace, name, reason };
     this.#options.log.warn({ ...about, code, error: message }, 'Failed to record an event');
   }
 
-  #lose(series: Series): void {
+  #drop(series: Series): void {
     this.#lost += 1;
     this.#series.delete(series.key);
   }

@@ -117,7 +117,7 @@ export class KubeClient {
   async updateScale(
     resource: Resource,
     { replicas, ...metadata }: ObjectKey & { readonly resourceVersion: string; readonly replicas: number },
-    { isTrial = false, ...options }: CallOptions & { readonly isTrial?: boolean } = {},
+    { dryRun = false, ...options }: CallOptions & { readonly dryRun?: boolean } = {},
   ): Promise<void> {
     const body = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata, spec: { replicas } };
     const { namespace, name } = metadata;
@@ -125,7 +125,7 @@ export class KubeClient {
       'PUT',
       resource,
       { ...(namespace !== undefined && { namespace }), name, subresource: 'scale' },
-      { options, body, ...(isTrial && { query: { dryRun: 'All' } }) },
+      { options, body, ...(dryRun && { query: { dryRun: 'All' } }) },
     );
   }
 
@@ -190,8 +190,8 @@ export class KubeClient {
 
   async #call(method: HttpRequest['method'], resource: Resource, target: Target, call: Call): Promise<KubeObject> {
     const what = `${method} ${describeTarget(resource, target)}`;
-    const answer = await this.#send(what, method, resource, target, call);
-    const object = parse(answer.body);
+    const response = await this.#send(what, method, resource, target, call);
+    const object = parse(response.body);
     if (isVersioned(object)) return object;
     throw new KubeError(
       'internal',
@@ -202,8 +202,8 @@ export class KubeClient {
   /** Posts an object that is not stored, and returns a string from the status of the response. */
   async #statusField(resource: Resource, target: Target, call: Call, path: readonly string[]): Promise<string> {
     const what = `POST ${describeTarget(resource, target)}`;
-    const answer = await this.#send(what, 'POST', resource, target, call);
-    const value = path.reduce(field, field(parse(answer.body), 'status'));
+    const response = await this.#send(what, 'POST', resource, target, call);
+    const value = path.reduce(field, field(parse(response.body), 'status'));
     if (typeof value === 'string' && value !== '') return value;
     throw new KubeError('internal', `${what}: the response has no status.${path.join('.')}`);
   }

@@ -36,7 +36,7 @@ export async function loadKubeConfig(file?: string, env: Environment = {}): Prom
 export async function connectionOf(read: () => KubeConfig, env: Environment): Promise<KubeConnection> {
   let config = withPlainHttp(read());
   const { server, namespace, proxyUrl } = describe(config);
-  const proxy = checked(proxyUrl ?? proxyFromEnvironment(server, env));
+  const proxy = validateProxy(proxyUrl ?? proxyFromEnvironment(server, env));
   const authorize = async (fresh: boolean): Promise<Authorization> => {
     // The library caches tokens for a minute and those of a kubeconfig file for ever; only a new one forgets them.
     if (fresh) config = withPlainHttp(read());
@@ -101,7 +101,7 @@ function describe(config: KubeConfig): {
 }
 
 /** The proxy as it was given, without quoting it where it is refused: it may hold a password. */
-function checked(proxy: string | undefined): string | undefined {
+function validateProxy(proxy: string | undefined): string | undefined {
   if (proxy === undefined) return undefined;
   const scheme = URL.canParse(proxy) ? new URL(proxy).protocol : '';
   if (['http:', 'https:', 'socks5:', 'socks5h:'].includes(scheme)) return proxy.replace(/^socks5h:/i, 'socks5:');

@@ -52,9 +52,14 @@ export class KubeError extends Error {
   }
 
   /** Makes an error of an answer that is no success. */
-  static fromAnswer(answer: HttpResponse, what: string): KubeError {
-    const status = parseStatus(answer.body);
-    return fromStatus(status, answer.status, what, toMilliseconds(answer.headers['retry-after']) ?? status?.retryAfter);
+  static fromResponse(response: HttpResponse, what: string): KubeError {
+    const status = parseStatus(response.body);
+    return fromStatus(
+      status,
+      response.status,
+      what,
+      toMilliseconds(response.headers['retry-after']) ?? status?.retryAfter,
+    );
   }
 
   /** Makes an error of the `Status` object that a watch stream carries in an event of type ERROR. */
@@ -82,11 +87,11 @@ interface Status {
 }
 
 /** The server may quote what it was sent; a message longer than this helps nobody. */
-const longestMessage = 500;
+const maxMessageLength = 500;
 
 function fromStatus(status: Status | undefined, http: number, what: string, retryAfter: number | undefined): KubeError {
-  const said = status?.message.slice(0, longestMessage) ?? noStatus(http);
-  return new KubeError(codeOf(http, status?.reason, status?.name ?? ''), `${what}: ${http} ${said}`, {
+  const detail = status?.message.slice(0, maxMessageLength) ?? explainHttpStatus(http);
+  return new KubeError(codeOf(http, status?.reason, status?.name ?? ''), `${what}: ${http} ${detail}`, {
     status: http,
     retryAfter,
   });
@@ -97,7 +102,7 @@ function fromStatus(status: Status | undefined, http: number, what: string, retr
  * has too much to do or is being stopped (429), or fails before it knows what was asked (500); all else comes from
  * whatever stands before it.
  */
-function noStatus(http: number): string {
+function explainHttpStatus(http: number): string {
   if (http === 404)
     return 'the API server does not serve this kind: check that its CustomResourceDefinition is installed';
   if (http === 429) return 'the API server is overloaded or shutting down, will retry';

@@ -25,9 +25,9 @@ type Send<A> = (clients: ApiClientPair, request: HttpRequest) => Promise<A>;
 /** Far more than one object may have in etcd (1.5 MiB), enough for a page of 500 large ones. */
 const maxBytes = 64 * 1024 * 1024;
 /** Milliseconds that credentials serve without another look at where they come from. */
-const credentialsServe = 1000;
+const credentialsTtl = 1000;
 /** Milliseconds and bytes for the body of a refused watch. */
-const refusal = { timeout: 5_000, maxBytes: 64 * 1024 };
+const errorBodyLimits = { timeout: 5_000, maxBytes: 64 * 1024 };
 
 /**
  * HTTP to one API server with its credentials. Throws only `KubeError`. Tries nothing twice but for one fresh look at
@@ -43,7 +43,7 @@ export class KubeTransport {
   readonly #prefix: string;
   #authorization: { readonly found: Authorization; readonly until: number } | undefined;
   /** The CA or the client certificate may be another one by now. */
-  #isTlsDoubtful = false;
+  #hasTlsFailed = false;
 
   constructor(connection: KubeConnection, createHttpClient: CreateHttpClient, clock: Clock, metrics: Metrics) {
     const { origin, host, pathname } = new URL(connection.server);
@@ -59,9 +59,9 @@ export class KubeTransport {
   /** Answers with a 2xx; anything else is an error. */
   async send(request: KubeRequest): Promise<HttpResponse> {
     try {
-      const answer = await this.#authorized(request, ({ requests }, authorized) => requests.send(authorized));
-      if (answer.status >= 200 && answer.status <= 299) return answer;
-      throw KubeError.fromAnswer(answer, request.what);
+      const response = await this.#authorized(request, ({ requests }, authorized) => requests.send(authorized));
+      if (response.status >= 200 && response.status <= 299) return response;
+      throw KubeError.fromResponse(response, request.what);
     } catch (error) {
       throw KubeError.from(error, request.what);
     }
@@ -70,9 +70,9 @@ export class KubeTransport {
   /** The body of a 200 as it arrives; iterating it throws `KubeError` when the stream breaks. */
   async stream(request: KubeRequest & { readonly signal: AbortSignal }): Promise<AsyncIterable<Uint8Array>> {
     try {
-      const answer = await this.#authorized(request, ({ watches }, authorized) => this.#open(watches, authorized));
-      if (answer.status === 200 && 'stream' in answer) return failingAs(answer.stream, request.what);
-      throw KubeError.fromAnswer(answer, request.what);
+      const response = await this.#authorized(request, ({ watches }, authorized) => this.#open(watches, authorized));
+      if (response.status === 200 && 'stream' in response) return withKubeErrors(response.stream, request.what);
+      throw KubeError.fromResponse(response, request.what);
     } catch (error) {
       throw KubeError.from(error, request.what);
     }
@@ -84,21 +84,21 @@ export class KubeTransport {
   }
 
   async #authorized<A extends { readonly status: number }>(request: KubeRequest, send: Send<A>): Promise<A> {
-    const answer = await this.#try(request, send, this.#isTlsDoubtful);
-    return answer.status === 401 ? this.#try(request, send, true) : answer;
+    const response = await this.#try(request, send, this.#hasTlsFailed);
+    return response.status === 401 ? this.#try(request, send, true) : response;
   }
 
   /** `fresh`: whatever is cached of the credentials is read again. */
   async #try<A extends { readonly status: number }>(request: KubeRequest, send: Send<A>, fresh: boolean): Promise<A> {
     const { headers, tls } = await this.#credentials(request, fresh);
     try {
-      const answer = await send(this.#clients.with(tls), this.#toHttp(request, headers));
-      this.#count(request, String(answer.status));
-      this.#isTlsDoubtful = false;
-      return answer;
+      const response = await send(this.#clients.with(tls), this.#toHttp(request, headers));
+      this.#count(request, String(response.status));
+      this.#hasTlsFailed = false;
+      return response;
     } catch (error) {
       this.#count(request, '<error>');
-      this.#isTlsDoubtful = error instanceof HttpError && error.code === 'tls';
+      this.#hasTlsFailed = error instanceof HttpError && error.code === 'tls';
       throw error;
     }
   }
@@ -131,7 +131,7 @@ export class KubeTransport {
     const now = this.#clock.now().monotonic;
     if (!fresh && this.#authorization && now < this.#authorization.until) return this.#authorization.found;
     const found = await this.#findCredentials(request, fresh);
-    this.#authorization = { found, until: now + credentialsServe };
+    this.#authorization = { found, until: now + credentialsTtl };
     return found;
   }
 
@@ -171,29 +171,29 @@ export class KubeTransport {
       signal,
     });
     if (status === 200) return { status, headers, body: new Uint8Array(), stream: body };
-    const timer = this.#clock.after(refusal.timeout, () => giveUp.abort());
+    const timer = this.#clock.after(errorBodyLimits.timeout, () => giveUp.abort());
     try {
-      return { status, headers, body: await collect(body, refusal.maxBytes) };
+      return { status, headers, body: await collect(body, errorBodyLimits.maxBytes) };
     } finally {
       timer.cancel();
     }
   }
 }
 
-async function collect(pieces: AsyncIterable<Uint8Array>, limit: number): Promise<Uint8Array> {
+async function collect(body: AsyncIterable<Uint8Array>, limit: number): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let size = 0;
-  for await (const piece of pieces) {
-    chunks.push(piece);
-    size += piece.length;
+  for await (const chunk of body) {
+    chunks.push(chunk);
+    size += chunk.length;
     if (size >= limit) break;
   }
   return Buffer.concat(chunks).subarray(0, limit);
 }
 
-async function* failingAs(pieces: AsyncIterable<Uint8Array>, what: string): AsyncGenerator<Uint8Array, void> {
+async function* withKubeErrors(body: AsyncIterable<Uint8Array>, what: string): AsyncGenerator<Uint8Array, void> {
   try {
-    yield* pieces;
+    yield* body;
   } catch (error) {
     throw KubeError.from(error, what);
   }

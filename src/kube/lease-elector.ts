@@ -33,7 +33,7 @@ export interface LeaseTimes {
 }
 
 /** Those of client-go. */
-export const usualLeaseTimes: LeaseTimes = { leaseDuration: 15_000, renewDeadline: 10_000, retryPeriod: 2_000 };
+export const defaultLeaseTimes: LeaseTimes = { leaseDuration: 15_000, renewDeadline: 10_000, retryPeriod: 2_000 };
 
 /** The spec of a Lease, as far as an election reads and writes it. */
 interface LeaseSpec {
@@ -56,7 +56,7 @@ export class LeaseElector {
   readonly identity: string;
   readonly #options: LeaseElectorOptions;
   /** The Lease as last seen, and since when it has looked like that. */
-  #seen: { readonly lease: KubeObject; readonly since: number } | undefined;
+  #observed: { readonly lease: KubeObject; readonly since: number } | undefined;
   /** Set while leading: until when, on the monotonic clock. */
   #leadsUntil: number | undefined;
   #expiry: Timer | undefined;
@@ -97,11 +97,11 @@ export class LeaseElector {
     const { log, name } = this.#options;
     try {
       // The holder knows its Lease and saves itself the look; when that fails, as everybody, it looks first.
-      if (!this.isLeader()) await this.#look(signal);
-      return await this.#claim(signal).catch(async (error: unknown) => {
+      if (!this.isLeader()) await this.#getLease(signal);
+      return await this.#tryAcquire(signal).catch(async (error: unknown) => {
         if (!(error instanceof KubeError) || (error.code !== 'conflict' && error.code !== 'notFound')) throw error;
-        await this.#look(signal);
-        return this.#claim(signal);
+        await this.#getLease(signal);
+        return this.#tryAcquire(signal);
       });
     } catch (thrown) {
       const error = KubeError.from(thrown, `Lease ${name}`);
@@ -111,41 +111,41 @@ export class LeaseElector {
     }
   }
 
-  async #look(signal?: AbortSignal): Promise<void> {
+  async #getLease(signal?: AbortSignal): Promise<void> {
     const { client, namespace, name } = this.#options;
     try {
-      this.#see(await client.get(leases, { namespace, name }, this.#within(signal)));
+      this.#observe(await client.get(leases, { namespace, name }, this.#callOptions(signal)));
     } catch (error) {
       if (!(error instanceof KubeError) || error.code !== 'notFound') throw error;
-      this.#seen = undefined;
+      this.#observed = undefined;
     }
   }
 
   /** Writes this process into the Lease, if it is free, over or already its own. */
-  async #claim(signal: AbortSignal): Promise<boolean> {
+  async #tryAcquire(signal: AbortSignal): Promise<boolean> {
     const { client, namespace, name } = this.#options;
-    if (this.#seen === undefined) {
+    if (this.#observed === undefined) {
       const created = {
         apiVersion,
         kind: 'Lease',
         metadata: { namespace, name },
         spec: this.#ownSpec({}),
       };
-      this.#see(await client.create(leases, created, this.#within(signal)));
+      this.#observe(await client.create(leases, created, this.#callOptions(signal)));
       return true;
     }
-    const { lease, since } = this.#seen;
+    const { lease, since } = this.#observed;
     const spec = specOf(lease);
     const { holderIdentity = '', leaseDurationSeconds = this.#options.times.leaseDuration / 1000 } = spec;
-    const over = this.#now() - since >= leaseDurationSeconds * 1000;
-    if (holderIdentity !== '' && holderIdentity !== this.identity && !over) return false;
+    const isExpired = this.#now() - since >= leaseDurationSeconds * 1000;
+    if (holderIdentity !== '' && holderIdentity !== this.identity && !isExpired) return false;
     const claimed = {
       ...lease,
       apiVersion,
       kind: 'Lease',
       spec: this.#ownSpec(spec),
     };
-    this.#see(await client.update(leases, claimed, this.#within(signal)));
+    this.#observe(await client.update(leases, claimed, this.#callOptions(signal)));
     return true;
   }
 
@@ -163,11 +163,11 @@ export class LeaseElector {
     };
   }
 
-  #see(lease: KubeObject): void {
-    const same = JSON.stringify(lease['spec']) === JSON.stringify(this.#seen?.lease['spec']);
-    this.#seen = {
+  #observe(lease: KubeObject): void {
+    const same = JSON.stringify(lease['spec']) === JSON.stringify(this.#observed?.lease['spec']);
+    this.#observed = {
       lease,
-      since: same && this.#seen !== undefined ? this.#seen.since : this.#now(),
+      since: same && this.#observed !== undefined ? this.#observed.since : this.#now(),
     };
   }
 
@@ -196,12 +196,12 @@ export class LeaseElector {
   async #release(): Promise<void> {
     const { client, log, name } = this.#options;
     try {
-      await this.#look();
-      const lease = this.#seen?.lease;
+      await this.#getLease();
+      const lease = this.#observed?.lease;
       if (lease === undefined || specOf(lease).holderIdentity !== this.identity) return;
       const { holderIdentity: _, ...rest } = specOf(lease);
       const released = { ...lease, apiVersion, kind: 'Lease', spec: { ...rest, leaseDurationSeconds: 1 } };
-      await client.update(leases, released, this.#within());
+      await client.update(leases, released, this.#callOptions());
     } catch (error) {
       log.warn(
         { lease: name, error: KubeError.from(error, name).message },
@@ -210,7 +210,7 @@ export class LeaseElector {
     }
   }
 
-  #within(signal?: AbortSignal): CallOptions {
+  #callOptions(signal?: AbortSignal): CallOptions {
     const timeout = this.#options.times.renewDeadline * requestShare;
     return signal === undefined ? { timeout } : { timeout, signal };
   }

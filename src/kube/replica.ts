@@ -5,31 +5,31 @@ import { ObjectStore, type StoreEvent } from './watch/object-store.ts';
 import { isNewer } from './watch/resource-version.ts';
 import type { WatchEvent } from './watch/watch-event.ts';
 
-export interface ReplicaOptions<T extends Identified> {
+export interface WatchCacheOptions<T extends Identified> {
   readonly clock: Pick<Clock, 'now'>;
   /** `before` is what was made of an earlier state of it. */
   readonly project: (object: KubeObject, before: T | undefined) => T | undefined;
   readonly emit: (event: StoreEvent<T>) => void;
   /** Told when `project` threw: the object stays as it was known before. */
-  readonly onFault: (error: unknown) => void;
+  readonly onError: (error: unknown) => void;
 }
 
 /** Milliseconds for which states older than the known one are taken for a lagging server's; then, for a restored one's. */
-const longestLag = 60_000;
+const maxLag = 60_000;
 
 /**
  * What one kind looks like on the server, as of `version`. Takes watch events in the order of the stream: first an
  * initial state, which counts only when it is complete, then changes. Never goes back, unless the server does for good.
  */
-export class Replica<T extends Identified> {
+export class WatchCache<T extends Identified> {
   readonly store = new ObjectStore<T>();
-  readonly #options: ReplicaOptions<T>;
+  readonly #options: WatchCacheOptions<T>;
   #version: string | undefined;
   #newest: string | undefined;
   #initial = new ObjectStore<T>();
   #olderSince: number | undefined;
 
-  constructor(options: ReplicaOptions<T>) {
+  constructor(options: WatchCacheOptions<T>) {
     this.#options = options;
   }
 
@@ -45,16 +45,16 @@ export class Replica<T extends Identified> {
   }
 
   /** Throws `KubeError`: `invalid` when the server does not send the initial state. */
-  take(event: WatchEvent): void {
+  apply(event: WatchEvent): void {
     if (this.#version === undefined) this.#collect(event);
     else this.#follow(event, this.#version);
   }
 
   /** The initial state is complete, as of `version`. Throws `unavailable` when it is older than what is known. */
-  adopt(version: string): void {
+  commitInitialState(version: string): void {
     let cleared: readonly StoreEvent<T>[] = [];
     if (this.#newest !== undefined && isNewer(this.#newest, version)) {
-      this.#refuseLagging();
+      this.#rejectLagging();
       cleared = this.store.clear();
     }
     this.#olderSince = undefined;
@@ -69,7 +69,7 @@ export class Replica<T extends Identified> {
     if (event.kind !== 'bookmark') {
       this.#change(event, this.#initial);
     } else if (event.endsInitialEvents) {
-      this.adopt(event.resourceVersion);
+      this.commitInitialState(event.resourceVersion);
     } else {
       // Ordinary bookmarks come after the initial events: this server knows only the watch without them.
       throw new KubeError('invalid', 'The API server does not support streaming lists');
@@ -94,15 +94,15 @@ export class Replica<T extends Identified> {
       const object = event.kind === 'present' ? this.#options.project(event.object, known) : undefined;
       return object === undefined ? store.remove(namespace, name, resourceVersion) : store.set(object);
     } catch (error) {
-      this.#options.onFault(error);
+      this.#options.onError(error);
       return [];
     }
   }
 
-  #refuseLagging(): void {
+  #rejectLagging(): void {
     const { monotonic } = this.#options.clock.now();
     this.#olderSince ??= monotonic;
-    if (monotonic - this.#olderSince < longestLag) {
+    if (monotonic - this.#olderSince < maxLag) {
       throw new KubeError('unavailable', 'The API server sent a state older than the cached one');
     }
   }

@@ -79,8 +79,8 @@ export type Query = Readonly<Record<string, string | number | boolean | undefine
 /** Path and query of a request, encoded. */
 export function pathOf(resource: Resource, target: Target, query?: Query): string {
   const root = resource.group === '' ? 'api' : `apis/${resource.group}`;
-  const scope = resource.namespaced && target.namespace !== undefined ? `/namespaces${step(target.namespace)}` : '';
-  const path = `${root}/${resource.version}${scope}/${resource.plural}${step(target.name)}${step(target.subresource)}`;
+  const scope = resource.namespaced && target.namespace !== undefined ? `/namespaces${segment(target.namespace)}` : '';
+  const path = `${root}/${resource.version}${scope}/${resource.plural}${segment(target.name)}${segment(target.subresource)}`;
   if (!query) return `/${path}`;
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries(query)) {
@@ -89,7 +89,7 @@ export function pathOf(resource: Resource, target: Target, query?: Query): strin
   return search.size === 0 ? `/${path}` : `/${path}?${search.toString()}`;
 }
 
-function step(part: string | undefined): string {
+function segment(part: string | undefined): string {
   return part === undefined ? '' : `/${encodeURIComponent(part)}`;
 }
 

@@ -16,7 +16,7 @@ export class Watchdog {
     this.#clock = clock;
     this.#limit = limit;
     this.#fedAt = clock.now().monotonic;
-    this.#timer = clock.after(limit, this.#look);
+    this.#timer = clock.after(limit, this.#check);
   }
 
   /** Aborts when the limit has passed since the last feeding. A longer one holds at once, a shorter one from the next look on. */
@@ -34,9 +34,9 @@ export class Watchdog {
     this.#timer.cancel();
   }
 
-  readonly #look = (): void => {
+  readonly #check = (): void => {
     const left = this.#fedAt + this.#limit - this.#clock.now().monotonic;
-    if (left > 0) this.#timer = this.#clock.after(left, this.#look);
+    if (left > 0) this.#timer = this.#clock.after(left, this.#check);
     else this.#controller.abort();
   };
 }

@@ -8,28 +8,28 @@ import { summary } from './cluster/summary.ts';
 import { html } from './html.ts';
 import { layout } from './layout.ts';
 import { badge } from './signs/badge.ts';
-import { inWords } from './signs/duration.ts';
-import { standingOf } from './signs/standing.ts';
+import { formatDuration } from './signs/duration.ts';
+import { healthOf } from './signs/standing.ts';
 import type { Source } from './source.ts';
 
 /** All that is known of one RaftCluster. */
 export function clusterPage(cluster: DecodedRaftCluster, source: Source, reloads: boolean): string {
   const { metadata, spec } = cluster;
   const { namespace, name } = metadata;
-  const standing = standingOf(cluster);
+  const health = healthOf(cluster);
   const now = source.now();
   const status = 'invalid' in cluster.status ? {} : cluster.status;
   const delay = 'invalid' in spec ? undefined : parseDuration(spec.removal.delay);
   const content = html`
     <div class="title">
       <h1><span>${namespace}/</span>${name}</h1>
-      ${badge(standing)}
+      ${badge(health)}
     </div>
     <p class="settings">${settings(cluster)}</p>
-    ${summary(standing, status)} ${removalInFlight(status)}
-    ${memberList({ status, standing, delay, podState: (pod) => source.podState(cluster, pod), now })}
-    ${absentees(status, standing)} ${statefulSets(status)} ${removals(status, now)} ${leftovers(status, now)}
-    ${conditionList(status, standing, now)}
+    ${summary(health, status)} ${removalInFlight(status)}
+    ${memberList({ status, health, delay, podState: (pod) => source.podState(cluster, pod), now })}
+    ${absentees(status, health)} ${statefulSets(status)} ${removals(status, now)} ${leftovers(status, now)}
+    ${conditionList(status, health, now)}
   `;
   return layout({ title: `${namespace}/${name}`, content, path: `/${namespace}/${name}`, reloads }, source).text;
 }
@@ -39,6 +39,6 @@ function settings({ metadata, spec }: DecodedRaftCluster): string {
   if ('invalid' in spec) return deleting.join('');
   const { mode, delay } = spec.removal;
   const stale = spec.suspend ? ['showing the last known state'] : [];
-  const removal = [`${mode} mode`, `removal delay ${inWords(parseDuration(delay))}`];
+  const removal = [`${mode} mode`, `removal delay ${formatDuration(parseDuration(delay))}`];
   return [spec.store.type, ...removal, ...stale, ...deleting].join(' · ');
 }

@@ -34,8 +34,8 @@ const entities: Readonly<Record<string, string>> = {
 };
 
 /** Control characters, and those that turn the direction of what follows: they could make an id look like another. */
-const unseen = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
+const invisible = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
 
 function escaped(text: string): string {
-  return text.replaceAll(/[&<>"']/g, (character) => entities[character] ?? '').replaceAll(unseen, '\u{FFFD}');
+  return text.replaceAll(/[&<>"']/g, (character) => entities[character] ?? '').replaceAll(invisible, '\u{FFFD}');
 }

@@ -1,15 +1,15 @@
 import type { DecodedRaftCluster } from '../api/decode.ts';
 import { badge } from './signs/badge.ts';
-import { inWords } from './signs/duration.ts';
+import { formatDuration } from './signs/duration.ts';
 import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
 import { address, layout } from './layout.ts';
 import { legend } from './signs/legend.ts';
 import { timeLeft } from './signs/member-state.ts';
-import { quorumInWords } from './signs/quorum.ts';
+import { describeQuorum } from './signs/quorum.ts';
 import type { Member, Source } from './source.ts';
-import { standingOf, standings } from './signs/standing.ts';
-import type { Standing } from './signs/standing.ts';
+import { healthOf, healthOrder } from './signs/standing.ts';
+import type { Health } from './signs/standing.ts';
 import { votersPicture } from './signs/voters-picture.ts';
 import { labelOf } from '../api/label.ts';
 
@@ -36,8 +36,8 @@ export function listPage(source: Source, { namespace, page, reloads }: ListQuery
   const shown = ranked.slice((at - 1) * perPage, at * perPage);
   const content = html`
     <h1>RaftClusters${namespace !== '' && html` in ${namespace}`}</h1>
-    ${all.length > 0 ? summary(ranked) : source.unready().length === 0 && nothingHere(namespace)}
-    ${choice(namespace, kept)}
+    ${all.length > 0 ? summary(ranked) : source.unready().length === 0 && emptyNotice(namespace)}
+    ${namespaceFilter(namespace, kept)}
     <ul class="clusters">
       ${shown.map((each) => row(each, source.now(), kept))}
     </ul>
@@ -49,16 +49,16 @@ export function listPage(source: Source, { namespace, page, reloads }: ListQuery
 
 interface Ranked {
   readonly cluster: DecodedRaftCluster;
-  readonly standing: Standing;
+  readonly health: Health;
 }
 
 /** Who needs a person first; of the same standing by namespace and name. */
 function inOrder(clusters: readonly DecodedRaftCluster[]): readonly Ranked[] {
   const ranked = Map.groupBy(
-    clusters.map((cluster) => ({ cluster, standing: standingOf(cluster) })),
-    ({ standing }) => standing.kind,
+    clusters.map((cluster) => ({ cluster, health: healthOf(cluster) })),
+    ({ health }) => health.kind,
   );
-  return standings.flatMap((kind) => (ranked.get(kind) ?? []).toSorted(byName));
+  return healthOrder.flatMap((kind) => (ranked.get(kind) ?? []).toSorted(byName));
 }
 
 function byName({ cluster: { metadata: a } }: Ranked, { cluster: { metadata: b } }: Ranked): number {
@@ -66,25 +66,25 @@ function byName({ cluster: { metadata: a } }: Ranked, { cluster: { metadata: b }
   return a.name < b.name ? -1 : 1;
 }
 
-function row({ cluster, standing }: Ranked, now: number, kept: Readonly<Record<string, string>>): Html {
+function row({ cluster, health }: Ranked, now: number, kept: Readonly<Record<string, string>>): Html {
   const { metadata, status } = cluster;
   const path = `/${metadata.namespace}/${metadata.name}`;
   const known = 'invalid' in status ? undefined : status;
-  const quorum = known && quorumInWords(known, standing);
-  return html`<li class="${standing.kind}">
+  const quorum = known && describeQuorum(known, health);
+  return html`<li class="${health.kind}">
     <h2>
       <a href="${address(path, kept)}"><span>${metadata.namespace}/</span>${metadata.name}</a>
     </h2>
-    ${badge(standing)}
+    ${badge(health)}
     <div class="glance">
       ${known && votersPicture(known, now)} ${quorum !== undefined && html`<p class="quorum">${quorum}</p>`}
     </div>
-    ${why(standing)} ${known && nextStep(known.members ?? [], now)}
+    ${why(health)} ${known && nextStep(known.members ?? [], now)}
   </li>`;
 }
 
 /** The picture and the quorum line say all there is to say about a healthy cluster. */
-function why({ reason, message }: Standing): Content {
+function why({ reason, message }: Health): Content {
   return reason !== 'Healthy' && html`<p class="why">${reason !== undefined && html`<b>${reason}:</b> `}${message}</p>`;
 }
 
@@ -96,22 +96,22 @@ function nextStep(members: readonly Member[], now: number): Content {
       return left <= 0 ? [] : [{ label: labelOf(member), left }];
     })
     .toSorted((a, b) => a.left - b.left);
-  return next && html`<p class="next">Next check of ${next.label} in ${inWords(next.left)}.</p>`;
+  return next && html`<p class="next">Next check of ${next.label} in ${formatDuration(next.left)}.</p>`;
 }
 
 function summary(ranked: readonly Ranked[]): Html {
-  const wellness = ranked.filter(({ standing }) => ['ready', 'working', 'blocked'].includes(standing.kind)).length;
+  const ready = ranked.filter(({ health }) => ['ready', 'working', 'blocked'].includes(health.kind)).length;
   return html`<p class="summary">
-    ${wellness} of ${ranked.length} ready${ranked.length > wellness && ', the others are listed first'}.
+    ${ready} of ${ranked.length} ready${ranked.length > ready && ', the others are listed first'}.
   </p>`;
 }
 
 function titleOf(ranked: readonly Ranked[]): string {
-  const unwell = ranked.filter(({ standing }) => ['stalled', 'notReady', 'unknown'].includes(standing.kind)).length;
-  return unwell === 0 ? 'RaftClusters' : `(${unwell}) RaftClusters`;
+  const unhealthy = ranked.filter(({ health }) => ['stalled', 'notReady', 'unknown'].includes(health.kind)).length;
+  return unhealthy === 0 ? 'RaftClusters' : `(${unhealthy}) RaftClusters`;
 }
 
-function choice(namespace: string, kept: Readonly<Record<string, string>>): Html {
+function namespaceFilter(namespace: string, kept: Readonly<Record<string, string>>): Html {
   return html`<form method="get" action="/">
     <label for="namespace">Namespace</label>
     <input id="namespace" name="namespace" value="${namespace}" autocomplete="off" spellcheck="false" />
@@ -129,7 +129,7 @@ function pages(at: number, last: number, links: (to: number) => string): Html {
   </nav>`;
 }
 
-function nothingHere(namespace: string): Html {
+function emptyNotice(namespace: string): Html {
   if (namespace !== '') return html`<p class="notice">No RaftClusters in namespace ${namespace}.</p>`;
   return html`<div class="notice">
     <p><b>No RaftClusters yet.</b> The operator does nothing until you create one.</p>

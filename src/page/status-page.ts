@@ -6,21 +6,21 @@ import { listPage } from './list-page.ts';
 import type { Source } from './source.ts';
 import { icon, stylesheet } from './stylesheet.ts';
 
-interface Asked {
+interface PageRequest {
   /** What follows the `?`. */
   readonly query: string;
   /** The `Host` header. */
   readonly host: string;
 }
 
-interface Answer {
+interface PageResponse {
   readonly status: number;
   readonly text: string;
   readonly headers: Readonly<Record<string, string>>;
 }
 
 /** Nothing but this page's own style and icon may be loaded: no script, no frame, no other origin. */
-const safety = {
+const securityHeaders = {
   'content-security-policy':
     "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
   'x-content-type-options': 'nosniff',
@@ -35,33 +35,33 @@ const safety = {
  * Answers what the status page is asked: `/`, `/NAMESPACE/NAME`, their style and icon. It only reads `source`. There is no
  * script on it: a browser loads it again by itself every few seconds.
  */
-export function statusPage(source: Source): (path: string, asked: Asked) => Answer {
+export function statusPage(source: Source): (path: string, request: PageRequest) => PageResponse {
   return (path, { query, host }) => {
     if (!isOwnHost(host))
-      return answer(421, 'text/plain', 'host not allowed: use an IP address, localhost or an in-cluster name\n');
-    if (path === '/style.css') return answer(200, 'text/css', stylesheet);
-    if (path === '/icon.svg') return answer(200, 'image/svg+xml', icon);
+      return respond(421, 'text/plain', 'host not allowed: use an IP address, localhost or an in-cluster name\n');
+    if (path === '/style.css') return respond(200, 'text/css', stylesheet);
+    if (path === '/icon.svg') return respond(200, 'image/svg+xml', icon);
     const parameters = new URLSearchParams(query);
     const reloads = parameters.get('reload') !== 'off';
     if (path === '/') {
       const page = Math.max(1, Math.trunc(Number(parameters.get('page'))) || 1);
-      return answer(
+      return respond(
         200,
         'text/html',
         listPage(source, { namespace: parameters.get('namespace')?.trim() ?? '', page, reloads }),
       );
     }
     const [, namespace, name] = /^\/([-.a-z0-9]+)\/([-.a-z0-9]+)$/.exec(path) ?? [];
-    if (namespace === undefined || name === undefined) return answer(404, 'text/html', notFound(source));
+    if (namespace === undefined || name === undefined) return respond(404, 'text/html', notFound(source));
     const cluster = source.cluster(namespace, name);
     return cluster === undefined
-      ? answer(404, 'text/html', notFound(source, `${namespace}/${name}`))
-      : answer(200, 'text/html', clusterPage(cluster, source, reloads));
+      ? respond(404, 'text/html', notFound(source, `${namespace}/${name}`))
+      : respond(200, 'text/html', clusterPage(cluster, source, reloads));
   };
 }
 
-function answer(status: number, type: string, text: string): Answer {
-  return { status, text, headers: { ...safety, 'content-type': `${type}; charset=utf-8` } };
+function respond(status: number, type: string, text: string): PageResponse {
+  return { status, text, headers: { ...securityHeaders, 'content-type': `${type}; charset=utf-8` } };
 }
 
 function notFound(source: Source, cluster?: string): string {

@@ -3,9 +3,9 @@ import type { Sampled } from '../ports/metrics.ts';
 
 /** Milliseconds between two looks, and how late one must be to be a stall. */
 const period = 1000;
-const stall = 1000;
+const stallThreshold = 1000;
 /** So many looks are remembered: half a minute of them, where none is late. */
-const remembered = 30;
+const windowSize = 30;
 
 /**
  * How late the event loop is, by a timer that should come once a second. A loop that stands still answers no probe; one that
@@ -15,32 +15,34 @@ const remembered = 30;
 export class EventLoopWatch {
   readonly #clock: Clock;
   /** How late the last looks were, milliseconds. */
-  readonly #lateness: number[] = [];
+  readonly #lags: number[] = [];
 
   constructor(clock: Clock) {
     this.#clock = clock;
-    this.#look();
+    this.#scheduleCheck();
   }
 
   /** Why only a restart helps, for people; empty: nothing. */
   stalled(): readonly string[] {
-    const stalls = this.#lateness.filter((late) => late >= stall).length;
-    if (stalls <= remembered / 2) return [];
-    return [`the event loop stalled: ${stalls} of the last ${remembered} checks ran at least ${stall / 1000}s late`];
+    const stalls = this.#lags.filter((late) => late >= stallThreshold).length;
+    if (stalls <= windowSize / 2) return [];
+    return [
+      `the event loop stalled: ${stalls} of the last ${windowSize} checks ran at least ${stallThreshold / 1000}s late`,
+    ];
   }
 
   samples(): Sampled {
     return {
-      nodejs_eventloop_lag_seconds: () => [{ labels: {}, value: Math.max(0, ...this.#lateness) / 1000 }],
+      nodejs_eventloop_lag_seconds: () => [{ labels: {}, value: Math.max(0, ...this.#lags) / 1000 }],
     };
   }
 
-  #look(): void {
+  #scheduleCheck(): void {
     const due = this.#clock.now().monotonic + period;
     this.#clock.after(period, () => {
-      this.#lateness.push(Math.max(this.#clock.now().monotonic - due, 0));
-      if (this.#lateness.length > remembered) this.#lateness.shift();
-      this.#look();
+      this.#lags.push(Math.max(this.#clock.now().monotonic - due, 0));
+      if (this.#lags.length > windowSize) this.#lags.shift();
+      this.#scheduleCheck();
     });
   }
 }

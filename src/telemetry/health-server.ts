@@ -1,5 +1,5 @@
 import { ReadOnlyServer } from './read-only-server.ts';
-import type { Answer } from './read-only-server.ts';
+import type { Reply } from './read-only-server.ts';
 
 /** Why it is not well, for people; empty: it is. */
 export interface Health {
@@ -9,10 +9,10 @@ export interface Health {
 }
 
 /** Serves `/livez` and `/readyz`. An event loop that stalls answers neither, and the probe runs into its timeout. */
-export function healthServer({ hung, unready }: Health, onFault: (error: unknown) => void): ReadOnlyServer {
-  return new ReadOnlyServer((path): Answer => {
+export function healthServer({ hung, unready }: Health, onError: (error: unknown) => void): ReadOnlyServer {
+  return new ReadOnlyServer((path): Reply => {
     if (path !== '/livez' && path !== '/readyz') return { status: 404, text: 'not found\n' };
     const reasons = path === '/livez' ? hung() : unready();
     return reasons.length === 0 ? { status: 200, text: 'ok\n' } : { status: 503, text: `${reasons.join('\n')}\n` };
-  }, onFault);
+  }, onError);
 }

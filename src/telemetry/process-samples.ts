@@ -4,14 +4,14 @@ import type { Sample, Sampled } from '../ports/metrics.ts';
 export const processSamples: Sampled = {
   process_cpu_seconds_total: () => {
     const { user, system } = process.cpuUsage();
-    return alone((user + system) / 1_000_000);
+    return unlabelled((user + system) / 1_000_000);
   },
-  process_resident_memory_bytes: () => alone(process.memoryUsage.rss()),
-  process_start_time_seconds: () => alone(startedAt),
+  process_resident_memory_bytes: () => unlabelled(process.memoryUsage.rss()),
+  process_start_time_seconds: () => unlabelled(startedAt),
 };
 
 const startedAt = Math.round(Date.now() / 1000 - process.uptime());
 
-function alone(value: number): readonly Sample[] {
+function unlabelled(value: number): readonly Sample[] {
   return [{ labels: {}, value }];
 }

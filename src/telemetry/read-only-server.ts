@@ -4,14 +4,14 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { FairShare } from './fair-share.ts';
 
 /** What else a request says. */
-export interface Asked {
+export interface RequestDetails {
   /** What follows the `?`. */
   readonly query: string;
   /** The `Host` header; `''`: none. */
   readonly host: string;
 }
 
-export interface Answer {
+export interface Reply {
   readonly status: number;
   /** Whole, or in pieces that are made only as fast as they are taken, and so that nobody else waits long. */
   readonly text: string | AsyncIterable<string>;
@@ -25,25 +25,28 @@ const plainText = { 'content-type': 'text/plain; charset=utf-8' };
 
 /**
  * Answers GET and HEAD, and nothing else, on a port of its own. What goes wrong with an answer is a 500 without a word of
- * why: that is `onFault`'s. While it listens it keeps the process alive: while the API server is away no connection is
+ * why: that is `onError`'s. While it listens it keeps the process alive: while the API server is away no connection is
  * open, and timers do not count.
  */
 export class ReadOnlyServer {
   readonly #server: Server;
 
   /** `answer` is asked with the path, without its query. */
-  constructor(answer: (path: string, asked: Asked) => Answer | Promise<Answer>, onFault: (error: unknown) => void) {
-    const toAnswer = async ({ method, url = '', headers }: IncomingMessage): Promise<Answer> => {
+  constructor(
+    handler: (path: string, details: RequestDetails) => Reply | Promise<Reply>,
+    onError: (error: unknown) => void,
+  ) {
+    const handle = async ({ method, url = '', headers }: IncomingMessage): Promise<Reply> => {
       if (method !== 'GET' && method !== 'HEAD')
         return { status: 405, text: 'only GET and HEAD are allowed\n', headers: { ...plainText, allow: 'GET, HEAD' } };
       const [path = '', query = ''] = url.split('?', 2);
-      return answer(path, { query, host: headers.host ?? '' });
+      return handler(path, { query, host: headers.host ?? '' });
     };
     this.#server = createServer((request, response) => {
-      toAnswer(request)
+      handle(request)
         .then(async (ready) => send(response, ready, request.method === 'HEAD'))
         .catch((error: unknown) => {
-          onFault(error);
+          onError(error);
           // What has begun cannot become an error any more: it breaks off.
           if (response.headersSent) response.destroy();
           else response.writeHead(500, plainText).end('internal error\n');
@@ -67,8 +70,8 @@ export class ReadOnlyServer {
   }
 }
 
-async function send(response: ServerResponse, answer: Answer, isHead: boolean): Promise<void> {
-  const { status, text, headers = plainText } = answer;
+async function send(response: ServerResponse, reply: Reply, isHead: boolean): Promise<void> {
+  const { status, text, headers = plainText } = reply;
   if (typeof text === 'string') {
     const body = Buffer.from(text);
     // Node.js itself leaves the body out of the answer to a HEAD.
@@ -77,13 +80,13 @@ async function send(response: ServerResponse, answer: Answer, isHead: boolean): 
   }
   if (isHead) return void response.writeHead(status, headers).end();
   const share = new FairShare();
-  for await (const piece of text) {
+  for await (const chunk of text) {
     if (!response.headersSent) response.writeHead(status, headers);
-    response.write(piece);
-    await share.giveWay();
+    response.write(chunk);
+    await share.yieldIfDue();
     if (response.writableNeedDrain) await drained(response);
     if (response.destroyed) return;
-    share.goOn();
+    share.resume();
   }
   response.end();
 }

@@ -2,7 +2,7 @@ import type { Sample } from '../ports/metrics.ts';
 import type { Metric } from './metric-catalogue.ts';
 
 /** So many lines are a piece, made within some milliseconds: whoever serves them gives way to others between two. */
-const linesAtOnce = 1000;
+const linesPerChunk = 1000;
 
 /** One metric in text format 0.0.4, piece by piece. */
 export function* sampledText(
@@ -13,8 +13,8 @@ export function* sampledText(
   let text = `# HELP ${name} ${help}\n# TYPE ${name} ${kind}\n`;
   let lines = 2;
   for (const { labels, value } of samples) {
-    text += `${name}${inBraces(labels)} ${value === Infinity ? '+Inf' : value}\n`;
-    if (++lines < linesAtOnce) continue;
+    text += `${name}${formatLabels(labels)} ${value === Infinity ? '+Inf' : value}\n`;
+    if (++lines < linesPerChunk) continue;
     yield text;
     text = '';
     lines = 0;
@@ -23,7 +23,7 @@ export function* sampledText(
 }
 
 /** Put together piece by piece: of 10,000 RaftClusters there are 120,000, and lists of their parts take three times as long. */
-function inBraces(labels: Sample['labels']): string {
+function formatLabels(labels: Sample['labels']): string {
   let text = '';
   for (const label in labels) text += `${text === '' ? '{' : ','}${label}="${escaped(labels[label] ?? '')}"`;
   return text === '' ? '' : `${text}}`;

@@ -4,11 +4,11 @@ import { readFile } from 'node:fs/promises';
 import { reasonsPage } from '../../scripts/generate-reasons-page.ts';
 import { reasonTexts, reasons } from '../../src/api/reasons.ts';
 
-test.each(reasons)('%s has a name that a condition may carry, a meaning, and a cure or none', (reason) => {
-  const { meaning, cure } = reasonTexts[reason];
+test.each(reasons)('%s has a name that a condition may carry, a meaning, and a remedy or none', (reason) => {
+  const { meaning, remedy } = reasonTexts[reason];
   expect(reason).toMatch(/^[A-Z][A-Za-z]{1,63}$/);
   expect(meaning).toMatch(/^[A-Zs].+\.$/);
-  expect(cure).toMatch(/^$|^.+\.$/);
+  expect(remedy).toMatch(/^$|^.+\.$/);
 });
 
 test('docs/reference/reasons.md explains every reason once', async () => {

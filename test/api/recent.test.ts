@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 
-import { Recent } from '../../src/api/recent.ts';
+import { RecentCache } from '../../src/api/recent.ts';
 
 function counting(most: number) {
-  const recent = new Recent<number, string>(most);
+  const recent = new RecentCache<number, string>(most);
   const worked: number[] = [];
   const get = (key: number): string =>
     recent.get(key, () => {

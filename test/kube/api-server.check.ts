@@ -8,7 +8,7 @@ import { KubeClient } from '../../src/kube/kube-client.ts';
 import { loadKubeConfig } from '../../src/kube/kube-config.ts';
 import type { KubeError } from '../../src/kube/kube-error.ts';
 import { field, type Identified } from '../../src/kube/kube-object.ts';
-import { LeaseElector, usualLeaseTimes } from '../../src/kube/lease-elector.ts';
+import { defaultLeaseTimes, LeaseElector } from '../../src/kube/lease-elector.ts';
 import type { StoreEvent } from '../../src/kube/watch/object-store.ts';
 import { Reflector } from '../../src/kube/watch/reflector.ts';
 import { events, leases, pods, type Resource } from '../../src/kube/resource.ts';
@@ -86,7 +86,7 @@ async function checkReflector(bed: Bed, watchList: boolean): Promise<void> {
     project: identify,
     onEvent: (event) => void told.push(event),
     onSynced: () => step('the initial state is there'),
-    onTrouble: (trouble) => void troubles.push(trouble?.code),
+    onWatchError: (trouble) => void troubles.push(trouble?.code),
   });
   const running = reflector.run(stop.signal);
   await waitUntil('the initial state', wait, () => reflector.state.synced);
@@ -94,7 +94,7 @@ async function checkReflector(bed: Bed, watchList: boolean): Promise<void> {
   await bed.kube.create(configMap('c'));
   await waitUntil('c', wait, () => reflector.store.get(namespace, 'c') !== undefined);
   await bed.controlPlane.stopApiServer();
-  await waitUntil('trouble', wait, () => reflector.state.trouble?.code === 'network');
+  await waitUntil('trouble', wait, () => reflector.state.watchError?.code === 'network');
   await bed.controlPlane.startApiServer();
   await bed.kube.delete({ apiVersion: 'v1', kind: 'ConfigMap', namespace, name: 'a' });
   await waitUntil('the deletion of a', wait, () => reflector.store.get(namespace, 'a') === undefined);
@@ -169,7 +169,7 @@ async function checkLease(bed: Bed): Promise<void> {
       namespace,
       name: 'check',
       host,
-      times: usualLeaseTimes,
+      times: defaultLeaseTimes,
       onStartedLeading: () => void told.push(`${host} leads`),
       onStoppedLeading: () => void told.push(`${host} stopped`),
     }).run(stop);
@@ -204,7 +204,7 @@ async function checkEvents(bed: Bed): Promise<void> {
     log,
     controller: 'check.dev/operator',
     instance: 'check-0',
-    foremost: 'Check',
+    priorityAction: 'Check',
     isBusy: () => false,
   });
   const { metadata } = await client.get(widgets, { namespace, name: 'w' });

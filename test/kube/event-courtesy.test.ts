@@ -23,7 +23,7 @@ beforeEach(() => {
     },
     patch: async () => answer,
   };
-  const who = { controller: 'raftcluster.dev/operator', instance: 'operator-0', foremost: 'Remove' };
+  const who = { controller: 'raftcluster.dev/operator', instance: 'operator-0', priorityAction: 'Remove' };
   const random = createRandom();
   recorder = new EventRecorder({ client, clock, random, log: testLog(), isBusy: () => isBusy, ...who });
 });

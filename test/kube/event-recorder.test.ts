@@ -40,7 +40,7 @@ beforeEach(() => {
       return answer;
     },
   };
-  const who = { controller: 'raftcluster.dev/operator', instance: 'operator-0', foremost: 'Remove' };
+  const who = { controller: 'raftcluster.dev/operator', instance: 'operator-0', priorityAction: 'Remove' };
   recorder = new EventRecorder({ client, clock, random: createRandom(), log, isBusy: () => false, ...who });
 });
 

@@ -1,7 +1,7 @@
 import type { CallOptions, ObjectKey, Writable } from '../../src/kube/kube-client.ts';
 import { KubeError } from '../../src/kube/kube-error.ts';
 import { field, type KubeObject } from '../../src/kube/kube-object.ts';
-import { LeaseElector, usualLeaseTimes } from '../../src/kube/lease-elector.ts';
+import { defaultLeaseTimes, LeaseElector } from '../../src/kube/lease-elector.ts';
 import type { LeaseTimes } from '../../src/kube/lease-elector.ts';
 import type { Resource } from '../../src/kube/resource.ts';
 import { createRandom } from '../../src/ports/random.ts';
@@ -38,7 +38,7 @@ export class Candidate {
   readonly #server: LeaseServer;
   readonly #clock: ManualClock;
 
-  constructor(server: LeaseServer, clock: ManualClock, host: string, times: LeaseTimes = usualLeaseTimes) {
+  constructor(server: LeaseServer, clock: ManualClock, host: string, times: LeaseTimes = defaultLeaseTimes) {
     this.#server = server;
     this.#clock = clock;
     this.elector = new LeaseElector({

@@ -43,7 +43,7 @@ export class ReflectorHarness {
       project: identify,
       onEvent: (event) => void this.told.push(spell(event)),
       onSynced: () => void this.told.push('synced'),
-      onTrouble: (trouble: KubeError | undefined) => void this.troubles.push(trouble?.code),
+      onWatchError: (trouble: KubeError | undefined) => void this.troubles.push(trouble?.code),
       ...withoutClock,
     });
     this.#running = this.reflector.run(this.#stop.signal);

@@ -40,7 +40,7 @@ const traits: Readonly<Record<Proof, StoreTraits>> = {
     data: { kind: 'raftLog' },
     leavesRecords: false,
     rejoins: false,
-    endsWhenRemoved: true,
+    exitsWhenRemoved: true,
     idBoundToVolume: true,
     removalRight: 'the root role in etcd',
     ...advice,

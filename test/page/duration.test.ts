@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { inWords } from '../../src/page/signs/duration.ts';
+import { formatDuration } from '../../src/page/signs/duration.ts';
 
 test.each([
   [-5000, '0s'],
@@ -12,5 +12,5 @@ test.each([
   [12_000_000, '3h 20m'],
   [187_200_000, '2d 4h'],
 ])('%d ms are %s', (milliseconds, words) => {
-  expect(inWords(milliseconds)).toBe(words);
+  expect(formatDuration(milliseconds)).toBe(words);
 });

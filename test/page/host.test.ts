@@ -14,8 +14,8 @@ test.each([
   'raftcluster-operator:8082',
   'raftcluster-operator.raftcluster-system.svc',
   'raftcluster-operator.raftcluster-system.svc.cluster.local:8082',
-])('%s is a name that no stranger can own', (host) => {
-  expect(isOwnHost(host)).toBe(true);
+])('%s is a name that no stranger can own', (name) => {
+  expect(isOwnHost(name)).toBe(true);
 });
 
 test.each([
@@ -28,6 +28,6 @@ test.each([
   'a.svc.example.com.',
   '[::1].example.com',
   'example.com:80:80',
-])('“%s” may be somebody’s who wants to read the page', (host) => {
-  expect(isOwnHost(host)).toBe(false);
+])('“%s” may be somebody’s who wants to read the page', (name) => {
+  expect(isOwnHost(name)).toBe(false);
 });

@@ -104,7 +104,7 @@ describe('the page of a RaftCluster', () => {
       if ('invalid' in status || name === 'malicious') continue;
       const { members = [], conditions = [], absentees = [] } = status;
       const messages = [...members, ...conditions, ...absentees].map(({ message }) => message);
-      const remedies = Object.values(reasonTexts).map(({ cure }) => cure);
+      const remedies = Object.values(reasonTexts).map(({ remedy }) => remedy);
       const blocks = ask(`/arc/${name}`)
         .text.split(/<\/(?:p|dd)>/)
         .map(words);
@@ -119,7 +119,7 @@ describe('the page of a RaftCluster', () => {
     ['suspended', 'Suspended', 'Suspended'],
     ['unauthorized', 'AdminUnauthorized', 'AdminUnauthorized'],
   ] as const)('puts the remedy before the state when it is %s', (name, cause, reason) => {
-    expect(page(name)).toContain(`What to do: ${reasonTexts[cause].cure} ${reason} . `);
+    expect(page(name)).toContain(`What to do: ${reasonTexts[cause].remedy} ${reason} . `);
   });
 
   test.each(['healthy', 'settling', 'removing'])('suggests nothing when it is %s', (name) => {

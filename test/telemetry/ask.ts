@@ -8,7 +8,7 @@ export interface Asked {
 }
 
 /** One request to a port of this machine, over a connection of its own. */
-export async function ask(port: number, path: string, method = 'GET'): Promise<Asked> {
+export async function sendRequest(port: number, path: string, method = 'GET'): Promise<Asked> {
   return new Promise((resolve, reject) => {
     request({ host: '127.0.0.1', port, path, method, agent: false }, (response) => {
       const { statusCode: status, headers } = response;

@@ -24,8 +24,8 @@ async function longestInRow(
   for (let piece = 0; piece < pieces; piece++) {
     now++;
     longest = Math.max(longest, ++inRow);
-    await share.giveWay();
-    share.goOn();
+    await share.yieldIfDue();
+    share.resume();
   }
   isOver = true;
   return { longest, turns };

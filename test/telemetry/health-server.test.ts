@@ -2,7 +2,7 @@ import { afterEach, expect, test } from '@jest/globals';
 
 import { healthServer } from '../../src/telemetry/health-server.ts';
 import type { ReadOnlyServer } from '../../src/telemetry/read-only-server.ts';
-import { ask } from './ask.ts';
+import { sendRequest } from './ask.ts';
 
 let server: ReadOnlyServer | undefined;
 afterEach(() => server?.close());
@@ -14,7 +14,7 @@ async function serve(
   server = healthServer({ hung: () => hung, unready: () => unready }, () => {});
   const port = await server.listen({ host: '127.0.0.1', port: 0 });
   return async (path) => {
-    const { status, text } = await ask(port, path);
+    const { status, text } = await sendRequest(port, path);
     return `${status} ${text.trim()}`;
   };
 }

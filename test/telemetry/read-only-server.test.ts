@@ -3,14 +3,14 @@ import { get } from 'node:http';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 
 import { ReadOnlyServer } from '../../src/telemetry/read-only-server.ts';
-import type { Answer, Asked } from '../../src/telemetry/read-only-server.ts';
-import { ask } from './ask.ts';
+import type { Reply, RequestDetails } from '../../src/telemetry/read-only-server.ts';
+import { sendRequest } from './ask.ts';
 
 const loopback = { host: '127.0.0.1', port: 0 };
 const faults: unknown[] = [];
 const paths: string[] = [];
-const saidBesides: Asked[] = [];
-let answer: (path: string) => Answer | Promise<Answer>;
+const saidBesides: RequestDetails[] = [];
+let answer: (path: string) => Reply | Promise<Reply>;
 let server: ReadOnlyServer;
 let port: number;
 
@@ -32,7 +32,7 @@ beforeEach(async () => {
 afterEach(() => server.close());
 
 test('answers a path, without its query, with plain text', async () => {
-  expect(await ask(port, '/one?two')).toMatchObject({
+  expect(await sendRequest(port, '/one?two')).toMatchObject({
     status: 200,
     text: 'größer\n',
     headers: { 'content-type': 'text/plain; charset=utf-8', 'content-length': '9' },
@@ -42,17 +42,17 @@ test('answers a path, without its query, with plain text', async () => {
 });
 
 test('answers HEAD like GET, without the text', async () => {
-  const { status, text, headers } = await ask(port, '/one', 'HEAD');
+  const { status, text, headers } = await sendRequest(port, '/one', 'HEAD');
   expect([status, text, headers['content-length']]).toEqual([200, '', '9']);
 });
 
 test.each(['POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'])('refuses %s unasked', async (method) => {
-  expect(await ask(port, '/one', method)).toMatchObject({ status: 405, headers: { allow: 'GET, HEAD' } });
+  expect(await sendRequest(port, '/one', method)).toMatchObject({ status: 405, headers: { allow: 'GET, HEAD' } });
   expect(paths).toEqual([]);
 });
 
 describe('what fails is told to whom it concerns, not to who asks', () => {
-  const failures: readonly [string, () => Promise<Answer>][] = [
+  const failures: readonly [string, () => Promise<Reply>][] = [
     [
       'at once',
       () => {
@@ -63,10 +63,10 @@ describe('what fails is told to whom it concerns, not to who asks', () => {
   ];
   test.each(failures)('%s', async (_, failing) => {
     answer = failing;
-    expect(await ask(port, '/one')).toMatchObject({ status: 500, text: 'internal error\n' });
+    expect(await sendRequest(port, '/one')).toMatchObject({ status: 500, text: 'internal error\n' });
     expect(faults).toEqual([new Error('the secret reason')]);
     answer = () => ({ status: 200, text: 'well' });
-    expect(await ask(port, '/one')).toMatchObject({ status: 200 });
+    expect(await sendRequest(port, '/one')).toMatchObject({ status: 200 });
   });
 });
 
@@ -78,31 +78,31 @@ describe('an answer in pieces', () => {
 
   test('arrives whole, however large', async () => {
     answer = () => ({ status: 200, text: pieces(500), headers: { 'content-type': 'text/csv' } });
-    const { status, text, headers } = await ask(port, '/one');
+    const { status, text, headers } = await sendRequest(port, '/one');
     expect([status, headers['content-type']]).toEqual([200, 'text/csv']);
     expect(text.match(/^\d+/gm)).toEqual(Array.from({ length: 500 }, (_, index) => String(index)));
   });
 
   test('is not made for a HEAD', async () => {
     answer = () => ({ status: 200, text: pieces(0, new Error('made')) });
-    expect(await ask(port, '/one', 'HEAD')).toMatchObject({ status: 200, text: '' });
+    expect(await sendRequest(port, '/one', 'HEAD')).toMatchObject({ status: 200, text: '' });
     expect(faults).toEqual([]);
   });
 
   test('lets others be answered in between', async () => {
     const order: string[] = [];
     answer = (path) => ({ status: 200, text: path === '/long' ? pieces(2000) : 'short' });
-    const long = ask(port, '/long').then(() => order.push('long'));
-    const short = ask(port, '/short').then(() => order.push('short'));
+    const long = sendRequest(port, '/long').then(() => order.push('long'));
+    const short = sendRequest(port, '/short').then(() => order.push('short'));
     await Promise.all([long, short]);
     expect(order).toEqual(['short', 'long']);
   });
 
   test('that fails before the first is an error, and later breaks off: nobody takes half of it for the whole', async () => {
     answer = () => ({ status: 200, text: pieces(0, new Error('at once')) });
-    expect(await ask(port, '/one')).toMatchObject({ status: 500, text: 'internal error\n' });
+    expect(await sendRequest(port, '/one')).toMatchObject({ status: 500, text: 'internal error\n' });
     answer = () => ({ status: 200, text: pieces(3, new Error('later')) });
-    await expect(ask(port, '/one')).rejects.toThrow();
+    await expect(sendRequest(port, '/one')).rejects.toThrow();
     expect(faults).toEqual([new Error('at once'), new Error('later')]);
   });
 
@@ -133,7 +133,7 @@ test('without a host it listens on every address', async () => {
   );
   try {
     const taken = await everywhere.listen({ host: '', port: 0 });
-    expect(await ask(taken, '/')).toMatchObject({ text: 'here' });
+    expect(await sendRequest(taken, '/')).toMatchObject({ text: 'here' });
   } finally {
     everywhere.close();
   }
@@ -153,7 +153,7 @@ test('closed, it ends the connections that are open', async () => {
     arrived.resolve();
     return new Promise(() => {});
   };
-  const asked = ask(port, '/one').catch((error: unknown) => error);
+  const asked = sendRequest(port, '/one').catch((error: unknown) => error);
   await arrived.promise;
   server.close();
   expect(await asked).toMatchObject({ code: 'ECONNRESET' });

@@ -9,18 +9,18 @@ interface Range {
 }
 
 /** A duration within a range, both ends included, with its default. */
-export function durationField(description: string, byDefault: string, range: Range) {
-  return duration(byDefault, range).default(byDefault).meta(described(description, range));
+export function durationField(description: string, defaultValue: string, range: Range) {
+  return duration(defaultValue, range).default(defaultValue).meta(durationMeta(description, range));
 }
 
 /** The same, but the API server stores no default, so an object that omits it stays as an earlier version wrote it. */
-export function optionalDurationField(description: string, byDefault: string, range: Range) {
-  return duration(byDefault, range)
+export function optionalDurationField(description: string, defaultValue: string, range: Range) {
+  return duration(defaultValue, range)
     .optional()
-    .meta(described(`${description} Default: ${byDefault}.`, range));
+    .meta(durationMeta(`${description} Default: ${defaultValue}.`, range));
 }
 
-function described(description: string, { from, to }: Range) {
+function durationMeta(description: string, { from, to }: Range) {
   return { 'x-kubernetes-int-or-string': true, description: `${description} Range: ${from} to ${to}.` };
 }
 

@@ -8,36 +8,36 @@ const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])
 const secretKey = /^[-._a-zA-Z0-9]+$/;
 const visible = /^[!-~]+$/;
 
-function text(pattern: RegExp, maxLength: number, message: string): z.ZodString {
+function patternString(pattern: RegExp, maxLength: number, message: string): z.ZodString {
   return withRules(z.string().max(maxLength).regex(pattern), matches(pattern, message));
 }
 
 /** 52: the longest name whose pods still get their `controller-revision-hash` label. */
-export const statefulSetName = text(
+export const statefulSetName = patternString(
   label,
   52,
   "must be the name of a StatefulSet in this namespace: lower-case letters, digits and '-', such as arc-writer",
 );
 
-export const secretName = text(
+export const secretName = patternString(
   subdomain,
   253,
   "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'",
 );
 
-export const configMapName = text(
+export const configMapName = patternString(
   subdomain,
   253,
   "must be the name of a ConfigMap in this namespace: lower-case letters, digits, '-' and '.'",
 );
 
-export const serviceAccountName = text(
+export const serviceAccountName = patternString(
   subdomain,
   253,
   "must be the name of a ServiceAccount in this namespace: lower-case letters, digits, '-' and '.'",
 );
 
-export const authRoleName = text(
+export const authRoleName = patternString(
   /^\w[-.\w]*$/,
   128,
   "must be the name of a role of the auth method: letters, digits, '-', '_' and '.'",
@@ -57,7 +57,7 @@ export const authMountPath = withRules(
   },
 );
 
-export const secretKeyName = text(
+export const secretKeyName = patternString(
   secretKey,
   253,
   "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'",
@@ -67,15 +67,15 @@ export const secretKeyName = text(
 const podDomain =
   /^([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?(\.([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?)*$/;
 
-export const serverName = text(
+export const serverName = patternString(
   podDomain,
   253,
   'must be a DNS name in lower case, such as arc.example.com or {pod}.etcd.default.svc, without scheme or port',
 );
 
-export const username = text(visible, 256, 'must be a username without spaces, such as root');
+export const username = patternString(visible, 256, 'must be a username without spaces, such as root');
 
 /** An id as a person writes it down. */
 export function memberId(maxLength: number): z.ZodString {
-  return text(visible, maxLength, 'must be a member ID exactly as the store reports it, without spaces');
+  return patternString(visible, maxLength, 'must be a member ID exactly as the store reports it, without spaces');
 }

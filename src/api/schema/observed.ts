@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { limits } from '../limits.ts';
 import { reasons } from '../reasons.ts';
-import { sharedText } from '../shared-text.ts';
+import { intern } from '../shared-text.ts';
 
 /** The kinds of values that a status is made of. */
 
@@ -18,9 +18,9 @@ export const counter = z
 export const memberId = z.string().min(1).max(limits.memberId);
 
 /** Wall time, RFC 3339. */
-export const time = z.iso.datetime({ offset: true }).overwrite(sharedText);
+export const time = z.iso.datetime({ offset: true }).overwrite(intern);
 
-export const message = z.string().max(limits.text).overwrite(sharedText);
+export const message = z.string().max(limits.text).overwrite(intern);
 
 /**
  * A reason of `reasons.ts`. The CRD asks for its form only, so that an operator newer than the CRD can still write its
@@ -30,5 +30,5 @@ export const reason = z
   .string()
   .max(64)
   .regex(/^[A-Z][A-Za-z]*$/)
-  .overwrite(sharedText)
+  .overwrite(intern)
   .pipe(z.enum(reasons));

@@ -57,7 +57,7 @@ function sizeInteger(schema: z.core.JSONSchema.BaseSchema): void {
 /** Description and type first, children last, for those who read the CRD. */
 function inReadingOrder({ description, type, properties, items, ...rest }: StructuralSchema): StructuralSchema {
   return {
-    ...(description !== undefined && { description: [description, ...unsaid(rest)].join(' ') }),
+    ...(description !== undefined && { description: [description, ...rangeAndDefault(rest)].join(' ') }),
     type,
     ...rest,
     ...(items && { items: inReadingOrder(items) }),
@@ -70,8 +70,10 @@ function inReadingOrder({ description, type, properties, items, ...rest }: Struc
 }
 
 /** What `kubectl explain` does not show by itself. */
-function unsaid({ minimum, maximum, default: byDefault }: Partial<StructuralSchema>): string[] {
+function rangeAndDefault({ minimum, maximum, default: defaultValue }: Partial<StructuralSchema>): string[] {
   const hasRange = minimum !== undefined && maximum !== undefined && maximum < 2 ** 31 - 1;
   const range = hasRange ? [`From ${minimum} to ${maximum}.`] : [];
-  return byDefault === undefined || typeof byDefault === 'object' ? range : [...range, `Default: ${byDefault}.`];
+  return defaultValue === undefined || typeof defaultValue === 'object'
+    ? range
+    : [...range, `Default: ${defaultValue}.`];
 }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { asMap } from '../schema/lists.ts';
 import { message, reason, time } from '../schema/observed.ts';
-import { sharedText } from '../shared-text.ts';
+import { intern } from '../shared-text.ts';
 
 /** In the order in which a status lists them. */
 export const conditionTypes = [
@@ -25,7 +25,7 @@ export const condition = z.object({
     .min(1)
     .max(64)
     .regex(/^[A-Z][A-Za-z]*$/)
-    .overwrite(sharedText)
+    .overwrite(intern)
     .pipe(z.enum(conditionTypes))
     .meta({
       description:

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { limits } from '../limits.ts';
 import { asMap } from '../schema/lists.ts';
 import { count, memberId, message, reason, time } from '../schema/observed.ts';
-import { sharedText } from '../shared-text.ts';
+import { intern } from '../shared-text.ts';
 
 export const verdicts = ['Keep', 'Waiting', 'Blocked', 'Removing', 'Unmanaged'] as const;
 
@@ -16,14 +16,14 @@ const member = z.object({
   statefulSet: z
     .string()
     .max(253)
-    .overwrite(sharedText)
+    .overwrite(intern)
     .optional()
     .meta({ description: 'The StatefulSet that the member maps to, if any.' }),
   ordinal: count.optional().meta({ description: 'Ordinal of the pod that the member maps to, if any.' }),
   live: z.boolean().meta({
     description: 'Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.',
   }),
-  version: z.string().min(1).max(64).overwrite(sharedText).optional().meta({
+  version: z.string().min(1).max(64).overwrite(intern).optional().meta({
     description: 'Store version that the member reports. Absent while it does not respond.',
   }),
   verdict: z.enum(verdicts).meta({

@@ -82,7 +82,7 @@ function checkReady(check: string, { generation, spec, status }: StoredCluster, 
 function fromCondition(check: string, { type, status, reason, message }: Condition): CheckResult {
   if (status === 'True') return passed(check, `${type} (${reason}).`);
   const known = reasons.find((each) => each === reason);
-  const fix = known && reasonTexts[known].cure;
+  const fix = known && reasonTexts[known].remedy;
   return {
     check,
     verdict: status === 'False' ? 'findings' : 'unknown',

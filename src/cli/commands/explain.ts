@@ -6,8 +6,8 @@ import type { Format, Terminal } from '../io/terminal.ts';
 /** Prints the entry of docs/reference/reasons.md for a reason, or all reasons. Needs no cluster. */
 export function explain(terminal: Terminal, output: Format | undefined, input: string | undefined): void {
   const entries = reasons.toSorted().map((reason) => {
-    const { meaning, cure } = reasonTexts[reason];
-    return { reason, meaning, action: cure || 'Nothing.' };
+    const { meaning, remedy } = reasonTexts[reason];
+    return { reason, meaning, action: remedy || 'Nothing.' };
   });
   if (input === undefined) {
     if (output) return terminal.printData({ items: entries }, output);

@@ -4,7 +4,7 @@ import { inRange, podName } from '../../membership/model/observation.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { memberTarget } from '../../membership/state/target.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
-import { inWords } from '../../page/signs/duration.ts';
+import { formatDuration } from '../../page/signs/duration.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 
 export interface MemberReport {
@@ -76,7 +76,7 @@ export function dataRisks(members: readonly MemberReport[], context: Context): r
     .flatMap((member) => {
       if (traits.data.kind !== 'files') return dataRisk(memberTarget(member, facts, settings), context) ?? [];
       if (raft.leader?.view.mayHoldUnpublished?.has(member.id) !== true) return [];
-      const retention = inWords(traits.data.retention);
+      const retention = formatDuration(traits.data.retention);
       return `${member.name} may hold unpublished files, which the store can delete ${retention} after its removal.`;
     })
     .toSorted();

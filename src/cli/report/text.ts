@@ -1,4 +1,4 @@
-import { inWords } from '../../page/signs/duration.ts';
+import { formatDuration } from '../../page/signs/duration.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import type { MemberReport } from './members.ts';
 import type { Report } from './report.ts';
@@ -50,7 +50,7 @@ function removalTable(removals: NonNullable<Report['removals']>, now: number): r
     ...removals.map(({ member, pod, result, finishedAt }) => [
       pod ?? member,
       result,
-      inWords(now - (parseTime(finishedAt) ?? now)),
+      formatDuration(now - (parseTime(finishedAt) ?? now)),
     ]),
   ]);
 }

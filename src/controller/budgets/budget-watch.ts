@@ -52,7 +52,7 @@ export class BudgetWatch implements BudgetSource {
       project: projectBudget,
       onEvent: (event) => this.#onEvent(event),
       onSynced: () => onChange({}),
-      onTrouble: (trouble) => {
+      onWatchError: (trouble) => {
         if (trouble) log.warn({ resource: podDisruptionBudgets.plural, code: trouble.code }, trouble.message);
         onChange({});
       },
@@ -62,10 +62,10 @@ export class BudgetWatch implements BudgetSource {
   factsOf(cluster: CachedCluster, pods: readonly CachedPod[]): BudgetFacts | undefined {
     this.#running ??= this.#reflector.run(this.#options.stopping);
     const { spec, namespace } = cluster;
-    const { synced, trouble } = this.#reflector.state;
+    const { synced, watchError } = this.#reflector.state;
     // A cache that was complete once outlasts an outage of the API server, like the other caches.
-    const message = trouble && describeRefusal('watch PodDisruptionBudgets', 'evictions', trouble);
-    if (message !== undefined && (!synced || trouble?.code === 'forbidden')) return { kind: 'unavailable', message };
+    const message = watchError && describeRefusal('watch PodDisruptionBudgets', 'evictions', watchError);
+    if (message !== undefined && (!synced || watchError?.code === 'forbidden')) return { kind: 'unavailable', message };
     const guardsRollouts = !('invalid' in spec) && spec.disruptionGuard?.rollouts === true;
     const policy = guardsRollouts ? this.#policy.result() : { problem: undefined };
     if (!synced || !policy) return undefined;

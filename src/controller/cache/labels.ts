@@ -1,4 +1,4 @@
-import { sharedText } from '../../api/shared-text.ts';
+import { intern } from '../../api/shared-text.ts';
 import { field } from '../../kube/kube-object.ts';
 
 /** The StatefulSet controller sets these on every pod that it creates. */
@@ -9,7 +9,7 @@ type Labels = Readonly<Record<string, string>>;
 
 /** A pod's labels without those that follow from its name, as one string that the pods of a revision share. */
 export function packLabels(labels: Labels = {}): string {
-  return sharedText(JSON.stringify({ ...labels, [podNameLabel]: undefined, [podIndexLabel]: undefined }));
+  return intern(JSON.stringify({ ...labels, [podNameLabel]: undefined, [podIndexLabel]: undefined }));
 }
 
 export function unpackLabels(pod: string, packed: string): ReadonlyMap<string, unknown> {

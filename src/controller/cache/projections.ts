@@ -1,7 +1,7 @@
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { DecodedRaftCluster } from '../../api/decode.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
-import { sharedText } from '../../api/shared-text.ts';
+import { intern } from '../../api/shared-text.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.ts';
 import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/observation.ts';
@@ -121,7 +121,7 @@ export function projectPod(object: KubeObject): CachedPod {
 }
 
 function sharedOr<T>(value: unknown, otherwise: T): string | T {
-  return typeof value === 'string' && value !== '' ? sharedText(value) : otherwise;
+  return typeof value === 'string' && value !== '' ? intern(value) : otherwise;
 }
 
 /**

@@ -65,7 +65,7 @@ export class Watches {
   unready(): readonly string[] {
     return [this.clusters, this.sets, this.pods].flatMap(({ state }, index) => {
       const kind = ['RaftClusters', 'StatefulSets', 'Pods'][index] ?? '';
-      if (state.trouble) return [describe(kind, state.trouble)];
+      if (state.watchError) return [describe(kind, state.watchError)];
       return state.synced ? [] : [`${kind}: waiting for the cache to sync`];
     });
   }
@@ -78,7 +78,7 @@ export class Watches {
         const { monotonic } = clock.now();
         return Object.entries(watches).map(([resource, { state }]) => ({
           labels: { resource },
-          value: (monotonic - (state.heardAt ?? -Infinity)) / 1000,
+          value: (monotonic - (state.lastContactAt ?? -Infinity)) / 1000,
         }));
       },
     };
@@ -101,7 +101,7 @@ export class Watches {
       onSynced: () => {
         if (this.hasSynced) this.#synced.resolve();
       },
-      onTrouble: (trouble) => {
+      onWatchError: (trouble) => {
         if (trouble) log.warn({ resource: resource.plural, code: trouble.code }, describe(resource.plural, trouble));
         else log.info({ resource: resource.plural }, `Watching ${resource.plural}`);
       },

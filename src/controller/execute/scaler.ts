@@ -61,20 +61,20 @@ export class Scaler {
   async #update(
     { cluster: { namespace }, versions }: FreshState,
     { set: name, to: replicas }: Replicas,
-    isTrial = false,
+    dryRun = false,
   ): Promise<string | undefined> {
     const changed = `StatefulSet ${namespace}/${name} has changed since it was read`;
     const resourceVersion = versions.get(name);
     if (resourceVersion === undefined) throw new StaleReadError(changed);
     try {
       const scale = { namespace, name, resourceVersion, replicas };
-      await this.#options.client.updateScale(statefulSets, scale, { timeout: scaleTimeout, isTrial });
+      await this.#options.client.updateScale(statefulSets, scale, { timeout: scaleTimeout, dryRun });
       return undefined;
     } catch (error) {
       if (!(error instanceof KubeError)) throw error;
       if (error.code === 'conflict') throw new StaleReadError(changed);
       if (error.code !== 'forbidden' && error.code !== 'invalid') throw error;
-      return isTrial && guardVerdict.test(error.message) ? undefined : explainRefusal(error);
+      return dryRun && guardVerdict.test(error.message) ? undefined : explainRefusal(error);
     }
   }
 

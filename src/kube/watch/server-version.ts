@@ -6,33 +6,33 @@ import { JsonLines } from './json-lines.ts';
 import { toWatchEvent } from './watch-event.ts';
 
 /** The query by which a watch begins with the whole state, as it is now (KEP-3157). */
-export const fromTheState = {
+export const streamingListQuery = {
   sendInitialEvents: true,
   resourceVersionMatch: 'NotOlderThan',
   allowWatchBookmarks: true,
 } as const;
 
 /** Selects nothing, whatever there is. */
-const nothing = 'none,!none';
+const matchNothing = 'none,!none';
 /** Milliseconds. */
-const patience = 10_000;
+const timeout = 10_000;
 const maxEventBytes = 64 * 1024;
 
-export interface VersionQuestion {
+export interface VersionQuery {
   readonly client: Pick<KubeClient, 'list' | 'watch'>;
   readonly clock: Clock;
   readonly resource: Resource;
   readonly namespace: string | undefined;
   /** How this server gives its state: who may watch need not be able to list. */
-  readonly by: 'stream' | 'pages';
+  readonly listMode: 'stream' | 'pages';
 }
 
 /** The version that the API server is at; `undefined`: it does not want to say. Throws `KubeError` when it did not answer. */
-export async function serverVersion(question: VersionQuestion, signal: AbortSignal): Promise<string | undefined> {
-  const { client, clock, resource, namespace, by } = question;
-  const deadline = clock.deadline(patience, signal);
+export async function serverVersion(query: VersionQuery, signal: AbortSignal): Promise<string | undefined> {
+  const { client, clock, resource, namespace, listMode } = query;
+  const deadline = clock.deadline(timeout, signal);
   try {
-    if (by === 'stream') return await endOfState(question, deadline.signal);
+    if (listMode === 'stream') return await versionFromEmptyList(query, deadline.signal);
     return (await client.list(resource, { namespace, limit: 1 }, { signal: deadline.signal })).resourceVersion;
   } catch (thrown) {
     const error = KubeError.from(thrown, `WATCH ${resource.plural}`);
@@ -44,11 +44,11 @@ export async function serverVersion(question: VersionQuestion, signal: AbortSign
 }
 
 /** That of an initial state without objects. */
-async function endOfState(
-  { client, resource, namespace }: VersionQuestion,
+async function versionFromEmptyList(
+  { client, resource, namespace }: VersionQuery,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const stream = await client.watch(resource, { namespace, labelSelector: nothing }, fromTheState, signal);
+  const stream = await client.watch(resource, { namespace, labelSelector: matchNothing }, streamingListQuery, signal);
   const events = new JsonLines(maxEventBytes);
   for await (const chunk of stream) {
     const [first] = events.push(chunk);

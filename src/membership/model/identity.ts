@@ -1,5 +1,5 @@
 import { labelOf } from '../../api/label.ts';
-import { Recent } from '../../api/recent.ts';
+import { RecentCache } from '../../api/recent.ts';
 import type { Member, View } from './evidence.ts';
 import { podName } from './observation.ts';
 import type { Facts, PodOrdinal } from './observation.ts';
@@ -23,7 +23,7 @@ function withNames(template: string, set: string, namespace: string): string {
 
 /** The places of the spec's sets to which a member's name maps, by exact comparison with what the templates give. */
 export function podOrdinalsOf(name: string, settings: Settings): readonly PodOrdinal[] {
-  const known = ordinalCache.get(settings, () => new Recent(maxCachedNames));
+  const known = ordinalCache.get(settings, () => new RecentCache(maxCachedNames));
   return known.get(name, () =>
     settings.statefulSets
       .map((target) => ordinalInSet(target, name, settings.namespace))
@@ -32,7 +32,7 @@ export function podOrdinalsOf(name: string, settings: Settings): readonly PodOrd
 }
 
 /** Every round asks the same few names, many times over. */
-const ordinalCache = new Recent<Settings, Recent<string, readonly PodOrdinal[]>>(500);
+const ordinalCache = new RecentCache<Settings, RecentCache<string, readonly PodOrdinal[]>>(500);
 const maxCachedNames = 200;
 
 /** The place of this set whose member has that name. */

@@ -1,6 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { Recent } from '../../api/recent.ts';
+import { RecentCache } from '../../api/recent.ts';
 import { protectedOrdinals } from '../../api/spec.ts';
 import { guardPollInterval } from '../../api/spec/disruption-guard.ts';
 import { stores } from '../../api/stores.ts';
@@ -59,7 +59,7 @@ export interface DesiredSize {
 }
 
 /** Of one spec the same settings each time, so that what is worked out with them can be kept. */
-const known = new Recent<RaftClusterSpec, Settings>(500);
+const known = new RecentCache<RaftClusterSpec, Settings>(500);
 
 export function settingsOf(namespace: string, spec: RaftClusterSpec): Settings {
   const settings = known.get(spec, () => readSpec(namespace, spec));

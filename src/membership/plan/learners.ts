@@ -19,7 +19,7 @@ export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | un
   const { context, set, assessments, desired } = scaling;
   const { settings, facts, traits, state, raft } = context;
   const { learnerLeader: leader } = state;
-  const isEnabled = settings.size?.addsMembers === true && traits.admits === true;
+  const isEnabled = settings.size?.addsMembers === true && traits.addsLearners === true;
   if (!isEnabled || !leader || (desired < set.replicas && !isNeededFirst(scaling))) return undefined;
   const to = set.replicas;
   const members = assessments.flatMap((member) => {

@@ -38,7 +38,7 @@ export function planStepDown(scaling: ScalingContext): Outcome {
 /** Why this cluster can never go from two voters to one as it is configured. Undefined if it can. */
 function whyTwoVotersStay(scaling: ScalingContext): string | undefined {
   const { traits, settings } = scaling.context;
-  if (!traits.endsWhenRemoved) return podFirstOnly;
+  if (!traits.exitsWhenRemoved) return podFirstOnly;
   return whyReadded(scaling) ?? (settings.size?.removedMembersStayOut === true ? undefined : notConfirmed);
 }
 
@@ -52,7 +52,7 @@ const notConfirmed =
   `If yours never does, set ${field} to true.`;
 
 function exitsWhenRemoved(_: MemberStep, { context: { traits } }: ScalingContext): Refusal | undefined {
-  return traits.endsWhenRemoved ? undefined : blocked(podFirstOnly);
+  return traits.exitsWhenRemoved ? undefined : blocked(podFirstOnly);
 }
 
 function memberLive({ member }: MemberStep): Refusal | undefined {

@@ -3,7 +3,7 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { html } from '../html.ts';
 import type { Content } from '../html.ts';
-import type { Standing } from '../signs/standing.ts';
+import type { Health } from '../signs/standing.ts';
 import { since } from '../signs/time-ago.ts';
 import { reasonName } from './reason-name.ts';
 
@@ -11,9 +11,9 @@ import { reasonName } from './reason-name.ts';
 const routine: readonly Reason[] = ['Healthy', 'InSync', 'ScaleDownPossible', 'NoMargin', 'NotBlocked', 'SizeReached'];
 
 /** The conditions, as kubectl and GitOps tools read them. A message is shown only for a reason not yet explained. */
-export function conditionList(status: RaftClusterStatus, standing: Standing, now: number): Content {
+export function conditionList(status: RaftClusterStatus, health: Health, now: number): Content {
   const { conditions = [], members = [] } = status;
-  const explained = new Set([...routine, standing.reason, ...members.map(({ reason }) => reason)]);
+  const explained = new Set([...routine, health.reason, ...members.map(({ reason }) => reason)]);
   const isNew = (condition: Condition): boolean =>
     !explained.has(condition.reason) &&
     conditions.find(({ reason }) => reason === condition.reason) === condition &&

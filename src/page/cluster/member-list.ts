@@ -3,16 +3,16 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { html } from '../html.ts';
 import type { Content, Html } from '../html.ts';
 import { glyph, shapeOf } from '../signs/glyph.ts';
-import { isSettling, memberStateInWords, memberStateOf, memberStates, timeLeft } from '../signs/member-state.ts';
-import type { Standing } from '../signs/standing.ts';
+import { describeMemberState, isSettling, memberStateOf, memberStates, timeLeft } from '../signs/member-state.ts';
+import type { Health } from '../signs/standing.ts';
 import { since } from '../signs/time-ago.ts';
 import type { Member, PodState } from '../source.ts';
 import { reasonName } from './reason-name.ts';
 import { isInSummary } from './summary.ts';
 
-export interface MemberScene {
+export interface MemberListOptions {
   readonly status: RaftClusterStatus;
-  readonly standing: Standing;
+  readonly health: Health;
   /** `spec.removal.delay` in milliseconds; undefined if the spec is invalid. */
   readonly delay: number | undefined;
   readonly podState: (name: string) => PodState;
@@ -20,16 +20,16 @@ export interface MemberScene {
 }
 
 /** One row per member, those in trouble first. Members with the same message share a card, which shows it once. */
-export function memberList(scene: MemberScene): Content {
-  const { status, standing } = scene;
+export function memberList(options: MemberListOptions): Content {
+  const { status, health } = options;
   const order = Object.keys(memberStates);
   const rank = (member: Member): number => order.indexOf(memberStateOf(member, status));
   const members = (status.members ?? []).toSorted((a, b) => rank(a) - rank(b) || ordinalOf(a) - ordinalOf(b));
   const cards = [...Map.groupBy(members, ({ message }) => message)].map(
     ([message, group]) =>
       html`<li class="${group[0] && memberStateOf(group[0], status)}">
-        ${group.map((member) => row(member, scene))}
-        ${!isInSummary(message, standing) && html`<p class="why">${message}</p>`}
+        ${group.map((member) => memberRow(member, options))}
+        ${!isInSummary(message, health) && html`<p class="why">${message}</p>`}
       </li>`,
   );
   return (
@@ -41,7 +41,7 @@ export function memberList(scene: MemberScene): Content {
   );
 }
 
-function row(member: Member, { status, delay, podState, now }: MemberScene): Html {
+function memberRow(member: Member, { status, delay, podState, now }: MemberListOptions): Html {
   const { suffrage, verdict, reason } = member;
   const state = memberStateOf(member, status);
   const left = timeLeft(member, now);
@@ -50,13 +50,13 @@ function row(member: Member, { status, delay, podState, now }: MemberScene): Htm
   return html`<div class="member">
     <svg aria-hidden="true" width="28" height="28" viewBox="0 0 32 32">${glyph(shapeOf(member), state, part)}</svg>
     <h3>${labelOf(member)}${podNote(member, podState)}</h3>
-    <p class="is">${memberStateInWords(member, status, now)}${term}${suffrage !== 'Voter' && ', non-voter'}</p>
+    <p class="is">${describeMemberState(member, status, now)}${term}${suffrage !== 'Voter' && ', non-voter'}</p>
     <p class="verdict">${verdict !== reason && `${verdict}: `}${reasonName(reason)} ${since(member.since, now)}</p>
   </div>`;
 }
 
 /** Marks a member whose pod is gone or terminating. The pod is named where the member is not named after it. */
-function podNote({ id, name = id, statefulSet, ordinal }: Member, podState: MemberScene['podState']): Content {
+function podNote({ id, name = id, statefulSet, ordinal }: Member, podState: MemberListOptions['podState']): Content {
   if (statefulSet === undefined || ordinal === undefined) return undefined;
   const pod = `${statefulSet}-${ordinal}`;
   const state = podState(pod);

@@ -1,7 +1,7 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { html } from '../html.ts';
 import type { Content, Html } from '../html.ts';
-import type { Standing } from '../signs/standing.ts';
+import type { Health } from '../signs/standing.ts';
 import { ago, between } from '../signs/time-ago.ts';
 import { isInSummary } from './summary.ts';
 
@@ -22,12 +22,12 @@ export function removals({ removals: finished = [] }: RaftClusterStatus, now: nu
     finished.length > 0 &&
     html`<h2>Recent removals</h2>
       <ul class="removals">
-        ${finished.toReversed().map((removal) => row(removal, now))}
+        ${finished.toReversed().map((removal) => removalRow(removal, now))}
       </ul>`
   );
 }
 
-function row({ member, result, startedAt, finishedAt, answer, evidence }: Removal, now: number): Html {
+function removalRow({ member, result, startedAt, finishedAt, answer, evidence }: Removal, now: number): Html {
   return html`<li>
     <h3>${member}</h3>
     <p class="result">
@@ -48,7 +48,7 @@ function row({ member, result, startedAt, finishedAt, answer, evidence }: Remova
 }
 
 /** Pods that run but are no members, with why. */
-export function absentees({ absentees: pods = [] }: RaftClusterStatus, standing: Standing): Content {
+export function absentees({ absentees: pods = [] }: RaftClusterStatus, health: Health): Content {
   return (
     pods.length > 0 &&
     html`<h2>Pods that are not members</h2>
@@ -57,7 +57,7 @@ export function absentees({ absentees: pods = [] }: RaftClusterStatus, standing:
           ({ pod, why, message }) =>
             html`<div>
               <dt>${pod}: ${why}</dt>
-              ${!isInSummary(message, standing) && html`<dd>${message}</dd>`}
+              ${!isInSummary(message, health) && html`<dd>${message}</dd>`}
             </div>`,
         )}
       </dl>`

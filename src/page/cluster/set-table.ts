@@ -20,13 +20,13 @@ export function statefulSets({ statefulSets: sets = [] }: RaftClusterStatus): Co
           </tr>
         </thead>
         <tbody>
-          ${sets.map(row)}
+          ${sets.map(statefulSetRow)}
         </tbody>
       </table>`
   );
 }
 
-function row({ name, replicas, voters, liveVoters, minSafeReplicas }: SetRow): Html {
+function statefulSetRow({ name, replicas, voters, liveVoters, minSafeReplicas }: SetRow): Html {
   return html`<tr>
     <th scope="row">${name}</th>
     <td>${replicas}</td>

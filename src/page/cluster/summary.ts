@@ -3,20 +3,20 @@ import { reasonTexts } from '../../api/reasons.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { html } from '../html.ts';
 import type { Content } from '../html.ts';
-import { quorumInWords } from '../signs/quorum.ts';
+import { describeQuorum } from '../signs/quorum.ts';
 import { classesOf } from '../signs/standing.ts';
-import type { Standing } from '../signs/standing.ts';
+import type { Health } from '../signs/standing.ts';
 import { reasonName } from './reason-name.ts';
 
 /** The top of a cluster page: what to do, then the state and its cause, then the quorum. */
-export function summary(standing: Standing, status: RaftClusterStatus): Content {
-  const { reason, message } = standing;
-  const remedies = remediesFor(standing, status);
+export function summary(health: Health, status: RaftClusterStatus): Content {
+  const { reason, message } = health;
+  const remedies = remediesFor(health, status);
   const isHealthy = reason === 'Healthy';
-  const quorum = quorumInWords(status, standing);
+  const quorum = describeQuorum(status, health);
   return [
     (remedies.length > 0 || !isHealthy) &&
-      html`<div class="lead ${classesOf(standing)}">
+      html`<div class="lead ${classesOf(health)}">
         ${remedies.map((remedy, index) => html`<p class="remedy">${index === 0 && html`<b>What to do:</b> `}${remedy}</p>`)}
         ${!isHealthy && html`<p>${reason !== undefined && html`<b>${reasonName(reason)}.</b> `}${message}</p>`}
       </div>`,
@@ -25,22 +25,22 @@ export function summary(standing: Standing, status: RaftClusterStatus): Content 
 }
 
 /** Whether the summary already shows `message`, so that the sections below it can leave it out. */
-export function isInSummary(message: string, standing: Standing): boolean {
-  return standing.reason !== 'Healthy' && standing.message.includes(message);
+export function isInSummary(message: string, health: Health): boolean {
+  return health.reason !== 'Healthy' && health.message.includes(message);
 }
 
 /** Conditions that ask for action while they are True. */
-const calls: ReadonlySet<string> = new Set(['Stalled', 'RemovalBlocked', 'SizeContested']);
+const actionConditions: ReadonlySet<string> = new Set(['Stalled', 'RemovalBlocked', 'SizeContested']);
 
 /** Each remedy once, that of the cluster before those of its members. */
-function remediesFor({ kind, reason }: Standing, { conditions = [], members = [] }: RaftClusterStatus): string[] {
+function remediesFor({ kind, reason }: Health, { conditions = [], members = [] }: RaftClusterStatus): string[] {
   // The rest of a suspended cluster's status is out of date.
-  const others = kind === 'suspended' ? [] : [...conditions.filter(isCall), ...members].map((each) => each.reason);
+  const others = kind === 'suspended' ? [] : [...conditions.filter(needsAction), ...members].map((each) => each.reason);
   // The reasons of the dead members themselves say more than DeadVoterPending does.
   const own: Reason[] = reason === undefined || reason === 'DeadVoterPending' ? [] : [reason];
-  return [...new Set([...own, ...others].map((each) => reasonTexts[each].cure))].filter((remedy) => remedy !== '');
+  return [...new Set([...own, ...others].map((each) => reasonTexts[each].remedy))].filter((remedy) => remedy !== '');
 }
 
-function isCall({ type, status }: { readonly type: string; readonly status: string }): boolean {
-  return status === 'True' && calls.has(type);
+function needsAction({ type, status }: { readonly type: string; readonly status: string }): boolean {
+  return status === 'True' && actionConditions.has(type);
 }

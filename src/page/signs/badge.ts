@@ -1,9 +1,9 @@
 import { html } from '../html.ts';
 import type { Html } from '../html.ts';
 import { classesOf } from './standing.ts';
-import type { Standing } from './standing.ts';
+import type { Health } from './standing.ts';
 
-const words: Readonly<Record<Standing['kind'], string>> = {
+const badgeLabels: Readonly<Record<Health['kind'], string>> = {
   stalled: '✕ Stalled',
   notReady: '✕ Not ready',
   unknown: '? Unknown',
@@ -15,6 +15,6 @@ const words: Readonly<Record<Standing['kind'], string>> = {
 };
 
 /** How a RaftCluster is, in a word with a sign before it: its colour only repeats that. */
-export function badge(standing: Standing): Html {
-  return html`<span class="badge ${classesOf(standing)}">${words[standing.kind]}</span>`;
+export function badge(health: Health): Html {
+  return html`<span class="badge ${classesOf(health)}">${badgeLabels[health.kind]}</span>`;
 }

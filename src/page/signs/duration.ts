@@ -1,5 +1,5 @@
 /** `12s`, `4m 5s`, `3h 20m`, `2d 4h`: milliseconds for people, in at most two units, rounded down. */
-export function inWords(milliseconds: number): string {
+export function formatDuration(milliseconds: number): string {
   const seconds = Math.max(0, Math.floor(milliseconds / 1000));
   const units = [
     [Math.floor(seconds / 86_400), 'd'],

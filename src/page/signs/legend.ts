@@ -5,7 +5,7 @@ import type { Html } from '../html.ts';
 import { memberStates } from './member-state.ts';
 import type { MemberState } from './member-state.ts';
 
-const shapes: readonly (readonly [Shape, MemberState, string])[] = [
+const shapeLegend: readonly (readonly [Shape, MemberState, string])[] = [
   ['voter', 'live', 'circle: voter'],
   ['nonvoter', 'live', 'square: non-voter'],
   ['unmanaged', 'live', 'diamond: not in spec.members'],
@@ -14,12 +14,12 @@ const shapes: readonly (readonly [Shape, MemberState, string])[] = [
 /** What the pictures mean. */
 export function legend(): Html {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Object.entries forgets the keys of a record
-  const marks = (Object.entries(memberStates) as [MemberState, string][]).map(
+  const states = (Object.entries(memberStates) as [MemberState, string][]).map(
     ([state, word]) => ['voter', state, word] as const,
   );
   return html`<h2>Legend</h2>
     <ul class="legend">
-      ${[...marks, ...shapes].map(
+      ${[...states, ...shapeLegend].map(
         ([shape, state, word]) =>
           html`<li>
             <svg aria-hidden="true" width="24" height="24" viewBox="0 0 32 32">${glyph(shape, state)}</svg> ${word}

@@ -1,6 +1,6 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import { inWords } from './duration.ts';
+import { formatDuration } from './duration.ts';
 import type { Member } from '../source.ts';
 
 /** What a picture shows of a member: one shape, one mark and one word for each, so that no colour is needed. */
@@ -29,9 +29,9 @@ export function memberStateOf(member: Member, { leader, liveVoters }: RaftCluste
 }
 
 /** `waiting, 12s left`, `not live`: the same in words. `now` is wall time in milliseconds. */
-export function memberStateInWords(member: Member, status: RaftClusterStatus, now: number): string {
+export function describeMemberState(member: Member, status: RaftClusterStatus, now: number): string {
   const left = timeLeft(member, now);
-  if (left !== undefined) return left > 0 ? `waiting, ${inWords(left)} left` : 'rechecking now';
+  if (left !== undefined) return left > 0 ? `waiting, ${formatDuration(left)} left` : 'rechecking now';
   return memberStates[memberStateOf(member, status)];
 }
 

@@ -2,15 +2,16 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { html } from '../html.ts';
 import type { Html } from '../html.ts';
-import type { Standing } from './standing.ts';
+import type { Health } from './standing.ts';
 
 /** Reasons whose message gives the same numbers. */
-const counted: ReadonlySet<Reason | undefined> = new Set(['QuorumLost', 'NoLeader', 'VoterNotLive']);
+const reasonsWithCounts: ReadonlySet<Reason | undefined> = new Set(['QuorumLost', 'NoLeader', 'VoterNotLive']);
 
 /** `3 of 3 voters live, quorum 2: tolerates 1 failure.` Undefined if unknown, or if the message of `standing` says it. */
-export function quorumInWords(status: RaftClusterStatus, { reason }: Standing): Html | undefined {
+export function describeQuorum(status: RaftClusterStatus, { reason }: Health): Html | undefined {
   const { voters, liveVoters, quorum } = status;
-  if (voters === undefined || liveVoters === undefined || quorum === undefined || counted.has(reason)) return undefined;
+  if (voters === undefined || liveVoters === undefined || quorum === undefined || reasonsWithCounts.has(reason))
+    return undefined;
   const noun = voters === 1 ? 'voter' : 'voters';
   return html`${liveVoters} of ${voters} ${noun} live, quorum ${quorum}: ${tolerance(liveVoters - quorum)}.`;
 }

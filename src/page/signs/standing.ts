@@ -2,10 +2,19 @@ import type { DecodedRaftCluster } from '../../api/decode.ts';
 import type { Condition } from '../../api/conditions.ts';
 
 /** How a RaftCluster is, in the order in which a person wants to know: the first needs one most. */
-export const standings = ['stalled', 'notReady', 'unknown', 'new', 'blocked', 'working', 'suspended', 'ready'] as const;
+export const healthOrder = [
+  'stalled',
+  'notReady',
+  'unknown',
+  'new',
+  'blocked',
+  'working',
+  'suspended',
+  'ready',
+] as const;
 
-export interface Standing {
-  readonly kind: (typeof standings)[number];
+export interface Health {
+  readonly kind: (typeof healthOrder)[number];
   /** Of `Ready`, or of what says more; undefined where no reason is given. */
   readonly reason: Condition['reason'] | undefined;
   /** Why, for people. */
@@ -15,15 +24,15 @@ export interface Standing {
 }
 
 /** How a RaftCluster is, and why, from its own status. */
-export function standingOf({ spec, status }: DecodedRaftCluster): Standing {
+export function healthOf({ spec, status }: DecodedRaftCluster): Health {
   if ('invalid' in status) return { kind: 'stalled', reason: undefined, message: unreadable(status.invalid) };
   const conditions = status.conditions ?? [];
   const is = (type: Condition['type']): Condition | undefined =>
     conditions.find((condition) => condition.type === type && condition.status === 'True');
   const ready = conditions.find(({ type }) => type === 'Ready');
   const [suspended, stalled, working] = [is('Suspended'), is('Stalled'), is('Reconciling')];
-  if (suspended !== undefined) return { ...toldBy(suspended), kind: 'suspended' };
-  if (stalled !== undefined) return { ...toldBy(stalled), kind: 'stalled' };
+  if (suspended !== undefined) return { ...causeOf(suspended), kind: 'suspended' };
+  if (stalled !== undefined) return { ...causeOf(stalled), kind: 'stalled' };
   if ('invalid' in spec) return { kind: 'stalled', reason: 'InvalidSpec', message: spec.invalid };
   if (ready === undefined)
     return {
@@ -31,23 +40,23 @@ export function standingOf({ spec, status }: DecodedRaftCluster): Standing {
       reason: undefined,
       message: 'Waiting for the first reconcile, which normally takes seconds.',
     };
-  if (ready.status === 'Unknown') return { ...toldBy(ready), kind: 'unknown' };
-  if (ready.status === 'False') return { ...toldBy(ready), kind: 'notReady' };
+  if (ready.status === 'Unknown') return { ...causeOf(ready), kind: 'unknown' };
+  if (ready.status === 'False') return { ...causeOf(ready), kind: 'notReady' };
   const blocked = is('RemovalBlocked');
-  if (blocked !== undefined) return { ...toldBy(blocked), kind: 'blocked' };
+  if (blocked !== undefined) return { ...causeOf(blocked), kind: 'blocked' };
   return {
-    ...toldBy(ready),
+    ...causeOf(ready),
     kind: working === undefined ? 'ready' : 'working',
     isFragile: status.faultTolerance === 0,
   };
 }
 
 /** The CSS classes that colour a standing. */
-export function classesOf({ kind, isFragile = false }: Standing): string {
+export function classesOf({ kind, isFragile = false }: Health): string {
   return isFragile ? `${kind} fragile` : kind;
 }
 
-function toldBy({ reason, message }: Condition): Pick<Standing, 'reason' | 'message'> {
+function causeOf({ reason, message }: Condition): Pick<Health, 'reason' | 'message'> {
   return { reason, message };
 }
 

@@ -41,7 +41,7 @@ export interface StoreDriver {
   ) => Promise<TransferResult>;
   /**
    * Asks `node`, which leads, to give a newcomer its place without a vote, or its vote, in the same way. Absent: members of
-   * this store come by themselves (`StoreTraits.admits`).
+   * this store come by themselves (`StoreTraits.addsLearners`).
    */
   readonly changeLearner?: (
     node: AdminNode,

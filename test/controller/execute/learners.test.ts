@@ -15,7 +15,7 @@ function adding(): World {
     replicas: 6,
     scaling: { addMembers: true },
   });
-  Object.assign(world.store.traits, { admits: true });
+  Object.assign(world.store.traits, { addsLearners: true });
   return world;
 }
 

@@ -9,7 +9,7 @@ const sizeOf = (world: World) => (world.kube.peek('statefulsets', 'arc')['spec']
 /** Five voters of a store whose live members end when they are removed; the spec wants four. */
 function expelling(): World {
   const world = World.healthy({ replicas: 4 });
-  Object.assign(world.store.traits, { endsWhenRemoved: true, rejoins: false });
+  Object.assign(world.store.traits, { exitsWhenRemoved: true, rejoins: false });
   return world;
 }
 

@@ -115,13 +115,13 @@ export class FakeKube {
   async updateScale(
     { plural }: Resource,
     { name, resourceVersion, replicas }: ObjectKey & { readonly resourceVersion: string; readonly replicas: number },
-    { isTrial = false, ...options }: CallOptions & { readonly isTrial?: boolean } = {},
+    { dryRun = false, ...options }: CallOptions & { readonly dryRun?: boolean } = {},
   ): Promise<void> {
     await this.#serve({ verb: 'update', resource: `${plural}/scale`, name }, options);
     const known = this.peek(plural, name);
     if (known.metadata.resourceVersion !== resourceVersion)
       throw new KubeError('conflict', `PUT ${plural} ${name}: 409`);
-    if (isTrial) return;
+    if (dryRun) return;
     const spec = { ...(known['spec'] as object), replicas };
     this.put({ ...known, metadata: { ...known.metadata, generation: (known.metadata.generation ?? 0) + 1 }, spec });
   }

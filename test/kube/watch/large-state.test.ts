@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { Replica } from '../../../src/kube/replica.ts';
+import { WatchCache } from '../../../src/kube/replica.ts';
 import { ManualClock } from '../manual-clock.ts';
 import { identify } from '../reflector-harness.ts';
 
@@ -10,20 +10,20 @@ const pods = 150_000;
 test('of 150,000 pods each is told, at the start and when the server was restored without them', async () => {
   const clock = new ManualClock();
   const told = { added: 0, updated: 0, deleted: 0, faults: 0 };
-  const replica = new Replica({
+  const replica = new WatchCache({
     clock,
     project: identify,
     emit: ({ type }) => void told[type]++,
-    onFault: () => void told.faults++,
+    onError: () => void told.faults++,
   });
   for (let index = 0; index < pods; index++) {
     const metadata = { namespace: 'arc', name: `arc-${index}`, uid: String(index), resourceVersion: '5' };
-    replica.take({ kind: 'present', object: { metadata } });
+    replica.apply({ kind: 'present', object: { metadata } });
   }
-  replica.adopt('10');
+  replica.commitInitialState('10');
   replica.restart();
-  expect(() => replica.adopt('1')).toThrow('older than the cached one');
+  expect(() => replica.commitInitialState('1')).toThrow('older than the cached one');
   await clock.advance(60_000);
-  replica.adopt('1');
+  replica.commitInitialState('1');
   expect(told).toEqual({ added: pods, updated: 0, deleted: pods, faults: 0 });
 });

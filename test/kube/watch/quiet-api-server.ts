@@ -86,7 +86,7 @@ export function reflect(server: QuietApiServer) {
     project: identify,
     onEvent: ({ type, object }) => void told.push(`${type} ${object.name}`),
     onSynced: () => void told.push('synced'),
-    onTrouble: (trouble) => void troubles.push(trouble?.code),
+    onWatchError: (trouble) => void troubles.push(trouble?.code),
   });
   const running = reflector.run(stop.signal);
   const end = async (): Promise<void> => {

@@ -73,8 +73,8 @@ test('says why it wanted pages where it may not list, and asks for the stream ag
   (await harness.server.next()).error(500, 'InternalError');
   (await harness.server.next()).refuse(403, 'Forbidden');
   expect((await harness.server.next()).query['sendInitialEvents']).toBe('true');
-  expect(harness.reflector.state.trouble).toMatchObject({ code: 'internal', status: 500 });
-  expect(harness.reflector.state.trouble?.message).toMatch(
+  expect(harness.reflector.state.watchError).toMatchObject({ code: 'internal', status: 500 });
+  expect(harness.reflector.state.watchError?.message).toMatch(
     /the server says 500; the fallback .* Grant the operator the verb list/,
   );
 });

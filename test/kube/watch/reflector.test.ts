@@ -35,13 +35,13 @@ test('asks for the initial state as a stream and tells of it when it is complete
     .event('ADDED', pod('b', 7))
     .event('MODIFIED', pod('a', 9))
     .event('DELETED', pod('b', 10));
-  await eventually('something was heard', () => harness.reflector.state.heardAt !== undefined);
+  await eventually('something was heard', () => harness.reflector.state.lastContactAt !== undefined);
   expect(harness.told).toEqual([]);
   expect(harness.reflector.state.synced).toBe(false);
   watch.bookmark('12', true);
   await harness.until('synced');
   expect(harness.told).toEqual(['+arc/a@9', 'synced']);
-  expect(harness.reflector.state).toMatchObject({ synced: true, trouble: undefined });
+  expect(harness.reflector.state).toMatchObject({ synced: true, watchError: undefined });
 });
 
 test('tells of every change in the order of the stream, with what was before', async () => {
@@ -83,13 +83,13 @@ test.each([
   // 401 is tried once more with fresh credentials.
   if (code === 401) (await harness.server.next()).refuse(code);
   const next = await harness.server.next();
-  expect(harness.reflector.state.trouble?.code).toBe(trouble);
+  expect(harness.reflector.state.watchError?.code).toBe(trouble);
   expect(harness.held).toEqual(['arc/a@10']);
   expect(next.query['resourceVersion']).toBe('20');
   next.event('MODIFIED', pod('a', 21));
   await harness.until('~arc/a@10>21');
   expect(harness.troubles).toEqual(['network', trouble, undefined]);
-  expect(harness.reflector.state.trouble).toBeUndefined();
+  expect(harness.reflector.state.watchError).toBeUndefined();
 });
 
 test('takes an error inside the stream for what it says, and resumes', async () => {
@@ -129,7 +129,7 @@ test('keeps what it has while it reads everything anew', async () => {
   expect(harness.held).toEqual(['arc/a@10']);
   next.reset();
   (await harness.server.next()).event('ADDED', pod('a', 10)).bookmark('50', true);
-  await eventually('the trouble is over', () => harness.reflector.state.trouble === undefined);
+  await eventually('the trouble is over', () => harness.reflector.state.watchError === undefined);
   expect(harness.told).toEqual(['+arc/a@10', 'synced']);
 });
 
@@ -155,9 +155,9 @@ test('does not go back to the state of a server that lags behind', async () => {
   (await harness.server.next()).event('ADDED', pod('a', 10)).event('ADDED', pod('b', 11)).bookmark('90', true);
   const next = await harness.server.next();
   expect(harness.held).toEqual(['arc/a@100']);
-  expect(harness.reflector.state.trouble?.code).toBe('unavailable');
+  expect(harness.reflector.state.watchError?.code).toBe('unavailable');
   next.event('ADDED', pod('a', 100)).bookmark('101', true);
-  await eventually('the trouble is over', () => harness.reflector.state.trouble === undefined);
+  await eventually('the trouble is over', () => harness.reflector.state.watchError === undefined);
   expect(harness.told.slice(2)).toEqual(['~arc/a@10>100']);
 });
 
@@ -171,7 +171,7 @@ test('takes a second lag, long after the first, for a lag again', async () => {
     const next = await harness.server.next();
     expect(harness.held).toEqual(['arc/a@10']);
     next.event('ADDED', pod('a', 10)).bookmark('20', true).error(410);
-    await eventually('it has caught up', () => harness.reflector.state.trouble === undefined);
+    await eventually('it has caught up', () => harness.reflector.state.watchError === undefined);
     now += 3_600_000;
   }
 });

@@ -19,7 +19,7 @@ beforeEach(async () => {
 afterEach(() => watch.end());
 
 function silence(): number {
-  return clock.now().monotonic - (watch.reflector.state.heardAt ?? 0);
+  return clock.now().monotonic - (watch.reflector.state.lastContactAt ?? 0);
 }
 
 test('an hour in which nothing happens is no trouble, and the state is not read anew', async () => {
@@ -42,10 +42,10 @@ test('stays with one watch for its bookmarks, which come when etcd reports its p
 test('finds a server that went away without a word', async () => {
   server.isAway = true;
   await clock.advance(3 * minute);
-  expect(watch.reflector.state.trouble?.code).toBe('timeout');
+  expect(watch.reflector.state.watchError?.code).toBe('timeout');
   server.isAway = false;
   await clock.advance(minute);
-  expect(watch.reflector.state.trouble).toBeUndefined();
+  expect(watch.reflector.state.watchError).toBeUndefined();
 });
 
 test('follows a server that was restored from a backup, whose watches say nothing', async () => {
@@ -53,7 +53,7 @@ test('follows a server that was restored from a backup, whose watches say nothin
   server.names = ['b'];
   await clock.advance(6 * minute);
   expect(watch.told.slice(2)).toEqual(['deleted a', 'added b']);
-  expect(watch.reflector.state.trouble).toBeUndefined();
+  expect(watch.reflector.state.watchError).toBeUndefined();
 });
 
 test('reads pages where the stream of the state never says that it is complete', async () => {

@@ -109,7 +109,7 @@ export const rows = {
 
   exitsWhenRemoved: [
     (world) => {
-      world.environment = { ...world.environment, traits: { ...world.environment.traits, endsWhenRemoved: false } };
+      world.environment = { ...world.environment, traits: { ...world.environment.traits, exitsWhenRemoved: false } };
       return world;
     },
     /^Scale /,

@@ -8,7 +8,7 @@ export const urlOf = (pod: string) => `http://${pod}.etcd:2380`;
 export function adding(replicas: number, pods = 3): Cluster {
   const world = wanting(replicas, pods, { addMembers: true });
   const { traits, holder } = world.environment;
-  world.environment = { holder, traits: { ...traits, admits: true } };
+  world.environment = { holder, traits: { ...traits, addsLearners: true } };
   world.configuration = world.configuration.map((member) => ({ ...member, peerUrl: urlOf(member.name) }));
   return world;
 }

@@ -87,7 +87,7 @@ describe('nobody gets a vote', () => {
     expect(next(adding(4).spec({ scaling: {} }))).toBe('3→4');
     const world = adding(4);
     const { holder, traits } = world.environment;
-    world.environment = { holder, traits: { ...traits, admits: false } };
+    world.environment = { holder, traits: { ...traits, addsLearners: false } };
     expect(next(world)).toBe('3→4');
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { EventRecorder } from '../../../src/kube/event-recorder.ts';
-import { LeaseElector, usualLeaseTimes } from '../../../src/kube/lease-elector.ts';
+import { defaultLeaseTimes, LeaseElector } from '../../../src/kube/lease-elector.ts';
 import { testLog } from '../../kube/test-log.ts';
 import type { SimulatedProcess } from '../engine/process.ts';
 import { arc, Harness } from './harness.ts';
@@ -17,7 +17,7 @@ function campaign(harness: Harness, host: string) {
     namespace: 'system',
     name: 'operator',
     host,
-    times: usualLeaseTimes,
+    times: defaultLeaseTimes,
     onStartedLeading: () => void told.push(`leads at ${seconds(harness)}`),
     onStoppedLeading: () => void told.push(`stops at ${seconds(harness)}`),
   });
@@ -82,7 +82,7 @@ test('an event is created once, its repeats are patched into it', async () => {
     log,
     controller: 'raftcluster.dev/operator',
     instance: 'operator',
-    foremost: 'Remove',
+    priorityAction: 'Remove',
     isBusy: () => false,
   });
   const regarding = { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster', ...arc, uid: 'any' };

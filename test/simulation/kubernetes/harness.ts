@@ -86,7 +86,7 @@ export class Harness {
       project: identify,
       onEvent: (event) => void told.push(spell(event)),
       onSynced: () => void told.push('synced'),
-      onTrouble: (trouble) => void troubles.push(trouble?.code),
+      onWatchError: (trouble) => void troubles.push(trouble?.code),
     });
     process.deliver(() => void reflector.run(stop.signal));
     return { reflector, told, troubles, process };

@@ -1,6 +1,6 @@
 import { perStore } from '../../../src/api/stores.ts';
 import { KubeClient } from '../../../src/kube/kube-client.ts';
-import { usualLeaseTimes } from '../../../src/kube/lease-elector.ts';
+import { defaultLeaseTimes } from '../../../src/kube/lease-elector.ts';
 import { Operator } from '../../../src/operator.ts';
 import type { Log, LogFields } from '../../../src/ports/log.ts';
 import { noMetrics } from '../../../src/ports/metrics.ts';
@@ -36,7 +36,7 @@ export class SimulatedOperator {
       metrics: noMetrics,
       namespace: undefined,
       leaseNamespace: options.elects ? 'raftcluster-system' : undefined,
-      leaseTimes: usualLeaseTimes,
+      leaseTimes: defaultLeaseTimes,
       host: name,
       stopping: this.#signal.signal,
     });

@@ -22,13 +22,13 @@ describe.each(storeTypes)('the driver for %s', (type) => {
   const driver = drivers[type];
 
   test('has the methods that its capabilities need', () => {
-    const { admits, endsWhenRemoved, transfersLeadership } = stores[type].capabilities;
+    const { addsLearners, exitsWhenRemoved, transfersLeadership } = stores[type].capabilities;
     expect(driver.traits).toMatchObject({ ...stores[type].capabilities, data: { kind: stores[type].data } });
-    expect(driver.changeLearner !== undefined).toBe(admits);
+    expect(driver.changeLearner !== undefined).toBe(addsLearners);
     expect(driver.readPlacement !== undefined).toBe(stores[type].data === 'shards');
     expect(driver.transferLeadership !== undefined).toBe(transfersLeadership);
     // A leader that is removed while it runs has to step down first.
-    expect(transfersLeadership || !endsWhenRemoved).toBe(true);
+    expect(transfersLeadership || !exitsWhenRemoved).toBe(true);
   });
 
   test.each(['unresolved', 'refused', 'tls', 'timeout', 'reset', 'protocol', 'aborted', 'closed'] as const)(

@@ -1,5 +1,5 @@
 import { conditionTypes } from '../../../api/status/conditions.ts';
-import { following, setCondition } from '../../../api/conditions.ts';
+import { setCondition, withTransitionTime } from '../../../api/conditions.ts';
 import type { Condition, ConditionState, ConditionType } from '../../../api/conditions.ts';
 import { clipped } from '../../../api/limits.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
@@ -42,7 +42,7 @@ export function renderConditions(findings: Findings, guard: Finding | undefined)
     .map((type) => {
       const finding = found[type];
       const before = facts.cluster.status.conditions?.find((known) => known.type === type);
-      return finding && following(before, stateOf(type, finding, facts), formatTime(now.wall));
+      return finding && withTransitionTime(before, stateOf(type, finding, facts), formatTime(now.wall));
     })
     .filter((condition) => condition !== undefined);
 }

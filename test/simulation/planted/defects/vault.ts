@@ -83,7 +83,7 @@ export const vaultDefects: readonly Defect[] = [
         find: 'export function createVaultDriver(): StoreDriver {',
         replace:
           'export function createVaultDriver(): StoreDriver {\n  const driver = create();\n' +
-          '  return { ...driver, traits: { ...driver.traits, endsWhenRemoved: true } };\n}\nfunction create(): StoreDriver {',
+          '  return { ...driver, traits: { ...driver.traits, exitsWhenRemoved: true } };\n}\nfunction create(): StoreDriver {',
       },
     ],
     likely: 'v8',
