@@ -1,6 +1,5 @@
-import type { customResourceDefinition } from '../src/api/crd.ts';
-import { quotedInteger } from '../src/api/schema/quoted-integer.ts';
-import type { StructuralSchema } from '../src/api/schema/structural.ts';
+import { quotedInteger } from '../src/api/crd.ts';
+import type { customResourceDefinition, StructuralSchema } from '../src/api/crd.ts';
 
 /** docs/reference/api.md: one table row a field, from the same schema that the API server enforces. */
 export function apiPage(crd: ReturnType<typeof customResourceDefinition>): string {

@@ -135,7 +135,7 @@ const allowed: readonly Planted[] = [
   ['src/page/x.ts', imports('../api/y.ts'), undefined],
   ['src/page/x.ts', imports('../ports/wall-time.ts'), undefined],
   ['src/telemetry/log.ts', 'export const x = new Date();', undefined],
-  ['src/telemetry/health-server.ts', imports('node:http'), undefined],
+  ['src/telemetry/endpoints.ts', imports('node:http'), undefined],
   ['src/main.ts', 'export const x = process.argv;', undefined],
   ['src/operator.ts', imports('./telemetry/y.ts'), undefined],
 ];

@@ -13,11 +13,10 @@ import type { Clock } from './ports/clock.ts';
 import { createRandom } from './ports/random.ts';
 import { drivers } from './stores/drivers.ts';
 import { EventLoopWatch } from './telemetry/event-loop-watch.ts';
-import { healthServer } from './telemetry/health-server.ts';
+import { healthServer, metricsServer } from './telemetry/endpoints.ts';
 import { ReadOnlyServer } from './telemetry/read-only-server.ts';
 import { createLog } from './telemetry/log.ts';
 import { MetricRegistry } from './telemetry/metric-registry.ts';
-import { metricsServer } from './telemetry/metrics-server.ts';
 import { processSamples } from './telemetry/process-samples.ts';
 
 /** A stop that takes longer is ended by force, before Kubernetes does. Milliseconds. */

@@ -1,7 +1,7 @@
 import { parseDocument } from 'yaml';
 
 import { customResourceDefinition } from '../../src/api/crd.ts';
-import type { StructuralSchema } from '../../src/api/schema/structural.ts';
+import type { StructuralSchema } from '../../src/api/crd.ts';
 import { type StoreCapabilities, stores } from '../../src/api/stores.ts';
 import type { Action } from '../../src/membership/model/action.ts';
 import { withTable } from './generated-table.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { clipped } from './limits.ts';
-import { requestAnnotations } from './request.ts';
+import { requestAnnotations } from './annotations.ts';
 import { raftClusterSpec } from './spec.ts';
 import type { RaftClusterSpec } from './spec.ts';
 import { raftClusterStatus, unwrittenStatus } from './status.ts';

@@ -1,4 +1,4 @@
-import { RecentCache } from './recent.ts';
+import { RecentCache } from './recent-cache.ts';
 
 /**
  * The durations that a spec may hold: whole hours, minutes and seconds, each with its unit (`60s`, `5m`, `1m30s`). Every

@@ -1,16 +1,49 @@
 import { z } from 'zod';
 
-import { admin } from './spec/admin.ts';
-import { disruptionGuard } from './spec/disruption-guard.ts';
-import { members } from './spec/members.ts';
 import { limits } from './limits.ts';
-import { asSet } from './schema/lists.ts';
-import { memberId } from './schema/names.ts';
-import { removal } from './spec/removal.ts';
-import { replicas, scaling } from './spec/size.ts';
-import { scaleDownGuard } from './spec/scale-down-guard.ts';
-import { withRules } from './schema/rule.ts';
-import { storesWith, storeTypes, type StoreType } from './stores.ts';
+import { admin } from './spec-admin.ts';
+import { disruptionGuard, scaleDownGuard } from './spec-guards.ts';
+import { members, removal } from './spec-members.ts';
+import { storesWith, storeTypes } from './stores.ts';
+import type { StoreType } from './stores.ts';
+import { asSet, memberId, statefulSetName, withRules } from './validation.ts';
+
+/** As the scale subresource writes it. */
+const replicas = z
+  .int32()
+  .min(1)
+  .optional()
+  .meta({
+    description:
+      'Desired number of pods in the StatefulSet. The operator scales one pod at a time, and only when the step ' +
+      'cannot break quorum. kubectl scale raft/NAME and autoscalers set this field. If unset, the operator does ' +
+      'not scale the StatefulSet. Requires additional RBAC permissions (docs/guides/scaling.md).',
+  });
+
+const scaling = z
+  .object({
+    statefulSet: statefulSetName.optional().meta({
+      description: 'The StatefulSet that spec.replicas applies to. Required if spec.members lists more than one.',
+    }),
+    removedMembersStayOut: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'etcd only. Whether a pod stays out of the cluster when it restarts after its member was removed. Set ' +
+          'false if its startup script adds the member again. Scaling from two voters to one requires true.',
+      }),
+    addMembers: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'etcd only. If true, the operator adds each new pod as a learner before it starts, and promotes it to ' +
+          'voter once it runs. Use it if the startup script does not add members (docs/guides/scaling.md).',
+      }),
+  })
+  .optional()
+  .meta({ description: 'Options for scaling through spec.replicas.' });
 
 const store = z
   .object({

@@ -2,14 +2,14 @@ import type { Clock, Timer } from '../ports/clock.ts';
 import type { Log } from '../ports/log.ts';
 import type { Random } from '../ports/random.ts';
 import { Backoff } from './backoff.ts';
-import { PriorityQueue } from './event-lines.ts';
 import { toEventObject, toSeries } from './event-object.ts';
-import type { Reporter, EventNote } from './event-object.ts';
+import type { EventNote, Reporter } from './event-object.ts';
 import type { KubeClient } from './kube-client.ts';
-import { KubeError, type KubeErrorCode } from './kube-error.ts';
+import { KubeError } from './kube-error.ts';
+import type { KubeErrorCode } from './kube-error.ts';
 import { events } from './resource.ts';
 
-export interface EventRecorderOptions extends Reporter {
+interface EventRecorderOptions extends Reporter {
   readonly client: Pick<KubeClient, 'create' | 'patch'>;
   readonly clock: Clock;
   readonly random: Random;
@@ -226,5 +226,44 @@ export class EventRecorder {
   #drop(series: Series): void {
     this.#lost += 1;
     this.#series.delete(series.key);
+  }
+}
+
+/** What waits in one of several lines, each with room of its own: one that is full pushes nothing out of another. */
+class PriorityQueue<T> {
+  readonly #levels: readonly { readonly capacity: number; readonly waiting: Set<T> }[];
+
+  /** `capacities`: how many may wait in each line; the first is served before the second. */
+  constructor(capacities: readonly number[]) {
+    this.#levels = capacities.map((capacity) => ({ capacity, waiting: new Set() }));
+  }
+
+  /** Puts `item` into a line, once; answers whether it waits there: not if the line is full. */
+  add(item: T, priority: number): boolean {
+    const found = this.#levels[priority];
+    if (!found || (found.waiting.size >= found.capacity && !found.waiting.has(item))) return false;
+    found.waiting.add(item);
+    return true;
+  }
+
+  take(): T | undefined {
+    for (const { waiting } of this.#levels)
+      for (const item of waiting) {
+        waiting.delete(item);
+        return item;
+      }
+    return undefined;
+  }
+
+  /** How many wait. */
+  get size(): number {
+    return this.#levels.reduce((sum, { waiting }) => sum + waiting.size, 0);
+  }
+
+  /** Answers how many waited. */
+  clear(): number {
+    const count = this.size;
+    for (const { waiting } of this.#levels) waiting.clear();
+    return count;
   }
 }

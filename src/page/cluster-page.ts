@@ -1,15 +1,19 @@
 import type { DecodedRaftCluster } from '../api/decode.ts';
 import { parseDuration } from '../api/duration.ts';
-import { conditionList } from './cluster/condition-list.ts';
-import { memberList } from './cluster/member-list.ts';
-import { absentees, leftovers, removalInFlight, removals } from './cluster/removal-list.ts';
-import { statefulSets } from './cluster/set-table.ts';
-import { summary } from './cluster/summary.ts';
+import {
+  absentees,
+  conditionList,
+  leftovers,
+  memberList,
+  removalInFlight,
+  removals,
+  statefulSets,
+  summary,
+} from './sections.ts';
 import { html } from './html.ts';
 import { layout } from './layout.ts';
-import { badge } from './signs/badge.ts';
-import { formatDuration } from './signs/duration.ts';
-import { healthOf } from './signs/standing.ts';
+import { badge, healthOf } from './health.ts';
+import { formatDuration } from './time.ts';
 import type { Source } from './source.ts';
 
 /** All that is known of one RaftCluster. */

@@ -1,17 +1,13 @@
 import type { DecodedRaftCluster } from '../api/decode.ts';
-import { badge } from './signs/badge.ts';
-import { formatDuration } from './signs/duration.ts';
+import { badge, describeQuorum, healthOf, healthOrder } from './health.ts';
+import type { Health } from './health.ts';
+import { formatDuration } from './time.ts';
 import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
 import { address, layout } from './layout.ts';
-import { legend } from './signs/legend.ts';
-import { timeLeft } from './signs/member-state.ts';
-import { describeQuorum } from './signs/quorum.ts';
+import { legend, timeLeft, votersPicture } from './member-glyphs.ts';
 import type { Member, Source } from './source.ts';
-import { healthOf, healthOrder } from './signs/standing.ts';
-import type { Health } from './signs/standing.ts';
-import { votersPicture } from './signs/voters-picture.ts';
-import { labelOf } from '../api/label.ts';
+import { labelOf } from '../api/text.ts';
 
 /** RaftClusters on one page: what a page costs does not grow with how many there are, but for their order. */
 const perPage = 100;

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 
 import { apiPage } from '../../scripts/generate-api-page.ts';
 import { customResourceDefinition } from '../../src/api/crd.ts';
-import type { StructuralSchema } from '../../src/api/schema/structural.ts';
+import type { StructuralSchema } from '../../src/api/crd.ts';
 
 interface Field {
   readonly path: string;

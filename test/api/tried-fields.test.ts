@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { customResourceDefinition } from '../../src/api/crd.ts';
-import type { StructuralSchema } from '../../src/api/schema/structural.ts';
+import type { StructuralSchema } from '../../src/api/crd.ts';
 import { accepted } from '../e2e/manifests/accepted.ts';
 import { manifest } from '../e2e/manifests/manifest.ts';
 import { fullStatus } from '../e2e/manifests/status.ts';

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from '@jest/globals';
 import type { DecodedRaftCluster } from '../../src/api/decode.ts';
 import { reasonTexts } from '../../src/api/reasons.ts';
 import type { Source } from '../../src/page/source.ts';
-import { statusPage } from '../../src/page/status-page.ts';
+import { isOwnHost, statusPage } from '../../src/page/status-page.ts';
 import { gallery, shownAt, sourceOf } from './gallery.ts';
 
 const host = 'localhost:8082';
@@ -240,4 +240,34 @@ describe('every page', () => {
     const { status, text } = statusPage(sourceOf(states.values()))('/', { query: '', host: 'rebind.example.com' });
     expect([status, text]).toEqual([421, 'host not allowed: use an IP address, localhost or an in-cluster name\n']);
   });
+});
+
+test.each([
+  'localhost',
+  'localhost:8082',
+  'LOCALHOST:8082',
+  '127.0.0.1:8082',
+  '10.0.3.7',
+  '[::1]:8082',
+  '[fd00::7]',
+  'ui.localhost:8082',
+  'raftcluster-operator:8082',
+  'raftcluster-operator.raftcluster-system.svc',
+  'raftcluster-operator.raftcluster-system.svc.cluster.local:8082',
+])('%s is a name that no stranger can own', (name) => {
+  expect(isOwnHost(name)).toBe(true);
+});
+
+test.each([
+  '',
+  'rebind.example.com',
+  'rebind.example.com:8082',
+  '127.0.0.1.example.com',
+  'localhost.example.com:8082',
+  'svc.example.com',
+  'a.svc.example.com.',
+  '[::1].example.com',
+  'example.com:80:80',
+])('“%s” may be somebody’s who wants to read the page', (name) => {
+  expect(isOwnHost(name)).toBe(false);
 });

@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from '@jest/globals';
 
-import { healthServer } from '../../src/telemetry/health-server.ts';
+import { healthServer } from '../../src/telemetry/endpoints.ts';
 import type { ReadOnlyServer } from '../../src/telemetry/read-only-server.ts';
-import { sendRequest } from './ask.ts';
+import { sendRequest } from './send-request.ts';
 
 let server: ReadOnlyServer | undefined;
 afterEach(() => server?.close());

@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from '@jest/globals';
 
 import { MetricRegistry } from '../../src/telemetry/metric-registry.ts';
-import { metricsServer } from '../../src/telemetry/metrics-server.ts';
+import { metricsServer } from '../../src/telemetry/endpoints.ts';
 import type { ReadOnlyServer } from '../../src/telemetry/read-only-server.ts';
-import { sendRequest } from './ask.ts';
+import { sendRequest } from './send-request.ts';
 
 const faults: unknown[] = [];
 let server: ReadOnlyServer | undefined;

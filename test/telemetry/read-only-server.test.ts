@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 
 import { ReadOnlyServer } from '../../src/telemetry/read-only-server.ts';
 import type { Reply, RequestDetails } from '../../src/telemetry/read-only-server.ts';
-import { sendRequest } from './ask.ts';
+import { sendRequest } from './send-request.ts';
 
 const loopback = { host: '127.0.0.1', port: 0 };
 const faults: unknown[] = [];

@@ -1,4 +1,4 @@
-import { counted } from '../../api/counted.ts';
+import { counted } from '../../api/text.ts';
 import { stores } from '../../api/stores.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { groupsIn } from '../discover/workloads.ts';

@@ -1,6 +1,6 @@
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { defaultRestPort } from '../../api/spec/admin.ts';
+import { defaultRestPort } from '../../api/spec-admin.ts';
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { memberNameFor } from '../../membership/model/identity.ts';

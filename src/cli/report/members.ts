@@ -4,7 +4,7 @@ import { inRange, podName } from '../../membership/model/observation.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { memberTarget } from '../../membership/state/target.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
-import { formatDuration } from '../../page/signs/duration.ts';
+import { formatDuration } from '../../page/time.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 
 export interface MemberReport {

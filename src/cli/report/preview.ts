@@ -1,4 +1,4 @@
-import { counted } from '../../api/counted.ts';
+import { counted } from '../../api/text.ts';
 import { podName } from '../../membership/model/observation.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';

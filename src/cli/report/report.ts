@@ -1,5 +1,5 @@
 import type { Condition, ConditionType } from '../../api/conditions.ts';
-import { counted } from '../../api/counted.ts';
+import { counted } from '../../api/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StoreType } from '../../api/stores.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../page/signs/duration.ts';
+import { formatDuration } from '../../page/time.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import type { MemberReport } from './members.ts';
 import type { Report } from './report.ts';

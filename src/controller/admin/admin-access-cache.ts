@@ -1,6 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { requestedAt } from '../../api/request.ts';
+import { requestedAt } from '../../api/annotations.ts';
 import { placeholderType, stores } from '../../api/stores.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import type { Reading } from '../../membership/model/evidence.ts';

@@ -1,6 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { defaultRestPort } from '../../api/spec/admin.ts';
+import { defaultRestPort } from '../../api/spec-admin.ts';
 import type { Store } from '../../api/stores.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { Facts } from '../../membership/model/observation.ts';

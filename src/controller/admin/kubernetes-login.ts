@@ -1,4 +1,4 @@
-import type { KubernetesAuth } from '../../api/spec/kubernetes-auth.ts';
+import type { KubernetesAuth } from '../../api/spec-admin.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import { longestLoginPause } from '../../membership/model/settings.ts';
 import { AbortWatch } from '../../ports/abort-watch.ts';

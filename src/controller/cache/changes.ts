@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { isSameRequest } from '../../api/request.ts';
+import { isSameRequest } from '../../api/annotations.ts';
 import { isReadable } from './projections.ts';
 import type { CachedCluster, ReadableCluster, ReportableCluster } from './projections.ts';
 

@@ -1,4 +1,4 @@
-import { intern } from '../../api/shared-text.ts';
+import { intern } from '../../api/recent-cache.ts';
 import { field } from '../../kube/kube-object.ts';
 
 /** The StatefulSet controller sets these on every pod that it creates. */

@@ -1,7 +1,7 @@
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { DecodedRaftCluster } from '../../api/decode.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
-import { intern } from '../../api/shared-text.ts';
+import { intern } from '../../api/recent-cache.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.ts';
 import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/observation.ts';

@@ -1,4 +1,4 @@
-import { isGuardLifted, requestedAt } from '../../api/request.ts';
+import { isGuardLifted, requestedAt } from '../../api/annotations.ts';
 import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import { asNamed } from '../../membership/model/identity.ts';

@@ -1,4 +1,4 @@
-import { requestedAt } from '../../api/request.ts';
+import { requestedAt } from '../../api/annotations.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';

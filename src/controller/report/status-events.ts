@@ -1,8 +1,6 @@
-import { counted } from '../../api/counted.ts';
-import { labelOf } from '../../api/label.ts';
+import { counted, labelOf, tokenExpiryNoteIn } from '../../api/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
-import { tokenExpiryNoteIn } from '../../api/token-expiry-note.ts';
 import type { EventNote } from '../../kube/event-object.ts';
 import { matchesEntry } from '../../membership/model/identity.ts';
 import type { Named } from '../../membership/model/identity.ts';

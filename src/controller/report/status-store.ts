@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { group, kind, version } from '../../api/raftcluster.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
-import { isSameRequest } from '../../api/request.ts';
+import { isSameRequest } from '../../api/annotations.ts';
 import type { EventRecorder } from '../../kube/event-recorder.ts';
 import type { CallOptions, KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';

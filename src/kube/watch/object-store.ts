@@ -1,5 +1,4 @@
 import type { Identified } from '../kube-object.ts';
-import { isNewer } from './resource-version.ts';
 
 export type StoreEvent<T> =
   | { readonly type: 'added'; readonly object: T }
@@ -90,4 +89,12 @@ export class ObjectStore<T extends Identified> {
     if (objects?.delete(name) === true) this.#size -= 1;
     if (objects?.size === 0) this.#namespaces.delete(namespace);
   }
+}
+
+/**
+ * Whether `a` is newer than `b`. Resource versions are integers of any length without leading zeros, so more digits are
+ * more; documented as comparable within one resource since Kubernetes 1.35 (KEP-5504), true long before.
+ */
+export function isNewer(a: string, b: string): boolean {
+  return a.length === b.length ? a > b : a.length > b.length;
 }

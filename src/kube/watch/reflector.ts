@@ -5,15 +5,12 @@ import { Backoff } from '../backoff.ts';
 import type { KubeClient, Selection } from '../kube-client.ts';
 import { KubeError } from '../kube-error.ts';
 import type { Identified, KubeObject } from '../kube-object.ts';
-import { JsonLines } from './json-lines.ts';
+import { JsonLines, toWatchEvent, Watchdog } from './stream.ts';
+import { isNewer } from './object-store.ts';
 import type { ObjectStore, StoreEvent } from './object-store.ts';
-import { WatchCache } from '../replica.ts';
+import { WatchCache } from './watch-cache.ts';
 import { describeTarget, type Resource } from '../resource.ts';
-import { explainForbiddenList, isStreamingUnsupported } from './refusal.ts';
-import { isNewer } from './resource-version.ts';
-import { serverVersion, streamingListQuery } from './server-version.ts';
-import { toWatchEvent } from './watch-event.ts';
-import { Watchdog } from '../watchdog.ts';
+import { explainForbiddenList, isStreamingUnsupported, serverVersion, streamingListQuery } from './streaming-list.ts';
 
 export interface ReflectorOptions<T extends Identified> {
   readonly client: Pick<KubeClient, 'list' | 'watch'>;

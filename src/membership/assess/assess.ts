@@ -1,4 +1,4 @@
-import { labelOf } from '../../api/label.ts';
+import { labelOf } from '../../api/text.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { firstRefusal } from '../checks/removal-checks.ts';
 import type { Member } from '../model/evidence.ts';

@@ -1,4 +1,4 @@
-import { labelOf } from '../../api/label.ts';
+import { labelOf } from '../../api/text.ts';
 import type { Member, ReadFailure } from '../model/evidence.ts';
 import { isDesired } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';

@@ -1,4 +1,4 @@
-import { requestCommand } from '../../api/request.ts';
+import { requestCommand } from '../../api/annotations.ts';
 import { longestLockout, longestLoginPause } from '../model/settings.ts';
 import type { Settings } from '../model/settings.ts';
 import { labelIn, nameOf, podOrdinalOf } from '../model/identity.ts';

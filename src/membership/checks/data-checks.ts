@@ -1,4 +1,4 @@
-import { labelOf } from '../../api/label.ts';
+import { labelOf } from '../../api/text.ts';
 import type { RemovalEffect } from '../model/evidence.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';

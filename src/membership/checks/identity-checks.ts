@@ -7,7 +7,7 @@ import type { Refusal } from './check.ts';
 import type { Context } from '../state/context.ts';
 import type { Settings, MemberSet } from '../model/settings.ts';
 import type { Target } from '../state/target.ts';
-import { labelOf } from '../../api/label.ts';
+import { labelOf } from '../../api/text.ts';
 
 /** T's name maps to exactly one place, its address does not say otherwise, and the set's pods confirm how ids are formed. */
 export function identity(target: Target, context: Context): Refusal | undefined {

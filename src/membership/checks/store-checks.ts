@@ -6,7 +6,7 @@ import type { StoreTraits } from '../model/observation.ts';
 import { connectionGrace, signOfLife } from '../state/heartbeats.ts';
 import type { Target } from '../state/target.ts';
 import { viewLabel } from '../model/identity.ts';
-import { labelOf } from '../../api/label.ts';
+import { labelOf } from '../../api/text.ts';
 
 /** No node that answers calls itself T, and the store itself does not hear from it. */
 export function noHeartbeat(target: Target, { facts, state, raft, memory, traits }: Context): Refusal | undefined {

@@ -1,5 +1,5 @@
-import { labelOf } from '../../api/label.ts';
-import { RecentCache } from '../../api/recent.ts';
+import { labelOf } from '../../api/text.ts';
+import { RecentCache } from '../../api/recent-cache.ts';
 import type { Member, View } from './evidence.ts';
 import { podName } from './observation.ts';
 import type { Facts, PodOrdinal } from './observation.ts';

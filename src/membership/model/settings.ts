@@ -1,8 +1,8 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { RecentCache } from '../../api/recent.ts';
+import { RecentCache } from '../../api/recent-cache.ts';
 import { protectedOrdinals } from '../../api/spec.ts';
-import { guardPollInterval } from '../../api/spec/disruption-guard.ts';
+import { guardPollInterval } from '../../api/spec-guards.ts';
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 

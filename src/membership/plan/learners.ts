@@ -1,4 +1,4 @@
-import { requestCommand } from '../../api/request.ts';
+import { requestCommand } from '../../api/annotations.ts';
 import { rollingIn } from '../assess/min-safe-replicas.ts';
 import type { Refusal } from '../checks/check.ts';
 import { inRange, podName } from '../model/observation.ts';

@@ -1,5 +1,5 @@
-import { counted } from '../../api/counted.ts';
-import { requestCommand } from '../../api/request.ts';
+import { counted } from '../../api/text.ts';
+import { requestCommand } from '../../api/annotations.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import { knownSet } from '../assess/min-safe-replicas.ts';
 import { quorumLostAdvice } from '../assess/quorum-advice.ts';

@@ -1,5 +1,5 @@
 import type { ConditionType } from '../../api/conditions.ts';
-import { labelOf } from '../../api/label.ts';
+import { labelOf } from '../../api/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import { knownSet, marginOf, minSafeReplicas, sizeOf } from '../assess/min-safe-replicas.ts';

@@ -1,4 +1,4 @@
-import { labelOf } from '../../api/label.ts';
+import { labelOf } from '../../api/text.ts';
 import type { Reason } from '../../api/reasons.ts';
 import type { ReadFailure } from '../model/evidence.ts';
 import { knownMembers, labelIn, nameOf, namingAdvice, podOrdinalOf } from '../model/identity.ts';

@@ -1,4 +1,4 @@
-import { requestAnnotation } from '../../../src/api/request.ts';
+import { requestAnnotation } from '../../../src/api/annotations.ts';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import type { AdminNode } from '../../../src/stores/common/driver.ts';
 import { laidOver } from '../../e2e/manifests/manifest.ts';

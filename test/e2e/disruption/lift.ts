@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 
-import { requestAnnotation } from '../../../src/api/request.ts';
+import { requestAnnotation } from '../../../src/api/annotations.ts';
 import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
 import { buildReleased } from '../installation/released-operator.ts';

@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { expect } from '@jest/globals';
 
 import type { RaftClusterSpec, RaftClusterStatus } from '../../../src/api/raftcluster.ts';
-import { requestAnnotation } from '../../../src/api/request.ts';
+import { requestAnnotation } from '../../../src/api/annotations.ts';
 import type { Bed } from '../../testbed/bed.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';

@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 
-import { requestAnnotation } from '../../../src/api/request.ts';
+import { requestAnnotation } from '../../../src/api/annotations.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { scenario } from '../harness/scenario.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { WatchCache } from '../../../src/kube/replica.ts';
+import { WatchCache } from '../../../src/kube/watch/watch-cache.ts';
 import { ManualClock } from '../manual-clock.ts';
 import { identify } from '../reflector-harness.ts';
 

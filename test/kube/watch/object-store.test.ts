@@ -1,5 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { ObjectStore } from '../../../src/kube/watch/object-store.ts';
+import * as fc from 'fast-check';
+
+import { isNewer, ObjectStore } from '../../../src/kube/watch/object-store.ts';
 
 const object = (namespace: string, name: string, resourceVersion: string, uid = 'u') => ({
   namespace,
@@ -53,4 +55,13 @@ test('is emptied as if everything had been deleted', () => {
   store.set(object('x', 'a', '9'));
   expect(store.clear()).toEqual([{ type: 'deleted', object: object('x', 'a', '9') }]);
   expect({ size: store.size, all: [...store.list()] }).toEqual({ size: 0, all: [] });
+});
+
+test('orders versions as the integers that they are', () => {
+  fc.assert(
+    fc.property(fc.bigInt({ min: 0n }), fc.bigInt({ min: 0n }), (a, b) => {
+      expect(isNewer(String(a), String(b))).toBe(a > b);
+    }),
+  );
+  expect(isNewer('10', '9')).toBe(true);
 });

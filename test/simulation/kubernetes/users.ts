@@ -1,5 +1,5 @@
 import { isReady } from './sets/pod-of-set.ts';
-import { requestAnnotation } from '../../../src/api/request.ts';
+import { requestAnnotation } from '../../../src/api/annotations.ts';
 import type { RaftClusterSpec } from '../../../src/api/raftcluster.ts';
 import type { Key, Objects } from './storage/objects.ts';
 import type { ClusterObject, Draft, SetObject, SetSpec } from './storage/objects-of.ts';

@@ -1,4 +1,4 @@
-import { labelOf } from '../../../api/label.ts';
+import { labelOf } from '../../../api/text.ts';
 import type { Refusal } from '../../checks/check.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { PodView } from '../../views/leadership.ts';

@@ -1,4 +1,4 @@
-import { labelOf } from '../../../api/label.ts';
+import { labelOf } from '../../../api/text.ts';
 import { safeMargin } from '../../assess/min-safe-replicas.ts';
 import { identity } from '../../checks/identity-checks.ts';
 import { backoff } from '../../checks/pace-checks.ts';

@@ -1,4 +1,4 @@
-import { labelOf } from '../../../api/label.ts';
+import { labelOf } from '../../../api/text.ts';
 import type { Refusal } from '../../checks/check.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
 import { blocked, firstFailure, lastMember, lastPodOf, waiting } from '../step/context.ts';

@@ -1,6 +1,5 @@
-import { counted } from '../../../api/counted.ts';
+import { counted, labelOf } from '../../../api/text.ts';
 import { budgetNameOf, evictCommand } from '../../../api/disruption-guard.ts';
-import { labelOf } from '../../../api/label.ts';
 import { limits } from '../../../api/limits.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { isSameBudget } from '../../model/budget.ts';

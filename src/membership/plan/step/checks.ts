@@ -1,4 +1,4 @@
-import { labelOf } from '../../../api/label.ts';
+import { labelOf } from '../../../api/text.ts';
 import { describeVerdict } from '../../assess/member-assessment.ts';
 import { isExpectedBack } from '../../assess/member-liveness.ts';
 import { isShrinking, knownSet, rollingIn } from '../../assess/min-safe-replicas.ts';

@@ -1,5 +1,5 @@
-import { counted } from '../../../api/counted.ts';
-import { requestCommand } from '../../../api/request.ts';
+import { counted } from '../../../api/text.ts';
+import { requestCommand } from '../../../api/annotations.ts';
 import type { Context } from '../../state/context.ts';
 import { knownMembers, podOrdinalOf } from '../../model/identity.ts';
 import type { SetFacts } from '../../model/observation.ts';

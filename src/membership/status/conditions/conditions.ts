@@ -1,5 +1,4 @@
-import { conditionTypes } from '../../../api/status/conditions.ts';
-import { setCondition, withTransitionTime } from '../../../api/conditions.ts';
+import { conditionTypes, setCondition, withTransitionTime } from '../../../api/conditions.ts';
 import type { Condition, ConditionState, ConditionType } from '../../../api/conditions.ts';
 import { clipped } from '../../../api/limits.ts';
 import { formatTime } from '../../../ports/wall-time.ts';

@@ -1,7 +1,6 @@
-import { labelOf } from '../../../api/label.ts';
+import { labelOf, tokenExpiryNote } from '../../../api/text.ts';
 import type { Reason } from '../../../api/reasons.ts';
 import { isTested } from '../../../api/stores.ts';
-import { tokenExpiryNote } from '../../../api/token-expiry-note.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { describeVerdict } from '../../assess/member-assessment.ts';

@@ -12,7 +12,7 @@ import type { InFlight } from '../../state/removal-progress.ts';
 import type { Verdict } from '../../checks/check.ts';
 import { describeVerdict } from '../../assess/member-assessment.ts';
 import { knownMembers, labelIn } from '../../model/identity.ts';
-import { labelOf } from '../../../api/label.ts';
+import { labelOf } from '../../../api/text.ts';
 import type { Finding } from '../../model/records.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 

@@ -75,7 +75,7 @@ const budgetDefects = [
     replace: 'statusOnceWritten',
   }),
   defect('polls once a minute', 'a hung voter counts until the next poll', '55e', {
-    file: 'src/api/spec/disruption-guard.ts',
+    file: 'src/api/spec-guards.ts',
     find: "guardPollInterval = '10s'",
     replace: "guardPollInterval = '60s'",
   }),

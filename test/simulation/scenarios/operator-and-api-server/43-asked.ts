@@ -1,4 +1,4 @@
-import { requestAnnotation } from '../../../../src/api/request.ts';
+import { requestAnnotation } from '../../../../src/api/annotations.ts';
 import { cluster } from '../../world/world.ts';
 import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';

@@ -1,0 +1,140 @@
+import { z } from 'zod';
+
+import { limits } from './limits.ts';
+import { intern } from './recent-cache.ts';
+import { count, memberId, message, reason, time } from './status-values.ts';
+import { asMap } from './validation.ts';
+
+export const verdicts = ['Keep', 'Waiting', 'Blocked', 'Removing', 'Unmanaged'] as const;
+
+const member = z.object({
+  id: memberId.meta({ description: 'Member ID in the Raft configuration.' }),
+  name: z.string().min(1).max(limits.memberId).optional().meta({
+    description: 'Member name in the store, if it differs from the ID. Usually the pod name.',
+  }),
+  suffrage: z.enum(['Voter', 'Nonvoter', 'Staging']).meta({ description: 'Whether the member votes.' }),
+  statefulSet: z
+    .string()
+    .max(253)
+    .overwrite(intern)
+    .optional()
+    .meta({ description: 'The StatefulSet that the member maps to, if any.' }),
+  ordinal: count.optional().meta({ description: 'Ordinal of the pod that the member maps to, if any.' }),
+  live: z.boolean().meta({
+    description: 'Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.',
+  }),
+  version: z.string().min(1).max(64).overwrite(intern).optional().meta({
+    description: 'Store version that the member reports. Absent while it does not respond.',
+  }),
+  verdict: z.enum(verdicts).meta({
+    description:
+      'Keep: the member stays. Waiting: it will be removed unless something changes. Blocked: a safety check ' +
+      'prevents its removal or its state is unknown, and you may need to act. Removing: its removal is next or ' +
+      'in flight. Unmanaged: it does not belong to a StatefulSet in spec.members.',
+  }),
+  reason: reason.meta({ description: 'Machine-readable reason, explained in docs/reference/reasons.md.' }),
+  since: time.meta({ description: 'When verdict, reason or live last changed.' }),
+  removableAt: time.optional().meta({
+    description:
+      'When the current wait ends, if the member only waits for the removal delay, a retry backoff or the hourly ' +
+      'limit.',
+  }),
+  departure: z
+    .string()
+    .max(limits.departure)
+    .optional()
+    .meta({
+      description:
+        'Weaviate only. Identifies the current absence of the member’s pod, for spec.removal.acceptDataLoss. It changes ' +
+        'when the pod returns, the StatefulSet’s spec changes or the RaftCluster is recreated.',
+    }),
+  message: message.meta({ description: 'Human-readable state, cause and suggested action.' }),
+});
+
+export const members = asMap(z.array(member).max(limits.members), 'id').meta({
+  description: 'All members of the Raft configuration by ID, each with the verdict of the operator.',
+});
+
+const statefulSet = z.object({
+  name: z.string().min(1).max(253).meta({ description: 'Name of the StatefulSet.' }),
+  uid: z
+    .string()
+    .max(64)
+    .optional()
+    .meta({
+      description:
+        'UID of the accepted StatefulSet. One that is recreated under the same name must be accepted again before ' +
+        'its members can be removed.',
+    }),
+  confirmedMemberId: z.string().max(253).optional().meta({
+    description: 'The memberId template that a pod of this StatefulSet has confirmed by reporting a matching ID.',
+  }),
+  replicas: count.meta({ description: 'Desired replicas of the StatefulSet.' }),
+  start: count.optional().meta({
+    description: 'First ordinal (spec.ordinals.start of the StatefulSet). Absent if 0.',
+  }),
+  voters: count.meta({ description: 'Number of voters in this StatefulSet, including dead ones.' }),
+  liveVoters: count.meta({ description: 'Number of live voters in this StatefulSet.' }),
+  minSafeReplicas: count.meta({
+    description:
+      'The lowest replica count that this StatefulSet alone can be scaled to now, in one step, without risking ' +
+      'quorum. If it equals replicas, no scale-down is safe.',
+  }),
+  scaleDownWarning: message.optional().meta({
+    description:
+      'Present if a pod could not join again after its member is removed, or its pod template does not show it.',
+  }),
+});
+
+export const statefulSets = asMap(z.array(statefulSet).max(limits.sets), 'name').meta({
+  description: 'State of each StatefulSet in spec.members.',
+});
+
+const absentee = z.object({
+  pod: z.string().min(1).max(253).meta({ description: 'Name of the pod.' }),
+  why: z.string().max(64).meta({ description: 'Machine-readable reason why the pod is not a member.' }),
+  message: message.meta({ description: 'Human-readable explanation.' }),
+});
+
+export const absentees = asMap(z.array(absentee).max(limits.absentees), 'pod').meta({
+  description: 'Running pods that are not members of the store.',
+});
+
+const volume = z.object({
+  name: z.string().min(1).max(253).meta({ description: 'Name of the PersistentVolume.' }),
+  uid: z
+    .string()
+    .min(1)
+    .max(64)
+    .meta({ description: 'UID of the PersistentVolume, which distinguishes it from a recreated one.' }),
+  storage: z.string().min(1).max(limits.text).meta({
+    description: 'Backing storage, as given in the volume spec. Two PersistentVolumes can refer to the same storage.',
+  }),
+});
+
+const disk = z.object({
+  member: memberId.meta({ description: 'ID of the member.' }),
+  podUid: z.string().min(1).max(64).meta({ description: 'UID of the pod in which the member was last seen live.' }),
+  volumes: asMap(z.array(volume).min(1).max(limits.volumes), 'name').meta({
+    description: 'PersistentVolumes of that pod. The disk counts as lost only when none of them exists.',
+  }),
+});
+
+export const disks = asMap(z.array(disk).max(limits.members), 'member').meta({
+  description: 'The volumes on which each member was last seen live. Only present if spec.removal.lostDisks is Remove.',
+});
+
+export const dataCheck = z
+  .object({
+    voters: z.array(memberId).max(limits.members).meta({
+      description: 'IDs of the voters whose data has yet to be compared.',
+    }),
+    required: z.array(memberId).max(limits.members).optional().meta({
+      description:
+        'Those that must be compared even while they are down, because they may hold data that the others lack.',
+    }),
+  })
+  .meta({
+    description:
+      'etcd only. Present after a sign that members may hold different data, such as lost quorum, until their hashes match.',
+  });

@@ -1,0 +1,22 @@
+/** A member as people look for it: by its name, as a rule that of its pod, and by its id where that is another. */
+export function labelOf({ id, name = id }: { readonly id: string; readonly name?: string | undefined }): string {
+  return name === '' || name === id ? id : `${name} (${id})`;
+}
+
+/** `1 pod`, `3 pods`. */
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+const start = 'The token in spec.admin.tokenSecretRef cannot be renewed beyond';
+
+/** The last sentences of the Ready message while a static token nears its maximum TTL. */
+export function tokenExpiryNote(time: string): string {
+  return `${start} ${time}. Replace it with a periodic token, or use spec.admin.kubernetesAuth.`;
+}
+
+/** That note, if the message has it. */
+export function tokenExpiryNoteIn(message: string): string | undefined {
+  const index = message.indexOf(start);
+  return index === -1 ? undefined : message.slice(index);
+}

@@ -1,0 +1,102 @@
+import type { Condition } from '../api/conditions.ts';
+import type { DecodedRaftCluster } from '../api/decode.ts';
+import type { RaftClusterStatus } from '../api/raftcluster.ts';
+import type { Reason } from '../api/reasons.ts';
+import { html } from './html.ts';
+import type { Html } from './html.ts';
+
+/** How a RaftCluster is, in the order in which a person wants to know: the first needs one most. */
+export const healthOrder = [
+  'stalled',
+  'notReady',
+  'unknown',
+  'new',
+  'blocked',
+  'working',
+  'suspended',
+  'ready',
+] as const;
+
+export interface Health {
+  readonly kind: (typeof healthOrder)[number];
+  /** Of `Ready`, or of what says more; undefined where no reason is given. */
+  readonly reason: Condition['reason'] | undefined;
+  /** Why, for people. */
+  readonly message: string;
+  /** Ready, but one more failure breaks quorum: shown as a warning instead of in green. */
+  readonly isFragile?: boolean;
+}
+
+/** How a RaftCluster is, and why, from its own status. */
+export function healthOf({ spec, status }: DecodedRaftCluster): Health {
+  if ('invalid' in status) return { kind: 'stalled', reason: undefined, message: unreadable(status.invalid) };
+  const conditions = status.conditions ?? [];
+  const is = (type: Condition['type']): Condition | undefined =>
+    conditions.find((condition) => condition.type === type && condition.status === 'True');
+  const ready = conditions.find(({ type }) => type === 'Ready');
+  const [suspended, stalled, working] = [is('Suspended'), is('Stalled'), is('Reconciling')];
+  if (suspended !== undefined) return { ...causeOf(suspended), kind: 'suspended' };
+  if (stalled !== undefined) return { ...causeOf(stalled), kind: 'stalled' };
+  if ('invalid' in spec) return { kind: 'stalled', reason: 'InvalidSpec', message: spec.invalid };
+  if (ready === undefined)
+    return {
+      kind: 'new',
+      reason: undefined,
+      message: 'Waiting for the first reconcile, which normally takes seconds.',
+    };
+  if (ready.status === 'Unknown') return { ...causeOf(ready), kind: 'unknown' };
+  if (ready.status === 'False') return { ...causeOf(ready), kind: 'notReady' };
+  const blocked = is('RemovalBlocked');
+  if (blocked !== undefined) return { ...causeOf(blocked), kind: 'blocked' };
+  return {
+    ...causeOf(ready),
+    kind: working === undefined ? 'ready' : 'working',
+    isFragile: status.faultTolerance === 0,
+  };
+}
+
+/** The CSS classes that colour a standing. */
+export function classesOf({ kind, isFragile = false }: Health): string {
+  return isFragile ? `${kind} fragile` : kind;
+}
+
+function causeOf({ reason, message }: Condition): Pick<Health, 'reason' | 'message'> {
+  return { reason, message };
+}
+
+function unreadable(why: string): string {
+  return `The operator cannot decode the stored status, so it takes no action and does not overwrite it: ${why}`;
+}
+
+const badgeLabels: Readonly<Record<Health['kind'], string>> = {
+  stalled: '✕ Stalled',
+  notReady: '✕ Not ready',
+  unknown: '? Unknown',
+  new: '… New',
+  blocked: '! Ready, removal blocked',
+  working: '✓ Ready, reconciling',
+  suspended: '‖ Suspended',
+  ready: '✓ Ready',
+};
+
+/** How a RaftCluster is, in a word with a sign before it: its colour only repeats that. */
+export function badge(health: Health): Html {
+  return html`<span class="badge ${classesOf(health)}">${badgeLabels[health.kind]}</span>`;
+}
+
+/** Reasons whose message gives the same numbers. */
+const reasonsWithCounts: ReadonlySet<Reason | undefined> = new Set(['QuorumLost', 'NoLeader', 'VoterNotLive']);
+
+/** `3 of 3 voters live, quorum 2: tolerates 1 failure.` Undefined if unknown, or if the message of `standing` says it. */
+export function describeQuorum(status: RaftClusterStatus, { reason }: Health): Html | undefined {
+  const { voters, liveVoters, quorum } = status;
+  if (voters === undefined || liveVoters === undefined || quorum === undefined || reasonsWithCounts.has(reason))
+    return undefined;
+  const noun = voters === 1 ? 'voter' : 'voters';
+  return html`${liveVoters} of ${voters} ${noun} live, quorum ${quorum}: ${tolerance(liveVoters - quorum)}.`;
+}
+
+function tolerance(spare: number): Html {
+  if (spare > 0) return html`tolerates ${spare} ${spare === 1 ? 'failure' : 'failures'}`;
+  return spare === 0 ? html`<b>no fault tolerance</b>` : html`<b class="lacking">${-spare} short of quorum</b>`;
+}

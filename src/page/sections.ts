@@ -1,0 +1,265 @@
+import type { Condition } from '../api/conditions.ts';
+import type { RaftClusterStatus } from '../api/raftcluster.ts';
+import { reasonTexts } from '../api/reasons.ts';
+import type { Reason } from '../api/reasons.ts';
+import { labelOf } from '../api/text.ts';
+import { classesOf, describeQuorum } from './health.ts';
+import type { Health } from './health.ts';
+import { html } from './html.ts';
+import type { Content, Html } from './html.ts';
+import {
+  describeMemberState,
+  glyph,
+  isSettling,
+  memberStateOf,
+  memberStates,
+  shapeOf,
+  timeLeft,
+} from './member-glyphs.ts';
+import type { Member, PodState } from './source.ts';
+import { ago, between, since } from './time.ts';
+
+/** The top of a cluster page: what to do, then the state and its cause, then the quorum. */
+export function summary(health: Health, status: RaftClusterStatus): Content {
+  const { reason, message } = health;
+  const remedies = remediesFor(health, status);
+  const isHealthy = reason === 'Healthy';
+  const quorum = describeQuorum(status, health);
+  return [
+    (remedies.length > 0 || !isHealthy) &&
+      html`<div class="lead ${classesOf(health)}">
+        ${remedies.map((remedy, index) => html`<p class="remedy">${index === 0 && html`<b>What to do:</b> `}${remedy}</p>`)}
+        ${!isHealthy && html`<p>${reason !== undefined && html`<b>${reasonName(reason)}.</b> `}${message}</p>`}
+      </div>`,
+    quorum !== undefined && html`<p class="quorum">${quorum}</p>`,
+  ];
+}
+
+/** Whether the summary already shows `message`, so that the sections below it can leave it out. */
+function isInSummary(message: string, health: Health): boolean {
+  return health.reason !== 'Healthy' && health.message.includes(message);
+}
+
+/** Conditions that ask for action while they are True. */
+const actionConditions: ReadonlySet<string> = new Set(['Stalled', 'RemovalBlocked', 'SizeContested']);
+
+/** Each remedy once, that of the cluster before those of its members. */
+function remediesFor({ kind, reason }: Health, { conditions = [], members = [] }: RaftClusterStatus): string[] {
+  // The rest of a suspended cluster's status is out of date.
+  const others = kind === 'suspended' ? [] : [...conditions.filter(needsAction), ...members].map((each) => each.reason);
+  // The reasons of the dead members themselves say more than DeadVoterPending does.
+  const own: Reason[] = reason === undefined || reason === 'DeadVoterPending' ? [] : [reason];
+  return [...new Set([...own, ...others].map((each) => reasonTexts[each].remedy))].filter((remedy) => remedy !== '');
+}
+
+function needsAction({ type, status }: { readonly type: string; readonly status: string }): boolean {
+  return status === 'True' && actionConditions.has(type);
+}
+
+interface MemberListOptions {
+  readonly status: RaftClusterStatus;
+  readonly health: Health;
+  /** `spec.removal.delay` in milliseconds; undefined if the spec is invalid. */
+  readonly delay: number | undefined;
+  readonly podState: (name: string) => PodState;
+  readonly now: number;
+}
+
+/** One row per member, those in trouble first. Members with the same message share a card, which shows it once. */
+export function memberList(options: MemberListOptions): Content {
+  const { status, health } = options;
+  const order = Object.keys(memberStates);
+  const rank = (member: Member): number => order.indexOf(memberStateOf(member, status));
+  const members = (status.members ?? []).toSorted((a, b) => rank(a) - rank(b) || ordinalOf(a) - ordinalOf(b));
+  const cards = [...Map.groupBy(members, ({ message }) => message)].map(
+    ([message, group]) =>
+      html`<li class="${group[0] && memberStateOf(group[0], status)}">
+        ${group.map((member) => memberRow(member, options))}
+        ${!isInSummary(message, health) && html`<p class="why">${message}</p>`}
+      </li>`,
+  );
+  return (
+    cards.length > 0 &&
+    html`<h2>Members</h2>
+      <ul class="members">
+        ${cards}
+      </ul>`
+  );
+}
+
+function memberRow(member: Member, { status, delay, podState, now }: MemberListOptions): Html {
+  const { suffrage, verdict, reason } = member;
+  const state = memberStateOf(member, status);
+  const left = timeLeft(member, now);
+  const part = left === undefined || delay === undefined || !isSettling(member) ? undefined : left / delay;
+  const term = state === 'leader' && status.term !== undefined && ` in term ${status.term}`;
+  return html`<div class="member">
+    <svg aria-hidden="true" width="28" height="28" viewBox="0 0 32 32">${glyph(shapeOf(member), state, part)}</svg>
+    <h3>${labelOf(member)}${podNote(member, podState)}</h3>
+    <p class="is">${describeMemberState(member, status, now)}${term}${suffrage !== 'Voter' && ', non-voter'}</p>
+    <p class="verdict">${verdict !== reason && `${verdict}: `}${reasonName(reason)} ${since(member.since, now)}</p>
+  </div>`;
+}
+
+/** Marks a member whose pod is gone or terminating. The pod is named where the member is not named after it. */
+function podNote({ id, name = id, statefulSet, ordinal }: Member, podState: MemberListOptions['podState']): Content {
+  if (statefulSet === undefined || ordinal === undefined) return undefined;
+  const pod = `${statefulSet}-${ordinal}`;
+  const state = podState(pod);
+  const subject = pod === name ? 'pod' : `pod ${pod}`;
+  if (state === 'gone' || state === 'terminating') return html` <span class="pod ${state}">${subject} ${state}</span>`;
+  return pod !== name && html` <span class="pod">${subject}</span>`;
+}
+
+function ordinalOf({ ordinal }: Member): number {
+  return ordinal ?? Infinity;
+}
+
+type SetRow = NonNullable<RaftClusterStatus['statefulSets']>[number];
+
+/** Each StatefulSet: what it wants, what it has, and how far it can be scaled down now. */
+export function statefulSets({ statefulSets: sets = [] }: RaftClusterStatus): Content {
+  return (
+    sets.length > 0 &&
+    html`<h2>StatefulSets</h2>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Name</th>
+            <th scope="col">Replicas</th>
+            <th scope="col">Voters</th>
+            <th scope="col">Live</th>
+            <th scope="col">Safe scale-down</th>
+          </tr>
+        </thead>
+        <tbody>
+          ${sets.map(statefulSetRow)}
+        </tbody>
+      </table>`
+  );
+}
+
+function statefulSetRow({ name, replicas, voters, liveVoters, minSafeReplicas }: SetRow): Html {
+  return html`<tr>
+    <th scope="row">${name}</th>
+    <td>${replicas}</td>
+    <td>${voters}</td>
+    <td>${liveVoters}</td>
+    <td>${minSafeReplicas < replicas ? `to ${minSafeReplicas}` : 'none now'}</td>
+  </tr>`;
+}
+
+type Removal = NonNullable<RaftClusterStatus['removals']>[number];
+
+/** The one removal that is under way, if any. */
+export function removalInFlight({ removal }: RaftClusterStatus): Content {
+  if (removal === undefined) return undefined;
+  const { member, phase, attempts, holder } = removal;
+  return html`<p class="notice" role="status">
+    <b>In flight:</b> ${phase === 'Removing' ? 'removal' : 'cleanup'} of ${member}, attempt ${attempts}, by ${holder}.
+  </p>`;
+}
+
+/** The last finished removals, the newest first, each with what the store answered and what proved its end. */
+export function removals({ removals: finished = [] }: RaftClusterStatus, now: number): Content {
+  return (
+    finished.length > 0 &&
+    html`<h2>Recent removals</h2>
+      <ul class="removals">
+        ${finished.toReversed().map((removal) => removalRow(removal, now))}
+      </ul>`
+  );
+}
+
+function removalRow({ member, result, startedAt, finishedAt, answer, evidence }: Removal, now: number): Html {
+  return html`<li>
+    <h3>${member}</h3>
+    <p class="result">
+      <b>${result === 'Removed' ? '✓ Removed' : '✕ Not removed'}</b> ${ago(finishedAt, now)}, after
+      ${between(startedAt, finishedAt)}
+    </p>
+    <dl>
+      <div>
+        <dt>Store response</dt>
+        <dd>${answer === '' ? 'none' : answer}</dd>
+      </div>
+      <div>
+        <dt>Evidence</dt>
+        <dd>${evidence}</dd>
+      </div>
+    </dl>
+  </li>`;
+}
+
+/** Pods that run but are no members, with why. */
+export function absentees({ absentees: pods = [] }: RaftClusterStatus, health: Health): Content {
+  return (
+    pods.length > 0 &&
+    html`<h2>Pods that are not members</h2>
+      <dl class="facts">
+        ${pods.map(
+          ({ pod, why, message }) =>
+            html`<div>
+              <dt>${pod}: ${why}</dt>
+              ${!isInSummary(message, health) && html`<dd>${message}</dd>`}
+            </div>`,
+        )}
+      </dl>`
+  );
+}
+
+/** What was done besides removals of members. */
+export function leftovers({ leftovers: cleaned = [], decommissioned = [] }: RaftClusterStatus, now: number): Content {
+  return (
+    cleaned.length + decommissioned.length > 0 &&
+    html`<h2>Other actions</h2>
+      <dl class="facts">
+        ${cleaned.map(
+          ({ id, cleanedAt }) =>
+            html`<div>
+              <dt>${id}</dt>
+              <dd>Leftover records cleaned up ${ago(cleanedAt, now)}</dd>
+            </div>`,
+        )}
+        ${decommissioned.map(
+          (id) =>
+            html`<div>
+              <dt>${id}</dt>
+              <dd>spec.decommission entry applied</dd>
+            </div>`,
+        )}
+      </dl>`
+  );
+}
+
+/** Reasons whose messages only repeat the quorum line, the members and the StatefulSet table. */
+const routine: readonly Reason[] = ['Healthy', 'InSync', 'ScaleDownPossible', 'NoMargin', 'NotBlocked', 'SizeReached'];
+
+/** The conditions, as kubectl and GitOps tools read them. A message is shown only for a reason not yet explained. */
+export function conditionList(status: RaftClusterStatus, health: Health, now: number): Content {
+  const { conditions = [], members = [] } = status;
+  const explained = new Set([...routine, health.reason, ...members.map(({ reason }) => reason)]);
+  const isNew = (condition: Condition): boolean =>
+    !explained.has(condition.reason) &&
+    conditions.find(({ reason }) => reason === condition.reason) === condition &&
+    !members.some(({ message }) => condition.message.includes(message));
+  return (
+    conditions.length > 0 &&
+    html`<h2>Conditions</h2>
+      <dl class="facts conditions">
+        ${conditions.map(
+          (condition) =>
+            html`<div>
+              <dt>${condition.type}: ${condition.status} ${since(condition.lastTransitionTime, now)}</dt>
+              <dd>${reasonName(condition.reason)}</dd>
+              ${isNew(condition) && html`<dd class="why">${condition.message}</dd>`}
+            </div>`,
+        )}
+      </dl>`
+  );
+}
+
+/** A reason, with its meaning from docs/reference/reasons.md as a tooltip. */
+function reasonName(reason: Reason): Html {
+  return html`<abbr title="${reasonTexts[reason].meaning}">${reason}</abbr>`;
+}
