@@ -3,16 +3,18 @@ import { afterAll, beforeAll, test } from '@jest/globals';
 import { Scene } from '../e2e/harness/scene.ts';
 import type { Scenario } from '../e2e/harness/scenario.ts';
 import { summarize } from '../e2e/harness/summary.ts';
-import { ungracefulScaleDown } from '../e2e/scenarios/01-ungraceful-scale-down.ts';
-import { gracefulLeave } from '../e2e/scenarios/02-graceful-leave.ts';
-import { leaderGoes } from '../e2e/scenarios/03-leader-goes.ts';
-import { inRangePods } from '../e2e/scenarios/04-in-range-pods.ts';
-import { rollingRestart } from '../e2e/scenarios/05-rolling-restart.ts';
-import { quorumLost } from '../e2e/scenarios/06-quorum-lost.ts';
-import { thereAndBack } from '../e2e/scenarios/07-there-and-back.ts';
-import { survivorDown } from '../e2e/scenarios/09-survivor-down.ts';
-import { twoSets } from '../e2e/scenarios/12-two-sets.ts';
-import { observeAndSuspend } from '../e2e/scenarios/27-observe-and-suspend.ts';
+import {
+  gracefulLeave,
+  inRangePods,
+  leaderGoes,
+  observeAndSuspend,
+  quorumLost,
+  rollingRestart,
+  survivorDown,
+  thereAndBack,
+  twoSets,
+  ungracefulScaleDown,
+} from '../e2e/scenarios/shared.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
 import { startCluster } from './start.ts';
 import { operatorImage } from './operator/image.ts';

@@ -18,16 +18,21 @@ import { Suite } from './harness/suite.ts';
 import { summarize } from './harness/summary.ts';
 import { Turns } from './harness/turns.ts';
 import { deniedToOperator, grantedToOperator, usedByOperator } from './permissions.ts';
-import { ungracefulScaleDown } from './scenarios/01-ungraceful-scale-down.ts';
-import { gracefulLeave } from './scenarios/02-graceful-leave.ts';
-import { leaderGoes } from './scenarios/03-leader-goes.ts';
-import { inRangePods } from './scenarios/04-in-range-pods.ts';
-import { rollingRestart } from './scenarios/05-rolling-restart.ts';
-import { quorumLost } from './scenarios/06-quorum-lost.ts';
-import { thereAndBack } from './scenarios/07-there-and-back.ts';
-import { backInFlightRemoved, backInFlightTooEarly, backInFlightUndone } from './scenarios/08-back-in-flight.ts';
-import { survivorDown } from './scenarios/09-survivor-down.ts';
-import { twoSets } from './scenarios/12-two-sets.ts';
+import {
+  backInFlightRemoved,
+  backInFlightTooEarly,
+  backInFlightUndone,
+  gracefulLeave,
+  inRangePods,
+  leaderGoes,
+  observeAndSuspend,
+  quorumLost,
+  rollingRestart,
+  survivorDown,
+  thereAndBack,
+  twoSets,
+  ungracefulScaleDown,
+} from './scenarios/shared.ts';
 import { startRaised } from './scenarios/13-start-raised.ts';
 import { setDeleted, setOrphaned } from './scenarios/14-set-deleted.ts';
 import { answeredButStays } from './scenarios/15-answered-but-stays.ts';
@@ -53,7 +58,6 @@ import { onlySecondCluster, secondCluster } from './scenarios/23-second-cluster.
 import { notClusteredPod } from './scenarios/24-not-clustered.ts';
 import { foreignVoter } from './scenarios/25-foreign-voter.ts';
 import { decommission } from './scenarios/26-decommission.ts';
-import { observeAndSuspend } from './scenarios/27-observe-and-suspend.ts';
 import { nonvoterGone } from './scenarios/32-nonvoter-gone.ts';
 import { leftover } from './scenarios/33-leftover.ts';
 import { deletedInFlight } from './scenarios/34-deleted-in-flight.ts';

@@ -5,7 +5,7 @@ import type { ContainerRuntimeClient } from 'testcontainers';
 
 import { helpText } from '../../../src/options.ts';
 import { Scene } from '../harness/scene.ts';
-import { ungracefulScaleDown } from '../scenarios/01-ungraceful-scale-down.ts';
+import { ungracefulScaleDown } from '../scenarios/shared.ts';
 import { findEngine, image, loadImage } from './engine.ts';
 import { leavesNoTrace } from './leaves-no-trace.ts';
 import { outcome } from './outcome.ts';

@@ -5,16 +5,19 @@ export { slowWebhook, strayPod } from '../disruption/holds.ts';
 export { conflictingWrite, lastOfTwo } from '../disruption/own-steps.ts';
 export { guardedRollout, leaderEvictedLast, onDelete } from '../disruption/rollouts.ts';
 export { foreignBudget } from '../disruption/setup-errors.ts';
-export { ungracefulScaleDown } from './01-ungraceful-scale-down.ts';
-export { gracefulLeave } from './02-graceful-leave.ts';
-export { leaderGoes } from './03-leader-goes.ts';
-export { inRangePods } from './04-in-range-pods.ts';
-export { rollingRestart } from './05-rolling-restart.ts';
-export { quorumLost } from './06-quorum-lost.ts';
-export { thereAndBack } from './07-there-and-back.ts';
-export { survivorDown } from './09-survivor-down.ts';
+export {
+  gracefulLeave,
+  inRangePods,
+  leaderGoes,
+  observeAndSuspend,
+  quorumLost,
+  rollingRestart,
+  survivorDown,
+  thereAndBack,
+  twoSets,
+  ungracefulScaleDown,
+} from './shared.ts';
 export { lostNode } from './11-lost-node.ts';
-export { twoSets } from './12-two-sets.ts';
 export { setDeleted, setOrphaned } from './14-set-deleted.ts';
 export { answeredButStays } from './15-answered-but-stays.ts';
 export { errorAfterSuccess } from './16-error-after-success.ts';
@@ -23,7 +26,6 @@ export { leaderChangesBefore, leaderChangesDuring } from './18-leader-changes.ts
 export { killedBeforeFence, killedBeforeReport, killedBeforeSend, killedInFlight } from './19-operator-killed.ts';
 export { foreignVoter } from './25-foreign-voter.ts';
 export { decommission } from './26-decommission.ts';
-export { observeAndSuspend } from './27-observe-and-suspend.ts';
 export { frozen } from './36-frozen.ts';
 export { backButNeverStarts } from './42-back-but-never-starts.ts';
 export { addingThemselves, admitted } from './47-admitted.ts';

@@ -1,14 +1,16 @@
 import { playsAll } from '../harness/plays-all.ts';
 import type { Scenario } from '../harness/scenario.ts';
-import { ungracefulScaleDown } from './01-ungraceful-scale-down.ts';
-import { gracefulLeave } from './02-graceful-leave.ts';
-import { leaderGoes } from './03-leader-goes.ts';
-import { inRangePods } from './04-in-range-pods.ts';
-import { rollingRestart } from './05-rolling-restart.ts';
-import { quorumLost } from './06-quorum-lost.ts';
-import { thereAndBack } from './07-there-and-back.ts';
+import {
+  gracefulLeave,
+  inRangePods,
+  leaderGoes,
+  quorumLost,
+  rollingRestart,
+  thereAndBack,
+  ungracefulScaleDown,
+} from './shared.ts';
 
-/** The first seven again where only writers vote and two readers, a StatefulSet of their own, are nonvoters beside them. */
+/** Scenarios 1 to 7 where only writers vote, and a second StatefulSet runs two non-voting readers. */
 export function inGenerationB(): readonly Scenario[] {
   const siblings = [quorumLost, gracefulLeave, leaderGoes, inRangePods, rollingRestart, thereAndBack];
   return [ungracefulScaleDown, ...(playsAll ? siblings : [])].map((scenario) => ({

@@ -1,10 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
+
+import { quorumLost } from '../../scenarios/scale-downs.ts';
 import { differences, everShown, lasting, unheardOf } from './comparison.ts';
 import { passes, passing } from './passing.ts';
 import { Recording, type Stay, type Threads } from './recording.ts';
 import { type Asked, deletions } from './requests.ts';
-import { SimulatedSide } from './simulated-side.ts';
-import { stories } from './stories.ts';
+import { recordSimulated } from './simulated-run.ts';
 
 type State = string | readonly [state: string, lasted: number];
 
@@ -99,7 +100,7 @@ describe('a recording', () => {
     const pod = (uid: string, phase: string) => ({ metadata: { name: 'arc-1', uid }, status: { phase } });
     recording.podSeen(pod('a', 'Pending'), 0);
     recording.podSeen(pod('a', 'Running'), 1);
-    recording.act('all is well', 2);
+    recording.phase('all is well', 2);
     recording.podSeen(pod('b', 'Pending'), 3);
     recording.podGone(pod('a', 'Running'), 4);
     expect([...recording.pods]).toEqual([['arc-1', { uid: 'b', state: 'Pending' }]]);
@@ -116,7 +117,7 @@ describe('a recording', () => {
     const recording = new Recording();
     const pod = (uid: string) => ({ metadata: { name: 'arc-4', uid } });
     recording.podSeen(pod('a'), 0);
-    recording.act('all is well', 0);
+    recording.phase('all is well', 0);
     recording.podGone(pod('a'), 1);
     recording.podSeen(pod('b'), 20_000);
     const at = (time: number): Asked => ({
@@ -164,15 +165,8 @@ describe('a recording', () => {
   });
 });
 
-test('one seed, one recording', async () => {
-  const story = stories.find(({ number }) => number === '6');
-  if (story === undefined) throw new Error('there is no story 6');
-  const once = async () => {
-    const side = new SimulatedSide(story.setUp, 7);
-    await side.begin(story.setUp);
-    await story.play(side);
-    return side.end();
-  };
+test('the same seed gives the same recording', async () => {
+  const once = () => recordSimulated(quorumLost, 7);
   const first = await once();
   expect([...(await once())]).toEqual([...first]);
   expect(first.get('pod arc-2')?.map(({ state }) => state)).toEqual([

@@ -7,7 +7,7 @@ export interface Difference {
   readonly simulated: readonly string[];
 }
 
-/** Where two recordings of one story differ; empty: they are equal. */
+/** Where two recordings of one scenario differ; empty: they are equal. */
 export function differences(real: Threads, simulated: Threads): readonly Difference[] {
   const threads = [...new Set([...real.keys(), ...simulated.keys()])].toSorted();
   return threads.flatMap((thread) => {

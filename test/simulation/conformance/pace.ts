@@ -18,7 +18,7 @@ export interface Pace {
   readonly wire: () => number;
 }
 
-/** How fast the machine is that a story would run on, with this seed. */
+/** The machine speed that this seed simulates. */
 export function paceOf(seed: number): Pace {
   const chance = new Seeded(seed).fork('pace');
   const { lag, way, wire } = paces[seed % paces.length] ?? paces[0];

@@ -31,27 +31,21 @@ export interface PodSeen {
   readonly state: string;
 }
 
-interface Act {
+interface Phase {
   readonly name: string;
   /** Wall time, milliseconds. */
   readonly from: number;
 }
 
-/** What a watch shows in the course of a story, whichever side it is played on. Times are wall time, milliseconds. */
+/** What watches show during a scenario, on either backend. Times are wall time, milliseconds. */
 export class Recording {
   readonly #threads = new Map<string, Entered[]>();
   readonly #pods = new Map<string, PodSeen>();
   readonly #comings: { readonly pod: string; readonly at: number; readonly isThere: boolean }[] = [];
   readonly #statuses: RaftClusterStatus[] = [];
   #said: ReadonlyMap<string, string> = new Map();
-  readonly #acts: Act[] = [];
-  #cluster: ObservedCluster | undefined;
+  readonly #phases: Phase[] = [];
   #isOver = false;
-
-  /** The newest. */
-  get cluster(): ObservedCluster | undefined {
-    return this.#cluster;
-  }
 
   /** Those that exist. */
   get pods(): ReadonlyMap<string, PodSeen> {
@@ -78,7 +72,6 @@ export class Recording {
   }
 
   clusterSeen(cluster: ObservedCluster, at: number): void {
-    this.#cluster = cluster;
     if (cluster.status === undefined || this.#isOver) return;
     this.#statuses.push(cluster.status);
     const says = clusterStates(cluster);
@@ -87,19 +80,19 @@ export class Recording {
     this.#said = says;
   }
 
-  /** What follows belongs to this part of the story. With the first, all before is forgotten but how it stands. */
-  act(name: string, from: number): void {
-    if (this.#acts.length === 0)
+  /** Starts a phase. The first one discards everything but the current states. */
+  phase(name: string, from: number): void {
+    if (this.#phases.length === 0)
       for (const [thread, states] of this.#threads) this.#threads.set(thread, states.slice(-1));
-    this.#acts.push({ name, from });
+    this.#phases.push({ name, from });
   }
 
   /** Nothing is recorded any more; answers what was. */
   end(asked: readonly Asked[], at: number): Threads {
     this.#isOver = true;
     const surroundings = { goneAt: this.#goneAt, statuses: this.#statuses };
-    const ofRequests = this.#acts.flatMap(({ name, from }, index) => {
-      const to = this.#acts[index + 1]?.from ?? at;
+    const ofRequests = this.#phases.flatMap(({ name, from }, index) => {
+      const to = this.#phases[index + 1]?.from ?? at;
       const during = asked.filter((each) => each.at >= from && each.at < to);
       return [
         [`reads while ${name}`, reads(during).map((state) => ({ state, lasted: 0 }))],
@@ -113,8 +106,8 @@ export class Recording {
   #note(thread: string, state: string, at: number): void {
     if (this.#isOver) return;
     const entered = this.#threads.get(thread);
-    // What comes up in the course of the story was not there at its beginning.
-    const before = this.#acts.length === 0 ? [] : [{ state: notListed, at: Number.NEGATIVE_INFINITY }];
+    // A thread that appears during the scenario was absent at its start.
+    const before = this.#phases.length === 0 ? [] : [{ state: notListed, at: Number.NEGATIVE_INFINITY }];
     if (entered === undefined) this.#threads.set(thread, [...before, { state, at }]);
     else if (entered.at(-1)?.state !== state) entered.push({ state, at });
   }

@@ -19,7 +19,7 @@ export interface Surroundings {
   readonly statuses: readonly RaftClusterStatus[];
 }
 
-/** Of every story, less what a watch may lag behind. Milliseconds. */
+/** The removal delay of every script, less the lag of a watch. Milliseconds. */
 const delay = 9_500;
 const prefix = '/api/v1/cluster/nodes/';
 

@@ -8,7 +8,7 @@ import type { Edit } from './defect.ts';
 
 export const root = new URL('../../../', import.meta.url).pathname;
 /** What the searches run, and what that imports. */
-const parts = ['src', 'test/simulation', 'package.json'];
+const parts = ['src', 'test/scenarios', 'test/simulation', 'package.json'];
 
 /** The program and its searches in a folder of their own, with one defect. */
 export class DamagedCopy {

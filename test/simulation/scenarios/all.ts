@@ -1,14 +1,17 @@
-import { ungracefulScaleDown } from './scale-downs/01-ungraceful-scale-down.ts';
+import { backInFlightRemoved, backInFlightTooEarly, backInFlightUndone } from '../../scenarios/in-flight.ts';
+import { observeAndSuspend } from '../../scenarios/observe-and-suspend.ts';
+import { inRangePods, rollingRestart } from '../../scenarios/restarts.ts';
+import {
+  gracefulLeave,
+  leaderGoes,
+  quorumLost,
+  survivorDown,
+  thereAndBack,
+  twoSets,
+  ungracefulScaleDown,
+} from '../../scenarios/scale-downs.ts';
 import { controllerAway } from './operator-and-api-server/01-controller-away.ts';
 import { minVoters } from './scale-downs/01-min-voters.ts';
-import { gracefulLeave } from './scale-downs/02-graceful-leave.ts';
-import { leaderGoes } from './scale-downs/03-leader-goes.ts';
-import { inRangePods } from './pods-and-sets/04-in-range-pods.ts';
-import { rollingRestart } from './pods-and-sets/05-rolling-restart.ts';
-import { quorumLost } from './scale-downs/06-quorum-lost.ts';
-import { thereAndBack } from './scale-downs/07-there-and-back.ts';
-import { backInFlightRemoved, backInFlightTooEarly, backInFlightUndone } from './scale-downs/08-back-in-flight.ts';
-import { survivorDown } from './scale-downs/09-survivor-down.ts';
 import { survivorLeaves } from './scale-downs/09-survivor-leaves.ts';
 import { hibernation, oneSetAtZero } from './scale-downs/10-hibernation.ts';
 import { fallingAsleep } from './scale-downs/10-falling-asleep.ts';
@@ -19,7 +22,6 @@ import {
   stuckTerminating,
   withoutMetrics,
 } from './pods-and-sets/11-lost-node.ts';
-import { twoSets } from './pods-and-sets/12-two-sets.ts';
 import { startRaised } from './scale-downs/13-start-raised.ts';
 import { setDeleted, setOrphaned } from './pods-and-sets/14-set-deleted.ts';
 import { answeredButStays } from './answers-to-a-removal/15-answered-but-stays.ts';
@@ -50,7 +52,6 @@ import { notClusteredPod } from './views/24-not-clustered.ts';
 import { foreignNamesake, foreignVoter } from './views/25-foreign-voter.ts';
 import { decommission } from './pods-and-sets/26-decommission.ts';
 import { podOfTheLeader } from './pods-and-sets/26-pod-of-the-leader.ts';
-import { observeAndSuspend } from './operator-and-api-server/27-observe-and-suspend.ts';
 import { stoppedForAnUpgrade } from './operator-and-api-server/27-stopped-for-an-upgrade.ts';
 import { flapping } from './scale-downs/28-flapping.ts';
 import { frozenCache, frozenPods, frozenSets } from './operator-and-api-server/29-frozen-cache.ts';
@@ -121,22 +122,23 @@ import {
 } from './etcd/48-lost-disks.ts';
 import { dataAtRisk } from './scale-downs/49-data-at-risk.ts';
 import type { Scenario } from './scenario.ts';
+import { simulated } from './simulated-backend.ts';
 
 /** All rows of the removal rule (§6), in their order. */
 export const scenarios: readonly Scenario[] = [
-  ungracefulScaleDown,
+  simulated(ungracefulScaleDown),
   controllerAway,
   minVoters,
-  gracefulLeave,
-  leaderGoes,
-  inRangePods,
-  rollingRestart,
-  quorumLost,
-  thereAndBack,
-  backInFlightUndone,
-  backInFlightRemoved,
-  backInFlightTooEarly,
-  survivorDown,
+  simulated(gracefulLeave),
+  simulated(leaderGoes),
+  simulated(inRangePods),
+  simulated(rollingRestart),
+  simulated(quorumLost),
+  simulated(thereAndBack),
+  simulated(backInFlightUndone),
+  simulated(backInFlightRemoved),
+  simulated(backInFlightTooEarly),
+  simulated(survivorDown),
   survivorLeaves,
   hibernation,
   oneSetAtZero,
@@ -146,7 +148,7 @@ export const scenarios: readonly Scenario[] = [
   forcedAwayUnseen,
   withoutMetrics,
   forcedAwayUnlisted,
-  twoSets,
+  simulated(twoSets),
   startRaised,
   setDeleted,
   setOrphaned,
@@ -188,7 +190,7 @@ export const scenarios: readonly Scenario[] = [
   foreignNamesake,
   decommission,
   podOfTheLeader,
-  observeAndSuspend,
+  simulated(observeAndSuspend),
   stoppedForAnUpgrade,
   flapping,
   frozenCache,

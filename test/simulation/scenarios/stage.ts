@@ -14,7 +14,9 @@ import type { Scenario } from './scenario.ts';
 import type { Matching } from './status-writes.ts';
 import { Statuses } from './statuses.ts';
 import { Store } from './store.ts';
-import { timingsOf } from './timings.ts';
+import { type Timings, timingsOf } from './timings.ts';
+
+export { ids } from '../../scenarios/script.ts';
 
 type Member = NonNullable<RaftClusterStatus['members']>[number];
 
@@ -31,6 +33,7 @@ export interface StageOptions {
   readonly store?: StoreType;
   /** False: what a story expects on its way is not checked, for runs that something else disturbs. */
   readonly isStrict?: boolean;
+  readonly timings?: Timings;
 }
 
 /** Where a scenario plays: a world with its oracles, and sentences about it. */
@@ -52,9 +55,9 @@ export class Stage {
   #sentInVain: readonly string[] = [];
   #route: Route;
 
-  constructor({ options }: Pick<Scenario, 'options'>, { seed, store, isStrict = true }: StageOptions) {
+  constructor({ options }: Pick<Scenario, 'options'>, { seed, store, isStrict = true, timings }: StageOptions) {
     const { replicas = 5, ...world } = options;
-    const { lag, route } = timingsOf(seed);
+    const { lag, route } = timings ?? timingsOf(seed);
     const sets = world.sets ?? [{ name: cluster.name, replicas }];
     this.world = new World({ ...world, ...(store && { store }), seed, sets, lag });
     this.oracles = new Oracles(this.world);
@@ -251,12 +254,14 @@ export class Stage {
     );
   }
 
-  /** Somebody was told so by an event. */
   expectEvents(...reasons: readonly string[]): void {
+    const missing = this.missingEvents(reasons);
+    this.expect(missing.length === 0, `no event has the reason ${missing.join(', ')}`);
+  }
+
+  missingEvents(reasons: readonly string[]): readonly string[] {
     const events = this.world.kubernetes.objects.list('events');
-    const told = new Set(events.map((event): unknown => Reflect.get(event, 'reason')));
-    const missing = reasons.filter((reason) => !told.has(reason));
-    this.expect(missing.length === 0, `no event tells ${missing.join(', ')}`);
+    return reasons.filter((reason) => !events.some((event) => Reflect.get(event, 'reason') === reason));
   }
 
   expect(holds: boolean, otherwise: string): void {
@@ -291,9 +296,4 @@ export interface Finding {
   readonly status?: 'True' | 'False' | 'Unknown';
   readonly reason: Member['reason'];
   readonly message?: RegExp;
-}
-
-/** The ids of the first members of the set `arc`. */
-export function ids(replicas: number): readonly string[] {
-  return Array.from({ length: replicas }, (_, ordinal) => `arc-${ordinal}`);
 }

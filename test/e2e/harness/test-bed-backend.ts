@@ -1,0 +1,121 @@
+import { expect } from '@jest/globals';
+
+import type { Backend } from '../../scenarios/backend.ts';
+import { memberIds, type Script, type Setup } from '../../scenarios/script.ts';
+import { ARC_PORTS, hostOf } from '../../testbed/arc-cluster.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import type { SpecOptions } from './raft-cluster.ts';
+import { scenario, type Scenario } from './scenario.ts';
+import type { Healthy, Scene } from './scene.ts';
+import type { Store, StoreOptions } from './store.ts';
+
+interface Cluster extends Omit<Healthy, 'operator'> {
+  /** One for each StatefulSet of the setup. `store` is the first. */
+  readonly stores: readonly Store[];
+  readonly spec: SpecOptions;
+}
+
+/** A shared script as an end-to-end scenario. */
+export function onTestBed({ id, title, setup, steps }: Script): Scenario {
+  return scenario(`${id}: ${title}`, async (scene) => steps(testBedBackend(scene, await startCluster(scene, setup))));
+}
+
+export async function startCluster(
+  scene: Scene,
+  { sets, leader, graceful = false, spec = {} }: Omit<Setup, 'spec'> & { readonly spec?: SpecOptions },
+  storeOptions: StoreOptions = {},
+): Promise<Cluster> {
+  const options: StoreOptions = { ...storeOptions, ...(graceful && { leave: 'graceful' }) };
+  let cluster: Cluster;
+  if (sets.length === 1) {
+    const healthy = await scene.healthy(sets[0].replicas, spec, options);
+    cluster = { ...healthy, stores: [healthy.store], spec };
+  } else cluster = await startSets(scene, sets, spec, options);
+  if (leader !== undefined) await cluster.store.leadBy(leader);
+  return cluster;
+}
+
+async function startSets(
+  scene: Scene,
+  sets: Setup['sets'],
+  given: SpecOptions,
+  options: StoreOptions,
+): Promise<Cluster> {
+  const [{ name: seedSet, replicas: size, start: first = 0 }, ...others] = sets;
+  const store = await scene.store(size, { ...options, name: seedSet, start: first });
+  const stores = [store];
+  const flags = [`--seeds=${hostOf(scene.namespace, seedSet, first)}:${ARC_PORTS.coordinator}`];
+  for (const { name, replicas, start = 0 } of others)
+    stores.push(await scene.store(replicas, { ...options, name, start, seedSet, flags }));
+  await scene.operator();
+  const spec = { ...given, members: sets.map(({ name }) => ({ statefulSet: name })) };
+  const raft = await scene.raftCluster(spec);
+  await raft.settledAs(allLive(memberIds(sets)), ...stores);
+  return { store, stores, readers: undefined, raft, spec };
+}
+
+/** These voters, with the fault tolerance that they have when all are live. */
+export function allLive(voters: readonly string[]) {
+  return { voters, tolerance: Math.floor((voters.length - 1) / 2) };
+}
+
+export function testBedBackend(scene: Scene, cluster: Cluster): Backend {
+  const { store, stores, readers, raft, spec } = cluster;
+  const { suite, namespace } = scene;
+  const { agent, kube } = suite.bed;
+  const readyAgain = async (set: Store) => set.allReady((await set.object()).spec.replicas);
+  return {
+    isSimulated: false,
+    now: () => Date.now(),
+    status: () => raft.status,
+    history: () => raft.history.flatMap(({ object }) => object.status ?? []),
+    leader: () => store.leader(),
+
+    scale: (replicas, set = store.name) => kube.scale(namespace, set, replicas),
+    runScaleCommand: async (command) => void (await suite.kubectl(command.split(' ').slice(1))),
+    async restartAll() {
+      const sets = [...stores, ...(readers ? [readers] : [])];
+      const uids = () => sets.flatMap(({ running }) => running.map(({ uid }) => uid));
+      const before = uids();
+      await Promise.all(sets.map((set) => set.restartAll()));
+      await Promise.all(sets.map(readyAgain));
+      expect(uids().filter((uid) => before.includes(uid))).toEqual([]);
+    },
+    editSpec: ({ suspend, mode }) => raft.apply({ ...spec, suspend, removal: { mode } }),
+    ungraceful: () => store.ungraceful(),
+    setFaults: (faults) => store.setFaults(faults),
+    evict: (pod) => kube.evict(namespace, pod),
+    async forceDelete(name) {
+      await kube.delete({ apiVersion: 'v1', kind: 'Pod', namespace, name }, { gracePeriodSeconds: 0 });
+      await readyAgain(store);
+    },
+    crash: (pod) => store.crash(pod),
+    async crashRepeatedly(pod) {
+      for (let crash = 0; crash < 3; crash++) await store.crash(pod);
+    },
+    stayDown: (pod) => agent.killAndStayDown(store.pod(pod)),
+    hold: (pod) => agent.hold(store.pod(pod)),
+    release: (pod) => agent.release(store.pod(pod)),
+
+    until: async (what, holds) => void (await waitUntil(what, { timeout: 120_000 }, holds)),
+    shows: async (what, holds) => void (await raft.shows(what, holds)),
+    verdict: (...expected) => raft.verdictIs(...expected),
+    condition: (type, finding) => raft.conditionIs(type, { status: 'True', ...finding }),
+    settled: (voters) => raft.settledAs(allLive(voters), ...stores),
+    deletion: async (id) => void (await scene.deletion(`a DELETE of ${id}`, ({ member }) => member === id)),
+    polls: () => scene.pollsLater(2),
+    manyPolls: () => scene.pollsLater(2),
+
+    expect(holds, otherwise) {
+      if (!holds) throw new Error(otherwise);
+    },
+    expectDeletes: (...expected) =>
+      scene.expectDeletes(expected.map(({ node, ...rest }) => ({ ...rest, ...(node !== undefined && { on: node }) }))),
+    expectRemovals: (...expected) => raft.expectRemovals(expected),
+    expectEvents: (...reasons) => raft.expectEvents(...reasons),
+    snapshot: (name) => scene.show(name),
+    phase: () => undefined,
+    inSimulation: async () => undefined,
+    onTestBed: async (steps) => steps(scene, cluster),
+  };
+}
