@@ -16,7 +16,7 @@ const scenarios = [
   '^1: ',
   '^4: ',
   '^7: ',
-  '^19b: ',
+  '^19e: ',
   '^guard: 7→2 ',
   '^disruption guard: a fix ',
   '^etcd 3.7, 3: ',

@@ -19,7 +19,7 @@ import { buildHelm } from '../testbed/build/helm.ts';
 import { startCluster } from './start.ts';
 import { operatorImage } from './operator/image.ts';
 import { installChart, uninstallOperator } from './operator/install.ts';
-import { lostNode } from './scenarios/11-lost-node.ts';
+import { stuckTerminating } from './scenarios/11-lost-node.ts';
 import { livesOn } from './scenarios/48-lives-on.ts';
 import { lostDisk } from './scenarios/48-lost-disk.ts';
 import { restoredDisk } from './scenarios/48-restored-disk.ts';
@@ -74,7 +74,17 @@ afterAll(async () => {
 for (const scenario of scenarios) test.concurrent(scenario.title, () => play(scenario), sceneTimeout);
 
 // One after the other: what they do to nodes and to the operator would disturb the rest.
-const alone = [plugin, lostNode, livesOn, podKilled, drained, ...failovers, rolled, upgradedAndBack, ...disruptions];
+const alone = [
+  plugin,
+  stuckTerminating,
+  livesOn,
+  podKilled,
+  drained,
+  ...failovers,
+  rolled,
+  upgradedAndBack,
+  ...disruptions,
+];
 for (const scenario of alone) test(scenario.title, () => play(scenario), sceneTimeout);
 
 test(

@@ -33,7 +33,9 @@ test('every story that docs/development/safety-rules.md names is told', () => {
 });
 
 test('docs/development/safety-rules.md lists the situations that are told, in their order', () => {
-  const situations = new Set(scenarios.map(({ number }) => String(Number.parseInt(number, 10))));
+  const situations = new Set(
+    [...scenarios, ...disruptionScenarios].map(({ number }) => String(Number.parseInt(number, 10))),
+  );
   expect(situationsOfPage()).toEqual([...situations]);
 });
 

@@ -2,7 +2,7 @@ import { ids } from '../../e2e/harness/scene.ts';
 import { scenario } from '../../e2e/harness/scenario.ts';
 import { clusterOf } from './cluster-of.ts';
 
-export const lostNode = scenario('11: 5→4 while the node of the last pod is lost', async (scene) => {
+export const stuckTerminating = scenario('11a: 5→4 while the node of the last pod is lost', async (scene) => {
   const { store, raft } = await scene.healthy(5);
   const { cluster } = clusterOf(scene);
   const pod = cluster.pods.all.find(

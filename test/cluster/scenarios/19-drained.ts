@@ -6,7 +6,7 @@ import { clusterOf } from './cluster-of.ts';
 import { rolledOut } from '../operator/install.ts';
 import { settlingEndsIn } from './settling-ends-in.ts';
 
-const TITLE = '19g: the leading operator’s node is drained during a removal';
+const TITLE = '19o: the leading operator’s node is drained during a removal';
 /** The store is not what is drained here: it would come back, but it has only two nodes. */
 const OPERATORS = ['--pod-selector=app.kubernetes.io/name=raftcluster-operator', '--timeout=50s'];
 /** Milliseconds of the settling delay that are left. */

@@ -7,7 +7,7 @@ import { OPERATOR } from '../operator/deployed-operator.ts';
 import { rolledOut } from '../operator/install.ts';
 
 export const podKilled = scenario(
-  '19f: the leading operator’s pod is killed while its DELETE is in flight',
+  '19n: the leading operator’s pod is killed while its DELETE is in flight',
   async (scene) => {
     const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } });
     scene.timeNothing();
@@ -21,7 +21,7 @@ export const podKilled = scenario(
     const pod = ['-n', OPERATOR.namespace, leader.metadata.name];
     await suite.kubectl(['delete', 'pod', ...pod, '--force', '--grace-period=0']);
     const next = await scene.deletion('the next DELETE', ({ member }) => member === 'arc-3');
-    suite.failovers.push({ title: '19f, in flight', milliseconds: next.receivedAt - first.receivedAt });
+    suite.failovers.push({ title: '19n, in flight', milliseconds: next.receivedAt - first.receivedAt });
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     expect((await suite.deployed.leader()).metadata.uid).not.toBe(leader.metadata.uid);
     scene.expectDeletes([{ member: 'arc-4' }, { member: 'arc-3', status: 200 }]);

@@ -6,7 +6,7 @@ import { clusterOf } from './cluster-of.ts';
 
 /** Nobody can end what runs on a node that is lost. Its process goes on voting while Kubernetes has another pod of that name. */
 export const livesOn: Scenario = {
-  ...scenario('48h: etcd: a pod on a lost node is force-deleted while its process keeps running', async (scene) => {
+  ...scenario('48f: etcd: a pod on a lost node is force-deleted while its process keeps running', async (scene) => {
     const { store, raft } = await knownByDisk(scene, 3);
     const { suite, namespace } = scene;
     const { cluster } = clusterOf(scene);

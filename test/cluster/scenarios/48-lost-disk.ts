@@ -6,7 +6,7 @@ import { bindAgain } from '../../e2e/scenarios/48-kept-volume.ts';
 
 /** With a kubelet that mounts what is bound, and starts the container again and again. */
 export const lostDisk: Scenario = {
-  ...scenario('48: etcd: a retained volume is rebound manually, then deleted with its PVC', async (scene) => {
+  ...scenario('48p: etcd: a retained volume is rebound manually, then deleted with its PVC', async (scene) => {
     const healthy = await knownByDisk(scene, 3);
     const { store, raft } = healthy;
     store.ungraceful();

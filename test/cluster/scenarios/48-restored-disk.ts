@@ -18,7 +18,7 @@ interface Volume extends KubeObject {
  * vote stays while somebody may still want what is on that disk.
  */
 export const restoredDisk: Scenario = {
-  ...scenario('48g: etcd: a pod restarts on an outdated snapshot, then on an empty volume', async (scene) => {
+  ...scenario('48e: etcd: a pod restarts on an outdated snapshot, then on an empty volume', async (scene) => {
     const { store, raft } = await knownByDisk(scene, 3);
     const { suite, namespace } = scene;
     const { kube, pods, run } = clusterOf(scene).cluster;

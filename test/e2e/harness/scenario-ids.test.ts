@@ -14,7 +14,7 @@ const scenarios = [...new Set(modules.flatMap((module) => Object.values(module).
 
 test('no two scenarios have the same number', () => {
   const numbers = scenarios.flatMap(({ title }) => /^\d\w*(?=:)/.exec(title) ?? []);
-  expect(numbers).toContain('19b');
+  expect(numbers).toContain('19e');
   expect(duplicatesIn(numbers)).toEqual([]);
 });
 

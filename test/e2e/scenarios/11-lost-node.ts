@@ -2,7 +2,7 @@ import { NodeAgent } from '../../testbed/node-agent/agent.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-const story = scenario('11: 5→4 with a pod on a lost node, which is then force-deleted', async (scene) => {
+const story = scenario('11b: 5→4 with a pod on a lost node, which is then force-deleted', async (scene) => {
   const { store, raft } = await scene.healthy(5);
   const { agent, kube } = scene.suite.bed;
   if (!(agent instanceof NodeAgent)) throw new Error('on a real cluster another story loses the node');

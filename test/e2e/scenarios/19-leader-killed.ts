@@ -11,7 +11,7 @@ interface Lease extends KubeObject {
   readonly spec: { readonly holderIdentity?: string | null };
 }
 
-export const leaderKilled = scenario('19e: the leader of two operator replicas is killed', async (scene) => {
+export const leaderKilled = scenario('19m: the leader of two operator replicas is killed', async (scene) => {
   const store = await scene.store(5);
   scene.timeOnlyFollowers();
   const operators = await Promise.all(['one', 'two'].map((name) => scene.operator({ name, leaderElect: true })));

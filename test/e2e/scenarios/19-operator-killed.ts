@@ -6,7 +6,7 @@ import { scenario } from '../harness/scenario.ts';
 import { removalIn, statusIn } from '../harness/status-writes.ts';
 
 export const killedBeforeFence = killedAt(
-  '19a: the operator is killed before it writes the record',
+  '19d: the operator is killed before it writes the record',
   async ({ proxy, meanwhile }) => {
     const intercepted = proxy.intercept('request', (write) => removalIn(write) !== undefined);
     await meanwhile();
@@ -17,7 +17,7 @@ export const killedBeforeFence = killedAt(
 
 // Nobody can know that nothing was sent, so the record has to end by proof; then the others get their turn.
 export const killedBeforeSend = killedAt(
-  '19b: the operator is killed between the record and the DELETE',
+  '19e: the operator is killed between the record and the DELETE',
   async ({ proxy, meanwhile }) => {
     const intercepted = proxy.intercept('answer', (write) => removalIn(write) !== undefined);
     await meanwhile();
@@ -27,7 +27,7 @@ export const killedBeforeSend = killedAt(
 );
 
 export const killedInFlight = killedAt(
-  '19c: the operator is killed while the DELETE is in flight',
+  '19h: the operator is killed while the DELETE is in flight',
   async ({ scene, setFaults, meanwhile }) => {
     await setFaults({ delete: 'hang-after-success', count: 1 });
     await meanwhile();
@@ -37,7 +37,7 @@ export const killedInFlight = killedAt(
 );
 
 export const killedBeforeReport = killedAt(
-  '19d: the operator is killed between the response and the status update',
+  '19j: the operator is killed between the response and the status update',
   async ({ proxy, meanwhile }) => {
     const intercepted = proxy.intercept('request', (write) => statusIn(write)?.removals?.length === 1);
     await meanwhile();

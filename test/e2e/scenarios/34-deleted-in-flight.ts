@@ -4,7 +4,7 @@ import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
 export const deletedInFlight = scenario(
-  '34: the RaftCluster is deleted during a removal and recreated immediately',
+  '34a: the RaftCluster is deleted during a removal and recreated immediately',
   async (scene) => {
     const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } });
     scene.timeOnlyFollowers();

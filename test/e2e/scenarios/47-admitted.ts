@@ -43,6 +43,7 @@ export const admitted = scenario('47j: a scale-up from one member, where the ope
   growing(scene, false),
 );
 
-export const addingThemselves = scenario('47b: a scale-up from one member, where new members add themselves', (scene) =>
-  growing(scene, true),
+export const addingThemselves = scenario(
+  '47zh: a scale-up from one member, where new members add themselves',
+  (scene) => growing(scene, true),
 );

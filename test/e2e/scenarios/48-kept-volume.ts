@@ -40,7 +40,7 @@ function volumesOf(storageClassName: string, count: number) {
 
 /** What is on a volume that was there before, nobody can know. */
 export const keptVolume = scenario(
-  '48e: a retained volume is rebound manually, then replaced by a pre-provisioned one',
+  '48c: a retained volume is rebound manually, then replaced by a pre-provisioned one',
   async (scene) => {
     const storageClass = `stock-of-${scene.namespace}`;
     await scene.suite.bed.kube.apply(volumesOf(storageClass, 5));

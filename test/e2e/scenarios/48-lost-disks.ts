@@ -45,7 +45,7 @@ export const lostDisksReplaced = scenario(
   },
 );
 
-export const lostThreeTimes = scenario('48c: the same pod loses its volume three times', async (scene) => {
+export const lostThreeTimes = scenario('48m: the same pod loses its volume three times', async (scene) => {
   await onDisks(scene, 3, async ({ loseDisks, whole }) => {
     for (let time = 0; time < 3; time++) {
       await loseDisks('arc-1');
@@ -56,7 +56,7 @@ export const lostThreeTimes = scenario('48c: the same pod loses its volume three
 });
 
 export const lostWhileScaling = scenario(
-  '48d: a remaining pod loses its volume during a scale-down, and another during a planned step',
+  '48n: a remaining pod loses its volume during a scale-down, and another during a planned step',
   async (scene) => {
     await onDisks(scene, 5, async ({ store, raft, loseDisks, whole }) => {
       await store.scaleTo(4);
@@ -83,7 +83,7 @@ function stepIn(write: Write): string | undefined {
 }
 
 export const lostThroughKills = scenario(
-  '48f: the leader loses its volume, and the operator is killed at each step of the replacement',
+  '48o: the leader loses its volume, and the operator is killed at each step of the replacement',
   async (scene) => {
     const proxy = await ApiProxy.start(scene.suite.bed.controlPlane.access);
     try {

@@ -16,7 +16,7 @@ import { survivorLeaves } from './scale-downs/09-survivor-leaves.ts';
 import { hibernation, oneSetAtZero } from './scale-downs/10-hibernation.ts';
 import { fallingAsleep } from './scale-downs/10-falling-asleep.ts';
 import {
-  forcedAway,
+  lostNode,
   forcedAwayUnlisted,
   forcedAwayUnseen,
   stuckTerminating,
@@ -81,22 +81,16 @@ import { cutOff } from './views/45-cut-off.ts';
 import { fullDisk } from './views/45-full-disk.ts';
 import { logBehind } from './views/45-log-behind.ts';
 import { answersPassedOn } from './views/46-passed-on.ts';
-import {
-  plannedAgainstOthers,
-  plannedDown,
-  plannedTooDeep,
-  plannedUp,
-  plannedWithVoterDown,
-} from './sizes/47-planned.ts';
+import { plannedAgainstOthers, planned, plannedTooDeep, plannedUp, plannedWithVoterDown } from './sizes/47-planned.ts';
 import {
   plannedAddedAgain,
   plannedBackAgain,
   plannedLastOfTwo,
   plannedThereAndBack,
-  plannedToOne,
+  voteFirst,
 } from './sizes/47-vote-first.ts';
 import {
-  plannedAdmitted,
+  admitted,
   plannedDiesEarly,
   plannedLateVote,
   plannedNeverStarts,
@@ -107,11 +101,11 @@ import {
 import { plannedBesidePipeline, plannedBySleeper } from './sizes/47-others.ts';
 import { takenBack } from './sizes/47-taken-back.ts';
 import {
-  keptDisk,
-  lostDisk,
+  keptVolume,
+  lostDiskReplaced,
   lostDiskAdmitted,
-  lostDiskLivesOn,
-  lostDiskOfLeader,
+  livesOn,
+  lostDisksReplaced,
   lostWithPod,
   movedByHand,
   oldDiskAgain,
@@ -144,7 +138,7 @@ export const scenarios: readonly Scenario[] = [
   oneSetAtZero,
   fallingAsleep,
   stuckTerminating,
-  forcedAway,
+  lostNode,
   forcedAwayUnseen,
   withoutMetrics,
   forcedAwayUnlisted,
@@ -163,7 +157,7 @@ export const scenarios: readonly Scenario[] = [
   leaderChangesDuring,
   leaderStepsDown,
   leaderStepsDownAfter,
-  ...operatorKilled,
+  ...Object.values(operatorKilled),
   leaderKilled,
   asleepBeforeSend,
   asleepOverFence,
@@ -231,17 +225,17 @@ export const scenarios: readonly Scenario[] = [
   cutOff,
   logBehind,
   answersPassedOn,
-  plannedDown,
+  planned,
   plannedUp,
   plannedTooDeep,
   plannedAgainstOthers,
   plannedWithVoterDown,
-  plannedToOne,
+  voteFirst,
   plannedAddedAgain,
   plannedLastOfTwo,
   plannedBackAgain,
   plannedThereAndBack,
-  plannedAdmitted,
+  admitted,
   plannedNeverStarts,
   plannedDiesEarly,
   plannedLateVote,
@@ -250,13 +244,13 @@ export const scenarios: readonly Scenario[] = [
   plannedClockJumps,
   plannedBySleeper,
   plannedBesidePipeline,
-  ...takenBack,
-  lostDisk,
-  lostDiskOfLeader,
-  keptDisk,
+  ...Object.values(takenBack),
+  lostDiskReplaced,
+  lostDisksReplaced,
+  keptVolume,
   remadeVolume,
   restoredDisk,
-  lostDiskLivesOn,
+  livesOn,
   lostWithPod,
   takenInAgain,
   oldDiskAgain,

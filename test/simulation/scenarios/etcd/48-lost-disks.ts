@@ -25,7 +25,7 @@ async function staysMeanwhile(stage: Stage, before: string | undefined, why: Reg
   stage.expectDeletes([]);
 }
 
-export const lostDisk = scenario(
+export const lostDiskReplaced = scenario(
   '48',
   'a wanted pod loses its disk, then loses it again: its old member goes, and it comes back as a new one',
   options,
@@ -39,7 +39,7 @@ export const lostDisk = scenario(
   },
 );
 
-export const lostDiskOfLeader = scenario(
+export const lostDisksReplaced = scenario(
   '48b',
   'the leader of five loses its disk, and another one with it',
   { store: 'Etcd', sets: [{ name: 'arc', replicas: 5, parallel: true }], spec: removes },
@@ -54,7 +54,7 @@ export const lostDiskOfLeader = scenario(
   },
 );
 
-export const keptDisk = scenario(
+export const keptVolume = scenario(
   '48c',
   'the claim of a wanted pod is deleted, its volume is kept, and bound again by hand',
   options,
@@ -102,7 +102,7 @@ export const restoredDisk = scenario(
   },
 );
 
-export const lostDiskLivesOn = scenario(
+export const livesOn = scenario(
   '48f',
   'a pod is deleted by force, its process lives on, and its volume is said to be gone',
   options,

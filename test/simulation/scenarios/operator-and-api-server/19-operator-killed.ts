@@ -5,57 +5,59 @@ import { type Matching, readsPod, records, removes, reportsFirst } from '../stat
 type Point = 'sending' | 'answered' | 'delivered';
 
 const options = { spec: { admin: { removeTimeout: '15s' } } };
-const points: readonly (readonly [Point, string])[] = [
-  ['sending', 'before'],
-  ['answered', 'after'],
-  ['delivered', 'on the answer of'],
-];
 
-/** Nobody can know that nothing was sent, so the record has to end by proof; then the others get their turn. */
+/** The next operator cannot know that nothing was sent, so it verifies the outcome before it removes any member. */
 const unsent = ['arc-4 NotRemoved', 'arc-3 Removed', 'arc-4 Removed'];
 const asUsual = ['arc-4 Removed', 'arc-3 Removed'];
+
+const moments: Readonly<Record<Point, string>> = {
+  sending: 'as it sends',
+  answered: 'before it gets the response to',
+  delivered: 'as it gets the response to',
+};
 
 interface Step {
   readonly name: string;
   readonly matching: Matching;
-  /** How the removals end when it is killed there. */
-  readonly removals: (point: Point) => readonly string[];
 }
 
-const steps: readonly Step[] = [
-  { name: 'the fresh reads', matching: readsPod('arc-4'), removals: () => asUsual },
-  { name: 'the record', matching: records('arc-4'), removals: (point) => (point === 'sending' ? asUsual : unsent) },
-  { name: 'the DELETE', matching: removes('arc-4'), removals: (point) => (point === 'sending' ? unsent : asUsual) },
-  { name: 'the report', matching: reportsFirst, removals: () => asUsual },
-];
+const reads: Step = { name: 'the uncached reads', matching: readsPod('arc-4') };
+const record: Step = { name: 'the removal record', matching: records('arc-4') };
+const request: Step = { name: 'the DELETE', matching: removes('arc-4') };
+const report: Step = { name: 'the final status update', matching: reportsFirst };
 
-/** 5→3; the operator gets SIGKILL around each step of a removal, and another one goes on. */
-export const operatorKilled: readonly Scenario[] = steps.flatMap(({ name, matching, removals }) =>
-  points.map(([point, word], index) =>
-    scenario(
-      `19${'abcdefghijkl'[steps.findIndex((step) => step.name === name) * 3 + index]}`,
-      `operator killed ${word} ${name}`,
-      options,
-      async (stage) => {
-        await stage.healthy();
-        stage.store.ungraceful();
-        stage.once(point, matching, ({ process }) => {
-          process.crash();
-          stage.world.timeline.after(2_000, () => void stage.startOperator());
-        });
-        stage.scale(3);
-        await stage.settled({ voters: ids(3) });
-        expectKilled(stage);
-        const ends = removals(point);
-        const [first = ''] = ends;
-        const isUnsent = first.endsWith('NotRemoved');
-        const inVain = name === 'the DELETE' && point === 'sending' ? ['arc-4'] : [];
-        stage.expectDeletes(isUnsent ? ['arc-3', 'arc-4'] : ['arc-4', 'arc-3'], inVain);
-        stage.expectRemovals(...ends);
-      },
-    ),
-  ),
-);
+/** 5→3. The operator gets SIGKILL around each step of a removal, and a new one continues. */
+export const operatorKilled = {
+  killedBeforeReads: killed('19a', 'sending', reads, asUsual),
+  killedDuringReads: killed('19b', 'answered', reads, asUsual),
+  killedAfterReads: killed('19c', 'delivered', reads, asUsual),
+  killedBeforeFence: killed('19d', 'sending', record, asUsual),
+  killedBeforeSend: killed('19e', 'answered', record, unsent),
+  killedAfterFence: killed('19f', 'delivered', record, unsent),
+  killedWhileSending: killed('19g', 'sending', request, unsent),
+  killedInFlight: killed('19h', 'answered', request, asUsual),
+  killedAfterResponse: killed('19i', 'delivered', request, asUsual),
+  killedBeforeReport: killed('19j', 'sending', report, asUsual),
+  killedDuringReport: killed('19k', 'answered', report, asUsual),
+  killedAfterReport: killed('19l', 'delivered', report, asUsual),
+};
+
+function killed(id: string, point: Point, step: Step, removals: readonly string[]): Scenario {
+  return scenario(id, `the operator is killed ${moments[point]} ${step.name}`, options, async (stage) => {
+    await stage.healthy();
+    stage.store.ungraceful();
+    stage.once(point, step.matching, ({ process }) => {
+      process.crash();
+      stage.world.timeline.after(2_000, () => void stage.startOperator());
+    });
+    stage.scale(3);
+    await stage.settled({ voters: ids(3) });
+    expectKilled(stage);
+    const neverArrived = step === request && point === 'sending' ? ['arc-4'] : [];
+    stage.expectDeletes(removals === unsent ? ['arc-3', 'arc-4'] : ['arc-4', 'arc-3'], neverArrived);
+    stage.expectRemovals(...removals);
+  });
+}
 
 export const leaderKilled = scenario('19m', 'two operators, the leading one killed', options, async (stage) => {
   await stage.healthy({ operator: { elects: true } });

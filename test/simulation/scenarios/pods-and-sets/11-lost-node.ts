@@ -17,7 +17,7 @@ export const stuckTerminating = scenario('11a', 'a pod stuck Terminating on a lo
   stage.expectRemovals('arc-4 Removed');
 });
 
-export const forcedAway = scenario(
+export const lostNode = scenario(
   '11b',
   'a pod forced off a lost node on which its process goes on',
   {},

@@ -26,7 +26,7 @@ function watchQuorum({ world }: Stage): () => boolean {
   return () => !isLost;
 }
 
-export const plannedAdmitted = scenario(
+export const admitted = scenario(
   '47j',
   'spec.replicas wants 4 pods of 1, and start scripts add nobody',
   { ...added, replicas: 1 },

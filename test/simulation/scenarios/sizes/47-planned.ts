@@ -5,7 +5,7 @@ import { cluster } from '../../world/world.ts';
 /** Longer than any step: a pod starts, its store settles, a removal is proven. Milliseconds. */
 const longest = 600_000;
 
-export const plannedDown = scenario('47', 'spec.replicas wants 3 of 5 pods', {}, async (stage) => {
+export const planned = scenario('47', 'spec.replicas wants 3 of 5 pods', {}, async (stage) => {
   await stage.healthy();
   stage.store.ungraceful();
   stage.users.wantSize(cluster, 3);

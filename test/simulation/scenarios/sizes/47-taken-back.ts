@@ -1,7 +1,6 @@
 import { expectDesiredSize } from '../../search/desired-size.ts';
 import { cluster, namespace } from '../../world/world.ts';
 import { scenario } from '../scenario.ts';
-import type { Scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';
 import type { Stage } from '../stage.ts';
 import { sizes } from '../status-writes.ts';
@@ -135,11 +134,11 @@ const failedScaleUp = scenario(
 );
 
 /** Scaling that meets another actor, a change of mind, or the remains of an earlier step. */
-export const takenBack: readonly Scenario[] = [
+export const takenBack = {
   overruledAndRestored,
   ownStepTakenBack,
   missingMemberBelow,
   regrownByRelease,
   returnsDuringLastStep,
   failedScaleUp,
-];
+};

@@ -24,7 +24,7 @@ function leastTolerance({ world }: Stage): () => number {
 
 const sized = (stage: Stage) => stage.condition('Scaled', { reason: 'SizeReached' }, longest);
 
-export const plannedToOne = scenario(
+export const voteFirst = scenario(
   '47f',
   'spec.replicas wants 1 pod of 5, and the last one leads',
   { store: 'Etcd' },
