@@ -25,25 +25,25 @@ function threads(thread: string, ...states: readonly State[]): Threads {
 describe('two recordings differ', () => {
   const real = threads('pod arc-2', 'Ready', ['Terminating', 1], 'gone');
 
-  test('by a state that is left out', () => {
+  test('when one omits a state', () => {
     expect(differences(real, real)).toEqual([]);
     const simulated = ['Ready', 'gone'];
     const found = { thread: 'pod arc-2', real: ['Ready', 'Terminating', 'gone'], simulated };
     expect(differences(real, threads('pod arc-2', 'Ready', 'gone'))).toEqual([found]);
   });
 
-  test('by something that only one of them has', () => {
+  test('when only one has a thread', () => {
     const found = differences(new Map([...real, ...threads('DELETEs', 'DELETE arc-4')]), real);
     expect(found).toEqual([{ thread: 'DELETEs', real: ['DELETE arc-4'], simulated: [] }]);
   });
 
-  test('by the order', () => {
+  test('when the order of states differs', () => {
     const others = threads('pod arc-2', 'Terminating', 'Ready', 'gone');
     expect(differences(real, others)).toHaveLength(1);
   });
 });
 
-describe('a state that may be passed over', () => {
+describe('a transient state', () => {
   const thread = 'member arc-4';
   const [keep, terminating, settling] = [
     'Voter Keep InRange',
@@ -51,25 +51,25 @@ describe('a state that may be passed over', () => {
     'Voter Waiting Settling',
   ];
 
-  test('is left out where it passed', () => {
+  test('is ignored if it was brief', () => {
     expect(lasting(thread, stays(keep, [terminating, 40], settling))).toEqual([keep, settling]);
     expect(lasting(thread, stays(keep, [terminating, 40], keep))).toEqual([keep]);
   });
 
-  test('counts where it stayed', () => {
+  test('counts if it lasted', () => {
     expect(lasting(thread, stays(keep, [terminating, passes], settling))).toEqual([keep, terminating, settling]);
   });
 
-  test('counts as beginning and end', () => {
+  test('counts as the first or last state', () => {
     expect(lasting(thread, stays(terminating, keep, terminating))).toEqual([terminating, keep, terminating]);
   });
 
-  test('is nothing where there was nothing else', () => {
+  test('leaves an empty thread if it was the only state', () => {
     expect(lasting('absentee arc-4', stays('not listed', ['Unreachable', 60], 'not listed'))).toEqual([]);
     expect(lasting('absentee arc-4', stays('not listed', 'Unreachable', 'not listed'))).toHaveLength(3);
   });
 
-  test('is none of those that matter most, however short', () => {
+  test('is never a safety-relevant state, however brief', () => {
     const matter = [
       ['pod arc-4', 'Terminating'],
       ['member arc-4', 'Voter Removing RemovingVoter'],
@@ -82,11 +82,11 @@ describe('a state that may be passed over', () => {
     for (const [name, state] of matter) expect(lasting(name, stays('first', [state, 1], 'last'))).toContain(state);
   });
 
-  test('says why', () => {
+  test('has a documented reason', () => {
     for (const { why } of passing) expect(why).toMatch(/^[A-Z].*\.$/);
   });
 
-  test('must be known to the model, even so', () => {
+  test('must still occur in the simulation', () => {
     const known = everShown([threads(thread, keep, settling)]);
     const real = threads(thread, keep, [terminating, 40], settling);
     expect(unheardOf(real, known)).toEqual([`${thread}: ${terminating}`]);
@@ -95,7 +95,7 @@ describe('a state that may be passed over', () => {
 });
 
 describe('a recording', () => {
-  test('tells a pod that came back from the one before, and forgets what was before the story', () => {
+  test('distinguishes a replacement pod, and discards states from before the first phase', () => {
     const recording = new Recording();
     const pod = (uid: string, phase: string) => ({ metadata: { name: 'arc-1', uid }, status: { phase } });
     recording.podSeen(pod('a', 'Pending'), 0);
@@ -113,7 +113,7 @@ describe('a recording', () => {
     expect(states).toEqual(['Running', 'Pending', 'gone', 'Running']);
   });
 
-  test('knows a pod as gone only as long as it is', () => {
+  test('treats a pod as deleted only until it returns', () => {
     const recording = new Recording();
     const pod = (uid: string) => ({ metadata: { name: 'arc-4', uid } });
     recording.podSeen(pod('a'), 0);
@@ -136,7 +136,7 @@ describe('a recording', () => {
     ]);
   });
 
-  test('says of a DELETE what came before it', () => {
+  test('lists the preconditions of each DELETE', () => {
     const at = Date.UTC(2027, 0, 1);
     const asked: Asked = {
       at,

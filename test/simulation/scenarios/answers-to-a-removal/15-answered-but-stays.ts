@@ -7,7 +7,7 @@ const stalledAfter = 1_200_000;
 
 export const answeredButStays = scenario(
   '15',
-  'DELETE answers 200, and the voter stays',
+  'a DELETE returns 200 but the voter remains',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();

@@ -1,7 +1,7 @@
 import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';
 
-export const errorAfterSuccess = scenario('16', 'DELETE answers 500, and the voter is gone', {}, async (stage) => {
+export const errorAfterSuccess = scenario('16', 'a DELETE returns 500 but the voter is removed', {}, async (stage) => {
   await stage.healthy();
   stage.store.faults({ delete: 'error-after-success' });
   stage.store.ungraceful();

@@ -59,11 +59,15 @@ export const leaderStepsDown = stepsDown('18c', 'the leader steps down as the DE
   removals: ['arc-4 NotRemoved', 'arc-3 Removed', 'arc-4 Removed'],
 });
 
-export const leaderStepsDownAfter = stepsDown('18d', 'the leader removes, steps down and answers', {
-  fault: 'step-down-after',
-  deletes: ['arc-4', 'arc-3'],
-  removals: ['arc-4 Removed', 'arc-3 Removed'],
-});
+export const leaderStepsDownAfter = stepsDown(
+  '18d',
+  'the leader removes the member and steps down before it responds',
+  {
+    fault: 'step-down-after',
+    deletes: ['arc-4', 'arc-3'],
+    removals: ['arc-4 Removed', 'arc-3 Removed'],
+  },
+);
 
 interface StepDown {
   readonly fault: 'step-down' | 'step-down-after';

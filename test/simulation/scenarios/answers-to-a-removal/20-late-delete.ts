@@ -9,7 +9,7 @@ const onItsWay = 12_000;
 // That the member has gone is proven at once; that nothing of the request can take effect any more is not.
 export const lateDelete = scenario(
   '20g',
-  'killed with a DELETE on its way, while a person removes the member: the successor waits',
+  'the operator is killed with a DELETE in flight, a user removes the member, and the next operator waits',
   { store: 'Arc', spec: { admin: { removeTimeout: '15s' } } },
   async (stage) => {
     await stage.healthy();

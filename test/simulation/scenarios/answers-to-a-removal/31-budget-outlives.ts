@@ -4,7 +4,7 @@ const options = { replicas: 7, spec: { removal: { maxPerHour: 2 } } };
 
 export const budgetOutlives = scenario(
   '31b',
-  'maxPerHour reached, and the operator restarted',
+  'maxPerHour is reached, and the operator restarts',
   options,
   async (stage) => {
     await stage.healthy();

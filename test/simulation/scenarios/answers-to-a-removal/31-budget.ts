@@ -6,7 +6,7 @@ const sets = [{ name: 'arc', replicas: 7, parallel: true }];
 const options = { sets, spec: { removal: { maxPerHour: 2 }, admin: { pollInterval: '5m' } } };
 const hour = 3_600_000;
 
-export const budgetSpent = scenario('31', 'maxPerHour reached', options, async (stage) => {
+export const budgetSpent = scenario('31', 'maxPerHour is reached', options, async (stage) => {
   await stage.healthy();
   stage.store.ungraceful();
   stage.scale(4);

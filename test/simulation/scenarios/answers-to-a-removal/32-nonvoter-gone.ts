@@ -14,7 +14,7 @@ const options = {
 
 export const nonvoterGone = scenario(
   '32',
-  'a nonvoter and a voter are gone for good',
+  'a non-voter and a voter are both dead',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();

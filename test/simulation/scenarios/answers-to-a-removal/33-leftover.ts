@@ -5,7 +5,7 @@ const options = { spec: { admin: { removeTimeout: '15s' } } };
 
 export const leftover = scenario(
   '33',
-  'the node table never lets go of a removed member',
+  'the node table never drops a removed member',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();

@@ -6,7 +6,7 @@ const others = ['arc-1', 'arc-2'];
 
 export const commitsByItself = scenario(
   '37',
-  'a removal answered 500 without quorum commits when the cluster comes back',
+  'a removal returns 500 without quorum, and commits when quorum returns',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();

@@ -6,7 +6,7 @@ const others = ['arc-1', 'arc-2', 'arc-3'];
 
 export const neverCommitted = scenario(
   '38',
-  'the leader lacks the member, loses its leadership, and never committed that',
+  'the leader reports a removal and loses leadership before committing it',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();

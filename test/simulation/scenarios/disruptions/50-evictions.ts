@@ -2,22 +2,27 @@ import { adminSecret, cluster, namespace } from '../../world/world.ts';
 import { ids } from '../stage.ts';
 import { guarded } from './guard.ts';
 
-const deadVoters = guarded('50a', 'five voters on three pods, and a drain', { replicas: 5 }, async (stage, guard) => {
-  await guard.needs(3, ids(5));
-  stage.users.setMode(cluster, 'Observe');
-  stage.scale(3);
-  await guard.needs(3, ids(3));
-  await guard.shows('EvictionsBlocked');
-  const drain = guard.drain(['arc-1']);
-  await guard.expectKept('arc-1');
-  stage.users.setMode(cluster, 'Automatic');
-  await guard.drained(drain, 1);
-  await stage.settled({ voters: ids(3) });
-  await guard.needs(2, ids(3));
-  stage.expectDeletes(['arc-4', 'arc-3']);
-});
+const deadVoters = guarded(
+  '50a',
+  'a drain starts while five voters have only three pods',
+  { replicas: 5 },
+  async (stage, guard) => {
+    await guard.needs(3, ids(5));
+    stage.users.setMode(cluster, 'Observe');
+    stage.scale(3);
+    await guard.needs(3, ids(3));
+    await guard.shows('EvictionsBlocked');
+    const drain = guard.drain(['arc-1']);
+    await guard.expectKept('arc-1');
+    stage.users.setMode(cluster, 'Automatic');
+    await guard.drained(drain, 1);
+    await stage.settled({ voters: ids(3) });
+    await guard.needs(2, ids(3));
+    stage.expectDeletes(['arc-4', 'arc-3']);
+  },
+);
 
-const readyNotLive = guarded('50b', 'a Ready pod is cut off from its peers', {}, async (stage, guard) => {
+const readyNotLive = guarded('50b', 'a Ready pod is partitioned from its peers', {}, async (stage, guard) => {
   stage.store.isolate('arc-2');
   await guard.needs(2, ids(2));
   await guard.expectRefused('arc-0', 'arc-1');
@@ -109,15 +114,20 @@ const preStopLeaves = guarded(
   },
 );
 
-const spare = guarded('50j', 'five voters with one to spare', { replicas: 5, spareVoters: 1 }, async (stage, guard) => {
-  await guard.needs(4, ids(5));
-  stage.pods.hold('arc-4');
-  await guard.expectEvicted('arc-4');
-  await stage.polls();
-  await guard.expectRefused('arc-3');
-  stage.pods.release('arc-4');
-  await guard.needs(4, ids(5));
-});
+const spare = guarded(
+  '50j',
+  'five voters with spareVoters set to 1',
+  { replicas: 5, spareVoters: 1 },
+  async (stage, guard) => {
+    await guard.needs(4, ids(5));
+    stage.pods.hold('arc-4');
+    await guard.expectEvicted('arc-4');
+    await stage.polls();
+    await guard.expectRefused('arc-3');
+    stage.pods.release('arc-4');
+    await guard.needs(4, ids(5));
+  },
+);
 
 const sets = [
   { name: 'arc', replicas: 3 },

@@ -121,20 +121,25 @@ const lastOfTwo = guarded(
   },
 );
 
-const hibernation = guarded('51h', 'the cluster is suspended, scaled to 0 and woken', {}, async (stage, guard) => {
-  stage.users.suspend(cluster, true);
-  stage.scale(0);
-  await stage.until('every pod to be gone', () => stage.pods.all.length === 0);
-  stage.scale(3);
-  stage.users.suspend(cluster, false);
-  await stage.settled({ voters: ids(3) });
-  await guard.needs(2, ids(3));
-  stage.scale(0);
-  await stage.until('every pod to be gone without suspending', () => stage.pods.all.length === 0);
-  await stage.until('the budget to be deleted', () => guard.budget === 'none');
-  stage.scale(3);
-  await guard.needs(2, ids(3));
-});
+const hibernation = guarded(
+  '51h',
+  'the cluster is suspended, scaled to 0 and scaled up again',
+  {},
+  async (stage, guard) => {
+    stage.users.suspend(cluster, true);
+    stage.scale(0);
+    await stage.until('every pod to be gone', () => stage.pods.all.length === 0);
+    stage.scale(3);
+    stage.users.suspend(cluster, false);
+    await stage.settled({ voters: ids(3) });
+    await guard.needs(2, ids(3));
+    stage.scale(0);
+    await stage.until('every pod to be gone without suspending', () => stage.pods.all.length === 0);
+    await stage.until('the budget to be deleted', () => guard.budget === 'none');
+    stage.scale(3);
+    await guard.needs(2, ids(3));
+  },
+);
 
 const beforeReservation = guarded(
   '51i',

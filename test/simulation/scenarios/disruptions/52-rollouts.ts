@@ -56,7 +56,7 @@ const oneWrite = guarded(
   },
 );
 
-const anotherFails = guarded('52d', 'a voter is cut off in the middle of a rollout', {}, async (stage, guard) => {
+const anotherFails = guarded('52d', 'a voter is partitioned during a rollout', {}, async (stage, guard) => {
   stage.pods.hold('arc-2');
   restart(stage);
   await guard.needs(2, ids(2));

@@ -45,7 +45,7 @@ const uninstalled = guarded(
 
 const suspended = guarded(
   '53c',
-  'the RaftCluster is suspended, and then the guard is turned off',
+  'the RaftCluster is suspended, and then the guard is disabled',
   {},
   async (stage, guard) => {
     stage.users.suspend(cluster, true);

@@ -27,7 +27,7 @@ async function staysMeanwhile(stage: Stage, before: string | undefined, why: Reg
 
 export const lostDiskReplaced = scenario(
   '48',
-  'a wanted pod loses its disk, then loses it again: its old member goes, and it comes back as a new one',
+  'a desired pod loses its disk twice, and its member is replaced each time',
   options,
   async (stage) => {
     await stage.healthy();
@@ -41,7 +41,7 @@ export const lostDiskReplaced = scenario(
 
 export const lostDisksReplaced = scenario(
   '48b',
-  'the leader of five loses its disk, and another one with it',
+  'the leader of five and one follower lose their disks together',
   { store: 'Etcd', sets: [{ name: 'arc', replicas: 5, parallel: true }], spec: removes },
   async (stage) => {
     await stage.healthy({ leader: 'arc-3' });
@@ -56,7 +56,7 @@ export const lostDisksReplaced = scenario(
 
 export const keptVolume = scenario(
   '48c',
-  'the claim of a wanted pod is deleted, its volume is kept, and bound again by hand',
+  'the PVC of a desired pod is deleted, and its retained volume is bound again manually',
   options,
   async (stage) => {
     await stage.healthy();
@@ -76,7 +76,7 @@ export const keptVolume = scenario(
 
 export const remadeVolume = scenario(
   '48d',
-  'a volume is deleted and made anew for the same storage, and the pod does not start for another reason',
+  'a volume is deleted and recreated on the same storage, and the pod fails to start for another reason',
   options,
   async (stage) => {
     await stage.healthy();
@@ -90,7 +90,7 @@ export const remadeVolume = scenario(
 
 export const restoredDisk = scenario(
   '48e',
-  'a lost disk is restored from a snapshot, and the pod does not start for another reason',
+  'a lost disk is restored from a snapshot, and the pod fails to start for another reason',
   options,
   async (stage) => {
     await stage.healthy();
@@ -104,7 +104,7 @@ export const restoredDisk = scenario(
 
 export const livesOn = scenario(
   '48f',
-  'a pod is deleted by force, its process lives on, and its volume is said to be gone',
+  'a force-deleted pod keeps running while its volume is reported as deleted',
   options,
   async (stage) => {
     await stage.healthy();
@@ -121,7 +121,7 @@ export const livesOn = scenario(
 
 export const lostWithPod = scenario(
   '48g',
-  'a pod without a claim is made anew: nobody can tell what became of its data',
+  'a pod without a PVC is recreated, so the loss of its data cannot be verified',
   { store: 'Etcd', sets: [{ name: 'arc', replicas: 3, keepsData: false }], spec: removes },
   async (stage) => {
     await stage.healthy();
@@ -135,7 +135,7 @@ export const lostWithPod = scenario(
 
 export const takenInAgain = scenario(
   '48h',
-  'pods start under their old ids with empty disks: after a change of leader one is taken in, and stays',
+  'pods start with their old IDs on empty disks, and one rejoins after a leader change and is kept',
   { ...options, etcd: { startsBlindly: true } },
   async (stage) => {
     await stage.healthy();
@@ -161,7 +161,7 @@ export const takenInAgain = scenario(
 
 export const oldDiskAgain = scenario(
   '48i',
-  'a member was taken in with an empty disk, and then somebody binds the old one again, on which it cannot start',
+  'a member rejoins with an empty disk, and then cannot start when a user binds its old volume again',
   { ...options, etcd: { startsBlindly: true } },
   async (stage) => {
     await stage.healthy();
@@ -182,7 +182,7 @@ export const oldDiskAgain = scenario(
 
 export const lostDiskAdmitted = scenario(
   '48j',
-  'disks are lost where start scripts add nobody: whoever takes the old member out, the operator gives the pod a new place',
+  'disks are lost and start scripts add no members, so the operator adds a learner after any removal of the old member',
   {
     store: 'Etcd',
     replicas: 3,
@@ -207,7 +207,7 @@ export const lostDiskAdmitted = scenario(
 
 export const restoredMeanwhile = scenario(
   '48k',
-  'a lost disk is restored from a snapshot while its member settles, and the pod does not start for another reason',
+  'a lost disk is restored from a snapshot during the removal delay, and the pod fails to start for another reason',
   options,
   async (stage) => {
     await stage.healthy();
@@ -222,7 +222,7 @@ export const restoredMeanwhile = scenario(
 
 export const movedByHand = scenario(
   '48l',
-  'an administrator moves the data to a volume that was there before, and the pod does not start for another reason',
+  'an administrator moves the data to an existing volume, and the pod fails to start for another reason',
   options,
   async (stage) => {
     await stage.healthy();

@@ -3,7 +3,7 @@ import { ids } from '../stage.ts';
 
 export const hearsOfItsEnd = scenario(
   'e3',
-  'a member that was cut off when it was removed ends once it hears of it',
+  'a member that was removed during a partition exits when it learns of the removal',
   { store: 'Etcd' },
   async (stage) => {
     await stage.healthy();
@@ -20,7 +20,7 @@ export const hearsOfItsEnd = scenario(
 
 export const neverStarted = scenario(
   'e4',
-  'a member that a person has added, and that never starts',
+  'a member that a user added never starts',
   { store: 'Etcd', replicas: 3 },
   async (stage) => {
     await stage.healthy();
@@ -34,7 +34,7 @@ export const neverStarted = scenario(
 
 export const learnerGone = scenario(
   'e5',
-  'a learner and a voter are gone for good',
+  'a learner and a voter are both dead',
   {
     store: 'Etcd',
     sets: [
@@ -59,7 +59,7 @@ export const learnerGone = scenario(
 
 export const countedForEver = scenario(
   'e9',
-  'dead members whom the leader goes on counting as connected',
+  'the leader keeps counting dead members as connected',
   { store: 'Etcd', etcd: { overcounts: true } },
   async (stage) => {
     await stage.healthy();

@@ -6,7 +6,7 @@ const followers = ['arc-1', 'arc-2'];
 
 export const takesEffectLater = scenario(
   'e6',
-  'a removal that is asked for as the quorum goes takes effect when it returns',
+  'a removal that is requested as quorum is lost takes effect when quorum returns',
   { store: 'Etcd', spec: { admin: { removeTimeout: '15s' } } },
   async (stage) => {
     await stage.healthy();
@@ -29,7 +29,7 @@ export const takesEffectLater = scenario(
 
 export const receiverFrozen = scenario(
   'e6b',
-  'the leader freezes with a removal request, and the member returns before it wakes',
+  'the leader freezes with a pending removal request, and the member returns before the leader resumes',
   { store: 'Etcd' },
   async (stage) => {
     await stage.healthy();

@@ -4,7 +4,7 @@ import { cluster } from '../../world/world.ts';
 
 export const comesBackOnOldData = scenario(
   'e1',
-  'pods come back on the data of members that were removed, and later with empty disks',
+  'pods return with the data of removed members, and later with empty disks',
   { store: 'Etcd', sets: [{ name: 'arc', replicas: 5, parallel: true }] },
   async (stage) => {
     await stage.healthy();
@@ -35,7 +35,7 @@ function expectSent(stage: Stage, members: readonly string[]): void {
 
 export const losesItsData = scenario(
   'e2',
-  'a wanted pod loses its disk: it cannot start, and its member stays',
+  'a desired pod loses its disk and cannot start, and its member is kept',
   { store: 'Etcd', replicas: 3 },
   async (stage) => {
     await stage.healthy();
@@ -49,7 +49,7 @@ export const losesItsData = scenario(
 
 export const plannedOntoOldData = scenario(
   'e8',
-  'spec.replicas wants 2 pods of 3, then 3 again, and the claim is still there',
+  'spec.replicas changes from 3 to 2 and back to 3, and the old PVC still exists',
   { replicas: 3, store: 'Etcd' },
   async (stage) => {
     await stage.healthy();

@@ -6,7 +6,7 @@ const changed = 'changed-0123456789-0123456789-0123456789';
 
 export const passwordChanged = scenario(
   'e7',
-  'the password changed over a scale-down: all tokens end',
+  'the password changes during a scale-down, which invalidates all tokens',
   { store: 'Etcd' },
   async (stage) => {
     await stage.healthy();

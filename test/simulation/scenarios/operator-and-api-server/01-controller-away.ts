@@ -5,7 +5,7 @@ const options = { spec: { removal: { delay: '30s' } } };
 
 export const controllerAway = scenario(
   '1b',
-  '5→3, and the StatefulSet controller goes away before they settle',
+  '5→3, and the StatefulSet controller stops during the removal delay',
   options,
   async (stage) => {
     await stage.healthy();

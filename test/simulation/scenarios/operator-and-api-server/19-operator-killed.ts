@@ -59,7 +59,7 @@ function killed(id: string, point: Point, step: Step, removals: readonly string[
   });
 }
 
-export const leaderKilled = scenario('19m', 'two operators, the leading one killed', options, async (stage) => {
+export const leaderKilled = scenario('19m', 'the leader of two operators is killed', options, async (stage) => {
   await stage.healthy({ operator: { elects: true } });
   stage.startOperator({ elects: true });
   stage.store.ungraceful();

@@ -8,7 +8,7 @@ const options = { spec: { admin: { removeTimeout: '15s' } } };
 // Not a minute, over which the connection to the leader would be closed, too.
 export const asleepForSeconds = scenario(
   '20d',
-  'the operator sleeps for five seconds between fence and send',
+  'the operator pauses for five seconds between the fence and the request',
   options,
   async (stage) => {
     await stage.healthy();
@@ -26,7 +26,7 @@ export const asleepForSeconds = scenario(
 
 export const lateRecord = scenario(
   '20e',
-  'two operators believe they lead, the record of one is almost a second on its way',
+  'two operators act as leader, and one’s removal record is delayed by almost a second',
   options,
   async (stage) => {
     await stage.healthy();
@@ -49,7 +49,7 @@ export const lateRecord = scenario(
   },
 );
 
-export const lostRecord = scenario('20f', 'the write of a record is lost', options, async (stage) => {
+export const lostRecord = scenario('20f', 'the write of a removal record is lost', options, async (stage) => {
   await stage.healthy();
   stage.store.ungraceful();
   let isFirst = true;

@@ -10,7 +10,7 @@ const minute = 60_000;
 // Nobody can know that nothing was sent, so the record of the sleeper ends by proof first.
 export const asleepBeforeSend = scenario(
   '20a',
-  'two operators believe they lead, one sleeps for a minute between fence and send',
+  'two operators act as leader, and one pauses for a minute between the fence and the request',
   options,
   async (stage) => {
     await twoLeaders(stage);
@@ -27,7 +27,7 @@ export const asleepBeforeSend = scenario(
 // What its record is written onto is not the newest state any more.
 export const asleepOverFence = scenario(
   '20b',
-  'two operators believe they lead, the record of one is a minute on its way',
+  'two operators act as leader, and one’s removal record is delayed by a minute',
   options,
   async (stage) => {
     await twoLeaders(stage);
@@ -47,7 +47,7 @@ export const asleepOverFence = scenario(
   },
 );
 
-export const bothAwake = scenario('20c', 'two operators believe they lead, both awake', options, async (stage) => {
+export const bothAwake = scenario('20c', 'two operators act as leader, and neither pauses', options, async (stage) => {
   await twoLeaders(stage);
   stage.scale(3);
   await stage.settled({ voters: ids(3) });

@@ -16,7 +16,7 @@ const between = 300_000;
  */
 export const stoppedForAnUpgrade = scenario(
   '27b',
-  'all nodes are stopped for an upgrade, set by set, while it is suspended',
+  'each StatefulSet is stopped in turn for an upgrade while the RaftCluster is suspended',
   { store: 'Arc', sets },
   async (stage) => {
     await stage.healthy({ leader: 'readers-1' });

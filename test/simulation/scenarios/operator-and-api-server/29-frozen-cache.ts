@@ -2,27 +2,17 @@ import type { Call } from '../../kubernetes/serving/call.ts';
 import { scenario } from '../scenario.ts';
 import { ids, type Stage } from '../stage.ts';
 
-export const frozenCache = scenario('29a', 'every watch stands still while the pods come back', {}, async (stage) => {
+export const frozenCache = scenario('29a', 'every watch stalls while the pods return', {}, async (stage) => {
   await comesBackUnseen(stage, () => true);
 });
 
-export const frozenSets = scenario(
-  '29b',
-  'the watch of StatefulSets stands still while the pods come back',
-  {},
-  async (stage) => {
-    await comesBackUnseen(stage, ({ kind }) => kind === 'statefulsets');
-  },
-);
+export const frozenSets = scenario('29b', 'the StatefulSet watch stalls while the pods return', {}, async (stage) => {
+  await comesBackUnseen(stage, ({ kind }) => kind === 'statefulsets');
+});
 
-export const frozenPods = scenario(
-  '29c',
-  'the watch of pods stands still while the pods come back',
-  {},
-  async (stage) => {
-    await comesBackUnseen(stage, ({ kind }) => kind === 'pods');
-  },
-);
+export const frozenPods = scenario('29c', 'the pod watch stalls while the pods return', {}, async (stage) => {
+  await comesBackUnseen(stage, ({ kind }) => kind === 'pods');
+});
 
 /** What the operator has seen last is two pods that are gone; fresh reads tell it better. */
 async function comesBackUnseen(stage: Stage, isFrozen: (call: Call) => boolean): Promise<void> {

@@ -7,7 +7,7 @@ const options = { spec: { removal: { delay: '30s', mode: 'Observe' } } };
 
 export const skippedGeneration = scenario(
   '29d',
-  '3→5→3 in a gap of the watches, long after 5→3',
+  '3→5→3 during a gap in the watches, long after 5→3',
   options,
   async (stage) => {
     const { server } = stage.world.kubernetes;

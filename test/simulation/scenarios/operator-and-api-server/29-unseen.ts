@@ -7,35 +7,40 @@ const observing = { spec: { removal: { delay: '30s', mode: 'Observe' } } };
 /** Milliseconds that an answer of a node takes, so that much happens while a pass waits for it. */
 const slowly = 800;
 
-export const backWithinOnePass = scenario('29e', '3→5→3 within one pass, long after 5→3', observing, async (stage) => {
-  await stage.healthy();
-  stage.store.ungraceful();
-  stage.scale(3);
-  await stage.verdict('arc-4', 'Blocked', 'ObserveOnly');
-  await stage.verdict('arc-3', 'Blocked', 'ObserveOnly');
-  // So quickly that their pods are not even made; the answers of a round come when all is as it was.
-  stage.world.kubernetes.sets.stop();
-  let isSlow = true;
-  stage.delay(({ origin }) => (isSlow && origin.startsWith('http:') ? { back: slowly } : {}));
-  stage.scale(5);
-  await stage.pass(100);
-  stage.scale(3);
-  await stage.pass(100);
-  stage.world.kubernetes.sets.start();
-  await stage.pass(2 * slowly);
-  isSlow = false;
-  stage.users.setMode(cluster, 'Automatic');
-  await stage.verdict('arc-4', 'Waiting', 'Settling');
-  await stage.verdict('arc-3', 'Waiting', 'Settling');
-  stage.expectDeletes([]);
-  await stage.settled({ voters: ids(3) });
-  stage.expectDeletes(['arc-4', 'arc-3']);
-  stage.expectRemovals('arc-4 Removed', 'arc-3 Removed');
-});
+export const backWithinOnePass = scenario(
+  '29e',
+  '3→5→3 within one reconcile, long after 5→3',
+  observing,
+  async (stage) => {
+    await stage.healthy();
+    stage.store.ungraceful();
+    stage.scale(3);
+    await stage.verdict('arc-4', 'Blocked', 'ObserveOnly');
+    await stage.verdict('arc-3', 'Blocked', 'ObserveOnly');
+    // So quickly that their pods are not even made; the answers of a round come when all is as it was.
+    stage.world.kubernetes.sets.stop();
+    let isSlow = true;
+    stage.delay(({ origin }) => (isSlow && origin.startsWith('http:') ? { back: slowly } : {}));
+    stage.scale(5);
+    await stage.pass(100);
+    stage.scale(3);
+    await stage.pass(100);
+    stage.world.kubernetes.sets.start();
+    await stage.pass(2 * slowly);
+    isSlow = false;
+    stage.users.setMode(cluster, 'Automatic');
+    await stage.verdict('arc-4', 'Waiting', 'Settling');
+    await stage.verdict('arc-3', 'Waiting', 'Settling');
+    stage.expectDeletes([]);
+    await stage.settled({ voters: ids(3) });
+    stage.expectDeletes(['arc-4', 'arc-3']);
+    stage.expectRemovals('arc-4 Removed', 'arc-3 Removed');
+  },
+);
 
 export const wantedUnseen = scenario(
   '29f',
-  'every watch stands still while the pods are wanted again',
+  'every watch stalls while the pods become desired again',
   {},
   async (stage) => {
     await stage.healthy();
@@ -64,7 +69,7 @@ const stopsSlowly = {
 
 export const presentUnseen = scenario(
   '29g',
-  'the watch of pods stands still while two of them end',
+  'the pod watch stalls while two pods return and then hang in Terminating',
   stopsSlowly,
   async (stage) => {
     await stage.healthy();

@@ -7,7 +7,7 @@ const outage = 600_000;
 
 export const apiServerDown = scenario(
   '30a',
-  'API server down for 10 min while two pods settle',
+  'the API server is down for 10 minutes during the removal delay of two members',
   options,
   async (stage) => {
     await stage.healthy();
@@ -28,7 +28,7 @@ export const apiServerDown = scenario(
 
 export const apiServerDownInFlight = scenario(
   '30b',
-  'API server down for 10 min in the middle of a removal',
+  'the API server is down for 10 minutes during a removal',
   options,
   async (stage) => {
     await stage.healthy();

@@ -9,7 +9,7 @@ const longestWait = 18_000;
 
 export const deletedInFlight = scenario(
   '34a',
-  'RaftCluster deleted in the middle of a removal, re-created at once',
+  'the RaftCluster is deleted during a removal and recreated immediately',
   options,
   async (stage) => {
     await stage.healthy();
@@ -35,19 +35,14 @@ export const deletedInFlight = scenario(
   },
 );
 
-export const deletedForGood = scenario(
-  '34b',
-  'RaftCluster deleted in the middle of a removal',
-  options,
-  async (stage) => {
-    await stage.healthy();
-    stage.store.faults({ delete: 'hang', member: 'arc-4', count: 1 });
-    stage.store.ungraceful();
-    stage.scale(3);
-    await stage.deletion('arc-4');
-    stage.users.deleteCluster(cluster);
-    await stage.pass(600_000);
-    stage.expectDeletes([{ member: 'arc-4', fault: 'hang' }]);
-    stage.expect(stage.world.store.committed.length === 5, 'no voter was touched');
-  },
-);
+export const deletedForGood = scenario('34b', 'the RaftCluster is deleted during a removal', options, async (stage) => {
+  await stage.healthy();
+  stage.store.faults({ delete: 'hang', member: 'arc-4', count: 1 });
+  stage.store.ungraceful();
+  stage.scale(3);
+  await stage.deletion('arc-4');
+  stage.users.deleteCluster(cluster);
+  await stage.pass(600_000);
+  stage.expectDeletes([{ member: 'arc-4', fault: 'hang' }]);
+  stage.expect(stage.world.store.committed.length === 5, 'no voter was touched');
+});

@@ -3,7 +3,7 @@ import { scenario } from '../scenario.ts';
 
 export const heldByFinalizer = scenario(
   '34c',
-  'RaftCluster deleted while two pods settle, and held by a finalizer',
+  'the RaftCluster is deleted during the removal delay, and a finalizer holds it',
   {},
   async (stage) => {
     await stage.healthy();

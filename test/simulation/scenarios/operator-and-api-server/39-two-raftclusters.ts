@@ -3,7 +3,7 @@ import { scenario } from '../scenario.ts';
 import { ids } from '../stage.ts';
 import { Statuses } from '../statuses.ts';
 
-export const twoRaftClusters = scenario('39', 'two RaftClusters name one StatefulSet', {}, async (stage) => {
+export const twoRaftClusters = scenario('39', 'two RaftClusters list the same StatefulSet', {}, async (stage) => {
   await stage.healthy();
   const younger = new Statuses(stage.world, 'brother');
   const { spec } = stage.world.kubernetes.objects.get('raftclusters', namespace, 'arc') ?? {};

@@ -5,7 +5,7 @@ import { ids } from '../stage.ts';
 
 export const askedAgainAndAgain = scenario(
   '43b',
-  'somebody asks for a look at once every 2 s, and once a thousand times',
+  'a client requests a reconcile every 2 s, and a thousand times in one burst',
   {},
   async (stage) => {
     await stage.healthy();
@@ -33,7 +33,7 @@ export const askedAgainAndAgain = scenario(
 
 export const asked = scenario(
   '43c',
-  'somebody asks for a look, long before the next poll',
+  'a user requests a reconcile long before the next poll',
   { spec: { admin: { pollInterval: '1h' } } },
   async (stage) => {
     await stage.healthy();

@@ -7,7 +7,7 @@ const sets = [{ name: 'arc', replicas: 7, parallel: true }];
 
 export const disturbed = scenario(
   '43',
-  'annotations rewritten every 2 s, and one pod hangs',
+  'annotations are rewritten every 2 s while one pod hangs',
   { sets },
   async (stage) => {
     await stage.healthy();

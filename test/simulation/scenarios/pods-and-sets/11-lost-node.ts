@@ -4,7 +4,7 @@ import { ids, type Stage } from '../stage.ts';
 /** A node that is silent for so long has its pods evicted: Terminating, and nobody there to end them. Milliseconds. */
 const evictionAfter = 400_000;
 
-export const stuckTerminating = scenario('11a', 'a pod stuck Terminating on a lost node', {}, async (stage) => {
+export const stuckTerminating = scenario('11a', 'a pod is stuck Terminating on a lost node', {}, async (stage) => {
   const node = await loseNodeOfLast(stage);
   await stage.verdict('arc-4', 'Waiting', 'PodTerminating', /to finish terminating/);
   await stage.pass(evictionAfter);
@@ -19,7 +19,7 @@ export const stuckTerminating = scenario('11a', 'a pod stuck Terminating on a lo
 
 export const lostNode = scenario(
   '11b',
-  'a pod forced off a lost node on which its process goes on',
+  'a pod on a lost node is force-deleted while its process keeps running',
   {},
   async (stage) => {
     const node = await loseNodeOfLast(stage);
@@ -41,7 +41,7 @@ export const lostNode = scenario(
 
 export const forcedAwayUnseen = scenario(
   '11c',
-  'the same, while the metrics of the leader cannot be read',
+  'a force-deleted pod keeps running while the leader’s metrics are unavailable',
   { store: 'Etcd' },
   async (stage) => {
     const node = await loseNodeOfLast(stage);
@@ -63,7 +63,7 @@ export const forcedAwayUnseen = scenario(
 
 export const withoutMetrics = scenario(
   '11d',
-  'a dead voter is removed where etcd serves no metrics',
+  'a dead voter is removed although etcd serves no metrics',
   { store: 'Etcd' },
   async (stage) => {
     await stage.healthy();
@@ -77,7 +77,7 @@ export const withoutMetrics = scenario(
 
 export const forcedAwayUnlisted = scenario(
   '11e',
-  'a pod is force-deleted, its process runs on, and autopilot does not list it',
+  'a force-deleted pod keeps running, and autopilot does not list it',
   { store: 'Vault' },
   async (stage) => {
     await loseNodeOfLast(stage);

@@ -5,8 +5,12 @@ import { ids } from '../stage.ts';
 const missing = /StatefulSet arc does not exist\. Create it, or add arc-4 to spec.decommission/;
 const replaced = /StatefulSet arc was recreated\. Waiting for all its pods \(4\) to become live members/;
 
-export const setDeleted = deletedAs('14a', 'StatefulSet deleted, re-created smaller', 'follow');
-export const setOrphaned = deletedAs('14b', 'StatefulSet deleted without its pods, re-created smaller', 'orphan');
+export const setDeleted = deletedAs('14a', 'the StatefulSet is deleted and recreated with fewer replicas', 'follow');
+export const setOrphaned = deletedAs(
+  '14b',
+  'the StatefulSet is deleted without its pods and recreated with fewer replicas',
+  'orphan',
+);
 
 /** Pods without their set are not asked any more: the admin token is for pods of the spec's sets only. */
 function deletedAs(number: string, title: string, pods: 'follow' | 'orphan') {

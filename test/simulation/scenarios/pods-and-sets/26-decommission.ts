@@ -15,7 +15,7 @@ const options = {
 
 export const decommission = scenario(
   '26',
-  'decommission a dead foreign voter, by mistake a wanted one, and one that returns',
+  'a user decommissions a dead foreign voter, a desired voter by mistake, and a voter that returns',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.world.formed();

@@ -20,7 +20,7 @@ const options = {
 
 export const podOfTheLeader = scenario(
   '26b',
-  'decommission an id that is the name of the leader’s pod',
+  'a user decommissions an ID that is the name of the leader’s pod',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.world.formed();

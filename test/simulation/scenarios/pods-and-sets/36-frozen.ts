@@ -6,7 +6,7 @@ const onePoll = 17_000;
 
 export const frozen = scenario(
   '36',
-  'an in-range pod is frozen, and comes back as a candidate that no leader takes in',
+  'a desired pod freezes, and returns as a candidate that cannot rejoin the leader',
   {},
   async (stage) => {
     await stage.healthy();

@@ -11,7 +11,7 @@ const options = {
 
 export const idsWrongByOne = scenario(
   '40',
-  'the memberId template is wrong by one',
+  'the memberId template is off by one',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.world.formed();

@@ -20,7 +20,7 @@ const wrong = {
 
 export const oneTemplateWrong = scenario(
   '40b',
-  'the template of one of two sets is wrong by one',
+  'the memberId template of one of two StatefulSets is off by one',
   { ...wrong, store: 'Arc' },
   async (stage) => {
     await stage.world.formed();
@@ -39,7 +39,7 @@ export const oneTemplateWrong = scenario(
 
 export const neverConfirmed = scenario(
   '40c',
-  'a set none of whose pods has ever answered',
+  'no pod of one StatefulSet has ever responded',
   { store: 'Arc', sets },
   async (stage) => {
     await stage.world.formed();

@@ -11,7 +11,7 @@ const options = {
 
 export const backButNeverStarts = scenario(
   '42',
-  'in flight, scaled up again, and the pod never starts',
+  'the StatefulSet is scaled up during a removal, and the pod never starts',
   options,
   async (stage) => {
     await stage.healthy();

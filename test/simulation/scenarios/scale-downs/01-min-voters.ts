@@ -2,7 +2,7 @@ import { scenario } from '../scenario.ts';
 
 const options = { spec: { removal: { minVoters: 4 } } };
 
-export const minVoters = scenario('1c', '5→3, and four voters are to stay', options, async (stage) => {
+export const minVoters = scenario('1c', '5→3 with minVoters set to 4', options, async (stage) => {
   await stage.healthy();
   stage.store.ungraceful();
   stage.scale(3);

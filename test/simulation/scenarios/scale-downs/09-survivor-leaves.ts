@@ -6,7 +6,7 @@ const options = { sets: [{ name: 'arc', replicas: 5, parallel: true, grace: 60 }
 
 export const survivorLeaves = scenario(
   '9b',
-  '5→3 with one of the three survivors Terminating',
+  '5→3 while one of the three remaining pods is Terminating',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();

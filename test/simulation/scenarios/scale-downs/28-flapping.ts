@@ -7,7 +7,7 @@ const period = 20_000;
 
 export const flapping = scenario(
   '28',
-  'replicas flapping between 3 and 4, with older ghosts 7 and 8',
+  'replicas flaps between 3 and 4 while ordinals 7 and 8 are older dead voters',
   options,
   async (stage) => {
     await stage.healthy();

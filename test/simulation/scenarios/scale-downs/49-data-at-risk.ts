@@ -18,7 +18,7 @@ function sharded(driver: StoreDriver): StoreDriver {
 
 export const dataAtRisk = scenario(
   '49',
-  '5→3, and one of the two members holds a shard that its removal would destroy',
+  '5→3, and removing one of the two members would destroy a shard',
   { store: 'Arc', through: sharded },
   async (stage) => {
     await stage.healthy();

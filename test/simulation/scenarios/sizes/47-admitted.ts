@@ -28,7 +28,7 @@ function watchQuorum({ world }: Stage): () => boolean {
 
 export const admitted = scenario(
   '47j',
-  'spec.replicas wants 4 pods of 1, and start scripts add nobody',
+  'spec.replicas changes from 1 to 4, and start scripts add no members',
   { ...added, replicas: 1 },
   async (stage) => {
     await stage.healthy();
@@ -43,7 +43,7 @@ export const admitted = scenario(
 
 export const plannedNeverStarts = scenario(
   '47k',
-  'spec.replicas wants 3 pods of 2, and the new one does not start',
+  'spec.replicas changes from 2 to 3, and the new pod does not start',
   { ...added, replicas: 2 },
   async (stage) => {
     await stage.healthy();
@@ -66,7 +66,7 @@ export const plannedNeverStarts = scenario(
 
 export const plannedDiesEarly = scenario(
   '47l',
-  'spec.replicas wants 2 pods of 1, and the new one dies before it has a vote',
+  'spec.replicas changes from 1 to 2, and the learner dies before it is promoted',
   { ...added, replicas: 1 },
   async (stage) => {
     await stage.healthy();
@@ -84,7 +84,7 @@ export const plannedDiesEarly = scenario(
 
 export const plannedLateVote = scenario(
   '47m',
-  'spec.replicas wants 3 pods of 2, and the request for a vote arrives when nobody waits for it any more',
+  'spec.replicas changes from 2 to 3, and the promotion request arrives after its timeout',
   { ...added, replicas: 2 },
   async (stage) => {
     await stage.healthy();
@@ -104,7 +104,7 @@ export const plannedLateVote = scenario(
 
 export const plannedVoteWaits = scenario(
   '47n',
-  'spec.replicas wants 4 pods of 3, and a voter hangs before the new one has a vote',
+  'spec.replicas changes from 3 to 4, and a voter hangs before the learner is promoted',
   { ...added, replicas: 3 },
   async (stage) => {
     await stage.healthy();
@@ -122,7 +122,7 @@ export const plannedVoteWaits = scenario(
 
 export const plannedPlaceAgain = scenario(
   '47x',
-  'spec.replicas wants 3 pods of 2, and a voter hangs while the place of the new one is kept',
+  'spec.replicas changes from 2 to 3, and a voter hangs just after the learner is added',
   { ...added, replicas: 2 },
   async (stage) => {
     await stage.healthy();
@@ -139,7 +139,7 @@ export const plannedPlaceAgain = scenario(
 
 export const plannedClockJumps = scenario(
   '47y',
-  'spec.replicas wants 3 pods of 2, and the clock jumps an hour ahead while the new one has yet to start',
+  'spec.replicas changes from 2 to 3, and the clock jumps an hour ahead before the new pod starts',
   { ...added, replicas: 2 },
   async (stage) => {
     await stage.healthy();

@@ -12,7 +12,7 @@ const sleep = 150_000;
 
 export const plannedBySleeper = scenario(
   '47s',
-  'spec.replicas wants 2 pods of 3, one of two operators sleeps over the write, and a person wants 5 meanwhile',
+  'spec.replicas changes from 3 to 2, one of two operators pauses before scaling, and a user sets it to 5',
   { sets: [{ name: 'arc', replicas: 3, dropsScaled: true }] },
   async (stage) => {
     await stage.healthy();
@@ -41,7 +41,7 @@ export const plannedBySleeper = scenario(
 
 export const plannedBesidePipeline = scenario(
   '47t',
-  'Helm gave the StatefulSet 2 pods, spec.replicas makes them 4, and the next release puts 2 back',
+  'Helm sets 2 replicas, spec.replicas raises them to 4, and the next release resets them to 2',
   { replicas: 1 },
   async (stage) => {
     await stage.healthy();

@@ -5,7 +5,7 @@ import { cluster } from '../../world/world.ts';
 /** Longer than any step: a pod starts, its store settles, a removal is proven. Milliseconds. */
 const longest = 600_000;
 
-export const planned = scenario('47', 'spec.replicas wants 3 of 5 pods', {}, async (stage) => {
+export const planned = scenario('47', 'spec.replicas changes from 5 to 3', {}, async (stage) => {
   await stage.healthy();
   stage.store.ungraceful();
   stage.users.wantSize(cluster, 3);
@@ -21,27 +21,32 @@ export const planned = scenario('47', 'spec.replicas wants 3 of 5 pods', {}, asy
   stage.expect(Math.max(...missing) <= 1, 'one vote at a time was missing');
 });
 
-export const plannedUp = scenario('47b', 'spec.replicas wants 5 pods of 3, then 4', { replicas: 3 }, async (stage) => {
-  await stage.healthy();
-  stage.users.wantSize(cluster, 5);
-  await stage.condition('Scaled', { status: 'False', reason: 'ScalingUp' });
-  await stage.condition('Scaled', { reason: 'SizeReached' }, longest);
-  await stage.settled({ voters: ids(5) });
-  const coming = stage.statuses.history.map(
-    ({ status }) => (status.scaling?.replicas ?? 0) - (status.members?.length ?? 0),
-  );
-  stage.expect(Math.max(...coming) <= 1, 'one pod at a time was no member yet');
-  stage.store.ungraceful();
-  stage.users.wantSize(cluster, 4);
-  await stage.condition('Scaled', { reason: 'SizeReached', message: /has 4 pods/ }, longest);
-  await stage.settled({ voters: ids(4) });
-  stage.expectDeletes(['arc-4']);
-});
+export const plannedUp = scenario(
+  '47b',
+  'spec.replicas changes from 3 to 5, then to 4',
+  { replicas: 3 },
+  async (stage) => {
+    await stage.healthy();
+    stage.users.wantSize(cluster, 5);
+    await stage.condition('Scaled', { status: 'False', reason: 'ScalingUp' });
+    await stage.condition('Scaled', { reason: 'SizeReached' }, longest);
+    await stage.settled({ voters: ids(5) });
+    const coming = stage.statuses.history.map(
+      ({ status }) => (status.scaling?.replicas ?? 0) - (status.members?.length ?? 0),
+    );
+    stage.expect(Math.max(...coming) <= 1, 'one pod at a time was no member yet');
+    stage.store.ungraceful();
+    stage.users.wantSize(cluster, 4);
+    await stage.condition('Scaled', { reason: 'SizeReached', message: /has 4 pods/ }, longest);
+    await stage.settled({ voters: ids(4) });
+    stage.expectDeletes(['arc-4']);
+  },
+);
 
 /** A live member of etcd can go first: 47f. */
 const inArc = { replicas: 3, store: 'Arc' } as const;
 
-export const plannedTooDeep = scenario('47c', 'spec.replicas wants 1 pod of 3', inArc, async (stage) => {
+export const plannedTooDeep = scenario('47c', 'spec.replicas changes from 3 to 1', inArc, async (stage) => {
   await stage.healthy();
   stage.store.ungraceful();
   stage.users.wantSize(cluster, 1);
@@ -57,7 +62,7 @@ const dropsScaled = { sets: [{ name: 'arc', replicas: 5, dropsScaled: true }] };
 
 export const plannedAgainstOthers = scenario(
   '47d',
-  'spec.replicas wants 4 pods, somebody else 5',
+  'spec.replicas is 4, and another client scales the StatefulSet to 5',
   dropsScaled,
   async (stage) => {
     await stage.healthy();
@@ -78,7 +83,7 @@ export const plannedAgainstOthers = scenario(
 
 export const plannedWithVoterDown = scenario(
   '47e',
-  'spec.replicas wants 2 of 3 pods, and one hangs',
+  'spec.replicas changes from 3 to 2 while one pod hangs',
   { replicas: 3 },
   async (stage) => {
     await stage.healthy();

@@ -17,7 +17,7 @@ const replicasIn = ({ world }: Stage) => world.kubernetes.objects.get('statefuls
 
 const overruledAndRestored = scenario(
   '47za',
-  'spec.replicas is 5, another actor scales to 3, and the user requests a reconcile',
+  'spec.replicas is 5, another client scales to 3, and the user requests a reconcile',
   { spec: { replicas: 5, removal: { delay: '60s' } } },
   async (stage) => {
     await stage.healthy();
@@ -34,7 +34,7 @@ const overruledAndRestored = scenario(
 
 const ownStepTakenBack = scenario(
   '47zb',
-  'spec.replicas goes from 3 to 2, and back to 3 as soon as the pod is deleted',
+  'spec.replicas changes from 3 to 2, and back to 3 as soon as the pod is deleted',
   { replicas: 3, store: 'Arc' },
   async (stage) => {
     await stage.healthy();
@@ -50,7 +50,7 @@ const ownStepTakenBack = scenario(
 
 const missingMemberBelow = scenario(
   '47zc',
-  'spec.replicas goes from 3 to 2 while the second pod has no member',
+  'spec.replicas changes from 3 to 2 while the second pod has no member',
   { ...addMembers, replicas: 3 },
   async (stage) => {
     await stage.healthy();
@@ -69,7 +69,7 @@ const missingMemberBelow = scenario(
 
 const regrownByRelease = scenario(
   '47zd',
-  'spec.replicas goes from 3 to 2, and later a release sets both the StatefulSet and spec.replicas to 3',
+  'spec.replicas changes from 3 to 2, and a later release sets both the StatefulSet and spec.replicas to 3',
   { ...addMembers, sets: [{ name: 'arc', replicas: 3, dropsScaled: true }] },
   async (stage) => {
     await stage.healthy();
@@ -92,7 +92,7 @@ const pause = 20_000;
 
 const returnsDuringLastStep = scenario(
   '47ze',
-  'spec.replicas goes from 2 to 1, and the removed member adds itself again just before its pod is deleted',
+  'spec.replicas changes from 2 to 1, and the removed member adds itself again just before its pod is deleted',
   { replicas: 2, store: 'Etcd', spec: { scaling: { removedMembersStayOut: true } } },
   async (stage) => {
     await stage.healthy();
@@ -115,7 +115,7 @@ const returnsDuringLastStep = scenario(
 
 const failedScaleUp = scenario(
   '47zf',
-  'spec.replicas goes from 1 to 3, the second pod cannot start, and spec.replicas goes back to 1',
+  'spec.replicas changes from 1 to 3, the second pod cannot start, and spec.replicas returns to 1',
   { replicas: 1, store: 'Etcd' },
   async (stage) => {
     await stage.healthy();

@@ -26,7 +26,7 @@ const sized = (stage: Stage) => stage.condition('Scaled', { reason: 'SizeReached
 
 export const voteFirst = scenario(
   '47f',
-  'spec.replicas wants 1 pod of 5, and the last one leads',
+  'spec.replicas changes from 5 to 1, and the highest pod is the leader',
   { store: 'Etcd' },
   async (stage) => {
     await stage.healthy({ leader: 'arc-4' });
@@ -45,7 +45,7 @@ export const voteFirst = scenario(
 
 export const plannedAddedAgain = scenario(
   '47g',
-  'spec.replicas wants 1 pod of 3, and a removed member adds itself again although the spec says otherwise',
+  'spec.replicas changes from 3 to 1, and a removed member adds itself again despite removedMembersStayOut',
   { replicas: 3, store: 'Etcd', spec: { scaling: { removedMembersStayOut: true } } },
   async (stage) => {
     await stage.healthy();
@@ -63,7 +63,7 @@ export const plannedAddedAgain = scenario(
 
 export const plannedLastOfTwo = scenario(
   '47h',
-  'spec.replicas wants 1 pod of 2, and a person says that removed members stay out',
+  'spec.replicas changes from 2 to 1 with removedMembersStayOut',
   { replicas: 2, store: 'Etcd' },
   async (stage) => {
     await stage.healthy({ leader: 'arc-1' });
@@ -80,7 +80,7 @@ export const plannedLastOfTwo = scenario(
 
 export const plannedBackAgain = scenario(
   '47i',
-  'spec.replicas wants 2 pods of 3, and 3 again as soon as the vote of the last is gone',
+  'spec.replicas changes from 3 to 2, and back to 3 as soon as the member is removed',
   { replicas: 3, store: 'Etcd' },
   async (stage) => {
     await stage.healthy();
@@ -99,7 +99,7 @@ export const plannedBackAgain = scenario(
 
 export const plannedThereAndBack = scenario(
   '47v',
-  'spec.replicas wants 2 pods of 3, 3 again, and then 1: who came back was wanted',
+  'spec.replicas changes from 3 to 2, back to 3, and then to 1',
   {
     store: 'Etcd',
     sets: [{ name: 'arc', replicas: 3, dropsScaled: true }],

@@ -72,7 +72,7 @@ export const lostDisk = scenario(
 
 export const podStopsFirst = scenario(
   'v8',
-  'spec.replicas wants 1 pod of 4, and the last pod is the active node',
+  'spec.replicas changes from 4 to 1, and the highest pod is the active node',
   { store: 'Vault', replicas: 4 },
   async (stage) => {
     await stage.healthy({ leader: 'arc-3' });

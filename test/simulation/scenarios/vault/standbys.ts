@@ -6,7 +6,7 @@ const three = { store: 'Vault', replicas: 3 } as const;
 
 export const raftCut = scenario(
   'v1',
-  'a standby loses Raft, but its health and forwarding stay good',
+  'a standby loses its Raft connection, but stays healthy and forwards requests',
   three,
   async (stage) => {
     await stage.healthy();
@@ -44,7 +44,7 @@ async function holdsScaleDown(stage: Stage, message: RegExp, heal: () => void): 
 
 export const staleActive = scenario(
   'v4',
-  'the active node loses Raft just before a removal, and serves reads until its lease ends',
+  'the active node loses its Raft connection just before a removal, and serves reads until its lease expires',
   { store: 'Vault', vault: { multiplier: 5 } },
   async (stage) => {
     await stage.healthy();

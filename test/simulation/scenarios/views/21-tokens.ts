@@ -8,7 +8,7 @@ const onePoll = 13_000;
 
 export const tokenRotated = scenario(
   '21a',
-  'the token rotated over a scale-down, its Secret missing',
+  'the token is rotated during a scale-down, and its Secret is missing',
   { store: 'Arc' },
   async (stage) => {
     await stage.healthy();
@@ -35,7 +35,7 @@ export const tokenRotated = scenario(
 
 export const tokenNotEverywhere = scenario(
   '21b',
-  'a token that has not reached every node yet',
+  'a new token has not reached every node yet',
   { store: 'Arc' },
   async (stage) => {
     await stage.healthy();
@@ -70,7 +70,7 @@ export const tokenNotEverywhere = scenario(
 
 export const tokenMayOnlyRead = scenario(
   '21c',
-  'a token that may read and not remove',
+  'the token can read members but cannot remove them',
   { store: 'Arc' },
   async (stage) => {
     await stage.healthy();

@@ -3,7 +3,7 @@ import { ids } from '../stage.ts';
 
 export const followsAnother = scenario(
   '22d',
-  'a follower shows that it follows who led before, the others are a quorum',
+  'one follower still reports the previous leader while the others form a quorum',
   { store: 'Arc' },
   async (stage) => {
     await stage.healthy();

@@ -8,7 +8,7 @@ const [delayMs, viewSplitMs] = [450, 500];
 
 export const readBitByBit = scenario(
   '22e',
-  'the leader’s view is older than the configuration in it, which is not committed',
+  'the leader’s response combines an older view with an uncommitted configuration',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();

@@ -5,7 +5,7 @@ const options = { spec: { admin: { removeTimeout: '15s' } } };
 
 export const followerLags = scenario(
   '22a',
-  'a follower shows what was, over a removal',
+  'a follower reports a stale view during a removal',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();
@@ -30,7 +30,7 @@ export const followerLags = scenario(
 
 export const exLeaderShowsRemoval = scenario(
   '22b',
-  'an ex-leader shows a removal that was never committed',
+  'a former leader reports a removal that was never committed',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();
@@ -62,7 +62,7 @@ export const exLeaderShowsRemoval = scenario(
 
 export const removedRunsOn = scenario(
   '22c',
-  'a removed node runs on',
+  'a removed node keeps running',
   { store: 'Arc', replicas: 4, arc: { generation: 'B' } },
   async (stage) => {
     await stage.healthy();

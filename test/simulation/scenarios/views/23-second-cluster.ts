@@ -13,7 +13,7 @@ const real = ['arc-1', 'arc-2', 'arc-3'];
 
 export const secondCluster = scenario(
   '23a',
-  'ordinal 0 comes back empty and leads a second cluster',
+  'ordinal 0 returns with an empty disk and leads a second cluster',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy({ leader: 'arc-2' });
@@ -38,7 +38,7 @@ export const secondCluster = scenario(
 
 export const onlySecondCluster = scenario(
   '23b',
-  'only the second cluster answers while a removal is in flight',
+  'only the second cluster responds while a removal is in flight',
   { ...options, store: 'Arc' },
   async (stage) => {
     await removalHangs(stage);
@@ -66,7 +66,7 @@ export const onlySecondCluster = scenario(
 
 export const laterTerm = scenario(
   '23e',
-  'only the second cluster answers while a removal is in flight, and it has had more elections',
+  'only a second cluster with a higher term responds while a removal is in flight',
   { ...options, store: 'Arc' },
   async (stage) => {
     await removalHangs(stage);
@@ -91,7 +91,7 @@ export const laterTerm = scenario(
 
 export const newHistory = scenario(
   '23c',
-  'two empty pods lead a second cluster, the only one with the data is cut off, and two pods are wanted',
+  'two empty pods form a second cluster, the only pod with the data is partitioned, and two replicas are desired',
   { sets: [{ name: 'arc', replicas: 3, parallel: true, keepsData: false }], store: 'Arc' },
   async (stage) => {
     await stage.healthy();
@@ -121,7 +121,7 @@ export const newHistory = scenario(
 
 export const foundedAnew = scenario(
   '23d',
-  'all three disks are lost, the first pod leads a new cluster, and start scripts add nobody',
+  'all three disks are lost, the first pod leads a new cluster, and start scripts add no members',
   { replicas: 1, store: 'Etcd', etcd: { joins: 'announced' }, spec: { scaling: { addMembers: true } } },
   async (stage) => {
     await stage.healthy();

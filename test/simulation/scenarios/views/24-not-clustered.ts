@@ -15,7 +15,7 @@ const options = {
 
 export const notClusteredPod = scenario(
   '24',
-  'pods that say that they are not clustered',
+  'pods report that they are not clustered',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();

@@ -14,7 +14,7 @@ const options = {
 
 export const foreignVoter = scenario(
   '25',
-  'a voter of a StatefulSet that the spec does not name',
+  'a voter belongs to a StatefulSet that the spec does not list',
   options,
   async (stage) => {
     await stage.world.formed();
@@ -43,7 +43,7 @@ const elsewhere: typeof identityOf = (pod) => ({
 
 export const foreignNamesake = scenario(
   '25b',
-  'a voter has the name of a local pod, and an address in another namespace',
+  'a voter has the name of a local pod but an address in another namespace',
   { store: 'Arc', arc: { identityOf: elsewhere } },
   async (stage) => {
     await stage.world.formed();

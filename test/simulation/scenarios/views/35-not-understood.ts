@@ -5,7 +5,7 @@ import { ids } from '../stage.ts';
 
 export const notUnderstood = scenario(
   '35a',
-  'configurations that cannot be parsed, and a suffrage that nobody knows',
+  'the store reports unparsable configurations and an unknown suffrage',
   { store: 'Arc', replicas: 4 },
   async (stage) => {
     await stage.healthy();
@@ -28,7 +28,7 @@ export const notUnderstood = scenario(
 // Without the list of heartbeats, nobody knows whether a process goes on: a list that is missing is not an empty one.
 export const noRegistry = scenario(
   '35c',
-  'a leader that shows no registry, and a process that goes on without its pod',
+  'the leader reports no registry while a process outlives its pod',
   { store: 'Arc' },
   async (stage) => {
     await stage.healthy();
@@ -60,7 +60,7 @@ const options = {
 
 export const oddId = scenario(
   '35b',
-  'a member whose id breaks the text of the configuration',
+  'a member ID makes the configuration text unparsable',
   { ...options, store: 'Arc' },
   async (stage) => {
     await stage.healthy();

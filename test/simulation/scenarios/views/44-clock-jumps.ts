@@ -6,7 +6,7 @@ const hour = 3_600_000;
 
 export const clockJumps = scenario(
   '44b',
-  'the operator’s wall clock jumps an hour ahead while two pods settle, and two hours back',
+  'the operator’s wall clock jumps an hour ahead during the removal delay, then two hours back',
   options,
   async (stage) => {
     await stage.healthy();

@@ -5,7 +5,7 @@ const twoMinutes = 120_000;
 
 export const wrongClock = scenario(
   '44',
-  'the clock of the leader is 2 min ahead, then 2 min behind',
+  'the leader’s clock is 2 minutes ahead, then 2 minutes behind',
   {},
   async (stage) => {
     await stage.healthy();

@@ -6,7 +6,7 @@ const onePoll = 13_000;
 
 export const cutOff = scenario(
   '45c',
-  'after a long rest a follower is cut off from the others, and Kubernetes sees nothing of it',
+  'a follower is partitioned after a long idle period, and Kubernetes does not notice',
   {},
   async (stage) => {
     await stage.healthy();

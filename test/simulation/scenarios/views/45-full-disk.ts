@@ -3,7 +3,7 @@ import { ids } from '../stage.ts';
 
 export const fullDisk = scenario(
   '45',
-  'the log of one follower does not move, its heartbeats go on',
+  'one follower’s log is stuck while its heartbeats continue',
   {},
   async (stage) => {
     await stage.healthy();

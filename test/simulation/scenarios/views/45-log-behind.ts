@@ -3,7 +3,7 @@ import { ids } from '../stage.ts';
 
 export const logBehind = scenario(
   '45b',
-  'the log of one follower does not move over a change of leader',
+  'one follower’s log stays stuck across a leader change',
   { store: 'Arc' },
   async (stage) => {
     await stage.healthy();

@@ -15,7 +15,7 @@ function passedOn(driver: StoreDriver): StoreDriver {
 
 export const answersPassedOn = scenario(
   '46',
-  'nodes that only pass on what their leader says are no witnesses',
+  'nodes that only relay the leader’s response do not confirm it',
   { store: 'Arc', through: passedOn },
   async (stage) => {
     await stage.world.formed();
