@@ -11,6 +11,7 @@ const notTests = [
   'test/demo/picture/main.ts',
   'test/page/picture.ts',
   'test/simulation/*/{replay,worker}.ts',
+  'test/simulation/conformance/real-run.ts',
   'test/testbed/{vault/sidecar,weaviate/pod}.ts',
 ];
 
