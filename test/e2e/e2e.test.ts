@@ -22,9 +22,12 @@ import {
   backInFlightRemoved,
   backInFlightTooEarly,
   backInFlightUndone,
+  errorAfterSuccess,
   gracefulLeave,
+  hangs,
   inRangePods,
   leaderGoes,
+  leftover,
   observeAndSuspend,
   quorumLost,
   rollingRestart,
@@ -36,8 +39,7 @@ import {
 import { startRaised } from './scenarios/13-start-raised.ts';
 import { setDeleted, setOrphaned } from './scenarios/14-set-deleted.ts';
 import { answeredButStays } from './scenarios/15-answered-but-stays.ts';
-import { errorAfterSuccess } from './scenarios/16-error-after-success.ts';
-import { hangs, hangsAfterSuccess, resetAfterSuccess } from './scenarios/17-unknown-outcome.ts';
+import { hangsAfterSuccess, resetAfterSuccess } from './scenarios/17-unknown-outcome.ts';
 import {
   leaderChangesBefore,
   leaderChangesDuring,
@@ -59,7 +61,6 @@ import { notClusteredPod } from './scenarios/24-not-clustered.ts';
 import { foreignVoter } from './scenarios/25-foreign-voter.ts';
 import { decommission } from './scenarios/26-decommission.ts';
 import { nonvoterGone } from './scenarios/32-nonvoter-gone.ts';
-import { leftover } from './scenarios/33-leftover.ts';
 import { deletedInFlight } from './scenarios/34-deleted-in-flight.ts';
 import { notUnderstood, oddId } from './scenarios/35-not-understood.ts';
 import { frozen } from './scenarios/36-frozen.ts';

@@ -3,26 +3,6 @@ import { expect } from '@jest/globals';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-export const hangs = scenario('17a: DELETE hangs and has no effect', async (scene) => {
-  const { store, raft } = await scene.healthy(4, { admin: { removeTimeout: '15s' } });
-  await store.setFaults({ delete: 'hang', count: 1 });
-
-  store.ungraceful();
-  await store.scaleTo(3);
-  await scene.deletion('the DELETE that hangs', ({ member }) => member === 'arc-3');
-  // On a busy machine another node may lead by the next one.
-  await store.setFaults({});
-  await raft.verdictIs('arc-3', 'Removing', 'RemovingVoter');
-  await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  scene.expectDeletes([
-    { member: 'arc-3', fault: 'hang', status: undefined },
-    { member: 'arc-3', status: 200 },
-  ]);
-  raft.expectRemovals(['arc-3 NotRemoved', 'arc-3 Removed']);
-  expect(raft.status.removals?.[0]?.answer).toMatch(/unknown/);
-  await scene.show('removed by the second DELETE');
-});
-
 export const hangsAfterSuccess = scenario('17b: DELETE removes the voter and never returns', async (scene) => {
   const { store, raft } = await scene.healthy(5, { admin: { removeTimeout: '15s' } });
   await store.setFaults({ delete: 'hang-after-success', count: 1 });

@@ -6,7 +6,9 @@ export { conflictingWrite, lastOfTwo } from '../disruption/own-steps.ts';
 export { guardedRollout, leaderEvictedLast, onDelete } from '../disruption/rollouts.ts';
 export { foreignBudget } from '../disruption/setup-errors.ts';
 export {
+  errorAfterSuccess,
   gracefulLeave,
+  hangs,
   inRangePods,
   leaderGoes,
   observeAndSuspend,
@@ -20,8 +22,7 @@ export {
 export { lostNode } from './11-lost-node.ts';
 export { setDeleted, setOrphaned } from './14-set-deleted.ts';
 export { answeredButStays } from './15-answered-but-stays.ts';
-export { errorAfterSuccess } from './16-error-after-success.ts';
-export { hangs, hangsAfterSuccess, resetAfterSuccess } from './17-unknown-outcome.ts';
+export { hangsAfterSuccess, resetAfterSuccess } from './17-unknown-outcome.ts';
 export { leaderChangesBefore, leaderChangesDuring } from './18-leader-changes.ts';
 export { killedBeforeFence, killedBeforeReport, killedBeforeSend, killedInFlight } from './19-operator-killed.ts';
 export { foreignVoter } from './25-foreign-voter.ts';

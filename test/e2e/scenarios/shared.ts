@@ -1,4 +1,5 @@
 /** The scripts of `test/scenarios`, as end-to-end scenarios. */
+import * as failedRequests from '../../scenarios/failed-requests.ts';
 import * as inFlight from '../../scenarios/in-flight.ts';
 import * as modes from '../../scenarios/observe-and-suspend.ts';
 import * as restarts from '../../scenarios/restarts.ts';
@@ -17,4 +18,7 @@ export const backInFlightRemoved = onTestBed(inFlight.backInFlightRemoved);
 export const backInFlightTooEarly = onTestBed(inFlight.backInFlightTooEarly);
 export const survivorDown = onTestBed(scaleDowns.survivorDown);
 export const twoSets = onTestBed(scaleDowns.twoSets);
+export const errorAfterSuccess = onTestBed(failedRequests.errorAfterSuccess);
+export const hangs = onTestBed(failedRequests.hangs);
 export const observeAndSuspend = onTestBed(modes.observeAndSuspend);
+export const leftover = onTestBed(failedRequests.leftover);

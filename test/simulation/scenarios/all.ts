@@ -1,3 +1,4 @@
+import { errorAfterSuccess, hangs, leftover } from '../../scenarios/failed-requests.ts';
 import { backInFlightRemoved, backInFlightTooEarly, backInFlightUndone } from '../../scenarios/in-flight.ts';
 import { observeAndSuspend } from '../../scenarios/observe-and-suspend.ts';
 import { inRangePods, rollingRestart } from '../../scenarios/restarts.ts';
@@ -25,14 +26,7 @@ import {
 import { startRaised } from './scale-downs/13-start-raised.ts';
 import { setDeleted, setOrphaned } from './pods-and-sets/14-set-deleted.ts';
 import { answeredButStays } from './answers-to-a-removal/15-answered-but-stays.ts';
-import { errorAfterSuccess } from './answers-to-a-removal/16-error-after-success.ts';
-import {
-  hangs,
-  hangsAfterSuccess,
-  notJson,
-  resetAfterSuccess,
-  truncated,
-} from './answers-to-a-removal/17-unknown-outcome.ts';
+import { hangsAfterSuccess, notJson, resetAfterSuccess, truncated } from './answers-to-a-removal/17-unknown-outcome.ts';
 import {
   leaderChangesBefore,
   leaderChangesDuring,
@@ -61,7 +55,6 @@ import { apiServerDown, apiServerDownInFlight } from './operator-and-api-server/
 import { budgetSpent } from './answers-to-a-removal/31-budget.ts';
 import { budgetOutlives } from './answers-to-a-removal/31-budget-outlives.ts';
 import { nonvoterGone } from './answers-to-a-removal/32-nonvoter-gone.ts';
-import { leftover } from './answers-to-a-removal/33-leftover.ts';
 import { deletedForGood, deletedInFlight } from './operator-and-api-server/34-deleted-in-flight.ts';
 import { heldByFinalizer } from './operator-and-api-server/34-held-by-a-finalizer.ts';
 import { noRegistry, notUnderstood, oddId } from './views/35-not-understood.ts';
@@ -147,8 +140,8 @@ export const scenarios: readonly Scenario[] = [
   setDeleted,
   setOrphaned,
   answeredButStays,
-  errorAfterSuccess,
-  hangs,
+  simulated(errorAfterSuccess),
+  simulated(hangs),
   hangsAfterSuccess,
   resetAfterSuccess,
   truncated,
@@ -200,7 +193,7 @@ export const scenarios: readonly Scenario[] = [
   budgetSpent,
   budgetOutlives,
   nonvoterGone,
-  leftover,
+  simulated(leftover),
   deletedInFlight,
   deletedForGood,
   heldByFinalizer,

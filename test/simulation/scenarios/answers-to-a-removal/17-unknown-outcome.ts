@@ -4,22 +4,6 @@ import { ids } from '../stage.ts';
 
 const options = { spec: { admin: { removeTimeout: '15s' } } };
 
-export const hangs = scenario('17a', 'a DELETE hangs without effect', { ...options, replicas: 4 }, async (stage) => {
-  await stage.healthy();
-  stage.store.faults({ delete: 'hang', count: 1 });
-  stage.store.ungraceful();
-  stage.scale(3);
-  await stage.deletion('arc-3');
-  await stage.verdict('arc-3', 'Removing', 'RemovingVoter');
-  await stage.settled({ voters: ids(3) });
-  stage.expectDeletes([
-    { member: 'arc-3', fault: 'hang', status: undefined },
-    { member: 'arc-3', status: 200 },
-  ]);
-  stage.expectRemovals('arc-3 NotRemoved', 'arc-3 Removed');
-  stage.expect(/unknown/.test(stage.status.removals?.[0]?.answer ?? ''), 'the outcome of the first was unknown');
-});
-
 export const hangsAfterSuccess = removesAnd('17b', 'a DELETE succeeds but gets no response', 'hang-after-success');
 export const resetAfterSuccess = removesAnd(
   '17c',

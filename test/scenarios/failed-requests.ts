@@ -1,0 +1,72 @@
+import { ids, pods, type Script } from './script.ts';
+
+const spec = { admin: { removeTimeout: '15s' } };
+
+export const errorAfterSuccess: Script = {
+  id: '16',
+  title: 'a DELETE returns 500 but the voter is removed',
+  setup: { sets: pods(5) },
+  async steps(run) {
+    await run.setFaults({ delete: 'error-after-success' });
+    run.ungraceful();
+    await run.scale(3);
+    await run.settled(ids(3));
+    run.expectDeletes({ member: 'arc-4', status: 500 }, { member: 'arc-3', status: 500 });
+    run.expectRemovals('arc-4 Removed', 'arc-3 Removed');
+    await run.snapshot('removed despite the error');
+    const verified = new RegExp(`absent from the configuration committed by leader arc-${run.isSimulated ? 0 : '\\d'}`);
+    for (const { evidence } of run.status().removals ?? [])
+      run.expect(verified.test(evidence), `evidence: ${evidence}`);
+  },
+};
+
+export const hangs: Script = {
+  id: '17a',
+  title: 'a DELETE hangs without effect',
+  setup: { sets: pods(4), spec },
+  async steps(run) {
+    await run.setFaults({ delete: 'hang', count: 1 });
+    run.ungraceful();
+    await run.scale(3);
+    await run.deletion('arc-3');
+    // On a busy machine, another node may be the leader by the next request.
+    await run.onTestBed(() => run.setFaults({}));
+    await run.verdict('arc-3', 'Removing', 'RemovingVoter');
+    await run.settled(ids(3));
+    run.expectDeletes({ member: 'arc-3', fault: 'hang', status: undefined }, { member: 'arc-3', status: 200 });
+    run.expectRemovals('arc-3 NotRemoved', 'arc-3 Removed');
+    run.expect(
+      /unknown/.test(run.status().removals?.[0]?.answer ?? ''),
+      'the first outcome is not reported as unknown',
+    );
+    await run.snapshot('removed by the second DELETE');
+  },
+};
+
+export const leftover: Script = {
+  id: '33',
+  title: 'the node table never drops a removed member',
+  setup: { sets: pods(5), leader: 'arc-0', spec, simulation: { store: 'Arc' } },
+  async steps(run) {
+    await run.setFaults({ delete: 'table-failure', member: 'arc-4' });
+    run.ungraceful();
+    await run.scale(4);
+    await run.shows('the finished removal', ({ removals }) => removals?.length === 1);
+    await run.shows('the cleanup', ({ removal }) => removal?.phase === 'CleaningUp' && removal.member === 'arc-4');
+    await run.settled(ids(4));
+    await run.inSimulation((stage) => stage.pass(3_600_000));
+    await run.polls();
+    const failed = { member: 'arc-4', fault: 'table-failure', status: 500 } as const;
+    run.expectDeletes(failed, failed);
+    run.expectRemovals('arc-4 Removed');
+    run.expect(
+      run
+        .status()
+        .leftovers?.map(({ id }) => id)
+        .join() === 'arc-4',
+      'status.leftovers is not [arc-4]',
+    );
+    await run.expectEvents('Removed', 'CleaningUp');
+    await run.snapshot('cleaned up once, whatever the store still shows');
+  },
+};
