@@ -67,6 +67,6 @@ export const leftover: Script = {
       'status.leftovers is not [arc-4]',
     );
     await run.expectEvents('Removed', 'CleaningUp');
-    await run.snapshot('cleaned up once, whatever the store still shows');
+    await run.snapshot('cleaned up once, although the store still lists it');
   },
 };

@@ -18,7 +18,7 @@ export const backInFlightUndone: Script = {
     await run.onTestBed((_, { raft }) =>
       raft.becomes('five live voters', ({ liveVoters, removal }) => liveVoters === 5 && removal !== undefined),
     );
-    await run.snapshot('the pod is back, the removal not over');
+    await run.snapshot('the pod is back during the removal');
 
     // The operator verifies that the request had no effect, and keeps both members.
     await run.settled(ids(5));
@@ -44,7 +44,7 @@ export const backInFlightRemoved: Script = {
     await run.polls();
     run.expectDeletes({ member: 'arc-4', fault: 'hang-after-success', status: undefined });
     run.expectRemovals('arc-4 Removed');
-    await run.snapshot('a member again');
+    await run.snapshot('the member has rejoined');
   },
 };
 
@@ -64,7 +64,7 @@ export const backInFlightTooEarly: Script = {
     await run.polls();
     run.expectDeletes({ member: 'arc-4', fault: 'slow-before', status: 200 });
     run.expectRemovals('arc-4 Removed');
-    await run.snapshot('a member again');
+    await run.snapshot('the member has rejoined');
   },
 };
 

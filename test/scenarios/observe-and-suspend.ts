@@ -14,7 +14,7 @@ export const observeAndSuspend: Script = {
     run.phase('observing');
     await run.manyPolls();
     run.expectDeletes();
-    await run.snapshot('the whole plan');
+    await run.snapshot('both removals are planned');
 
     await run.editSpec({ suspend: true, mode: 'Observe' });
     // Suspension alone must block the removals.
@@ -40,7 +40,7 @@ export const observeAndSuspend: Script = {
     const sets = run.status().statefulSets?.map((set) => `${set.name} ${set.replicas} ${set.minSafeReplicas}`);
     run.expect(sets?.join() === 'arc 3 3', `unexpected replicas and minSafeReplicas: ${sets?.join()}`);
     run.expectDeletes();
-    await run.snapshot('suspended, beside a neighbour');
+    await run.snapshot('suspended, with a second RaftCluster');
 
     run.phase('resumed');
     await run.editSpec({ suspend: false, mode: 'Automatic' });

@@ -15,7 +15,7 @@ export const inRangePods: Script = {
     await run.manyPolls();
     await run.verdict('arc-3', 'Keep', 'InRange');
     await run.verdict('arc-4', 'Keep', 'InRange');
-    await run.snapshot('two wanted pods are down');
+    await run.snapshot('two desired pods are down');
     run.phase('they restart');
     run.release('arc-3');
     run.release('arc-4');

@@ -37,7 +37,7 @@ export const gracefulLeave: Script = {
     await run.polls();
     run.expectDeletes();
     run.expectRemovals();
-    await run.snapshot('the store did it by itself');
+    await run.snapshot('the nodes left the cluster');
   },
 };
 
@@ -110,7 +110,7 @@ export const thereAndBack: Script = {
     await run.polls();
     run.expectDeletes();
     run.expectRemovals();
-    await run.snapshot('as before');
+    await run.snapshot('all five members are kept');
   },
 };
 
@@ -162,6 +162,6 @@ export const twoSets: Script = {
     await run.settled(['arc-9', 'arc-10', 'arc-1-9']);
     run.expectDeletes({ member: 'arc-11' }, { member: 'arc-1-11' }, { member: 'arc-1-10' });
     run.expectRemovals('arc-11 Removed', 'arc-1-11 Removed', 'arc-1-10 Removed');
-    await run.snapshot('three of six left');
+    await run.snapshot('three of six members remain');
   },
 };
