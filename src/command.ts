@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The command of the npm package. A Node.js that is too old it names, rather than fail at the first thing that is missing. */
+/** The npm package's command. Reports a Node.js version that is too old, instead of failing on a missing feature. */
 const oldest = 24;
 
 if (Number.parseInt(process.versions.node, 10) >= oldest) {

@@ -2,14 +2,14 @@ import { setFlagsFromString } from 'node:v8';
 
 import type { Clock } from './ports/clock.ts';
 
-/** Milliseconds between two looks at how much there is to do. */
+/** Milliseconds between two checks of the RaftCluster count. */
 const period = 1000;
-/** Of more RaftClusters than `many` one is looked at every quarter of a second, or more often; of `veryMany`, every 20 ms. */
+/** Above `many` RaftClusters, one is polled at least every 250 ms. Above `veryMany`, one is polled every 20 ms. */
 const [many, veryMany] = [200, 3000];
 
 /**
- * V8 would take what it sees at a start, where much is kept, for the rule, and make the answers of all later polls in its old
- * generation. And its compiler Maglev would free what it has used only when it has nothing left to compile: 15 MB after a start.
+ * Most objects allocated at startup are long-lived, so V8 would allocate the responses of all later polls in the old
+ * generation. Its Maglev compiler would also free memory only when it has nothing left to compile: 15 MB after a start.
  */
 const always = ['--no-allocation-site-pretenuring', '--no-maglev-destroy-on-background'];
 const saveMemory = ['--optimize-for-size', '--heap-growing-percent=0', '--parallel-scavenge'];
@@ -17,12 +17,13 @@ const saveTime = ['--no-optimize-for-size', '--heap-growing-percent=20', '--no-p
 const saveMoreTime = ['--no-optimize-for-size', '--heap-growing-percent=40', '--no-parallel-scavenge'];
 
 /**
- * Lets V8 save memory while there are few RaftClusters, and time while there are many, or nobody knows yet (`undefined`). It
- * reads these flags whenever it has collected garbage. With the first the young generation is 1 MB, so that much of what is in
- * use while pods are asked would move on to the old one, where it is dear to collect. What is left of the young one is little:
- * two threads that share the work take more of the processor than one. The whole heap is collected once it has grown by a fifth.
- * With 10,000 RaftClusters that took a fifth more of the processor than when two fifths have to come together; with 1,000 it
- * takes no more, and 5 MB less.
+ * Tunes V8 for memory while there are few RaftClusters, and for speed while there are many or the count is unknown. V8
+ * rereads these flags after every garbage collection.
+ *
+ * Tuned for memory, the young generation is 1 MB, so under load many objects of a poll would be promoted to the old
+ * generation, which is expensive to collect. Few young objects survive, so a parallel scavenge uses more CPU than a
+ * single thread. A full collection runs after 20% growth. With 10,000 RaftClusters, that used 20% more CPU than a
+ * threshold of 40%. With 1,000 it uses no more CPU, and 5 MB less memory.
  */
 export function fitHeap(clock: Clock, clusters: () => number | undefined, setFlag = setFlagsFromString): void {
   always.forEach((flag) => setFlag(flag));

@@ -19,9 +19,9 @@ import { createLog } from './telemetry/log.ts';
 import { MetricRegistry } from './telemetry/metric-registry.ts';
 import { processSamples } from './telemetry/process-samples.ts';
 
-/** A stop that takes longer is ended by force, before Kubernetes does. Milliseconds. */
+/** Milliseconds until a slow shutdown is forced, before Kubernetes kills the process. */
 const stopTimeout = 9000;
-/** How long `--check` waits for what is not there yet. Milliseconds. */
+/** Milliseconds that `--check` waits for the caches to sync. */
 const checkTimeout = 20_000;
 
 async function main(): Promise<void> {
@@ -83,7 +83,7 @@ async function main(): Promise<void> {
   process.exit(0);
 }
 
-/** The status page, loaded only where it is served. */
+/** Loads the status page's code only if the page is enabled. */
 async function pageServer(
   operator: Operator,
   replica: string,

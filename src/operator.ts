@@ -39,21 +39,21 @@ export interface OperatorOptions {
   readonly log: Log;
   readonly metrics: Metrics;
   readonly namespace: string | undefined;
-  /** Where the Lease is; undefined: this process leads from the start. */
+  /** Undefined if leader election is disabled: this process then leads from the start. */
   readonly leaseNamespace: string | undefined;
   readonly leaseTimes: LeaseTimes;
   readonly host: string;
-  /** Aborts when the process is being stopped: from that turn on nothing is sent to a store any more. */
+  /** Aborts on shutdown. From that turn of the event loop on, no request is sent to a store. */
   readonly stopping: AbortSignal;
 }
 
-/** So many RaftClusters in line are many. */
+/** Above this queue depth, optional work is deferred. */
 const busyDepth = 100;
 const leaseName = 'raftcluster-operator';
-/** Milliseconds for the last events on the way out. */
+/** Milliseconds to flush pending events on shutdown. */
 const flushTimeout = 2000;
 
-/** The whole operator over its ports: what `main.ts` runs with real ones, and a simulation with its own. */
+/** Wires the operator together over its ports. `main.ts` supplies real ports, and the simulation its own. */
 export class Operator {
   readonly #options: OperatorOptions;
   readonly #watches: Watches;
@@ -138,22 +138,24 @@ export class Operator {
     this.#controller = new Controller({ queue, reconciler, caches, memories, statuses, clock, logs, metrics });
   }
 
-  /** Why it is not ready, for people; empty: it is. A standby is ready, too. */
+  /** The reasons why this replica is not ready, if any. A standby is ready too. */
   unready(): readonly string[] {
     return this.#watches.unready();
   }
 
-  /** What hangs, for people; empty: nothing. An API server that is away is no reason: a restart would not bring it back. */
+  /**
+   * Describes hung reconciles, if any. An unreachable API server does not count, because a restart would not fix it.
+   */
   hung(): readonly string[] {
     return this.#controller.hung();
   }
 
-  /** How many RaftClusters there are; undefined: the caches are not complete yet. */
+  /** The number of RaftClusters. Undefined until the caches have synced. */
   size(): number | undefined {
     return this.#watches.hasSynced ? this.#watches.clusters.store.size : undefined;
   }
 
-  /** Every RaftCluster as it is cached, on a standby, too. */
+  /** Every cached RaftCluster, also on a standby. */
   clusters(): Iterable<CachedCluster> {
     return this.#caches.clusters();
   }
@@ -170,7 +172,7 @@ export class Operator {
     return pod.terminating ? 'terminating' : 'present';
   }
 
-  /** What is so whenever somebody asks. Only who leads knows how the RaftClusters are. */
+  /** Metrics that are computed at scrape time. Only the leader reports the state of RaftClusters. */
   samples(): Sampled {
     const { clock } = this.#options;
     return {
@@ -189,7 +191,7 @@ export class Operator {
     };
   }
 
-  /** Looks until everything is there that it needs, or the signal aborts; answers what is not. Acts on nothing. */
+  /** Waits until the caches have synced or the signal aborts, and returns the remaining problems. Changes nothing. */
   async check(signal: AbortSignal): Promise<readonly string[]> {
     const checking = new AbortController();
     const watching = this.#watches.run(this.#controller, checking.signal);
@@ -200,7 +202,7 @@ export class Operator {
     return problems;
   }
 
-  /** Runs until it is being stopped; resolves when everything has come to rest. */
+  /** Runs until `stopping` aborts, and resolves when shutdown is complete. */
   async run(): Promise<void> {
     const { log, leaseNamespace, stopping } = this.#options;
     const watching = this.#watches.run(this.#controller, stopping);
@@ -208,12 +210,11 @@ export class Operator {
     await Promise.race([this.#watches.synced(), aborted(stopping)]);
     if (!stopping.aborted) log.info({}, 'Caches are complete');
     await this.#controller.run(stopping);
-    // The Lease is given back at once: nothing is sent any more from the moment the signal aborts.
+    // The Lease is released immediately, because nothing is sent once the signal has aborted.
     await Promise.all([watching, this.#budgets.stopped(), electing, this.#recorder.flush(flushTimeout)]);
     await this.#clients.close();
   }
 
-  /** Whether this replica acts. */
   isLeading(): boolean {
     return this.#options.leaseNamespace === undefined || this.#elector.isLeader();
   }

@@ -5,12 +5,10 @@ import { z } from 'zod';
 import { durationPattern, parseDuration } from './api/duration.ts';
 import type { LeaseTimes } from './kube/lease-elector.ts';
 
-/** What the flags take: whatever can mean only one thing, as people and other programs write it. */
-
 /** `:8081` (every address, IPv6 or not), `127.0.0.1:8081`, `[::1]:8081` */
 const hostAndPort = /^\[?([^[\]]*)\]?:([0-9]{1,5})$/;
 
-/** A port alone is one on every address. */
+/** A bare port listens on every address. */
 const address = z
   .string()
   .transform((text) => (/^[1-9][0-9]*$/.test(text) ? `:${text}` : text))
@@ -21,7 +19,7 @@ const address = z
       .refine((text) => Number(hostAndPort.exec(text)?.[2]) <= 65_535, 'the port must be at most 65535'),
   );
 
-/** An address, or `0`, as in controller-runtime. */
+/** An address, or `0` to disable the server, as in controller-runtime. */
 function disabledOr(enabled: typeof address) {
   return z.union([z.literal(['', '0']), enabled], { error: 'must be [HOST]:PORT, such as :8080, or 0' });
 }
@@ -31,7 +29,7 @@ const duration = z.string().regex(durationPattern, 'must be a duration such as 1
 
 const quantityPattern = /^(\d+(?:\.\d+)?) ?(?:([KMGT])(i?))?B?$/i;
 
-/** Bytes, from a Kubernetes quantity (`512Mi`, `1G`) or as GOMEMLIMIT has it (`512MiB`). */
+/** Bytes, from a Kubernetes quantity (`512Mi`, `1G`) or GOMEMLIMIT syntax (`512MiB`). */
 const bytes = z
   .string()
   .regex(quantityPattern, 'must be an amount of memory such as 512Mi or 1Gi')
@@ -41,7 +39,7 @@ const bytes = z
   })
   .refine((amount) => amount >= 2 ** 20, 'must be at least 1Mi. Add a unit, as in 512Mi');
 
-/** As Go reads it, which other operators are written in, and as YAML does. */
+/** Accepts the spellings of Go, which most operators use, and of YAML. */
 const boolean = z
   .string()
   .toLowerCase()
@@ -54,13 +52,12 @@ const logLevel = z
   .transform((text) => (text === 'warning' ? 'warn' : text))
   .pipe(z.enum(['debug', 'info', 'warn', 'error']));
 
-/** Characters of the host that an identity keeps, so that with a UUID it fits where identities are written. */
+/** The host name is truncated to this length, so that it and a UUID fit in the fields that store an identity. */
 const maxHostLength = 200;
 
-/** By how much a pause may be longer than the retry period. */
+/** The factor by which jitter may lengthen the retry period. */
 const maxJitter = 1.2;
 
-/** Every flag: how it is given, what it means, and what it is without being given. */
 const flags = {
   kubeconfig: {
     argument: 'FILE',
@@ -138,20 +135,20 @@ export interface Options {
   readonly leaderElectNamespace: string | undefined;
   readonly leaseTimes: LeaseTimes;
   readonly healthAddress: Address;
-  /** Undefined: metrics are not served. */
+  /** Undefined if metrics are disabled. */
   readonly metricsAddress: Address | undefined;
-  /** Undefined: there is no status page. */
+  /** Undefined if the status page is disabled. */
   readonly uiAddress: Address | undefined;
-  /** Bytes. Undefined: the container's limit applies. */
+  /** Bytes. If undefined, the container's limit applies. */
   readonly memoryLimit: number | undefined;
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error';
-  /** Only say what is missing, and end. */
+  /** Report missing prerequisites and exit. */
   readonly check: boolean;
-  /** What people know this process by: its pod's name or its host's. */
+  /** The pod name or host name that identifies this process. */
   readonly host: string;
 }
 
-/** Flags, then `RAFTCLUSTER_` variables (`--log-level`: `RAFTCLUSTER_LOG_LEVEL`). Throws an error that names the flag. */
+/** Reads flags, then `RAFTCLUSTER_` variables (`RAFTCLUSTER_LOG_LEVEL` for `--log-level`). Errors name the flag. */
 export function readOptions(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
@@ -194,12 +191,12 @@ export function readOptions(
   };
 }
 
-/** `--leader-elect` alone, as the manifests of many operators have it. */
+/** Whether this is `--leader-elect` without a value, as in the manifests of many operators. */
 function isBare(word: string, next = '-'): boolean {
   return word === '--leader-elect' && next.startsWith('-');
 }
 
-/** Throws when two processes could lead at once, or when a leader would have no time to renew, as client-go does. */
+/** Like client-go, throws if two processes could lead at once or the leader would have no time to renew. */
 function leaseTimesOf(flag: Flags): LeaseTimes {
   const leaseDuration = flag['leader-elect-lease-duration'];
   const renewDeadline = flag['leader-elect-renew-deadline'];

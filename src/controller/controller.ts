@@ -19,11 +19,11 @@ import type { Reconciler } from './reconciler.ts';
 import type { ReconcileLogs } from './report/reconcile-logs.ts';
 import type { StatusStore } from './report/status-store.ts';
 
-/** RaftClusters looked at side by side: passes wait most of the time, those over clusters that hang for seconds. */
+/** Concurrent reconciles. They mostly wait for I/O, and for seconds if a cluster hangs. */
 const workers = 64;
 /**
- * A pass that takes longer hangs: everything in it has a timeout, and even one that confirms a removal with the longest
- * ones allowed takes a few minutes. Milliseconds.
+ * Milliseconds after which a reconcile counts as hung. Every step has a timeout, and even confirming a removal with the
+ * longest allowed timeouts takes only a few minutes.
  */
 const maxReconcileTime = 10 * 60_000;
 const labels = { controller: 'raftcluster' } as const;
@@ -42,21 +42,23 @@ export interface ControllerOptions {
 interface EnqueueOptions {
   /** Whether more events are likely to follow. */
   readonly isDebounced?: boolean;
-  /** Whether somebody may be gone since. */
+  /** Whether the event may start an absence timer. */
   readonly mayCauseAbsence?: boolean;
-  /** Keys of RaftClusters, beside those that the sets concern. */
+  /** Further keys, besides those of the RaftClusters that depend on the StatefulSets. */
   readonly others?: readonly string[];
 }
 
-/** Turns watch events into keys, and keys into passes. An event begins and ends absence timers; it is never a fact. */
+/**
+ * Maps watch events to keys, and runs the workers. An event starts and cancels absence timers, but is never evidence.
+ */
 export class Controller {
   readonly #options: ControllerOptions;
   readonly #queue: WorkQueue;
   readonly #minSafe: MinSafeScheduler;
   readonly #debouncer: Debouncer;
-  /** Keys whose pass is under way, and has been concerned by no event since it began. */
+  /** Keys whose reconcile is running and has had no event since it began. */
   readonly #undisturbed = new Set<string>();
-  /** Until the caches are complete, a pod that no watch has delivered yet would be taken for one that is gone. */
+  /** Until the caches have synced, a pod that the watch has not delivered yet would appear to be deleted. */
   #isSynced = false;
 
   constructor(options: ControllerOptions) {
@@ -72,7 +74,7 @@ export class Controller {
     });
   }
 
-  /** Works until the signal aborts; resolves when no pass is under way any more. To be called when the caches are complete. */
+  /** Runs until the signal aborts and all reconciles have ended. Call it once the caches have synced. */
   async run(signal: AbortSignal): Promise<void> {
     const close = (): void => this.#queue.close();
     signal.addEventListener('abort', close, { once: true });
@@ -83,7 +85,7 @@ export class Controller {
     await Promise.all(Array.from({ length: workers }, async () => this.#runWorker(signal)));
   }
 
-  /** What hangs, for people; empty: nothing. */
+  /** Describes hung reconciles, if any. */
   hung(): readonly string[] {
     const hung = this.#queue.ages().filter((age) => age > maxReconcileTime).length;
     return hung === 0 ? [] : [`${hung} reconciles have been running for more than ${maxReconcileTime / 1000}s`];
@@ -102,16 +104,18 @@ export class Controller {
     };
   }
 
-  /** After a change of leadership, or once the caches are complete: everything is looked at. */
+  /** Called when leadership changes, and once the caches have synced. */
   enqueueAll(): void {
     for (const cluster of this.#options.caches.clusters()) this.#enqueue(keyOf(cluster));
   }
 
-  /** A RaftCluster's own status writes bring nothing new; its wishes may concern others that name the same StatefulSet. */
+  /**
+   * Ignores the operator's own status writes. A spec change also affects RaftClusters that name the same StatefulSet.
+   */
   onCluster(event: StoreEvent<CachedCluster>): void {
     const { before, after } = changeOf(event);
     this.#options.caches.indexCluster(event);
-    // Another status may have been written over floors that were raised.
+    // Another status may have overwritten a raised `minSafeReplicas`.
     if (!this.#hasCurrentMinSafeReplicas(event.object)) this.#minSafe.notify(keyOf(event.object));
     if (
       before &&
@@ -141,30 +145,30 @@ export class Controller {
     if (before && !mayBeSameProcess(before, after)) this.#notifyMinSafe(event.object.namespace, owners, before.name);
   }
 
-  /** A PodDisruptionBudget has changed, or what is known about them. */
+  /** Called when a PodDisruptionBudget or the state of its watch changes. */
   onBudgets({ namespace, uid }: BudgetScope): void {
     for (const cluster of this.#options.caches.clusters(namespace))
       if (usesBudgets(cluster) && (uid === undefined || uid === cluster.uid))
         this.#enqueue(keyOf(cluster), true, false);
   }
 
-  /** The pass that writes it goes on by itself, also when the write fails. */
+  /** The reconcile that is writing this status requeues itself, even if the write fails. */
   #isOwnWrite({ status, ...cluster }: CachedCluster): boolean {
     return !('invalid' in status) && this.#options.statuses.isWriting({ ...cluster, status });
   }
 
-  /** Its floors are those that a pass writes just now, which knew all that the caches know. */
+  /** Whether `minSafeReplicas` comes from a running reconcile that has seen every event. */
   #hasCurrentMinSafeReplicas(cluster: CachedCluster): boolean {
     return this.#undisturbed.has(keyOf(cluster)) && this.#options.statuses.isWritingStatefulSets(cluster);
   }
 
-  /** Each once: a key that is added twice may be taken in between, and is worked on twice then. */
+  /** Adds each key once. A key that is added twice could be dequeued in between, and be reconciled twice. */
   #enqueueForSets(
     namespace: string,
     sets: readonly string[],
     { isDebounced = false, mayCauseAbsence = true, others = [] }: EnqueueOptions,
   ): void {
-    // All are looked at when the caches are complete.
+    // Every key is queued once the caches have synced.
     if (!this.#isSynced) return;
     const { caches } = this.#options;
     const keys = new Set(others);
@@ -173,7 +177,7 @@ export class Controller {
     this.#notifyMinSafe(namespace, sets);
   }
 
-  /** Who is gone is looked at at once: its silence counts from the next answer on. */
+  /** A new absence skips the debounce, because the member's silence is measured from the next response. */
   #enqueue(key: string, isDebounced = false, mayCauseAbsence = true): void {
     const hasNewAbsence = this.#isSynced && mayCauseAbsence && this.#options.reconciler.startAbsenceTimers(key);
     this.#undisturbed.delete(key);
@@ -220,7 +224,7 @@ export class Controller {
     return spec && !('invalid' in spec) && spec.disruptionGuard?.evictions === true ? pollIntervalOf(spec) : undefined;
   }
 
-  /** `what` failed, or has to start over: it is tried again. */
+  /** Logs that `what` failed or read stale state. The caller retries it. */
   #logFailure(key: string, what: string, error: unknown): void {
     const { logs, metrics } = this.#options;
     const log = logs.of(key);
@@ -236,7 +240,7 @@ export class Controller {
   }
 }
 
-/** Whether an update changes nothing by which a pod can become one that is not wanted. */
+/** False if the update could put an ordinal out of range. */
 function isSameRange(before: CachedSet, after: CachedSet): boolean {
   return (
     before.generation === after.generation &&
@@ -245,7 +249,7 @@ function isSameRange(before: CachedSet, after: CachedSet): boolean {
   );
 }
 
-/** Most updates of a pod change nothing that decisions rest on. Becoming Ready is no fact either, but a good moment to ask. */
+/** Most pod updates affect no decision. Neither does readiness, but a change in it is a good moment to poll. */
 function isSamePod(before: CachedPod, after: CachedPod): boolean {
   return (
     before.terminating === after.terminating &&

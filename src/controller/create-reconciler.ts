@@ -21,7 +21,7 @@ interface Dependencies extends Omit<ReconcilerOptions, 'remover' | 'executor' | 
   readonly requeue: (key: string) => void;
 }
 
-/** A reconciler with the executor and the handler of every action. */
+/** Builds a reconciler with the executor and a handler for every action. */
 export function createReconciler(dependencies: Dependencies): Reconciler {
   const { client, statuses, caches, memories, clock, logs, isLeading, stopping } = dependencies;
   const fence = new Fence({ client, statuses, clock, mayAct: () => isLeading() && !stopping.aborted });

@@ -36,15 +36,15 @@ import type { ReconcileLogs } from './report/reconcile-logs.ts';
 import { reportTimeout, writeReport } from './report/status-store.ts';
 import type { StatusStore } from './report/status-store.ts';
 
-/** When a key wants to be looked at again, monotonic milliseconds; Infinity: when something happens. */
+/** `wakeAt` is the time of the next reconcile, in monotonic milliseconds. Infinity waits for an event. */
 export interface ReconcileResult {
   readonly wakeAt: number;
 }
 
 const noRequeue: ReconcileResult = { wakeAt: Infinity };
-/** Until a removal that was handed over is looked at, answered or not. Milliseconds. */
+/** Milliseconds from sending an action to the next reconcile, whether or not a response has arrived. */
 const verifyAfter = 50;
-/** Until a budget that could not be tightened is tried again. Milliseconds. */
+/** Milliseconds until a failed tightening of the budget is retried. */
 const tightenRetry = 1000;
 /** Concurrent confirmations. With many more on one busy CPU, most miss the fence and start over. */
 const maxConfirmations = 16;
@@ -63,12 +63,14 @@ export interface ReconcilerOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly logs: ReconcileLogs;
-  /** The identity that records name. */
+  /** This replica's identity in the records that it writes. */
   readonly holder: string;
   readonly isLeading: () => boolean;
 }
 
-/** One pass over one RaftCluster: observe, decide, and then either confirm and carry out, or report. */
+/**
+ * Reconciles one RaftCluster: observes, decides, and then either confirms and executes an action, or writes the status.
+ */
 export class Reconciler {
   readonly #options: ReconcilerOptions;
   readonly #confirmations: Semaphore;
@@ -79,7 +81,7 @@ export class Reconciler {
     this.#confirmations = new Semaphore(options.clock, maxConfirmations, fenceWindow);
   }
 
-  /** Throws `KubeError` for all that a later try may mend, `StaleReadError` when the facts have changed under way. */
+  /** Throws `KubeError` for failures that a retry may fix, and `StaleReadError` if the state changed meanwhile. */
   async reconcile(key: string, signal: AbortSignal): Promise<ReconcileResult> {
     const { caches, remover, clock, isLeading, logs } = this.#options;
     const [namespace = '', name = ''] = key.split('/');
@@ -92,7 +94,7 @@ export class Reconciler {
     }
     if (metadata.deletionTimestamp !== undefined) return noRequeue;
     const reportable = { ...cluster, status };
-    // Whoever leads: a record that never led to a request only holds up the next leader.
+    // Withdraw unsent records even on a standby, or they block the next leader.
     if (await remover.withdrawUnsent(reportable)) return { wakeAt: clock.now().monotonic };
     if (!isLeading()) return this.#reconcileOnStandby(cluster);
     if (isReadable(cluster) && !isFullySuspended(cluster)) return this.#reconcileAsLeader(key, cluster, signal);
@@ -101,9 +103,8 @@ export class Reconciler {
   }
 
   /**
-   * Begins the absence timers of what the caches show to be gone: it counts from the event that told of it, however late the
-   * pass is that the event asks for. For a RaftCluster that is suspended they begin when it goes on. Answers whether any
-   * began.
+   * Starts absence timers from the caches, so that they count from the watch event however late the reconcile runs. The
+   * timers of a suspended RaftCluster start when it is resumed. Returns whether any started.
    */
   startAbsenceTimers(key: string): boolean {
     const { caches, memories } = this.#options;
@@ -114,7 +115,7 @@ export class Reconciler {
     return context !== undefined && memories.startAbsenceTimers(cluster, context.memory.absenceTimers);
   }
 
-  /** Raises the published floors, beside whatever pass is under way: see `raiseMinSafeReplicas`. */
+  /** Runs independently of reconciles. See the function of the same name. */
   async raiseMinSafeReplicas(key: string, suspectPods: ReadonlySet<string>, options: RaiseOptions): Promise<boolean> {
     return raiseMinSafeReplicas(this.#options, key, suspectPods, options);
   }
@@ -128,14 +129,14 @@ export class Reconciler {
     return noRequeue;
   }
 
-  /** A standby keeps the absence timers, so that a takeover does not begin them anew. */
+  /** A standby maintains the absence timers, so that a takeover does not restart them. */
   #reconcileOnStandby(cluster: CachedCluster): ReconcileResult {
     const context = this.#cachedContext(cluster);
     if (context) this.#remember(cluster, context);
     return noRequeue;
   }
 
-  /** What the caches alone show; undefined where the spec cannot be used, or they show nothing `ofInterest`. */
+  /** The context from the caches alone. Undefined if the spec is invalid or `ofInterest` returns false. */
   #cachedContext(cluster: CachedCluster, ofInterest?: typeof mayBeAbsent): Context | undefined {
     const observation = this.#options.observer.withoutPoll(cluster);
     const { settings } = observation.cluster;
@@ -151,7 +152,7 @@ export class Reconciler {
     const [memory, { monotonic: now }] = this.#inputs(before);
     const { predictedRemoval } = memory;
     if (predictedRemoval && isDue(predictedRemoval, before, memory, now)) {
-      // Once: if nothing comes of it, the next pass finds out from the caches what to tell people.
+      // Try only once. If no action follows, the next reconcile takes the usual path and reports the status.
       this.#remember(before, { memory: { ...memory, predictedRemoval: undefined } });
       return this.#confirmations.run(async () => this.#confirm(key, before, access, predictedRemoval.intent, signal));
     }
@@ -238,7 +239,7 @@ export class Reconciler {
   #schedule(cluster: CachedCluster, wakeAt: number): ReconcileResult {
     const { accesses, caches, clock, random } = this.#options;
     const next = this.#polls.next(cluster, { now: clock.now().monotonic, wakeAt, random, clusters: caches.size });
-    // Who waits for nothing but an event is not asked anyway.
+    // Without a scheduled poll there are no credentials to retry.
     return { wakeAt: next === Infinity ? next : Math.min(next, accesses.retryAt(keyOf(cluster))) };
   }
 
@@ -246,7 +247,7 @@ export class Reconciler {
     return signal.aborted || !this.#options.isLeading();
   }
 
-  /** What a decision needs besides the observation; to be used in the same turn, since events revise the memory. */
+  /** The other arguments of `decide`. Use them in the same turn of the event loop, because events change the memory. */
   #inputs(cluster: CachedCluster): [Memory, Moment, Environment] {
     const { memories, accesses, clock, holder } = this.#options;
     const traits = accesses.traitsOf(cluster);

@@ -27,13 +27,13 @@ interface Entry {
   readonly login: Login | undefined;
   /** Monotonic milliseconds. */
   readonly readAt: number;
-  /** Not read again before, monotonic milliseconds. */
+  /** When suspect Secrets may be read again, in monotonic milliseconds. */
   readonly retryAt: number;
-  /** Read again then in any case: a client certificate is about to end. Monotonic milliseconds. */
+  /** When the Secrets are reread because a client certificate is about to expire, in monotonic milliseconds. */
   readonly renewAt: number;
-  /** What the Secrets hold was refused, or they are missing. */
+  /** The store rejected the credentials, or a Secret is missing. */
   isSuspect: boolean;
-  /** How often they were read in a row without a cure. */
+  /** Consecutive reads that did not yield working credentials. */
   reads: number;
 }
 
@@ -43,16 +43,17 @@ interface Login {
   readonly session: KubernetesLogin;
 }
 
-/** Milliseconds until Secrets that were no help are read again: doubling, up to `longestLockout`. */
+/** Milliseconds until suspect Secrets are read again. Doubles up to `longestLockout`. */
 const shortestPause = 2000;
-/** Milliseconds until the Secret of a client certificate that is about to end is read again. */
+/** Milliseconds until the Secret of an expiring client certificate is read again. */
 const shortestRenewal = 60_000;
 /** Milliseconds until the Secret of a token that is about to expire is read again. */
 const expiringTokenPause = 300_000;
 
 /**
- * The admin credentials of every RaftCluster, in memory only: read again when the spec changed, when somebody asks for a
- * look, after a refusal, while they are missing, and before a client certificate or a token ends. Secrets are never watched.
+ * Caches the admin credentials of every RaftCluster, in memory only. Secrets are never watched. They are reread when
+ * the spec changes, when a reconcile is requested, after a rejection, while they are missing, and before a client
+ * certificate or token expires.
  */
 export class AdminAccessCache {
   readonly #client: Pick<KubeClient, 'get'>;
@@ -78,7 +79,7 @@ export class AdminAccessCache {
     this.#tokens = new ServiceAccountTokens(client);
   }
 
-  /** Throws `KubeError` when the API server cannot say what the Secrets hold. */
+  /** Throws `KubeError` if the API server fails to return the Secrets. */
   async of(key: string, cluster: ReadableCluster, signal: AbortSignal): Promise<AdminAccess> {
     const { namespace, uid, metadata, spec } = cluster;
     const { generation } = metadata;
@@ -112,19 +113,19 @@ export class AdminAccessCache {
     return access;
   }
 
-  /** What the rule must know about the store of a RaftCluster; with an invalid spec any will do, as none is used. */
+  /** The traits of the RaftCluster's store. An invalid spec gets a placeholder, which no decision uses. */
   traitsOf({ spec }: CachedCluster): StoreTraits {
     return this.#drivers['invalid' in spec ? placeholderType : spec.store.type].traits;
   }
 
-  /** Takes note of a round: after a refusal the Secrets may hold something new, and a view shows that they serve. */
+  /** After a rejection the Secrets may have new contents. A successful read shows that the credentials work. */
   recordReadings(key: string, readings: readonly Reading[]): void {
     if (readings.some(({ result }) => result.kind === 'failed' && credentialFailures.has(result.failure)))
       this.markSuspect(key);
     else if (readings.some(({ result }) => result.kind === 'view')) this.#resetBackoff(key);
   }
 
-  /** When a pass would read Secrets again that were no help, monotonic milliseconds; Infinity: they serve. */
+  /** When suspect Secrets are due to be read again, in monotonic milliseconds. Infinity if they work. */
   retryAt(key: string): number {
     const entry = this.#entries.get(key);
     return entry?.isSuspect === true ? Math.max(entry.retryAt, this.#clock.now().monotonic + shortestPause) : Infinity;
@@ -146,8 +147,8 @@ export class AdminAccessCache {
   }
 
   /**
-   * After half of what is left of a client certificate's life, again and again: it is renewed some time before it ends
-   * (cert-manager: after two thirds of its life).
+   * Rereads after half of the client certificate's remaining lifetime, repeatedly, because it is renewed some time
+   * before it expires (by cert-manager after two thirds of its lifetime).
    */
   #renewalOf(credentials: Credentials): number {
     const { monotonic, wall } = this.#clock.now();
@@ -156,7 +157,9 @@ export class AdminAccessCache {
     return end === undefined ? Infinity : monotonic + Math.max((end - wall) / 2, shortestRenewal);
   }
 
-  /** A token outlives other changes of the spec, such as `replicas`: without a quorum it could not be replaced. */
+  /**
+   * The token is kept across unrelated spec changes, such as `replicas`, because it cannot be replaced without quorum.
+   */
   #loginOf({ namespace, name, spec }: ReadableCluster, before: Login | undefined): Login | undefined {
     const auth = spec.admin.kubernetesAuth;
     const api = this.#drivers[spec.store.type].login;
@@ -209,5 +212,5 @@ function dueAt({ access, readAt, renewAt }: Entry): number {
   return access.tokenExpiresAt === undefined ? renewAt : Math.min(renewAt, readAt + expiringTokenPause);
 }
 
-/** What other Secrets could cure: a token, a CA. */
+/** Failures that an updated token or CA could fix. */
 const credentialFailures: ReadonlySet<string> = new Set(['unauthorized', 'forbidden', 'tls']);

@@ -13,19 +13,21 @@ import type { KubernetesLogin } from './kubernetes-login.ts';
 import { Sessions } from './sessions.ts';
 import type { AdminClients } from './tls-clients.ts';
 
-/** A pod that has an address. */
 export type AddressedPod = CachedPod & { readonly ip: string };
 
 export function isAddressed(pod: CachedPod): pod is AddressedPod {
   return pod.ip !== null;
 }
 
-/** Whether each pod has a certificate for a name of its own. */
+/** Whether each pod's certificate has its own server name. */
 export function isPerPodName(serverName: string): boolean {
   return serverName.includes('{pod}');
 }
 
-/** A leader that could not say whether the credentials may remove is asked no sooner again: each pass would wait for it. */
+/**
+ * Milliseconds until an inconclusive permission probe of a leader is repeated. Otherwise every reconcile would wait for
+ * it.
+ */
 const pauseAfterUnknown = 60_000;
 
 interface AdminAccessOptions {
@@ -36,7 +38,7 @@ interface AdminAccessOptions {
   readonly clients: AdminClients;
   readonly clock: Clock;
   readonly login?: KubernetesLogin | undefined;
-  /** The one that this takes the place of: who signed in with the same password stays so. */
+  /** The access that this one replaces. Its sessions are kept if the user and password are unchanged. */
   readonly before?: AdminAccess | undefined;
 }
 
@@ -46,7 +48,7 @@ interface Transport {
   readonly signal: AbortSignal;
 }
 
-/** How to speak to the pods of one RaftCluster, and what is known of the right to remove. */
+/** Builds the endpoints of one RaftCluster's pods, and tracks whether its credentials may remove members. */
 export class AdminAccess {
   readonly driver: StoreDriver;
   readonly #admin: RaftClusterSpec['admin'] & { readonly port: number };
@@ -68,7 +70,7 @@ export class AdminAccess {
     const { username: named, password, token } = credentials.kind === 'read' ? credentials : {};
     const expiry = before === undefined ? undefined : before.#expiry;
     if (token !== undefined) this.#expiry = expiry?.token === token ? expiry : new TokenExpiry(token, clock);
-    // A Secret with several passwords may name another user than the one whose password was chosen.
+    // In a Secret with several passwords, the username may not belong to the selected one.
     const isPair = admin.passwordSecretRef?.key === 'password' || admin.passwordSecretRef?.usernameKey !== undefined;
     const username = admin.username ?? (isPair ? named : undefined) ?? store.auth.username ?? named;
     if (username === undefined || password === undefined) return;
@@ -77,7 +79,7 @@ export class AdminAccess {
     this.#sessions = known?.isOf(user) === true ? known : new Sessions(clock, user);
   }
 
-  /** Why nobody can be asked: a Secret is missing. */
+  /** Describes the missing Secret that prevents all queries, if any. */
   get missing(): string | undefined {
     return this.#credentials.kind === 'missing' ? this.#credentials.message : undefined;
   }
@@ -87,12 +89,14 @@ export class AdminAccess {
     return this.#expiry?.expiresAt;
   }
 
-  /** Whether the credentials may remove, as the last leader that was asked said. */
+  /** Whether the credentials may remove members, according to the last leader that was probed. */
   get mayRemove(): Facts['mayRemove'] {
     return this.#permission?.kind ?? 'unknown';
   }
 
-  /** Whether this leader has yet to say so. That its version cannot remove at all does not change while it runs. */
+  /**
+   * Whether this leader must be probed. `unsupported` is final, because its version cannot change while the pod runs.
+   */
   needsPermissionProbe(podUid: string): boolean {
     const known = this.#permission;
     if (known?.podUid !== podUid) return true;
@@ -100,13 +104,12 @@ export class AdminAccess {
     return known.kind === 'forbidden';
   }
 
-  /** Takes note of what a pod said. */
   recordPermission(podUid: string, kind: Facts['mayRemove']): void {
     this.#permission = { podUid, kind, at: this.#clock.now().monotonic };
     if (kind === 'forbidden') this.#login?.reject();
   }
 
-  /** Runs a round of reads of `pods`, and logs in if the spec and the state of the token call for it. */
+  /** Runs a poll of `pods`, and logs in if the spec and the state of the token require it. */
   withLogin<Round extends { readonly readings: readonly Reading[] }>(
     pods: readonly AddressedPod[],
     signal: AbortSignal,
@@ -165,8 +168,8 @@ export class AdminAccess {
 }
 
 /**
- * By what name the pod at an address is asked; without one by that address. With TLS it is the one in its certificate.
- * Without, it is the one in DNS: by that a sidecar of a service mesh beside the operator knows whose address it is.
+ * The host name for requests to a pod, or undefined to use its IP. With TLS it is the name in the pod's certificate.
+ * Without TLS it is the DNS name, which a service mesh sidecar of the operator needs to identify the destination.
  */
 function nameOf(pod: AddressedPod, { scheme, serverName = '' }: RaftClusterSpec['admin'], port: number) {
   const { name, subdomain, namespace } = pod;

@@ -4,10 +4,10 @@ import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
 import { configMaps, secrets } from '../../kube/resource.ts';
 
-/** What a spec's Secrets hold, or why that cannot be known. Never logged, never in a message. */
+/** The contents of a spec's Secrets, or why they are unavailable. Must never appear in a log or message. */
 export type Credentials =
   | ReadCredentials
-  /** Names the Secret and the cure. */
+  /** The message names the Secret and the fix. */
   | { readonly kind: 'missing'; readonly message: string };
 
 interface ReadCredentials {
@@ -16,14 +16,17 @@ interface ReadCredentials {
   /** For Weaviate's REST API. */
   readonly apiKey?: string;
   readonly password?: string;
-  /** Whose password it is, where its Secret says so, as one of type kubernetes.io/basic-auth does. */
+  /** The user that the password's Secret names, as one of type kubernetes.io/basic-auth does. */
   readonly username?: string;
-  /** PEM, as is the next one. */
+  /** PEM, like `client`. */
   readonly ca?: string;
   readonly client?: { readonly cert: string; readonly key: string };
 }
 
-/** Reads the Secrets and the ConfigMap that `spec.admin` names, in the namespace of the RaftCluster. Throws `KubeError` when the API server cannot say. */
+/**
+ * Reads the Secrets and the ConfigMap that `spec.admin` names, in the RaftCluster's namespace. Throws `KubeError` if
+ * the API server fails.
+ */
 export async function readCredentials(
   client: Pick<KubeClient, 'get'>,
   namespace: string,
@@ -40,7 +43,7 @@ export async function readCredentials(
     return { password: values(key), ...(username !== '' && { username }) };
   };
   const readPair = async ({ name, certificateKey, privateKeyKey }: Ref<'clientCertificateSecretRef'>) => {
-    // Both of one read: when they are renewed, those of two may not belong together.
+    // Take both from one read. During a renewal, two reads could return a mismatched pair.
     const values = await read(name);
     return { cert: values(certificateKey ?? 'tls.crt'), key: values(privateKeyKey ?? 'tls.key') };
   };
@@ -71,8 +74,8 @@ type Ref<Field extends keyof Admin> = NonNullable<Admin[Field]>;
 type Kind = 'Secret' | 'ConfigMap';
 
 /**
- * The value of a key, without the line break that editors and `echo` leave behind. Throws `MissingSecret` without one, unless
- * it is optional: then it is empty.
+ * The value of a key, without the trailing newline that editors and `echo` add. A missing key throws `MissingSecret`,
+ * or is empty if it is optional.
  */
 type Values = (key: string, need?: 'optional') => string;
 

@@ -45,7 +45,7 @@ export class KubernetesLogin {
   readonly #options: KubernetesLoginOptions;
   #token: StoreToken | undefined;
   #isRejected = false;
-  /** UIDs of the pods that rejected the token in the last round, although the leader accepted it. */
+  /** UIDs of the pods that rejected the token in the last poll, although the leader accepted it. */
   #stragglers: readonly string[] = [];
   /** Why the last login failed. */
   #failure: Failure | undefined;
@@ -67,14 +67,14 @@ export class KubernetesLogin {
     this.#isRejected = true;
   }
 
-  /** A user changed something, or asked for a reconcile. */
+  /** Called when a user changes the spec or requests a reconcile. */
   resetBackoff(): void {
     this.#pause = 0;
   }
 
   /**
-   * Runs a round of reads, with a login before it if one is due, or after it if the token was rejected. Without a token the
-   * round still runs: sealed pods and TLS errors show without one.
+   * Runs a poll, with a login before it if one is due, or after it if the token was rejected. The poll also runs
+   * without a token, because it still reveals sealed pods and TLS errors.
    */
   async around<Round extends Readings>(
     run: () => Promise<Round>,
@@ -96,8 +96,8 @@ export class KubernetesLogin {
   }
 
   /**
-   * Repeats a round in which the leader accepted the token and a pod newly rejected it: the token may be too new for that
-   * pod, or have ended between the two reads.
+   * Repeats a poll in which the leader accepted the token and a pod newly rejected it. The token may be too new for
+   * that pod, or may have expired between the two reads.
    */
   async #settled<Round extends Readings>(run: () => Promise<Round>, signal: AbortSignal): Promise<Round> {
     let round = await run();
@@ -141,7 +141,7 @@ export class KubernetesLogin {
     const failure = failures.find((each) => each.failure === 'unauthorized') ?? failures[0] ?? noActiveNode;
     if (!signal.aborted) this.#warnAbout(failure);
     this.#failure = failure;
-    // Looking for the active node costs neither a TokenRequest nor a log entry.
+    // Finding the active node costs neither a TokenRequest nor a log entry.
     if (issued) this.#backOff(startedAt, true);
   }
 
@@ -178,7 +178,7 @@ export class KubernetesLogin {
   }
 }
 
-/** In the order of their responses, so that a pod that hangs delays none that responds. */
+/** Yields the active nodes in response order, so that a hung pod does not delay the others. */
 async function* activeAmong(nodes: readonly AdminNode[], { isActive }: LoginApi): AsyncGenerator<AdminNode> {
   const pending = new Map(nodes.map((node) => [node, isActive(node).then((active) => ({ node, active }))]));
   while (pending.size > 0) {

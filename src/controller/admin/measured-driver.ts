@@ -2,7 +2,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Metrics } from '../../ports/metrics.ts';
 import type { StoreDriver } from '../../stores/common/driver.ts';
 
-/** The same driver, each of whose requests is timed. */
+/** Wraps a driver so that the duration of each request is recorded. */
 export function measuredDriver(store: string, driver: StoreDriver, clock: Clock, metrics: Metrics): StoreDriver {
   const timed = async <T extends { readonly kind: string }>(
     operation: 'read' | 'mayRemove' | 'remove' | 'handOver' | 'admit' | 'readPlacement' | 'logIn',

@@ -25,8 +25,9 @@ export class ServiceAccountTokens {
   }
 
   /**
-   * Whoever edits a RaftCluster chooses the pods that receive the token. So the audience is not configurable, and the
-   * operator's own ServiceAccount is refused: a role without an audience would accept that token from anyone.
+   * A user who can edit a RaftCluster chooses the pods that receive the token. The audience is therefore not
+   * configurable, and the operator's own ServiceAccount is refused: a role without an audience would accept that token
+   * from any holder.
    */
   async request(
     subject: TokenSubject,

@@ -2,8 +2,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Session } from '../../stores/common/driver.ts';
 
 /**
- * Milliseconds until a token is replaced. etcd's end after 5 minutes: a simple one without use, a signed one (JWT) in any
- * case.
+ * Milliseconds until a token is replaced. etcd's tokens expire after 5 minutes: simple ones if unused, JWTs regardless.
  */
 const renewAfter = 240_000;
 /** Milliseconds until a failed renewal is retried. Each attempt can cost the store a bcrypt hash. */
@@ -18,11 +17,11 @@ export interface User {
 export class Sessions {
   readonly #clock: Clock;
   readonly #user: User;
-  /** By name: a successor has its own. */
+  /** By pod name. A recreated pod gets a new session. */
   readonly #byPod = new Map<string, { readonly uid: string; readonly session: Session }>();
-  /** The last token that any pod gave. */
+  /** The last token that any pod issued. */
   #latest: string | undefined;
-  /** Whoever gave one until then is to give another one. Monotonic milliseconds. */
+  /** Tokens issued up to this time must be renewed. Monotonic milliseconds. */
   #renewUntil = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock, user: User) {
@@ -70,7 +69,7 @@ export class Sessions {
       },
       borrowToken: () => {
         since = now();
-        // One that started after a token was given does not know it, but knows the next.
+        // A member that started after a token was issued rejects it, but accepts the next one.
         if (refused !== undefined && refused === this.#latest) {
           this.#latest = undefined;
           this.#renewUntil = since;

@@ -1,6 +1,8 @@
 import type { CreateHttpClient, HttpClient, TlsOptions } from '../../ports/http.ts';
 
-/** The connections of one TLS configuration: reads on one, removals on another, so that neither waits for the other. */
+/**
+ * The clients for one TLS configuration. Reads and removals use separate connections, so neither waits for the other.
+ */
 export interface AdminClients {
   readonly reads: HttpClient;
   readonly removals: HttpClient;
@@ -15,7 +17,7 @@ interface Shared {
 /** Milliseconds. */
 const connectTimeout = 1000;
 
-/** One pair of clients a TLS configuration, shared by all RaftClusters that use it and closed with the last of them. */
+/** Keeps one pair of clients per TLS configuration, shared by its RaftClusters and closed with the last of them. */
 export class TlsClients {
   readonly #create: CreateHttpClient;
   readonly #byConfiguration = new Map<string, Shared>();
@@ -25,7 +27,7 @@ export class TlsClients {
     this.#create = create;
   }
 
-  /** The clients for `tls`, from now on used by `user`, who gives up any others that it had. */
+  /** Returns the clients for `tls`, and releases any others that `user` held. */
   use(user: string, tls: TlsOptions | undefined): AdminClients {
     const configuration = JSON.stringify([tls !== undefined, tls?.ca, tls?.serverName, tls?.cert, tls?.key]);
     const before = this.#byUser.get(user);

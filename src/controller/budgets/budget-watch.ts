@@ -15,7 +15,7 @@ import type { CachedCluster, CachedPod } from '../cache/projections.ts';
 import { describeRefusal, knownBudgets, projectBudget } from './budget.ts';
 import type { BudgetSource, CachedBudget } from './budget.ts';
 
-/** The RaftClusters that a change concerns: one of a namespace, all of a namespace, or all. */
+/** The RaftClusters that a change affects: one, all in a namespace, or all. */
 export interface BudgetScope {
   readonly namespace?: string;
   readonly uid?: string | undefined;
@@ -31,7 +31,7 @@ interface BudgetWatchOptions {
   readonly onChange: (scope: BudgetScope) => void;
 }
 
-/** Watches PodDisruptionBudgets from the moment a RaftCluster needs them. The permission is optional, so not before. */
+/** Watches PodDisruptionBudgets, but only once a RaftCluster needs them, because the RBAC permission is optional. */
 export class BudgetWatch implements BudgetSource {
   readonly #options: BudgetWatchOptions;
   readonly #reflector: Reflector<CachedBudget>;
@@ -63,7 +63,7 @@ export class BudgetWatch implements BudgetSource {
     this.#running ??= this.#reflector.run(this.#options.stopping);
     const { spec, namespace } = cluster;
     const { synced, watchError } = this.#reflector.state;
-    // A cache that was complete once outlasts an outage of the API server, like the other caches.
+    // Like the other caches, this one stays in use during an API server outage once it has synced.
     const message = watchError && describeRefusal('watch PodDisruptionBudgets', 'evictions', watchError);
     if (message !== undefined && (!synced || watchError?.code === 'forbidden')) return { kind: 'unavailable', message };
     const guardsRollouts = !('invalid' in spec) && spec.disruptionGuard?.rollouts === true;
@@ -91,13 +91,13 @@ export class BudgetWatch implements BudgetSource {
   }
 }
 
-/** The health of somebody else's budget changes with every pod, and decides nothing. */
+/** The health of a budget that no RaftCluster owns changes with every pod, and affects no decision. */
 function relevantIn(cached: CachedBudget): unknown {
   const { ownerUid, budget, selector, expectedPods, desiredHealthy, evictsUnready } = cached;
   return ownerUid === undefined ? [selector, expectedPods, desiredHealthy] : [budget, evictsUnready];
 }
 
-/** How long a result is used, in milliseconds. A problem is rechecked sooner, because somebody may be fixing it. */
+/** How long a result is used, in milliseconds. A problem is rechecked sooner, because a user may be fixing it. */
 const maxAge = { installed: 60_000, problem: 5000 };
 /** How long a result outlasts failed reads, in milliseconds. */
 const longestOutage = 180_000;

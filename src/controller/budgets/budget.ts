@@ -10,7 +10,7 @@ import type { Budget, BudgetFacts, KnownBudgets, OwnBudget } from '../../members
 import { matchesSelector, podNameLabel, unpackLabels } from '../cache/labels.ts';
 import type { CachedCluster, CachedPod } from '../cache/projections.ts';
 
-/** What is kept of any PodDisruptionBudget. */
+/** The cached fields of a PodDisruptionBudget. */
 export interface CachedBudget extends Identified {
   /** UID of the RaftCluster that controls it. */
   readonly ownerUid: string | undefined;
@@ -23,7 +23,7 @@ export interface CachedBudget extends Identified {
   readonly budget: OwnBudget;
 }
 
-/** A selector cannot name UIDs. They tell a verified pod from a later one with its name. */
+/** A selector cannot name UIDs. This annotation distinguishes a verified pod from a later one with the same name. */
 const podUidsAnnotation = 'raftcluster.dev/pod-uids';
 
 export function projectBudget(object: KubeObject): CachedBudget {
@@ -91,21 +91,21 @@ function budgetIn(object: KubeObject): Budget {
   return isOwnForm ? budget : { pods: new Map(), minAvailable: 0, labels: '' };
 }
 
-/** Where observations get their PodDisruptionBudgets from. */
+/** Supplies PodDisruptionBudgets to observations. */
 export interface BudgetSource {
   /** Undefined while they have not been read. */
   factsOf(cluster: CachedCluster, pods: readonly CachedPod[]): BudgetFacts | undefined;
-  /** Takes a version that is newer than the watch has delivered. */
+  /** Caches a version that the watch has not delivered yet. */
   put(budget: CachedBudget): void;
 }
 
-/** Whether the RaftCluster asks for a budget, or may still have one. */
+/** Whether the RaftCluster enables a budget, or may still own one. */
 export function usesBudgets({ spec, status }: CachedCluster): boolean {
   const isEnabled = !('invalid' in spec) && spec.disruptionGuard?.evictions === true;
   return isEnabled || (!('invalid' in status) && status.disruptionGuard !== undefined);
 }
 
-/** Sorts the budgets of a namespace into the RaftCluster's own and those that are in its way. */
+/** Splits the budgets of a namespace into the RaftCluster's own and those that conflict with it. */
 export function knownBudgets(
   cluster: CachedCluster,
   pods: readonly CachedPod[],

@@ -5,14 +5,14 @@ import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 
 type Store<T extends CachedCluster | CachedPod | CachedSet> = Pick<ObjectStore<T>, 'get' | 'list' | 'size'>;
 
-/** The watched world, as of the newest events. */
+/** The watched RaftClusters, StatefulSets and pods, with their indexes. */
 export class Caches {
   readonly #clusters: Store<CachedCluster>;
   readonly #sets: Store<CachedSet>;
   readonly #pods: Store<CachedPod>;
   /** Names of pods by the UID of the StatefulSet that controls them. */
   readonly #podsByOwner = new NameIndex();
-  /** Names of RaftClusters by `namespace/name` of the StatefulSets whose facts they need. */
+  /** Names of RaftClusters by `namespace/name` of the StatefulSets that they depend on. */
   readonly #clustersBySet = new NameIndex();
 
   constructor(clusters: Store<CachedCluster>, sets: Store<CachedSet>, pods: Store<CachedPod>) {
@@ -25,7 +25,7 @@ export class Caches {
     return this.#clusters.get(namespace, name);
   }
 
-  /** How many RaftClusters there are. */
+  /** The number of RaftClusters. */
   get size(): number {
     return this.#clusters.size;
   }
@@ -34,7 +34,7 @@ export class Caches {
     return this.#clusters.list(namespace);
   }
 
-  /** The RaftClusters that need facts of a StatefulSet, whether it exists or not. */
+  /** The RaftClusters that depend on a StatefulSet, whether or not it exists. */
   clustersOf(namespace: string, set: string): readonly CachedCluster[] {
     return this.#clustersBySet
       .at(`${namespace}/${set}`)
@@ -57,18 +57,18 @@ export class Caches {
       .filter((pod) => pod !== undefined);
   }
 
-  /** To be told of every event of a RaftCluster. */
+  /** Must be called for every RaftCluster event. */
   indexCluster(event: StoreEvent<CachedCluster>): void {
     const { name } = event.object;
     const { before, after } = changeOf(event);
-    // Only the sets of decommissioned members are known by the status.
+    // The status affects the index only through the StatefulSets of decommissioned members.
     if (after && after.spec === before?.spec && ('invalid' in after.spec || after.spec.decommission.length === 0))
       return;
     for (const key of before ? setKeysOf(before) : []) this.#clustersBySet.remove(key, name);
     for (const key of after ? setKeysOf(after) : []) this.#clustersBySet.add(key, name);
   }
 
-  /** To be told of every event of a pod. */
+  /** Must be called for every pod event. */
   indexPod(event: StoreEvent<CachedPod>): void {
     const { name } = event.object;
     const { before, after } = changeOf(event);
@@ -77,7 +77,7 @@ export class Caches {
   }
 }
 
-/** The StatefulSets whose facts a RaftCluster needs; of one whose spec is not valid none. */
+/** The StatefulSets that a RaftCluster depends on. Empty if its spec is invalid. */
 export function setsOf({ namespace, spec, status }: CachedCluster): readonly string[] {
   if ('invalid' in spec) return [];
   return [...setsOfInterest(settingsOf(namespace, spec), 'invalid' in status ? {} : status)];
@@ -87,7 +87,7 @@ function setKeysOf(cluster: CachedCluster): readonly string[] {
   return setsOf(cluster).map((set) => `${cluster.namespace}/${set}`);
 }
 
-/** What was there before an event, and what is there after it. */
+/** The object before and after an event. */
 export function changeOf<T>(event: StoreEvent<T>): { readonly before: T | undefined; readonly after: T | undefined } {
   switch (event.type) {
     case 'added':
@@ -99,9 +99,9 @@ export function changeOf<T>(event: StoreEvent<T>): { readonly before: T | undefi
   }
 }
 
-/** Lists of names by key, each name once; a key without names takes no room. */
+/** Distinct names by key. A key without names uses no memory. */
 class NameIndex {
-  /** Lists, not sets: they are short, and there are as many as StatefulSets. */
+  /** Arrays use less memory than sets. They are short, and there is one per StatefulSet. */
   readonly #names = new Map<string, readonly string[]>();
 
   at(key: string): readonly string[] {
@@ -110,7 +110,7 @@ class NameIndex {
 
   add(key: string, name: string): void {
     const names = this.at(key);
-    // A list that is spread has room for sixteen more.
+    // `concat`, because V8 gives a spread array spare capacity for sixteen more elements.
     if (!names.includes(name)) this.#names.set(key, names.concat(name));
   }
 

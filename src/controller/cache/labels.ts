@@ -18,7 +18,7 @@ export function unpackLabels(pod: string, packed: string): ReadonlyMap<string, u
   return new Map([...Object.entries(shared ?? {}), [podNameLabel, pod], [podIndexLabel, index]]);
 }
 
-/** As policy/v1 reads a label selector: an absent one matches no pod, an empty one every pod. */
+/** Follows policy/v1: an absent selector matches no pod, and an empty one matches every pod. */
 export function matchesSelector(selector: unknown, labels: ReadonlyMap<string, unknown>): boolean {
   if (selector === undefined || selector === null) return false;
   const expressions = field(selector, 'matchExpressions');
@@ -36,7 +36,7 @@ function meets(requirement: unknown, labels: ReadonlyMap<string, unknown>): bool
   return (value !== undefined) === (operator === 'Exists');
 }
 
-/** A label selector as `kubectl get --selector` takes it; `''` for none. */
+/** Formats a label selector for `kubectl get --selector`. Empty if there is none. */
 export function selectorText(selector: unknown): string {
   const labels = Object.entries(field(selector, 'matchLabels') ?? {}).map(([key, value]) => `${key}=${String(value)}`);
   const expressions = field(selector, 'matchExpressions');

@@ -11,20 +11,23 @@ import { changeOf } from './caches.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 
 /**
- * What is remembered of every RaftCluster, bound to its UID. Watch events end absence timers here at once, so that no fact
- * is lost between two passes however many events come between them: whoever puts a memory must have read it in the
- * same turn.
+ * The in-memory state of every RaftCluster, bound to its UID. Watch events cancel absence timers here immediately, so
+ * none is missed however many arrive between two reconciles. A caller of `put` must therefore have read the memory in
+ * the same turn of the event loop.
  */
 export class MemoryStore {
   readonly #clock: Clock;
-  /** By namespace, then by name: an event concerns one namespace only. */
+  /** By namespace, then by name, because an event affects only one namespace. */
   readonly #byNamespace = new Map<string, Map<string, Memory>>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** `longestAct`: how long a removal that a predecessor of a new RaftCluster sent may still take effect, milliseconds. */
+  /**
+   * `longestAct` is how long a removal sent for an earlier RaftCluster of this name may still take effect, in
+   * milliseconds.
+   */
   getOrCreate(cluster: CachedCluster, longestAct: number): Memory {
     const known = this.get(cluster);
     if (known) return known;
@@ -37,13 +40,12 @@ export class MemoryStore {
     return fresh;
   }
 
-  /** What is remembered already; looking adds nothing. */
   get({ namespace, name, uid }: CachedCluster): Memory | undefined {
     const memory = this.#byNamespace.get(namespace)?.get(name);
     return memory?.uid === uid ? memory : undefined;
   }
 
-  /** Whether anybody of the RaftCluster `namespace/name` is sighted to be gone. */
+  /** Whether the RaftCluster `namespace/name` has a running absence timer. */
   hasAbsenceTimers(key: string): boolean {
     const [namespace = '', name = ''] = key.split('/');
     return (this.#byNamespace.get(namespace)?.get(name)?.absenceTimers.size ?? 0) > 0;
@@ -54,7 +56,7 @@ export class MemoryStore {
     this.#byNamespace.set(namespace, names.set(name, memory));
   }
 
-  /** Begins absence timers that are new, and ends none. Answers whether there are any. */
+  /** Adds the timers that are new, and cancels none. Returns whether any was new. */
   startAbsenceTimers(cluster: CachedCluster, absenceTimers: AbsenceTimers): boolean {
     const memory = this.get(cluster);
     if (!memory || [...absenceTimers].every(([key, { since }]) => memory.absenceTimers.get(key)?.since === since))
@@ -63,32 +65,32 @@ export class MemoryStore {
     return true;
   }
 
-  /** A removal of this process is on its way. */
+  /** Records a removal request that this process is sending. */
   startRemoval(cluster: CachedCluster, attempt: RemovalAttempt): void {
     const memory = this.get(cluster);
     if (memory) this.put(cluster, { ...memory, attempt });
   }
 
-  /** Revises what is known of the removal in flight, if it still is that of this very RaftCluster. */
+  /** Updates the removal in flight, unless it or the RaftCluster has been replaced. */
   updateRemoval(cluster: CachedCluster, startedAt: string, change: Partial<RemovalAttempt>): void {
     const memory = this.get(cluster);
     if (memory?.attempt?.startedAt === startedAt)
       this.put(cluster, { ...memory, attempt: { ...memory.attempt, ...change } });
   }
 
-  /** The API server refused a step towards the wanted size. */
+  /** Records that a scaling step was refused. */
   recordRefusedStep(cluster: CachedCluster, refusedStep: NonNullable<Memory['refusedStep']>): void {
     const memory = this.get(cluster);
     if (memory) this.put(cluster, { ...memory, refusedStep });
   }
 
-  /** A leader was asked to hand over. */
+  /** Records that a leadership transfer was requested. */
   recordTransfer(cluster: CachedCluster, leadershipTransfer: NonNullable<Memory['leadershipTransfer']>): void {
     const memory = this.get(cluster);
     if (memory) this.put(cluster, { ...memory, leadershipTransfer });
   }
 
-  /** How the API server responded to a request of the disruption guard. */
+  /** Records the state of a budget write or an eviction. */
   recordGuardWrite(
     cluster: CachedCluster,
     refusals: Pick<Memory, 'isWritingBudget' | 'refusedBudget' | 'refusedEviction'>,
@@ -97,7 +99,7 @@ export class MemoryStore {
     if (memory) this.put(cluster, { ...memory, ...refusals });
   }
 
-  /** A new pod was to get its place, or its vote: how long it was gone before says nothing any more. */
+  /** Records a request to add or promote a learner, and cancels the pod's absence timer, which is now meaningless. */
   recordLearnerChange(cluster: CachedCluster, pod: string, learnerChange: NonNullable<Memory['learnerChange']>): void {
     const memory = this.get(cluster);
     if (memory)
@@ -135,7 +137,10 @@ export class MemoryStore {
     }
   }
 
-  /** A RaftCluster that has no status, or is younger than that, may have had a predecessor whose removal still acts. */
+  /**
+   * A RaftCluster without a status, or younger than `longest`, may have had a predecessor whose removal can still take
+   * effect.
+   */
   #quietPeriod({ status, metadata }: CachedCluster, longest: number): number {
     const isNew = 'invalid' in status || status.observedGeneration === undefined;
     const created = parseTime(metadata.creationTimestamp) ?? 0;

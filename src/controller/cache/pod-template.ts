@@ -23,7 +23,7 @@ export function specOf(container: unknown): ContainerSpec {
   for (const variable of listIn(field(container, 'env'))) {
     const [name, value] = [String(field(variable, 'name')), field(variable, 'value')];
     if (field(variable, 'valueFrom') !== undefined) env.set(name, `$(${name})`);
-    // etcd ignores a variable that is empty.
+    // etcd ignores an empty variable.
     else if (typeof value === 'string' && value !== '') env.set(name, expand(value, env));
   }
   const words = [...listIn(field(container, 'command')), ...listIn(field(container, 'args'))];

@@ -26,16 +26,16 @@ export interface ReadableCluster extends ReportableCluster {
 export interface CachedSet extends Identified, SetFacts {}
 
 export interface CachedPod extends Identified, PodFacts {
-  /** The StatefulSet that controls it, by name. */
+  /** The name of the StatefulSet that controls the pod. */
   readonly ownerName: string | null;
-  /** The headless Service under which DNS knows the pod, by name. */
+  /** The name of the headless Service in the pod's DNS name. */
   readonly subdomain: string | null;
   readonly ready: boolean;
   /** See `packLabels`. */
   readonly labels: string;
 }
 
-/** `before`: an earlier state of it on the same server, if one is known. */
+/** `before` is an earlier version of the object from the same API server, if known. */
 export function projectCluster(object: KubeObject, before?: CachedCluster): CachedCluster {
   const decoded = decodeRaftCluster(object, before);
   const { name, namespace, uid, resourceVersion } = decoded.metadata;
@@ -125,8 +125,8 @@ function sharedOr<T>(value: unknown, otherwise: T): string | T {
 }
 
 /**
- * As the StatefulSet controller reads `maxUnavailable` (`getStatefulSetMaxUnavailable`): a percentage is of `replicas`,
- * rounded down, and at least one pod may always go. `Recreate` takes all pods together, `OnDelete` none.
+ * Follows the StatefulSet controller's `getStatefulSetMaxUnavailable`: a percentage of `replicas` is rounded down, and
+ * the minimum is one pod. `Recreate` replaces all pods at once, and `OnDelete` none.
  */
 function maxUnavailableOf(strategy: unknown, replicas: number): number {
   const type = field(strategy, 'type');
@@ -165,10 +165,10 @@ function numberOr(value: unknown, otherwise: number): number {
  * minutes. Milliseconds.
  */
 const shortRun = 600_000;
-/** The kubelet starts a container again at once: a single early end is nothing yet. */
+/** The kubelet restarts a container immediately, so one early exit is not yet a crash loop. */
 const minRestarts = 2;
 
-/** Whether a container of the pod has been started again and again, and its last run was over soon. */
+/** Whether a container of the pod has restarted repeatedly, and its last run was short. */
 function isCrashLooping(podStatus: unknown): boolean {
   return ['containerStatuses', 'initContainerStatuses'].some((name) =>
     listIn(podStatus, name).some(isContainerCrashLooping),
@@ -214,16 +214,16 @@ function timeIn(state: unknown, name: string): number | undefined {
   return typeof time === 'string' ? parseTime(time) : undefined;
 }
 
-/** This operator, as its requests name it. */
+/** This operator's field manager. */
 const ownManager = 'raftcluster-operator';
-/** What autoscalers write through: of all that is done by the scale subresource theirs alone is done again. */
+/** The field manager of autoscalers. Only their writes to the scale subresource recur. */
 const autoscalerManager = 'kube-controller-manager';
-/** Of kubectl's commands a pipeline repeats only these; the others are a person's, once. */
+/** The kubectl commands that pipelines repeat. The others are one-off manual changes. */
 const pipelineManagers: ReadonlySet<string> = new Set(['kubectl-client-side-apply', 'kubectl-replace']);
 
 /**
- * The last write of a StatefulSet by a tool that writes it again and again, as far as its managed fields tell: of the one
- * that gave it the size that it has, or else of whoever wrote last.
+ * The last write to a StatefulSet by a tool that writes repeatedly, according to its managed fields. Prefers the tool
+ * that owns `replicas`, then the most recent one.
  */
 function releaseIn({ managedFields }: ObjectMeta): ManagerWrite | undefined {
   if (!Array.isArray(managedFields)) return undefined;

@@ -4,7 +4,7 @@ import type { Resource } from '../../kube/resource.ts';
 
 export const raftClusters: Resource = { group, version, plural, namespaced: true };
 
-/** What a RaftCluster is called in queues and logs: `namespace/name`. */
+/** The key of a RaftCluster in queues and logs. */
 export function keyOf({ namespace, name }: Pick<Identified, 'namespace' | 'name'>): string {
   return `${namespace}/${name}`;
 }

@@ -28,7 +28,7 @@ interface WatchOptions {
   readonly namespace: string | undefined;
 }
 
-/** The three kinds that the operator watches. */
+/** Watches RaftClusters, StatefulSets and pods. */
 export class Watches {
   readonly clusters: Reflector<CachedCluster>;
   readonly sets: Reflector<CachedSet>;
@@ -45,23 +45,22 @@ export class Watches {
     this.pods = this.#reflect(options, pods, podNameLabel, projectPod, (event) => this.#listener?.onPod(event));
   }
 
-  /** Watches until the signal aborts; `listener` is told of everything from the start. */
+  /** Watches until the signal aborts. `listener` receives every event, including those of the initial list. */
   async run(listener: WatchListener, signal: AbortSignal): Promise<void> {
     this.#listener = listener;
     await Promise.all([this.clusters.run(signal), this.sets.run(signal), this.pods.run(signal)]);
   }
 
-  /** Resolves when the caches hold everything. */
+  /** Resolves when all caches have synced. */
   async synced(): Promise<void> {
     await this.#synced.promise;
   }
 
-  /** Whether the caches hold everything. */
   get hasSynced(): boolean {
     return [this.clusters, this.sets, this.pods].every(({ state }) => state.synced);
   }
 
-  /** What keeps the caches from being complete, for people. */
+  /** Describes each watch that is failing or has not synced. */
   unready(): readonly string[] {
     return [this.clusters, this.sets, this.pods].flatMap(({ state }, index) => {
       const kind = ['RaftClusters', 'StatefulSets', 'Pods'][index] ?? '';
@@ -70,7 +69,7 @@ export class Watches {
     });
   }
 
-  /** How long ago each watch was heard. */
+  /** Reports the time since each watch last heard from the API server. */
   samples(clock: Pick<Clock, 'now'>): Sampled {
     const watches = { raftclusters: this.clusters, statefulsets: this.sets, pods: this.pods };
     return {
@@ -109,7 +108,7 @@ export class Watches {
   }
 }
 
-/** What went wrong with a watch, and what a person does about it. */
+/** Describes a watch failure, with the fix if one is known. */
 function describe(kind: string, { code, message }: KubeError): string {
   if (code === 'unknownKind' && kind.toLowerCase() === raftClusters.plural) {
     return `${kind}: waiting for the CRD to be installed (kubectl apply -f crds/raftclusters.yaml)`;

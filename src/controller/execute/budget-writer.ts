@@ -16,9 +16,9 @@ import { keyOf, raftClusters } from '../cache/resource.ts';
 import type { ReconcileLogs } from '../report/reconcile-logs.ts';
 import { admissionTimeout, finishesSoon } from './execution.ts';
 
-/** Reads pass no admission. Milliseconds. */
+/** Milliseconds. Reads are not delayed by admission webhooks. */
 const readTimeout = 5000;
-/** Milliseconds until a failed write is tried again: after a refusal, and after an error that may pass. */
+/** Milliseconds until a failed write is retried: after a refusal, and after a transient error. */
 const retryAfter = { refusal: 10_000, error: 1000 };
 /** The disruption controller writes the status of the same object, often just when pods change. */
 const tightenAttempts = 3;
@@ -100,7 +100,7 @@ export class BudgetWriter {
     if (metadata.resourceVersion !== cluster.resourceVersion) throw staleBudget(cluster, 'may no longer be desired');
   }
 
-  /** Throws `StaleReadError` unless the budget is the RaftCluster's own, and says what the decision assumed. */
+  /** Throws `StaleReadError` unless the RaftCluster owns the budget and it matches what the decision assumed. */
   async #read(cluster: CachedCluster, { from, quorum }: BudgetChange): Promise<KubeObject | undefined> {
     const { client, budgets, stopping: signal } = this.#options;
     const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name) };
@@ -162,7 +162,7 @@ export class BudgetWriter {
       : client.create(podDisruptionBudgets, object, options);
   }
 
-  /** Remembers a failure for the next status. A conflict is none: the next attempt reads the new version. */
+  /** Remembers a failure for the next status. A conflict does not count: the next attempt reads the new version. */
   #fail(cluster: CachedCluster, thrown: unknown): never {
     const { memories, clock, logs } = this.#options;
     const error = KubeError.from(thrown, 'PodDisruptionBudget');

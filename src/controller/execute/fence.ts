@@ -18,17 +18,17 @@ export interface FenceOptions {
   readonly client: Pick<KubeClient, 'get'>;
   readonly statuses: Pick<StatusStore, 'write' | 'updateCache'>;
   readonly clock: Clock;
-  /** Whether this process leads and is not being stopped. */
+  /** Whether this process is the leader and is not shutting down. */
   readonly mayAct: () => boolean;
 }
 
-/** What rests on reads that must not grow old. */
+/** An action whose confirming reads expire. */
 interface Fenced {
-  /** When the oldest of them began, monotonic milliseconds. */
+  /** When the oldest confirming read began, in monotonic milliseconds. */
   readonly firstReadAt: number;
 }
 
-/** The last clause of the removal rule (§3, "Fence"): what stands between an order and its request. */
+/** The last safety check before a request: the record is stored, the reads are recent, and this replica still leads. */
 export class Fence {
   readonly #options: FenceOptions;
 
@@ -36,16 +36,16 @@ export class Fence {
     this.#options = options;
   }
 
-  /** Whether a request may be sent in this very turn. */
+  /** Whether a request may be sent in the current turn of the event loop. */
   isOpen({ firstReadAt }: Fenced): boolean {
     const { clock, mayAct } = this.#options;
     return clock.now().monotonic - firstReadAt <= fenceWindow && mayAct();
   }
 
   /**
-   * Writes the record onto the state that was read; again if only things changed that do not matter. Answers the
-   * RaftCluster with the record in it. Throws `StaleReadError`, or `KubeError`: after some of its codes the record may have been
-   * written.
+   * Writes the record onto the version that was read, and retries after a conflict if nothing relevant changed. Returns
+   * the RaftCluster with the record. Throws `StaleReadError` or `KubeError`. After some `KubeError` codes, the record
+   * may have been written.
    */
   async writeRecord(cluster: ReadableCluster, action: Fenced, status: RaftClusterStatus): Promise<ReportableCluster> {
     const { statuses, clock } = this.#options;
@@ -66,7 +66,7 @@ export class Fence {
     );
   }
 
-  /** Takes the record out of the status again (`NotSent`: no entry). */
+  /** Deletes the record of a removal that was not sent, without adding a history entry. */
   async withdrawRecord(cluster: ReportableCluster): Promise<void> {
     const { removal: _, ...status } = cluster.status;
     await this.#options.statuses.write(cluster, status, { timeout: recordTimeout });
@@ -77,7 +77,7 @@ export class Fence {
     const object = await this.#options.client.get(raftClusters, { namespace, name }, { timeout: recordTimeout });
     const now = projectCluster(object);
     if (isSameFence(cluster, now)) return now;
-    // The watch may be late.
+    // The watch may lag.
     this.#options.statuses.updateCache(now);
     throw new StaleReadError(`RaftCluster ${namespace}/${name} has changed since it was read`);
   }

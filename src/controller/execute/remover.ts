@@ -16,7 +16,7 @@ interface RemoverOptions {
   readonly accesses: AdminAccessCache;
   readonly clock: Clock;
   readonly logs: ReconcileLogs;
-  /** Asks for another pass over the key, at once. */
+  /** Queues another reconcile of a key. */
   readonly requeue: (key: string) => void;
 }
 
@@ -31,7 +31,7 @@ export class Remover {
     this.#options = options;
   }
 
-  /** To be called before the record is written. Until `remove` is called, `takeBack` deletes that record. */
+  /** Call this before the record is written. Until `remove` is called, `withdrawUnsent` deletes that record. */
   markUnsent(cluster: ReportableCluster, { record }: RemoveMember): void {
     this.#unsent.add(keyOf(cluster), cluster.uid, record);
   }
@@ -62,7 +62,7 @@ export class Remover {
       .then((response) => this.#onResponse(execution, response, giveUp.signal));
   }
 
-  /** Takes a record of ours out of the status that never led to a request. Answers whether there was one. */
+  /** Deletes the removal record if this process wrote it and sent no request. Returns whether it did. */
   async withdrawUnsent(cluster: ReportableCluster): Promise<boolean> {
     const { removal } = cluster.status;
     const key = keyOf(cluster);
@@ -74,7 +74,7 @@ export class Remover {
     return true;
   }
 
-  /** No removal is in flight any more: a request that still waits for its answer only holds up the next. */
+  /** Aborts the request of a finished removal, which would otherwise delay the next one. */
   abortRequest(key: string): void {
     this.#inFlight.get(key)?.abort();
   }
@@ -84,7 +84,7 @@ export class Remover {
     this.#unsent.forget(key);
   }
 
-  /** What the store answered is kept for people, unless we stopped listening; only that nothing was sent ends the record. */
+  /** Keeps the response for the status, unless the request was aborted. Only `notSent` ends the record. */
   #onResponse(
     { cluster, action, access, log }: StoreExecution<RemoveMember>,
     response: RemovalResponse,
@@ -134,18 +134,18 @@ function describeResponse(response: RemovalResponse): string {
   }
 }
 
-/** What tells a record from every other: two operators that believe they lead may begin in one millisecond. */
+/** Identifies a record. Two replicas that both believe they lead may start one in the same millisecond. */
 type RecordId = Pick<RemovalRecord, 'holder' | 'startedAt'>;
 
-/** More records than that are never in doubt at once: a status holds one. */
+/** A status holds one record, so more than this many are never in doubt at once. */
 const maxUnsent = 16;
 
 /**
- * The records of this process that are known never to have led to a request: should one stand in a status, it is taken
- * out again. It may come to stand there late, when the write of it timed out.
+ * The records of this process for which no request was sent. One that appears in a status is withdrawn. It can appear
+ * late, if its write timed out.
  */
 export class UnsentRecords {
-  /** The records, by RaftCluster; bound to its UID. */
+  /** By RaftCluster key, bound to its UID. */
   readonly #known = new Map<string, { readonly uid: string; readonly records: Set<string> }>();
 
   add(key: string, uid: string, record: RecordId): void {

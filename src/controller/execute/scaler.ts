@@ -9,12 +9,15 @@ import type { CachedCluster } from '../cache/projections.ts';
 import type { FreshState } from '../observe/observer.ts';
 import type { Execution } from './execution.ts';
 
-/** Milliseconds for the request: it takes effect at once or, since it names the state it is about, never. */
+/** Milliseconds. The request is conditional on a resourceVersion, so it takes effect immediately or never. */
 const scaleTimeout = 1000;
-/** A refusal stands for so long before the step is tried again: somebody may have given the permission. Milliseconds. */
+/** Milliseconds until a refused step is retried. The permission may have been granted by then. */
 const retryAfter = 10_000;
 
-/** A verdict of the scale-down guard (config/guard). When its policy cannot be evaluated, the denial has only the name. */
+/**
+ * Matches a denial by the scale-down guard (config/guard), which the API server reports only as text. If the policy
+ * cannot be evaluated, the denial has only its name and must not match.
+ */
 const guardVerdict = /'raftcluster-scale-down-enforce'.* risks the quorum of /s;
 
 export interface ScalerOptions {
@@ -57,7 +60,10 @@ export class Scaler {
     this.#refuse(cluster, to, refusal);
   }
 
-  /** Answers why it was refused. Throws `StaleReadError` when the set has changed since it was read. */
+  /**
+   * Returns why the request was refused, if it was. Throws `StaleReadError` if the StatefulSet changed since it was
+   * read.
+   */
   async #update(
     { cluster: { namespace }, versions }: FreshState,
     { set: name, to: replicas }: Replicas,
@@ -78,7 +84,7 @@ export class Scaler {
     }
   }
 
-  /** Why the new pod could not start, or why nobody knows. */
+  /** Why the new pod could not start, or why its PVCs cannot be checked. */
   async #oldPvcProblem(namespace: string, { claims, message }: OldPvcs): Promise<string | undefined> {
     try {
       const found = await Promise.all(claims.map(async (claim) => this.#exists(namespace, claim)));
@@ -105,7 +111,7 @@ export class Scaler {
   }
 }
 
-/** A policy says what it wants itself; a permission that is missing is ours to name. */
+/** A policy's denial explains itself. For a missing permission, adds how to grant it. */
 function explainRefusal({ message }: KubeError): string {
   if (!/cannot (get|update) resource/.test(message)) return message;
   return `The operator lacks permission for planned scaling: install config/rbac-scaling, or set rbac.scaleStatefulSets in the chart (${message}).`;

@@ -38,7 +38,7 @@ export class DataReader {
     this.#hashes = new HashReader(clock);
   }
 
-  /** What shows whether members still have their data: PVCs, and a comparison. At rest it sends no request. */
+  /** Reads the PVCs and hashes that show whether members still have their data. At rest it sends no request. */
   async readHistory(
     cluster: ReadableCluster,
     access: AdminAccess,
@@ -65,7 +65,7 @@ export class DataReader {
     return { ...pvcs, comparison: await this.#hashes.read(query, signal) };
   }
 
-  /** Undefined: nobody is new, and nobody missing. */
+  /** Undefined if no member is new or missing. With `cacheKey`, a result up to a second old is reused. */
   async readDisks(
     cluster: ReadableCluster,
     readings: readonly Reading[],

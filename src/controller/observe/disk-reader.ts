@@ -11,7 +11,7 @@ import type { Clock } from '../../ports/clock.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { isStoreContainer } from '../cache/pod-template.ts';
 
-/** Milliseconds for one read: three follow each other, and the fence allows 3 s for everything. */
+/** Milliseconds per read. Three run in sequence, and the fence allows 3 s in total. */
 const timeout = 800;
 
 /** Bounds the requests while a burst of pod events causes several reconciles a second. Milliseconds. */
@@ -103,7 +103,7 @@ export class DiskReader {
     return { claim, volume: await this.#get(persistentVolumes, { name: volume }, signal) };
   }
 
-  /** A 404 for the name, or one for other storage has it. Whatever else goes wrong proves nothing. */
+  /** True on a 404, or if a volume for different storage now has the name. Any other failure is inconclusive. */
   async #isGone({ name, uid, storage }: Volume, signal: AbortSignal): Promise<boolean> {
     try {
       const volume = await this.#get(persistentVolumes, { name }, signal);
@@ -144,10 +144,10 @@ interface BoundClaim {
   readonly volume: KubeObject;
 }
 
-/** Volumes that hold no data of a member, or go with the pod. */
+/** Volume types that hold no member data, or are deleted with the pod. */
 const transientVolumes = new Set(['configMap', 'downwardAPI', 'emptyDir', 'image', 'projected', 'secret']);
 
-/** The claims that a pod names; unknown where it keeps data in another way. */
+/** The names of a pod's PVCs. Unknown if it may store data anywhere else. */
 function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): readonly string[] | UnknownDisk {
   const spec = field(object, 'spec');
   const volumes = listIn(field(spec, 'volumes')).filter((volume) => !isOnlyRead(field(volume, 'name'), spec));
@@ -170,7 +170,7 @@ function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): readonly 
 
 const isLasting = true;
 
-/** Whether containers mount it, and none may write to it: such a volume holds no data of a member. */
+/** Whether every mount of the volume is read-only. Such a volume holds no member data. */
 function isOnlyRead(volume: unknown, spec: unknown): boolean {
   const containers = [...listIn(field(spec, 'containers')), ...listIn(field(spec, 'initContainers'))];
   const mounts = containers
@@ -181,9 +181,9 @@ function isOnlyRead(volume: unknown, spec: unknown): boolean {
 
 const knownVolumes = new Set([...transientVolumes, 'ephemeral', 'persistentVolumeClaim']);
 
-/** What a pod has for a disk, by its claims and their volumes as they were just read, at wall time `wall`. */
+/** Identifies a pod's disk from its PVCs and their volumes, as read at wall time `wall`. */
 function podDisk(pod: KubeObject, bound: readonly BoundClaim[], wall: number): PodDisk | UnknownDisk {
-  // Before that something may still be filling it, such as a restore in an init container.
+  // Until the pod starts, the volume may still be filled, for example by a restore in an init container.
   if (runsOf(pod).length === 0) return { unknown: `pod ${pod.metadata.name} has not started yet` };
   const volumes = bound.map(({ volume: { metadata, ...object } }) => ({
     name: metadata.name,
@@ -197,7 +197,10 @@ function podDisk(pod: KubeObject, bound: readonly BoundClaim[], wall: number): P
   return { podUid: pod.metadata.uid, volumes, doubt: bound.flatMap((each) => doubtOf(pod, each, wall) ?? [])[0] };
 }
 
-/** Where the data lies, whatever the volume is called: an administrator may make a volume anew for storage that was kept. */
+/**
+ * Identifies the backing storage regardless of the volume's name. An administrator may recreate a volume for retained
+ * storage.
+ */
 function storageOf(spec: unknown): string | undefined {
   const [driver, volumeHandle] = ['driver', 'volumeHandle'].map((name) => field(field(spec, 'csi'), name));
   if (typeof driver === 'string' && typeof volumeHandle === 'string') return `${driver} ${volumeHandle}`;
@@ -214,16 +217,16 @@ function nodesIn(spec: unknown): readonly string[] {
   return [...new Set(values.map(String))].toSorted();
 }
 
-/** Velero puts it on all that it restores, and may fill a volume from within the pod. */
+/** Velero puts this label on everything that it restores, and may fill a volume from within the pod. */
 const restoredBy = 'velero.io/restore-name';
 
-/** Of a container that ends soon each time: its back-off, at most, and its run. Milliseconds. */
+/** The longest backoff of a crash-looping container, plus one run. Milliseconds. */
 const maxCrashCycle = 360_000;
 
 /**
- * Why a claim may have data; undefined: it was made without, and no member can have lived on it for long, since every
- * container that may run the store has exited about as often as one that never comes up. A clock of ours that is slow is corrected by
- * the newest time of the pod.
+ * Why a PVC may hold data. Undefined if it was created empty and no member can have run on it for long, because every
+ * container that may run the store has restarted about as often as one that never comes up. The pod's newest timestamp
+ * corrects for a slow operator clock.
  */
 function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): string | undefined {
   const spec = field(claim, 'spec');
@@ -232,7 +235,7 @@ function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): 
     return `PersistentVolumeClaim ${claim.metadata.name} was created from a snapshot, clone or backup`;
   const isItsOwn = field(field(field(volume, 'spec'), 'claimRef'), 'uid') === claim.metadata.uid;
   const createdAt = timeIn(claim.metadata, 'creationTimestamp') ?? Infinity;
-  // Of an administrator, say: somebody may have kept or moved the data on it.
+  // An administrator may have created this volume for data that was retained or moved.
   if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < createdAt)
     return `PersistentVolume ${volume.metadata.name} existed before its PVC`;
   const restarts = storeContainersOf(pod).map((container) => Number(field(container, 'restartCount') ?? 0));
@@ -268,7 +271,7 @@ function containersOf(pod: KubeObject): readonly object[] {
   return listIn(field(field(pod, 'status'), 'containerStatuses'));
 }
 
-/** The present and the last run of each container, as far as there are any. */
+/** The current and previous run of each container, where they exist. */
 function runsOf(pod: KubeObject): readonly unknown[] {
   return containersOf(pod)
     .flatMap((container) => [field(container, 'state'), field(container, 'lastState')])

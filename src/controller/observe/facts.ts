@@ -10,7 +10,7 @@ import type { Settings } from '../../membership/model/settings.ts';
 import type { Caches } from '../cache/caches.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 
-/** Everything about a RaftCluster that the caches and the answers of a round say. */
+/** Builds the facts about a RaftCluster from the caches and the responses of a poll. */
 export function factsOf(
   caches: Caches,
   cluster: CachedCluster,
@@ -76,8 +76,8 @@ function rivalsOf(
 }
 
 /**
- * The pods of the sets, and of every name that may have to be absent whether it is. By the watch, which sees every pod
- * that a StatefulSet labelled; before anything is removed its pod is read by name.
+ * The pods of the StatefulSets, and the presence of every pod that a removal may require to be absent. They come from
+ * the watch, which sees every pod that a StatefulSet labelled. Before a removal, the pod is also read by name.
  */
 function podFacts(
   caches: Caches,
@@ -96,7 +96,7 @@ function podFacts(
   return pods;
 }
 
-/** Everybody whom `known` or an answer names, each once: every node lists the same few, twice over. */
+/** The distinct members in `known` and in the responses. Every node lists the same few members twice. */
 function namedIn(readings: readonly Reading[], known: readonly Named[]): Iterable<Named> {
   const members = new Map<string, Named>();
   const ids = new Set<string>();
@@ -109,7 +109,7 @@ function namedIn(readings: readonly Reading[], known: readonly Named[]): Iterabl
   for (const { result } of readings) {
     if (result.kind !== 'view') continue;
     const { configuration, records } = result.view;
-    // Drivers that remember what they have read give one text one list.
+    // Drivers that cache parsed responses return the same array for the same text.
     if (configuration !== last) configuration.forEach(add);
     last = configuration;
     for (const id of records.keys()) if (!ids.has(id)) add(asNamed(id));

@@ -30,19 +30,19 @@ import { StorePoller } from './poller.ts';
 
 export interface CachedState {
   readonly observation: CachedObservation;
-  /** As it is known after the round: its status may have been amended meanwhile. */
+  /** The version after the poll, whose status may have been amended meanwhile. */
   readonly cluster: ReadableCluster;
 }
 
 export interface FreshState {
   readonly observation: FreshObservation;
-  /** As it was read, with the resourceVersion that a record must be written with. */
+  /** The version that was read. A record must be written with its resourceVersion. */
   readonly cluster: ReadableCluster;
   /** The resourceVersions of the StatefulSets, by name. */
   readonly versions: ReadonlyMap<string, string>;
 }
 
-/** Milliseconds for one uncached read; the fence allows 3 s for everything. */
+/** Milliseconds for one uncached read. The fence allows 3 s in total. */
 const freshReadTimeout = 1500;
 
 /** After a comparison that took longer, the members' responses are too old and are read again. Milliseconds. */
@@ -52,13 +52,13 @@ export interface ObserverOptions {
   readonly caches: Caches;
   readonly client: Pick<KubeClient, 'get'>;
   readonly clock: Clock;
-  /** Whether many RaftClusters wait to be looked at. */
+  /** Whether the work queue is long. */
   readonly isBusy: () => boolean;
   /** Without it, the disruption guard decides nothing. */
   readonly budgets?: BudgetSource;
 }
 
-/** Makes observations: of the caches and one admin round, or afresh. */
+/** Builds observations from a poll of the store, and either the caches or uncached reads. */
 export class Observer {
   readonly #caches: Caches;
   readonly #client: Pick<KubeClient, 'get'>;
@@ -76,7 +76,7 @@ export class Observer {
     this.#data = new DataReader(caches, client, clock, this.#poller);
   }
 
-  /** Of the caches alone: nobody is asked. */
+  /** Observes the caches only, without querying the store. */
   withoutPoll(cluster: CachedCluster): CachedObservation {
     return { freshness: 'cached', ...this.#withBudgets(cluster, factsOf(this.#caches, cluster, [], 'unknown')) };
   }
@@ -112,9 +112,9 @@ export class Observer {
   }
 
   /**
-   * An admin round first, then uncached reads of the sets, and of the pod that has to be gone. Without one, of the RaftCluster,
-   * too; before a removal its record is written onto it as it is known here, which fails if it has changed. Throws `StaleReadError`
-   * when the watches have not delivered yet what the API server says.
+   * Polls the store, then reads the StatefulSets and `absentPod` uncached. Without `absentPod` it also reads the
+   * RaftCluster. A removal needs no such read, because its record is written onto the cached version, which fails if
+   * that has changed. Throws `StaleReadError` if the caches lag behind the API server.
    */
   async fresh(
     cluster: ReadableCluster,
@@ -172,7 +172,7 @@ export class Observer {
     return now && now !== cluster && isSameAfterPoll(cluster, now) ? now : cluster;
   }
 
-  /** Absence is a 404 for that name; anything else that is no object is an error. */
+  /** Only a 404 means absent. Any other failure throws. */
   async #get(
     resource: Resource,
     namespace: string,
@@ -200,12 +200,11 @@ function hasShards({ driver }: AdminAccess): boolean {
   return driver.traits.data.kind === 'shards';
 }
 
-/** Whether lost disks are to be noticed. */
 function detectsLostDisks({ namespace, spec }: ReadableCluster): boolean {
   return settingsOf(namespace, spec).removesLostDisks;
 }
 
-/** The RaftCluster as it was just read, if what is wanted is still what the pass began with. */
+/** Returns the RaftCluster that was just read, or throws if its spec is not the one that the reconcile began with. */
 function expectSameSpec(cluster: ReadableCluster, object: KubeObject | undefined): ReadableCluster {
   const { uid, resourceVersion } = object?.metadata ?? {};
   if (uid === cluster.uid && resourceVersion === cluster.resourceVersion) return cluster;

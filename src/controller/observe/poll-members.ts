@@ -3,14 +3,14 @@ import type { PollNeeds } from '../../membership/state/poll.ts';
 import { AbortWatch } from '../../ports/abort-watch.ts';
 import type { Clock, Timer } from '../../ports/clock.ts';
 
-/** Before a pod is asked that has been asked twice already. Milliseconds. */
+/** Milliseconds to wait before the third and later queries of a pod. */
 const pause = 25;
-/** The same after ten reads. It bounds the rate at a leader whose configuration cannot be verified, round after round. */
-const longPause = 60;
 /**
- * How long the others wait for the pod that led last, and within how much of each other answers are weighed together.
- * Milliseconds.
+ * The pause after ten queries. It limits the request rate at a leader whose configuration cannot be verified, poll
+ * after poll.
  */
+const longPause = 60;
+/** Milliseconds that the other pods wait for the last leader, and within which responses are evaluated together. */
 const paces = { calm: { headStart: 1000, together: 250 }, usual: { headStart: 100, together: 20 } } as const;
 
 interface PolledPod {
@@ -21,26 +21,25 @@ interface PolledPod {
 export interface PollOptions<Pod extends PolledPod> {
   readonly clock: Clock;
   readonly pods: readonly Pod[];
-  /** The pod that led last, or one that may know: what the others say can be judged only once the leader has answered. */
+  /** The last leader, or a pod that may know the leader. Other responses can be evaluated only after the leader's. */
   readonly first?: string | undefined;
-  /** Nothing is expected to be new: the answers are weighed when all are there, and a server that is busy has time. */
+  /** No change is expected, so responses are evaluated once all have arrived, and a busy server gets more time. */
   readonly isCalm?: boolean;
   /** The least time that the others wait for `first`, in milliseconds. */
   readonly headStart?: number | undefined;
-  /** Asks one pod; ends by itself within the request timeout, or early when the signal aborts. */
+  /** Queries one pod. Resolves within the request timeout, or earlier if the signal aborts. */
   readonly query: (pod: Pod, signal: AbortSignal) => Promise<ReadResult>;
-  /** The name of the pod that leads by what another one says. */
+  /** The name of the pod that a response reports as the leader. */
   readonly leaderIn?: (result: ReadResult) => string | undefined;
-  /** Which pods to ask once more, and how long to wait for the others, after the answers so far. */
+  /** Given the responses so far, which pods to query again and how long to wait for the others. */
   readonly needs: (readings: readonly Reading[]) => PollNeeds;
-  /** Ends the round at once. */
+  /** Ends the poll immediately. */
   readonly signal: AbortSignal;
 }
 
 /**
- * One admin round (removal rule §3, "Cached and fresh"): asks the pod that led last, then all others at the same time, and
- * those again whose first answer cannot be judged, until all have answered or enough is known. Who has not answered by
- * then is unknown.
+ * Queries the last leader, then all other pods in parallel, then again those whose response cannot be evaluated. Ends
+ * when all have responded or enough is known. A pod that has not responded by then is unknown.
  */
 export async function pollMembers<Pod extends PolledPod>(options: PollOptions<Pod>): Promise<readonly Reading[]> {
   if (options.pods.length === 0 || options.signal.aborted) return [];
@@ -51,16 +50,16 @@ class Poll<Pod extends PolledPod> {
   readonly #options: PollOptions<Pod>;
   readonly #pods: ReadonlyMap<string, Pod>;
   readonly #readings: Reading[] = [];
-  /** Names of the pods that have yet to answer. */
+  /** Names of the pods with an open request. */
   readonly #pending = new Set<string>();
   readonly #attempts = new Map<string, number>();
   readonly #ended = Promise.withResolvers<void>();
   readonly #abandon = new AbortController();
-  /** Until the others are asked. */
+  /** Starts the queries of the other pods. */
   #headStartTimer: Timer | undefined;
-  /** Until the answers so far are weighed. */
+  /** Evaluates the responses so far. */
   #evaluationTimer: Timer | undefined;
-  /** When the round ends whoever still hangs. */
+  /** Ends the poll even if requests are still open. */
   #deadline: { readonly at: number; readonly timer: Timer } | undefined;
   readonly #pace: { readonly headStart: number; readonly together: number };
 
@@ -80,12 +79,12 @@ class Poll<Pod extends PolledPod> {
     } finally {
       watch.end();
       for (const timer of [this.#deadline?.timer, this.#headStartTimer, this.#evaluationTimer]) timer?.cancel();
-      // Who still hangs is given up, so that the next round does not wait behind this one's request.
+      // Abort open requests, so that the next poll does not wait behind them.
       if (this.#pending.size > 0) this.#abandon.abort();
     }
   }
 
-  /** Asks one that has not been asked before the others; false: there is none. */
+  /** Queries one pod ahead of the others. Returns false if it is unknown or was already queried. */
   #startFirst(name = ''): boolean {
     const pod = this.#pods.get(name);
     if (!pod || this.#attempts.has(name)) return false;
@@ -152,7 +151,7 @@ class Poll<Pod extends PolledPod> {
     return this.#pending.values().some((name) => this.#attempts.get(name) === 1 || again.includes(name));
   }
 
-  /** The earliest end counts, as long as every answer since says that there is one. */
+  /** Keeps the earliest deadline, unless a later evaluation sets none. */
   #setDeadline(patience: number | undefined): void {
     const { clock } = this.#options;
     const at = patience === undefined ? Infinity : clock.now().monotonic + patience;

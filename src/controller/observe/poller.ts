@@ -15,7 +15,6 @@ import type { ReadableCluster } from '../cache/projections.ts';
 import { factsOf, usableSettings } from './facts.ts';
 import { pollMembers } from './poll-members.ts';
 
-/** Whose pods are asked, and by what. */
 interface PollRequest {
   readonly cluster: ReadableCluster;
   readonly access: AdminAccess;
@@ -25,34 +24,34 @@ interface PollRequest {
 
 interface Round {
   readonly readings: readonly Reading[];
-  /** Who claimed to lead when the answers were weighed last. */
+  /** The member that claimed leadership at the last evaluation. */
   readonly claim: PollAssessment['claim'];
 }
 
 interface PollMode {
-  /** Nothing is expected to be new. */
+  /** No change is expected. */
   readonly isCalm: boolean;
   /** Also read the leader's signs of life. */
   readonly closely: boolean;
 }
 
-/** Milliseconds for one request to the leader; the fence allows 3 s for everything. */
+/** Milliseconds for one request to the leader. The fence allows 3 s in total. */
 const leaderTimeout = 1500;
 
-/** Asks the pods of a RaftCluster what they say of themselves and of the credentials. */
+/** Queries the pods of a RaftCluster for their Raft state, and for the permissions of the credentials. */
 export class StorePoller {
   readonly #caches: Caches;
   readonly #clock: Clock;
   readonly #isBusy: () => boolean;
 
-  /** `isBusy`: many others wait to be asked. */
+  /** `isBusy` reports whether the work queue is long. */
   constructor(caches: Caches, clock: Clock, isBusy: () => boolean) {
     this.#caches = caches;
     this.#clock = clock;
     this.#isBusy = isBusy;
   }
 
-  /** The token goes only to pods that a StatefulSet of the spec, as it is now, controls. */
+  /** Credentials are sent only to pods that a StatefulSet in the current spec controls. */
   podsToQuery({ namespace, spec }: ReadableCluster): readonly AddressedPod[] {
     const pods: AddressedPod[] = [];
     for (const { statefulSet } of spec.members) {
@@ -62,17 +61,18 @@ export class StorePoller {
     return pods;
   }
 
-  /** One round; `isCalm`: nothing is expected to be new. Whether the credentials may remove has time until the next one while many wait, or until a removal. */
+  /** Polls once. While the queue is long, the permission probe is deferred to a later poll or a removal. */
   async poll(request: PollRequest, isCalm: boolean): Promise<readonly Reading[]> {
-    // Once a pod is gone, a sign of life will decide.
+    // Once a pod is absent, the decision depends on signs of life.
     const round = await this.#round(request, { isCalm, closely: request.memory.absenceTimers.size > 0 });
     if (!this.#isBusy()) await this.#probePermission(request, round);
     return round.readings;
   }
 
   /**
-   * One round, then the leader once more: it may have lost leadership meanwhile, and the connection for removals is open then.
-   * Only that read includes the signs of life, so it is repeated for any pod that turns out to lead instead.
+   * Polls, then reads the leader again, because it may have lost leadership meanwhile. That read also opens the
+   * connection for removals. Only it includes the signs of life, so it is repeated for any pod that turns out to lead
+   * instead.
    */
   async pollToConfirm(request: PollRequest): Promise<readonly Reading[]> {
     const round = await this.#round(request, { isCalm: false, closely: false });
@@ -141,7 +141,7 @@ export class StorePoller {
     return pollNeeds(facts, settingsOf(cluster.namespace, cluster.spec), memory, this.#clock.now().monotonic);
   }
 
-  /** Asks the claimed leader whether the credentials may remove, unless it has said so. */
+  /** Queries the claimed leader for whether the credentials may remove members, unless that is known. */
   async #probePermission(request: PollRequest, round: Round): Promise<void> {
     const { access, signal } = request;
     const leader = this.#claimedLeader(request, round);
@@ -150,14 +150,14 @@ export class StorePoller {
     access.recordPermission(leader.uid, kind === 'unauthorized' ? 'unknown' : kind);
   }
 
-  /** The pod that claimed to lead, if it is still the one that was asked. */
+  /** The pod that claimed leadership, unless it has been replaced since. */
   #claimedLeader({ cluster }: PollRequest, { claim }: Pick<Round, 'claim'>): AddressedPod | undefined {
     const pod = claim && this.#caches.pod(cluster.namespace, claim.pod);
     return pod && pod.uid === claim.podUid && isAddressed(pod) ? pod : undefined;
   }
 }
 
-/** The pod that led last by what the status tells; where that is none of these, one that may know who leads. */
+/** The last leader according to the status, or else a Ready pod that may know the leader. */
 function firstPodToQuery(
   pods: readonly AddressedPod[],
   { status: { leader, leaderPodUid } }: ReadableCluster,
@@ -167,14 +167,14 @@ function firstPodToQuery(
   return last ?? pods.find(({ ready, terminating }) => ready && !terminating)?.name;
 }
 
-/** The pod that leads by what another one says. */
+/** The pod that a follower reports as the leader. */
 function leaderIn(result: ReadResult, pods: readonly AddressedPod[], settings: Settings): string | undefined {
   if (result.kind !== 'view' || result.view.role === 'Leader') return undefined;
   const { leaderId, leaderName, configuration } = result.view;
   return podOf(leaderId === null ? undefined : (leaderName ?? nameOf(leaderId, configuration)), pods, settings);
 }
 
-/** Whose member has this name. */
+/** The pod whose member has this name. */
 function podOf(member: string | undefined, pods: readonly AddressedPod[], settings: Settings): string | undefined {
   if (member === undefined) return undefined;
   return pods.find(({ name }) => expectedName(name, settings) === member)?.name;

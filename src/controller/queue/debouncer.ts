@@ -23,7 +23,6 @@ export class Debouncer {
     this.#queue = queue;
   }
 
-  /** An event concerns this RaftCluster. */
   add(key: string): void {
     const now = this.#clock.now().monotonic;
     this.#count(key, now);

@@ -23,7 +23,10 @@ const batchSize = 16;
 /** The longest interval between two batches, in milliseconds. */
 const maxBatchInterval = 1000;
 const maxBatchSize = 20;
-/** A batch starts in groups of this size, this many milliseconds groupInterval, so that a removal never waits behind a whole batch. */
+/**
+ * A batch starts in groups of this size, this many milliseconds apart, so that a removal never waits behind a whole
+ * batch.
+ */
 const [groupSize, groupInterval] = [8, 50];
 /** How many batches are searched for a free slot. */
 const maxSearched = 200;
@@ -32,11 +35,11 @@ interface Timing {
   readonly now: number;
   readonly wakeAt: number;
   readonly random: Random;
-  /** How many RaftClusters there are. */
+  /** The number of RaftClusters. */
   readonly clusters: number;
 }
 
-/** When RaftClusters are polled. */
+/** Schedules the polls of all RaftClusters in batches. */
 export class PollSchedule {
   /** The size of each batch, by its start time. */
   readonly #planned = new Map<number, number>();

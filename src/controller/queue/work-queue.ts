@@ -2,45 +2,45 @@ import type { Clock, Timer } from '../../ports/clock.ts';
 import type { Metrics } from '../../ports/metrics.ts';
 import type { Random } from '../../ports/random.ts';
 
-/** How long a key that failed waits before it is tried again: doubling, jittered. Milliseconds. */
+/** Milliseconds until a failed key is retried. Doubles, with jitter. */
 const shortestBackoff = 250;
 const longestBackoff = 60_000;
 
-/** So many urgent keys are handed out in a row before another one has its turn. */
+/** After this many urgent keys in a row, a normal key is dispatched. */
 const maxUrgentInRow = 3;
 
 /**
- * So many keys are worked on side by side, not counting those that take longer than `recentFor` milliseconds: where the processor is
- * what everybody waits for, more at once are no quicker, and take more memory for longer.
+ * At most this many keys are processed at once, not counting those running for over `recentFor` milliseconds. When the
+ * CPU is the bottleneck, more concurrency is no faster, and holds more memory for longer.
  */
 const maxRecent = 16;
 const recentFor = 250;
 
-/** Within how long a turn comes that is near, and is over if nobody hangs. Milliseconds. */
+/** Milliseconds within which a queued key is expected to start, and a reconcile to end if no pod hangs. */
 const [soon, brief] = [5000, 250];
 
-/** By which its metrics are known: controller-runtime names a queue after its controller. */
+/** The labels of the queue's metrics. controller-runtime names a queue after its controller. */
 export const queueLabels = { name: 'raftcluster', controller: 'raftcluster' } as const;
 
 /**
- * Keys to be worked on: each at most once at a time and at most once in line. A key that is added while it is being
- * worked on gets its turn afterwards. Of several moments at which a key is wanted the earliest counts. A key that is urgent
- * does not wait behind thousands that are not.
+ * A work queue like client-go's: a key is queued at most once, and processed by one worker at a time. A key that is
+ * added during processing is requeued afterwards. If a key is due at several times, the earliest applies. Urgent keys
+ * do not wait behind thousands of others.
  */
 export class WorkQueue {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #metrics: Metrics;
   readonly #isUrgent: (key: string) => boolean;
-  /** Keys in line and keys being worked on, each with the moment since when it is. */
+  /** Queued keys and keys being processed, each with the time at which it entered that state. */
   readonly #urgent = new Map<string, number>();
   readonly #waiting = new Map<string, number>();
   readonly #processing = new Map<string, number>();
-  /** Of those being worked on the ones that began a moment ago, each until it no longer is one. */
+  /** Keys whose processing began within `recentFor`, each with the timer that removes it. */
   readonly #recent = new Map<string, Timer>();
-  /** Of these the ones that were urgent. */
+  /** The keys in `#recent` that were urgent. */
   readonly #recentUrgent = new Set<string>();
-  /** Wanted once more while being worked on. */
+  /** Keys that were added while being processed. */
   readonly #dirty = new Set<string>();
   readonly #timers = new Map<string, Timer>();
   readonly #failures = new Map<string, number>();
@@ -55,7 +55,7 @@ export class WorkQueue {
     this.#metrics = metrics;
   }
 
-  /** Wanted now. A later moment that was agreed on is forgotten: whoever works on the key says the next. */
+  /** Queues the key now, and cancels its scheduled time. The worker schedules the next one. */
   add(key: string): void {
     if (this.#closed || this.#urgent.has(key)) return;
     const since = this.#waiting.get(key);
@@ -64,12 +64,12 @@ export class WorkQueue {
     else this.#enqueue(key);
   }
 
-  /** Forgets the moment that was agreed on, unless the key is urgent. The caller will add it. */
+  /** Cancels the key's scheduled time, unless it is urgent. The caller must add the key later. */
   postpone(key: string): void {
     if (!this.#isUrgent(key)) this.#cancelTimer(key);
   }
 
-  /** The next key; `undefined` when the queue is closed. Whoever takes one says `done` or `failed`. */
+  /** The next key, or undefined once the queue is closed. The caller must then call `done` or `failed`. */
   async take(): Promise<string | undefined> {
     if (this.#closed) return undefined;
     const taken = new Promise<string | undefined>((resolve) => this.#workers.push(resolve));
@@ -77,13 +77,13 @@ export class WorkQueue {
     return taken;
   }
 
-  /** The key is wanted again at `wakeAt`, monotonic milliseconds, unless it was added meanwhile; Infinity: only then. */
+  /** Schedules the key for `wakeAt` (monotonic milliseconds, or Infinity for never), unless it was added meanwhile. */
   done(key: string, wakeAt: number): void {
     this.#failures.delete(key);
     this.#release(key, wakeAt);
   }
 
-  /** The key is tried again after its backoff, which grows with every failure in a row, unless it was added meanwhile. */
+  /** Retries the key after a backoff that grows with consecutive failures, unless it was added meanwhile. */
   failed(key: string, longest = longestBackoff): void {
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);
@@ -92,25 +92,25 @@ export class WorkQueue {
     this.#release(key, this.#now() + backoff * (0.5 + this.#random.fraction() / 2));
   }
 
-  /** How many wait in line. */
+  /** The number of queued keys. */
   get depth(): number {
     return this.#urgent.size + this.#waiting.size;
   }
 
-  /** Whether its turn is near, or began a moment ago. */
+  /** Whether the key is about to be processed, or processing has just begun. */
   isImminent(key: string): boolean {
     const queuedAt = this.#urgent.get(key) ?? this.#waiting.get(key) ?? -Infinity;
     const since = this.#processing.get(key) ?? -Infinity;
     return this.#now() < Math.max(queuedAt + soon, since + brief);
   }
 
-  /** How long each key has been worked on that still is, milliseconds. */
+  /** The milliseconds for which each key in progress has been processed. */
   ages(): readonly number[] {
     const now = this.#now();
     return Array.from(this.#processing.values(), (since) => now - since);
   }
 
-  /** Hands out nothing more. */
+  /** Stops dispatching keys. */
   close(): void {
     this.#closed = true;
     for (const timer of this.#timers.values()) timer.cancel();
@@ -184,8 +184,8 @@ export class WorkQueue {
   }
 
   /**
-   * Who is not urgent lets those end that are and began a moment ago: it would take the processor from them. It does not wait
-   * longer than `brief` for that.
+   * A normal key waits for urgent keys that have just begun, so that it does not take CPU time from them. It waits at
+   * most `brief` for that.
    */
   #nextQueue(): Map<string, number> | undefined {
     const [since = Infinity] = this.#waiting.values();

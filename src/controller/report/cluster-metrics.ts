@@ -6,7 +6,7 @@ import type { Sample, Sampled } from '../../ports/metrics.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 import { keyOf } from '../cache/resource.ts';
 
-/** What is known of one RaftCluster besides its object. */
+/** The in-memory state of a RaftCluster that its metrics need. */
 interface ClusterState {
   readonly memory: Memory | undefined;
   readonly removals: Counts;
@@ -14,13 +14,13 @@ interface ClusterState {
   readonly now: number;
 }
 
-/** One value, with the labels that it has besides those of its RaftCluster. */
+/** A sample value, with any labels besides those of its RaftCluster. */
 type Value = number | readonly [value: number, labels: Sample['labels']];
 
 /**
- * What is so with RaftClusters, as `clusters` and `known` say whenever somebody asks. Nothing is told by member id: those come
- * and go without end. There may be thousands, so each is looked at when its turn comes. Every RaftCluster has at least
- * `suspended`, so that who looks for those of which nothing is known finds them.
+ * The metrics of each RaftCluster, computed at scrape time. Member IDs are never labels, because their cardinality is
+ * unbounded. There may be thousands of RaftClusters, so samples are generated lazily. Each has at least `suspended`, so
+ * that a query can find those with no other series.
  */
 export function clusterSamples(
   clusters: () => Iterable<CachedCluster>,
@@ -43,7 +43,7 @@ export function clusterSamples(
 
 type ValuesOf<T> = (of: T, known: ClusterState) => readonly Value[];
 
-/** Without a leader nobody knows who lives: what is not known has no series. */
+/** An unknown value has no series. For example, live voters are unknown without a leader. */
 const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
   suspended: ({ status }) => [+(!('invalid' in status) && isSuspended(status))],
   removal_delay_seconds: ({ spec, status }) =>
@@ -74,7 +74,7 @@ const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
     'invalid' in status ? [] : Object.entries(removals).map(([result, count]) => [count, { result }]),
 };
 
-/** What a pass found. A suspended one is not looked at: its status says what was so before. */
+/** A suspended RaftCluster is not polled, so its status is outdated. */
 function unlessSuspended(valuesOf: ValuesOf<RaftClusterStatus>): ValuesOf<CachedCluster> {
   return ({ status }, known) => ('invalid' in status || isSuspended(status) ? [] : valuesOf(status, known));
 }
@@ -108,7 +108,7 @@ function ifKnown(value: number | undefined): readonly Value[] {
   return value === undefined ? [] : [value];
 }
 
-/** Seconds; 0: no voter is missing for good, as far as is known. */
+/** The age in seconds of the oldest absence timer of a dead voter, or 0 if there is none. */
 function oldestDeadVoter({ members = [] }: RaftClusterStatus, { memory, now }: ClusterState): number {
   const ages = members
     .filter(({ live, suffrage }) => !live && suffrage === 'Voter')
@@ -134,7 +134,7 @@ type Counts = Readonly<Record<Result, number>>;
 
 const none: Counts = { Removed: 0, NotRemoved: 0 };
 
-/** How many removals this process saw end, of every RaftCluster, bound to its UID: the next of its name begins anew. */
+/** Counts the removals that this process saw finish, per RaftCluster UID. A recreated RaftCluster starts at zero. */
 export class RemovalCounts {
   readonly #known = new Map<string, { readonly uid: string; readonly counts: Counts }>();
 

@@ -17,14 +17,14 @@ interface Ports {
 
 export interface RaiseOptions {
   readonly signal: AbortSignal;
-  /** A pass is about to find out what became of everybody: that alone is not worth a write before. */
+  /** A reconcile is about to poll the members, so only a change of `minSafeReplicas` is worth an earlier write. */
   readonly isReconcileImminent: boolean;
 }
 
 /**
- * Raises the published floors, beside whatever pass is under way, to what Kubernetes alone shows. `suspectPods` are pods of
- * which nobody knows yet what became of their voter. Answers whether all that is known is told. Throws `KubeError`: `conflict`
- * when the status was just written.
+ * Raises the published `minSafeReplicas` from Kubernetes state alone, even while a reconcile is running. `suspectPods`
+ * are pods whose voter may be gone and has not been queried yet. Returns false if a part of the update was left to a
+ * reconcile. Throws `KubeError`, with code `conflict` if the status was just written.
  */
 export async function raiseMinSafeReplicas(
   { caches, isLeading, observer, statuses, clock }: Ports,
@@ -45,7 +45,7 @@ export async function raiseMinSafeReplicas(
   return true;
 }
 
-/** Whether no floor is too low. */
+/** Whether no published `minSafeReplicas` is too low. */
 function isSafe(
   { statefulSets: published = [] }: RaftClusterStatus,
   { statefulSets = [] }: RaftClusterStatus,

@@ -1,8 +1,8 @@
 import type { Log, LogFields } from '../../ports/log.ts';
 
 /**
- * The log of each RaftCluster: every line says which, and in which pass it was written, so that the lines of one pass can
- * be told from those of another. A key is worked on by one pass at a time. Ids are unique among all replicas and restarts.
+ * Adds the RaftCluster's key and a reconcile ID (the log key `pass`) to every line. A key has one reconcile at a time.
+ * IDs are unique across replicas and restarts.
  */
 export class ReconcileLogs {
   readonly #log: Log;
@@ -10,7 +10,7 @@ export class ReconcileLogs {
   readonly #ids = new Map<string, string>();
   #count = 0;
 
-  /** `identity`: of this process; its last characters begin every id. */
+  /** Every ID begins with the last characters of `identity`, which identifies this process. */
   constructor(log: Log, identity: string) {
     this.#log = log;
     this.#process = identity.slice(-8);
@@ -24,7 +24,7 @@ export class ReconcileLogs {
     this.#ids.delete(key);
   }
 
-  /** The log of the pass under way, also for what it brings later. */
+  /** The log of the running reconcile. It keeps that ID after the reconcile has ended. */
   of(key: string): Log {
     const id = this.#ids.get(key);
     const about = { raftCluster: key, ...(id !== undefined && { pass: id }) };

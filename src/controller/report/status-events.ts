@@ -5,19 +5,19 @@ import type { EventNote } from '../../kube/event-object.ts';
 import { matchesEntry } from '../../membership/model/identity.ts';
 import type { Named } from '../../membership/model/identity.ts';
 
-/** An event about a RaftCluster, before it is known which. */
+/** An event without the reference to its RaftCluster. */
 interface StatusEvent extends Omit<EventNote, 'regarding'> {
   readonly reason: Reason;
-  /** What it is about, for the log: which member, which removal. */
+  /** Log fields that identify the member or removal. */
   readonly about?: object;
 }
 
-/** The action of every event that tells of a removal. */
+/** The `action` of every event about a removal. */
 export const removalAction = 'RemoveVoter';
 
 type Finished = NonNullable<RaftClusterStatus['removals']>[number];
 
-/** What a person should be told when one status follows another: one event a change, none where nothing changed. */
+/** The events for a status transition: one per change, and none if nothing changed. */
 export function statusEventsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   const all = [
     ...removalsEnded(before, after),
@@ -32,7 +32,7 @@ export function statusEventsBetween(before: RaftClusterStatus, after: RaftCluste
     ...tokenExpiring(before, after),
     ...scalingEventsBetween(before, after),
   ];
-  // Two conditions may turn for the same reason.
+  // Two conditions may change for the same reason.
   return [...new Map(all.map((event) => [`${event.reason} ${event.note}`, event])).values()];
 }
 
@@ -66,12 +66,15 @@ function dataExpiring(before: RaftClusterStatus, after: RaftClusterStatus): read
   });
 }
 
-/** Whom a removal was about. Its row is gone once it is proven, its pod is told where an id does not tell it. */
+/**
+ * Names the member of a removal. Its row is gone once the removal is verified, so the entry names the pod if the ID
+ * does not.
+ */
 function nameIn({ members = [] }: RaftClusterStatus, { member: id, pod = id }: Finished): Named {
   return { id, name: members.find((member) => member.id === id)?.name ?? pod };
 }
 
-/** A member as people know it: by what the status called it. */
+/** Labels a member with its name in the status. */
 function memberLabel(id: string, { members = [] }: RaftClusterStatus): string {
   return labelOf(members.find((member) => member.id === id) ?? { id });
 }
@@ -92,10 +95,10 @@ function removalBegun({ removal: before }: RaftClusterStatus, status: RaftCluste
   ];
 }
 
-/** Reasons to wait or to stay that a person should know of. */
+/** Reasons that produce a warning even if the verdict is not Blocked. */
 const warningReasons: ReadonlySet<Reason> = new Set(['RemovalUnconfirmed', 'BudgetSpent', 'MayHaveLostDisk']);
 
-/** Verdicts worth an event: a member begins to settle, or something a person must know keeps it. */
+/** Reports a member whose removal delay begins, or whose removal is held up for a reason that needs attention. */
 function verdictsChanged(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   const known = new Map(before.members?.map(({ id, reason }) => [id, reason]));
   return (after.members ?? [])
@@ -130,7 +133,7 @@ function verdictsChanged(before: RaftClusterStatus, after: RaftClusterStatus): r
     });
 }
 
-/** An entry of `spec.decommission` that turned out to be no member, without having been removed for it. */
+/** Reports an entry of `spec.decommission` that is not a member, unless the operator removed that member. */
 function entriesWithoutMember(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   const removed = (after.removals ?? []).map((removal) => nameIn(before, removal));
   return (after.decommissioned ?? [])
@@ -146,7 +149,7 @@ function entriesWithoutMember(before: RaftClusterStatus, after: RaftClusterStatu
     }));
 }
 
-/** The conditions whose turns are events; the others only repeat them. */
+/** The conditions whose transitions produce events. The others would only repeat them. */
 const eventConditions: ReadonlySet<string> = new Set(['QuorumHealthy', 'Stalled', 'Suspended']);
 
 function conditionsChanged(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
@@ -160,7 +163,7 @@ function conditionsChanged(before: RaftClusterStatus, after: RaftClusterStatus):
     });
 }
 
-/** A quorum is live, and no more than that because a wanted voter is missing: told when it becomes so, and when it is over. */
+/** Reports when a desired voter that is not live leaves a bare quorum, and when the cluster is healthy again. */
 function marginChanged(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   const [was, is] = [before, after].map(({ conditions }) => conditions?.find(({ type }) => type === 'Ready'));
   if (!is || is.reason === was?.reason) return [];
@@ -170,7 +173,7 @@ function marginChanged(before: RaftClusterStatus, after: RaftClusterStatus): rea
   return isOver ? [{ type: 'Normal', reason: is.reason, action, note: is.message }] : [];
 }
 
-/** The disruption guard was asked for and protects less than that. Every new guard is pending for a moment. */
+/** Reports a disruption guard that protects less than the spec requests. Every new guard is briefly pending. */
 function guardFailed(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   const [was, is] = [before, after].map(({ conditions }) =>
     conditions?.find(({ type }) => type === 'DisruptionGuarded'),
@@ -213,7 +216,7 @@ function deadVotersAtZeroTolerance({
 
 const action = 'Scale';
 
-/** What a person should be told of the way to `spec.replicas`: each step, and the end. */
+/** The events for each step towards `spec.replicas`, and for reaching it. */
 function scalingEventsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   return [
     ...oneWay(before, after),

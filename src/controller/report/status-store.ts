@@ -27,7 +27,7 @@ interface UnconfirmedWrite {
 
 const apiVersion = `${group}/${version}`;
 
-/** Writes statuses: whole, only when something changed, only onto the state that they were decided on. */
+/** Writes the whole status, only if it changed, and only onto the version that it was decided on. */
 export class StatusStore {
   readonly #writer: Pick<StatusWriter, 'replace'>;
   readonly #recorder: Pick<EventRecorder, 'record'>;
@@ -36,17 +36,17 @@ export class StatusStore {
   readonly #logs: ReconcileLogs;
   readonly #counts: RemovalCounts;
   readonly #pruned: PrunedFields;
-  /** The last write of each RaftCluster that may have happened without our knowing. */
+  /** The last write of each RaftCluster that failed but may have been applied. */
   readonly #unconfirmed = new Map<string, UnconfirmedWrite>();
-  /** What is being written, by RaftCluster. */
+  /** The status that is being written, by RaftCluster. */
   readonly #inFlight = new Map<string, RaftClusterStatus>();
 
   constructor(options: {
     readonly writer: Pick<StatusWriter, 'replace'>;
     readonly recorder: Pick<EventRecorder, 'record'>;
-    /** What the watch has delivered last. */
+    /** Returns the cached RaftCluster. */
     readonly known: (namespace: string, name: string) => CachedCluster | undefined;
-    /** Told of the object as it is after a write, so that the next pass does not see an older one. */
+    /** Caches the written object, so that the next reconcile does not see an older version. */
     readonly remember: (cluster: CachedCluster) => void;
     readonly logs: ReconcileLogs;
     readonly counts: RemovalCounts;
@@ -61,7 +61,7 @@ export class StatusStore {
     this.#pruned = new PrunedFields(options.clock);
   }
 
-  /** Answers the RaftCluster as it is afterwards. Throws `KubeError`: `conflict` when it has changed meanwhile. */
+  /** Returns the RaftCluster after the write. Throws `KubeError`, with code `conflict` if it changed meanwhile. */
   async write(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<ReportableCluster> {
     this.#emitLateEvents(cluster);
     const key = keyOf(cluster);
@@ -81,25 +81,28 @@ export class StatusStore {
     return written;
   }
 
-  /** Whether the removal in flight that this status tells of is what a pass writes just now: a watch may be the first to say so. */
+  /** Whether a reconcile is writing this removal record now. The watch may deliver it before the write returns. */
   isWriting(cluster: ReportableCluster): boolean {
     const status = this.#inFlight.get(keyOf(cluster));
     return status !== undefined && isDeepStrictEqual(status.removal, cluster.status.removal);
   }
 
-  /** The same of what it tells of the StatefulSets. */
+  /** Like `isWriting`, for `status.statefulSets`. */
   isWritingStatefulSets(cluster: CachedCluster): boolean {
     const rows = this.#inFlight.get(keyOf(cluster))?.statefulSets;
     return rows !== undefined && !('invalid' in cluster.status) && isDeepStrictEqual(rows, cluster.status.statefulSets);
   }
 
-  /** Writes a status that tells of no removal, beside whatever pass is under way: its write without an answer is still one. */
+  /**
+   * Writes a status that changes no removal, even while a reconcile is running. That reconcile's unconfirmed write
+   * stays tracked.
+   */
   async amend(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<void> {
     this.#remember(await this.#replace(cluster, status, options));
     this.#emitEvents(cluster, cluster.status, status);
   }
 
-  /** Takes note of a RaftCluster as it was just read. */
+  /** Caches a RaftCluster that was just read. */
   updateCache(cluster: CachedCluster): void {
     this.#remember(cluster);
   }
@@ -113,12 +116,11 @@ export class StatusStore {
     const target = { apiVersion, kind, namespace, name, uid, resourceVersion };
     const object = await this.#writer.replace(target, status, options);
     const known = this.#known(namespace, name);
-    // Most often the watch was quicker than the answer.
+    // The watch usually delivers the object before the response does.
     const isKnown = known?.uid === uid && known.resourceVersion === object.metadata.resourceVersion;
     return reportable(isKnown ? known : projectCluster(object, before));
   }
 
-  /** Of a RaftCluster that is gone. */
   forget(key: string): void {
     this.#unconfirmed.delete(key);
     this.#counts.forget(key);
@@ -136,7 +138,7 @@ export class StatusStore {
     this.#logs.of(keyOf({ namespace, name })).warn({ reason }, note);
   }
 
-  /** The end of a removal is told once, whether or not an answer said that it was written. */
+  /** Reports a finished removal exactly once, even if the response to its write was lost. */
   #emitLateEvents(cluster: ReportableCluster): void {
     const late = this.#unconfirmed.get(keyOf(cluster));
     const { removals = [] } = cluster.status;
@@ -159,12 +161,12 @@ export class StatusStore {
   }
 }
 
-/** The state of the cluster in which something happened. */
+/** The cluster state that is logged with an event. */
 function summaryOf({ observedGeneration, leader, term, voters, liveVoters, quorum }: RaftClusterStatus): object {
   return { generation: observedGeneration, leader, term, voters, liveVoters, quorum };
 }
 
-/** A write without an answer, and one that a server failed over, may have happened. */
+/** A write may have been applied if it got no response, or a server error. */
 function mayHaveHappened(error: unknown): boolean {
   return error instanceof KubeError && uncertain.has(error.code);
 }
@@ -182,7 +184,7 @@ function reportable(cluster: CachedCluster): ReportableCluster {
 
 /** Milliseconds for the write of a status that no request waits for. */
 export const reportTimeout = 5000;
-/** How often one report is written once more: whoever annotates an object more often than that has the next pass. */
+/** If annotations change more often than this during one write, the next reconcile writes the status. */
 const maxAttempts = 5;
 
 interface Ports {
@@ -191,9 +193,9 @@ interface Ports {
 }
 
 /**
- * Writes what a pass found; again if nothing but labels and annotations changed since it began. Tools rewrite those every
- * few seconds, and a pass that waits for a pod that hangs would not get its report written for long. Throws
- * `StaleReadError` after the write if such an annotation asks for a reconcile.
+ * Writes the status of a reconcile, and retries if only labels and annotations changed since it began. Tools rewrite
+ * those every few seconds, so a reconcile that waits for a hung pod would otherwise rarely succeed. Throws
+ * `StaleReadError` after the write if a changed annotation requests a reconcile.
  */
 export async function writeReport(
   { client, statuses }: Ports,
