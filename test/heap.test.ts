@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import { fitHeap } from '../src/heap.ts';
 import { ManualClock } from './kube/manual-clock.ts';
 
-test('V8 saves memory with few RaftClusters, and time with many, and until their number is known', async () => {
+test('V8 is tuned for memory with few RaftClusters, and for speed with many or an unknown number', async () => {
   const clock = new ManualClock();
   const flags: string[] = [];
   let clusters: number | undefined;

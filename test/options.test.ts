@@ -18,7 +18,7 @@ test('everything has a default', () => {
   });
 });
 
-test('flags win over variables; an empty variable is none', () => {
+test('flags override variables, and an empty variable is ignored', () => {
   const env = { RAFTCLUSTER_LOG_LEVEL: 'debug', RAFTCLUSTER_LEADER_ELECT: 'false', RAFTCLUSTER_NAMESPACE: '' };
   const options = readOptions(['--log-level', 'warn', '--kubeconfig=/etc/kube/config'], env);
   expect(options).toMatchObject({
@@ -29,7 +29,7 @@ test('flags win over variables; an empty variable is none', () => {
   });
 });
 
-test('the Lease’s times are those of client-go’s flags', () => {
+test('the Lease durations follow client-go’s flags', () => {
   const argv = ['--leader-elect-lease-duration=1m', '--leader-elect-renew-deadline', '40s'];
   expect(readOptions(argv, { RAFTCLUSTER_LEADER_ELECT_RETRY_PERIOD: '5s' })).toMatchObject({
     leaseTimes: { leaseDuration: 60_000, renewDeadline: 40_000, retryPeriod: 5_000 },
@@ -44,11 +44,11 @@ test.each([
   [['--log-level', 'Warning'], { logLevel: 'warn' }],
   [['--health-address=9000'], { healthAddress: { host: '', port: 9000 } }],
   [['--metrics-address', '9000'], { metricsAddress: { host: '', port: 9000 } }],
-])('what can mean only one thing is taken: %j', (argv, meant) => {
+])('an unambiguous value is accepted: %j', (argv, meant) => {
   expect(readOptions(argv, {})).toMatchObject(meant);
 });
 
-test('--check only says what is missing', () => {
+test('--check only reports what is missing', () => {
   expect(readOptions(['--check'], {})).toMatchObject({ check: true });
 });
 
@@ -66,14 +66,14 @@ test.each([[['--metrics-address', '0']], [['--metrics-address', '']]])('%j serve
   expect(readOptions(argv, {})).toMatchObject({ metricsAddress: undefined });
 });
 
-test('the status page is served where it is asked for, and nowhere else', () => {
+test('the status page is served only at the requested address', () => {
   expect(readOptions(['--ui-address=127.0.0.1:8082'], {})).toMatchObject({
     uiAddress: { host: '127.0.0.1', port: 8082 },
   });
   expect(readOptions(['--ui-address', '0'], {})).toMatchObject({ uiAddress: undefined });
 });
 
-describe('what is wrong is named', () => {
+describe('an invalid value is reported with its flag', () => {
   test.each([
     [['--health-address', '0'], /--health-address: must be \[HOST\]:PORT/],
     [['--health-address', 'localhost:70000'], /--health-address: the port must be at most 65535/],
@@ -92,7 +92,7 @@ describe('what is wrong is named', () => {
   });
 });
 
-test('the process is known by its pod, else by its host, and never by more than an identity can hold', () => {
+test('the process is identified by its pod name or else its host name, truncated to fit an identity', () => {
   expect(readOptions([], { POD_NAME: 'operator-7d9f', HOSTNAME: 'node' })).toMatchObject({ host: 'operator-7d9f' });
   expect(readOptions([], { HOSTNAME: 'node' })).toMatchObject({ host: 'node' });
   const { host } = readOptions([], { HOSTNAME: 'n'.repeat(253) }) as { host: string };
@@ -114,7 +114,7 @@ test.each(['512', 'lots', '0'])('--memory-limit %s is refused with an example', 
   expect(() => readOptions(['--memory-limit', text], {})).toThrow(/^--memory-limit: .*512Mi/);
 });
 
-test('help names every flag and how the environment gives it', () => {
+test('help lists every flag and how to set it in the environment', () => {
   expect(readOptions(['-h'], {})).toBe('help');
   expect(readOptions(['--help', '--log-level', 'loud'], {})).toBe('help');
   for (const flag of [

@@ -34,7 +34,7 @@ async function allocatedBy(work: () => Promise<void>): Promise<number> {
   return bytes + process.memoryUsage().heapUsed - last;
 }
 
-test('a poll of five healthy voters of Arc leaves little garbage: with thousands that is a fifth of the time', async () => {
+test('a poll of five healthy Arc voters allocates little, because garbage collection takes a fifth of the time at scale', async () => {
   const world = World.healthy();
   const bodies = answers();
   world.store.reading = async (_, node) => {

@@ -3,8 +3,8 @@ import { describe, expect, test } from '@jest/globals';
 import { pod, raftCluster } from './fakes/objects.ts';
 import { World } from './fakes/world.ts';
 
-describe('is at rest', () => {
-  test('suspended: nobody is asked, nothing is sent, the status says so once', async () => {
+describe('stays idle', () => {
+  test('when suspended: queries no pod, sends nothing, and reports it once', async () => {
     const world = World.healthy({ suspend: true });
     expect(await world.pass()).toBe(Infinity);
     expect(await world.pass()).toBe(Infinity);
@@ -13,7 +13,7 @@ describe('is at rest', () => {
     expect(world.reasons).toEqual(['Suspended']);
   });
 
-  test('suspended with a removal in flight: only its end is proven', async () => {
+  test('when suspended with a removal in flight: only verifies its result', async () => {
     const world = await World.scaledDown(3);
     await world.pass();
     const status = world.status();
@@ -24,7 +24,7 @@ describe('is at rest', () => {
     expect(world.store.sent).toEqual(['arc-4']);
   });
 
-  test('a spec that is not valid: reported once, nobody is asked, no pass is wanted', async () => {
+  test('with an invalid spec: reports it once, queries no pod, and does not requeue', async () => {
     const world = World.healthy({ admin: { pollInterval: 'soon' } });
     expect(await world.pass()).toBe(Infinity);
     expect(await world.pass()).toBe(Infinity);
@@ -33,7 +33,7 @@ describe('is at rest', () => {
     expect(world.reasons).toEqual(['InvalidSpec']);
   });
 
-  test('a status that cannot be understood: nothing is done, the log says why', async () => {
+  test('with an invalid status: does nothing, and logs why', async () => {
     const world = World.healthy();
     world.apply(raftCluster({ status: { removal: { member: 7 } } }));
     expect(await world.pass()).toBe(Infinity);
@@ -42,7 +42,7 @@ describe('is at rest', () => {
     expect(world.log.lines).toMatchObject([{ level: 'error' }]);
   });
 
-  test('a RaftCluster that is being deleted', async () => {
+  test('when the RaftCluster is being deleted', async () => {
     const world = await World.scaledDown();
     world.apply(raftCluster({ metadata: { deletionTimestamp: '2027-01-01T00:00:00Z' } }));
     const { length } = world.store.requests;
@@ -50,7 +50,7 @@ describe('is at rest', () => {
     expect(world.store.requests).toHaveLength(length);
   });
 
-  test('a RaftCluster that is gone: its connections are closed', async () => {
+  test('when the RaftCluster is deleted: closes its connections', async () => {
     const world = World.healthy();
     await world.pass();
     world.delete('raftclusters', 'arc');
@@ -60,9 +60,9 @@ describe('is at rest', () => {
 });
 
 test.each([
-  ['a healthy one', {}],
-  ['one that has the size that it is to have', { replicas: 5 }],
-])('%s: every member is asked once, and the API server nothing', async (_, spec) => {
+  ['a healthy cluster', {}],
+  ['a cluster with its desired replicas', { replicas: 5 }],
+])('%s: every member is queried once, and the API server not at all', async (_, spec) => {
   const world = World.healthy(spec);
   await world.pass();
   const [asked, called] = [world.store.requests.length, world.kube.calls.length];
@@ -77,7 +77,7 @@ test.each([
 });
 
 describe('a standby', () => {
-  test('asks nobody and writes nothing', async () => {
+  test('queries no pod and writes nothing', async () => {
     const world = World.healthy();
     world.leading = false;
     expect(await world.pass()).toBe(Infinity);
@@ -85,7 +85,7 @@ describe('a standby', () => {
     expect(world.kube.calls).toEqual([]);
   });
 
-  test('keeps sightings, so that a takeover removes at once what has settled', async () => {
+  test('keeps absence timers, so that a takeover immediately removes a member whose delay has elapsed', async () => {
     const world = World.healthy();
     await world.pass();
     world.leading = false;
@@ -97,7 +97,7 @@ describe('a standby', () => {
     expect(world.store.sent).toEqual(['arc-4']);
   });
 
-  test('forgets a sighting when the pod was there for a moment', async () => {
+  test('cancels an absence timer if the pod briefly existed', async () => {
     const world = await World.scaledDown();
     world.leading = false;
     world.apply(pod('arc-4'));
@@ -107,7 +107,7 @@ describe('a standby', () => {
     expect(world.store.deletions).toEqual([]);
   });
 
-  test('a pass that loses the leadership while it waits ends without a word', async () => {
+  test('a reconcile that loses leadership while it waits writes nothing', async () => {
     const world = World.healthy();
     world.store.reading = () => void (world.leading = false);
     expect(await world.pass()).toBe(Infinity);
@@ -115,7 +115,7 @@ describe('a standby', () => {
   });
 });
 
-test('a stop ends a round over pods that hang, and nothing is concluded from it', async () => {
+test('shutdown ends a poll of hung pods, and nothing is decided from it', async () => {
   const world = World.healthy();
   world.store.reading = async () => {
     world.stopping.abort();
@@ -125,7 +125,7 @@ test('a stop ends a round over pods that hang, and nothing is concluded from it'
   expect(world.kube.count('update', 'raftclusters')).toBe(0);
 });
 
-test('a pod without an address is not asked, and does not hold up the others', async () => {
+test('a pod without an IP is not queried, and does not delay the others', async () => {
   const world = World.healthy();
   world.apply(pod('arc-4', { ip: null }));
   await world.pass();

@@ -13,12 +13,12 @@ function twoClusters(): World {
   return world;
 }
 
-test('begins with everything there is', async () => {
+test('reconciles every RaftCluster at startup', async () => {
   const { next } = running(twoClusters());
   expect(await next()).toEqual(['store/arc', 'store/other']);
 });
 
-test('wakes the RaftClusters that a StatefulSet or a pod concerns, and no others', async () => {
+test('queues only the RaftClusters that a StatefulSet or pod event affects', async () => {
   const world = twoClusters();
   const { controller, next } = running(world);
   await next();
@@ -32,7 +32,7 @@ test('wakes the RaftClusters that a StatefulSet or a pod concerns, and no others
   expect(await next(debounce)).toEqual([]);
 });
 
-test('wakes the former owner of a pod, too', async () => {
+test('also queues the former owner of a pod', async () => {
   const { controller, next } = running(twoClusters());
   await next();
   controller.onPod({
@@ -43,7 +43,7 @@ test('wakes the former owner of a pod, too', async () => {
   expect(await next(debounce)).toEqual(['store/arc']);
 });
 
-test('an update of a pod that changes nothing that decisions rest on wakes nobody', async () => {
+test('a pod update that affects no decision queues nothing', async () => {
   const { controller, next } = running(twoClusters());
   await next();
   const object = projectPod(pod('arc-4'));
@@ -53,7 +53,7 @@ test('an update of a pod that changes nothing that decisions rest on wakes nobod
   expect(await next(debounce)).toEqual(['store/arc']);
 });
 
-test('many events about one scale-down are one look, but whoever is gone is looked at once', async () => {
+test('the events of one scale-down are debounced into one reconcile, but a new absence is reconciled immediately', async () => {
   const world = World.healthy();
   await world.pass();
   const { controller, next } = running(world);
@@ -70,7 +70,7 @@ test('many events about one scale-down are one look, but whoever is gone is look
   expect(await next()).toEqual(['store/arc']);
 });
 
-test('a status that the operator wrote itself wakes nobody; a new spec, a deletion, a foreign record do', async () => {
+test('the operator’s own status write queues nothing, but a new spec, a deletion or a foreign record does', async () => {
   const world = World.healthy();
   const { controller, next } = running(world);
   await next();
@@ -91,7 +91,7 @@ test('a status that the operator wrote itself wakes nobody; a new spec, a deleti
   expect(await next()).toEqual(['store/arc']);
 });
 
-test('a record that is just being written wakes nobody, though the watch tells of it before the answer does', async () => {
+test('a record that is being written queues nothing, even if the watch delivers it before the response', async () => {
   const world = World.healthy();
   const { controller, next } = running(world);
   await next();
@@ -108,7 +108,7 @@ test('a record that is just being written wakes nobody, though the watch tells o
   expect(await next()).toEqual(['store/arc']);
 });
 
-test('whoever asks for a look at once wakes it, as often as that may be one pass at a time; other annotations do not', async () => {
+test('each reconcile request queues the key immediately, one reconcile at a time, and other annotations do not', async () => {
   const world = World.healthy();
   const { promise: held, resolve: release } = Promise.withResolvers<number>();
   const { controller, next } = running(world, () => held);
@@ -127,7 +127,7 @@ test('whoever asks for a look at once wakes it, as often as that may be one pass
   expect(await next()).toEqual([]);
 });
 
-test('a RaftCluster that comes, gives up a StatefulSet, or goes wakes its rivals', async () => {
+test('a RaftCluster that is created, drops a StatefulSet or is deleted queues those that share the StatefulSet', async () => {
   const world = World.healthy();
   const { controller, next } = running(world);
   await next();
@@ -144,7 +144,7 @@ test('a RaftCluster that comes, gives up a StatefulSet, or goes wakes its rivals
   expect(await next()).toEqual(['store/rival']);
 });
 
-test('a pass that fails is tried again with backoff; conflicts are no news, the rest is warned of, defects are errors', async () => {
+test('a failed reconcile is retried with backoff: conflicts log no warning, API errors do, and internal errors log an error', async () => {
   const world = World.healthy();
   const errors: unknown[] = [new KubeError('conflict', 'a'), new KubeError('unavailable', 'b'), new TypeError('c')];
   const { next, clock } = running(world, async () => {
@@ -165,7 +165,7 @@ test('errors do not stretch the poll interval of a RaftCluster with the disrupti
   expect((await next(60_000)).length).toBeGreaterThanOrEqual(6);
 });
 
-test('a pass that starts over waits its turn, and is counted as no error', async () => {
+test('a reconcile with stale reads is requeued with backoff, and not counted as an error', async () => {
   const world = World.healthy();
   let overtaken = 3;
   const { next, clock } = running(world, async () => {
@@ -182,7 +182,7 @@ test('a pass that starts over waits its turn, and is counted as no error', async
   expect(world.log.lines.map(({ level }) => level)).toEqual(['debug', 'debug', 'debug']);
 });
 
-test('a defect that keeps the floors from being raised is an error and counted; a conflict is no news', async () => {
+test('an internal error while raising minSafeReplicas is logged and counted, and a conflict is not', async () => {
   const world = World.healthy();
   const errors = [new KubeError('conflict', 'the status was just written'), new TypeError('broken')];
   const { controller, next, clock } = running(world, undefined, async () => {
@@ -201,7 +201,7 @@ test('a defect that keeps the floors from being raised is an error and counted; 
   expect(series['controller_runtime_reconcile_panics_total{controller="raftcluster"}']).toBe(1);
 });
 
-test('a stop waits for the passes under way, and begins no more', async () => {
+test('shutdown waits for running reconciles, and starts no more', async () => {
   const world = twoClusters();
   const gate = Promise.withResolvers<number>();
   const { next, stop, ended, queue, clock } = running(world, async () => gate.promise);
@@ -217,14 +217,14 @@ test('a stop waits for the passes under way, and begins no more', async () => {
   expect(await next()).toEqual([]);
 });
 
-test('ends at once when it was stopped before it began', async () => {
+test('returns immediately if it was stopped before it began', async () => {
   const world = World.healthy();
   world.reconciler.reconcile = async () => Promise.reject(new Error('a pass'));
   await world.controller.run(AbortSignal.abort());
   expect(world.log.lines).toEqual([]);
 });
 
-test('a pass that is under way for more than ten minutes hangs, one that fails and is tried again does not', async () => {
+test('a reconcile that runs for over ten minutes counts as hung, and one that fails and is retried does not', async () => {
   const gate = Promise.withResolvers<number>();
   const { controller, next, clock } = running(World.healthy(), async () => gate.promise);
   await next();
@@ -250,7 +250,7 @@ test('a pass that is under way for more than ten minutes hangs, one that fails a
   expect(failing.controller.hung()).toEqual([]);
 });
 
-test('the settling delay begins with the event that tells of the change, however late the pass is', async () => {
+test('the removal delay starts with the watch event, however late the reconcile runs', async () => {
   const world = World.healthy();
   await world.pass();
   const { controller, next, clock } = running(world);
@@ -268,7 +268,7 @@ test('the settling delay begins with the event that tells of the change, however
   expect([...(absenceTimers ?? [])].map(([place, { since }]) => [place, since])).toEqual([['place:arc/4', goneAt]]);
 });
 
-test('a pod that no watch has delivered yet is not taken for one that is gone', async () => {
+test('a pod that the watch has not delivered yet does not count as deleted', async () => {
   const world = World.healthy();
   await world.pass();
   world.apply(statefulSet({ replicas: 3, generation: 2 }));
@@ -277,7 +277,7 @@ test('a pod that no watch has delivered yet is not taken for one that is gone', 
   expect(cluster && world.memories.getOrCreate(cluster, 0).absenceTimers.size).toBe(0);
 });
 
-test('an event ends a sighting before any pass', async () => {
+test('an event cancels an absence timer before any reconcile', async () => {
   const world = World.healthy();
   await world.settleAt(4);
   const [cluster] = world.caches.clusters();

@@ -40,19 +40,22 @@ async function killTwo(world: World, ...pods: readonly string[]): Promise<void> 
 test.each([
   ['the leader among them', 'arc-4'],
   ['the leader not among them', 'arc-0'],
-])('two pods are killed while a third is frozen, %s: doubt within half a second, then the truth', async (_, leader) => {
-  const world = await oneFrozen(leader);
-  await killTwo(world, 'arc-3', 'arc-4');
-  expect(shown(world)).toBe('Unknown 5 - - AdminUnreachable');
-  expect(world.status().members?.filter(({ live }) => live)).toEqual([]);
-  expect(world.status().conditions?.[0]?.message).toMatch(/^arc-3, arc-4 just became unavailable\. Rechecking/);
-  await world.clock.advance(7_000);
-  expect(shown(world)).toBe('False 5 2 -1 QuorumLost');
-  expect(world.reasons).toEqual(['Healthy', 'AdminUnreachable', 'QuorumLost']);
-  world.stopping.abort();
-});
+])(
+  'two pods are killed while a third is frozen, %s: the status is uncertain within half a second, then accurate',
+  async (_, leader) => {
+    const world = await oneFrozen(leader);
+    await killTwo(world, 'arc-3', 'arc-4');
+    expect(shown(world)).toBe('Unknown 5 - - AdminUnreachable');
+    expect(world.status().members?.filter(({ live }) => live)).toEqual([]);
+    expect(world.status().conditions?.[0]?.message).toMatch(/^arc-3, arc-4 just became unavailable\. Rechecking/);
+    await world.clock.advance(7_000);
+    expect(shown(world)).toBe('False 5 2 -1 QuorumLost');
+    expect(world.reasons).toEqual(['Healthy', 'AdminUnreachable', 'QuorumLost']);
+    world.stopping.abort();
+  },
+);
 
-test('a pod is killed, and who is left is more than a quorum: no live voter is shown without a pod', async () => {
+test('when a pod is killed and more than a quorum remains, no voter without a pod is shown as live', async () => {
   const world = await oneFrozen('arc-0');
   world.store.reading = async () => new Promise<never>(() => {});
   world.delete('pods', 'arc-3');
@@ -67,7 +70,7 @@ test('a pod is killed, and who is left is more than a quorum: no live voter is s
   world.stopping.abort();
 });
 
-test('what a pass has found is not lost because the status was amended meanwhile', async () => {
+test('the result of a reconcile is not lost if the status was amended meanwhile', async () => {
   const world = await oneFrozen('arc-0');
   await killTwo(world, 'arc-3', 'arc-4');
   expect(world.status().conditions?.[0]?.message).toContain('just became unavailable');

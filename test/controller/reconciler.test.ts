@@ -7,7 +7,7 @@ import { World } from './fakes/world.ts';
 
 const conflict = expect.objectContaining({ code: 'conflict' });
 
-test('removes the dead voter of a scale-down, once, and proves it', async () => {
+test('removes the dead voter of a scale-down once, and verifies it', async () => {
   const world = await World.scaledDown(4);
   expect(world.verdicts()).toMatchObject({ 'arc-3': 'InRange', 'arc-4': 'Settling' });
   await world.pass();
@@ -33,7 +33,7 @@ test('removes two dead voters one after the other, the highest ordinal first', a
 });
 
 describe('while nothing changes', () => {
-  test('neither asks the API server nor writes, and polls at its interval', async () => {
+  test('sends no request to the API server, and polls at its interval', async () => {
     const world = World.healthy();
     await world.pass();
     const calls = world.kube.calls.length;
@@ -43,7 +43,7 @@ describe('while nothing changes', () => {
     expect(world.events).toHaveLength(events);
   });
 
-  test('the poll comes with the batch of its second also after a pass that wrote a status', async () => {
+  test('the poll joins its batch even after a reconcile that wrote a status', async () => {
     const world = World.healthy();
     world.kube.before = async () => world.clock.sleep(20);
     const wait = await world.pass();
@@ -52,7 +52,7 @@ describe('while nothing changes', () => {
   });
 });
 
-describe('a RaftCluster that somebody writes to while its members are asked', () => {
+describe('a RaftCluster that is updated during the poll', () => {
   const change = (world: World, changed: (object: KubeObject) => object): void => {
     const object = world.kube.peek('raftclusters', 'arc');
     world.kube.put({ ...object, ...changed(object) });
@@ -64,21 +64,21 @@ describe('a RaftCluster that somebody writes to while its members are asked', ()
   test.each([
     ['spec', ({ metadata }: KubeObject) => ({ metadata: { ...metadata, generation: 2 } })],
     ['status', () => ({ status: { voters: 9 } })],
-  ])('is decided on anew when its %s changed: the queue waits before the next try', async (_, changed) => {
+  ])('is reconciled again after a backoff when its %s changed', async (_, changed) => {
     const world = World.healthy();
     change(world, changed);
     await expect(world.pass()).rejects.toEqual(conflict);
     expect(world.status().leader).toBeUndefined();
   });
 
-  test('gets its report all the same when only an annotation changed', async () => {
+  test('still gets its status when only an annotation changed', async () => {
     const world = World.healthy();
     change(world, annotate);
     await world.pass();
     expect(world.status().leader).toBe('arc-0');
   });
 
-  test('gets its report, and is reconciled again, when a reconcile was requested meanwhile', async () => {
+  test('gets its status, and is reconciled again, when a reconcile was requested meanwhile', async () => {
     const world = World.healthy();
     change(world, ({ metadata }) => ({
       metadata: { ...metadata, annotations: { 'raftcluster.dev/requestedAt': 'now' } },
@@ -90,7 +90,7 @@ describe('a RaftCluster that somebody writes to while its members are asked', ()
     expect(world.status().lastHandledReconcileAt).toBe('now');
   });
 
-  test('is given up after five tries when the annotations change all the time', async () => {
+  test('fails after five attempts when the annotations keep changing', async () => {
     const world = World.healthy();
     world.kube.before = ({ verb }) => (verb === 'update' ? change(world, annotate) : undefined);
     await expect(world.pass()).rejects.toEqual(conflict);
@@ -98,6 +98,6 @@ describe('a RaftCluster that somebody writes to while its members are asked', ()
   });
 });
 
-test('keys are names: a RaftCluster that nobody knows is nothing to do', async () => {
+test('the key of an unknown RaftCluster is a no-op', async () => {
   expect(await new World().pass(`${namespace}/unknown`)).toBe(Infinity);
 });

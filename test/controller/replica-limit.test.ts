@@ -59,7 +59,7 @@ test('the largest StatefulSet reaches neither guard nor planned scaling, and all
   }
 });
 
-test('scaling the StatefulSet back wakes the RaftCluster', async () => {
+test('scaling the StatefulSet back queues the RaftCluster', async () => {
   const world = World.healthy();
   world.apply(statefulSet({ replicas: largest, generation: 2 }));
   await world.pass();

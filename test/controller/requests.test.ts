@@ -14,7 +14,7 @@ function ask(world: World, value: string): void {
   });
 }
 
-test('who asks for a look sees in the status that everybody was asked', async () => {
+test('a reconcile request is acknowledged in the status once every member was queried', async () => {
   const world = World.healthy();
   await world.pass();
   expect(world.status()).not.toHaveProperty('lastHandledReconcileAt');
@@ -25,7 +25,7 @@ test('who asks for a look sees in the status that everybody was asked', async ()
   expect(world.status().lastHandledReconcileAt).toBe('now');
 });
 
-test('what was handled last stays in the status, whatever becomes of the annotation', async () => {
+test('the last handled request stays in the status, whatever happens to the annotation', async () => {
   const world = World.healthy();
   ask(world, 'now');
   await world.pass();
@@ -35,7 +35,7 @@ test('what was handled last stays in the status, whatever becomes of the annotat
   expect(world.status().lastHandledReconcileAt).toBe('now');
 });
 
-test('a request ends no settling delay', async () => {
+test('a request does not shorten the removal delay', async () => {
   const world = World.healthy();
   await world.pass();
   world.scale(4);
@@ -51,7 +51,7 @@ test('a request ends no settling delay', async () => {
   expect(world.store.sent).toEqual(['arc-4']);
 });
 
-test('a request is as good as a pause: Secrets that were no help are read again', async () => {
+test('a request rereads rejected Secrets without waiting for the backoff', async () => {
   const world = World.healthy({ admin: { tokenSecretRef: { name: 'token' } } });
   await world.pass();
   expect(world.status().conditions?.[0]?.reason).toBe('AdminUnauthorized');
@@ -63,7 +63,7 @@ test('a request is as good as a pause: Secrets that were no help are read again'
   expect(world.status().conditions?.[0]?.reason).toBe('Healthy');
 });
 
-test('a suspended RaftCluster is not looked at, and does not say that it was', async () => {
+test('a suspended RaftCluster is not polled, and does not acknowledge the request', async () => {
   const world = World.healthy({ suspend: true });
   ask(world, 'now');
   await world.pass();
@@ -71,14 +71,14 @@ test('a suspended RaftCluster is not looked at, and does not say that it was', a
   expect(world.status()).not.toHaveProperty('lastHandledReconcileAt');
 });
 
-test('of a spec that is not valid the request is handled, since more cannot be done', async () => {
+test('a request is acknowledged for an invalid spec, because nothing more can be done', async () => {
   const world = World.healthy({ admin: { pollInterval: 'soon' } });
   ask(world, 'now');
   await world.pass();
   expect(world.status().lastHandledReconcileAt).toBe('now');
 });
 
-test('a sign of life, which may cost a request more, is asked for only once somebody has gone', async () => {
+test('signs of life, which may cost an extra request, are read only once a pod is absent', async () => {
   const world = World.healthy();
   await world.pass();
   expect(world.store.lookedCloselyAt.size).toBe(0);

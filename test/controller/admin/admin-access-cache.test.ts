@@ -65,7 +65,7 @@ const answered: readonly Reading[] = [
 const withToken = { tokenSecretRef: { name: 'token', key: 'token' }, pollInterval: '60s' };
 
 describe('the Secrets', () => {
-  test('are read once for a spec, and again when it changes or the RaftCluster is another one', async () => {
+  test('are read once per spec, and again when the spec changes or the RaftCluster is recreated', async () => {
     const { accesses, reads } = setUp();
     const first = await accesses.of(key, cluster(withToken), signal);
     expect(await accesses.of(key, cluster(withToken), signal)).toBe(first);
@@ -76,7 +76,7 @@ describe('the Secrets', () => {
     expect(reads()).toBe(3);
   });
 
-  test('are read again when somebody asks for a look, once', async () => {
+  test('are read again once when a reconcile is requested', async () => {
     const { accesses, reads } = setUp();
     await accesses.of(key, cluster(withToken), signal);
     const asked = cluster(withToken, { annotations: { 'raftcluster.dev/requestedAt': 'now' } });
@@ -92,7 +92,7 @@ describe('the Secrets', () => {
     ['timeout', 1],
     ['unreachable', 1],
     ['invalid', 1],
-  ])('after a round with %s they are read %i times', async (failure, times) => {
+  ])('after a poll with %s are read %i times', async (failure, times) => {
     const { accesses, reads, clock } = setUp();
     await accesses.of(key, cluster(withToken), signal);
     await clock.advance(2000);
@@ -101,7 +101,7 @@ describe('the Secrets', () => {
     expect(reads()).toBe(times);
   });
 
-  test('that stay refused are read more and more seldom, but every ten seconds', async () => {
+  test('that stay rejected are reread with backoff, but at least every ten seconds', async () => {
     const { accesses, reads, clock } = setUp();
     const at: number[] = [];
     for (let second = 0; second < 130; second++) {
@@ -114,7 +114,7 @@ describe('the Secrets', () => {
     expect(at).toEqual([0, 2, 6, 14, 24, 34, 44, 54, 64, 74, 84, 94, 104, 114, 124]);
   });
 
-  test('that serve again are read at once when they are refused the next time', async () => {
+  test('that work again are reread immediately after the next rejection', async () => {
     const { accesses, reads, clock } = setUp();
     for (let times = 0; times < 4; times++) {
       await accesses.of(key, cluster(withToken), signal);
@@ -133,7 +133,7 @@ describe('the Secrets', () => {
     expect(reads()).toBe(before + 1);
   });
 
-  test('that are missing are read again until they are there', async () => {
+  test('that are missing are reread until they exist', async () => {
     const { accesses, kube, clock, reads } = setUp();
     kube.remove('secrets', 'token');
     expect((await accesses.of(key, cluster(withToken), signal)).missing).toContain('does not exist');
@@ -147,7 +147,7 @@ describe('the Secrets', () => {
     expect(access.readNode(addressed('10.0.0.1'), signal).token).toBe('late');
   });
 
-  test('are read again well before a client certificate ends, and serve from then on', async () => {
+  test('are reread well before a client certificate expires, and the new one is used', async () => {
     const { accesses, kube, clock, reads, http } = setUp();
     const day = 86_400_000;
     const renew = (days: number) => {
@@ -195,7 +195,7 @@ describe('an endpoint', () => {
     expect(access.readNode(addressed(ip), signal).origin).toBe(origin);
   });
 
-  test('for removals has a connection and a time-out of its own', async () => {
+  test('for removals has its own connection and timeout', async () => {
     const { accesses } = setUp();
     const access = await accesses.of(key, cluster({ requestTimeout: '3s', removeTimeout: '30s' }), signal);
     const read = access.readNode(addressed('10.0.0.1'), signal);
@@ -214,8 +214,8 @@ describe('an endpoint', () => {
   });
 });
 
-describe('a pod that wants to know its clients', () => {
-  test('gets the password of the store’s own user, or of whom the spec names, in a session of its own', async () => {
+describe('a pod that requires authentication', () => {
+  test('gets the password of the store’s default user, or of the user in the spec, in its own session', async () => {
     const { accesses, kube } = setUp();
     kube.put(secret('root', { password: 'canary' }));
     const passwordSecretRef = { name: 'root' };
@@ -231,13 +231,13 @@ describe('a pod that wants to know its clients', () => {
 
   const other = { name: 'basic', key: 'root-password' };
   test.each([
-    ['of a store without a user of its own it is the one in the Secret', 'Weaviate', {}, 'made-up'],
+    ['without a default user, it comes from the Secret', 'Weaviate', {}, 'made-up'],
     ['unless the spec names one', 'Weaviate', { username: 'named' }, 'named'],
-    ['of a store with a default user it is the one in the Secret too', 'Etcd', {}, 'made-up'],
+    ['with a default user, it also comes from the Secret', 'Etcd', {}, 'made-up'],
     ['unless another password of the Secret was chosen', 'Etcd', { passwordSecretRef: other }, 'root'],
     ['or usernameKey pairs them', 'Etcd', { passwordSecretRef: { ...other, usernameKey: 'username' } }, 'made-up'],
     ['without a default user, under any key', 'Weaviate', { passwordSecretRef: other }, 'made-up'],
-  ])('whose password it is: %s', async (_, type, admin, username) => {
+  ])('the username: %s', async (_, type, admin, username) => {
     const { kube, accesses } = setUp();
     kube.put(secret('basic', { username: 'made-up', password: 'canary', 'root-password': 'canary' }));
     const spec = { passwordSecretRef: { name: 'basic' }, ...admin };
@@ -247,10 +247,10 @@ describe('a pod that wants to know its clients', () => {
   });
 
   test.each([
-    ['under its own name where each has a certificate for one', 'HTTPS', '{pod}.etcd.svc', 'arc-0.etcd.svc'],
-    ['under the one name that all have a certificate for', 'HTTPS', 'etcd.svc', undefined],
-    ['under its name in DNS without TLS, for the sidecars of a mesh', 'HTTP', undefined, 'arc-0.peers.store.svc:8000'],
-  ])('is asked by its address, %s', async (_, scheme, serverName, host) => {
+    ['with its own name if each pod has its own certificate', 'HTTPS', '{pod}.etcd.svc', 'arc-0.etcd.svc'],
+    ['with the shared name if all pods have one certificate', 'HTTPS', 'etcd.svc', undefined],
+    ['with its DNS name without TLS, for mesh sidecars', 'HTTP', undefined, 'arc-0.peers.store.svc:8000'],
+  ])('is queried at its IP, %s', async (_, scheme, serverName, host) => {
     const http = new ScriptedHttp(httpAnswer(200, ''));
     const { accesses } = setUp(new TlsClients(() => http));
     const access = await accesses.of(key, cluster({ scheme, ...(serverName !== undefined && { serverName }) }), signal);
@@ -262,7 +262,7 @@ describe('a pod that wants to know its clients', () => {
   });
 });
 
-describe('the right to remove', () => {
+describe('the permission to remove', () => {
   const leader = projectPod(pod('arc-0'));
   const successor = projectPod(pod('arc-1'));
 
@@ -271,19 +271,22 @@ describe('the right to remove', () => {
     ['unsupported', false, true],
     ['forbidden', true, true],
     ['unknown', false, true],
-  ] as const)('that a leader called %s is an open question for it: %s, for another: %s', async (kind, same, other) => {
-    const { accesses } = setUp();
-    const access = await accesses.of(key, cluster({}), signal);
-    expect(access.mayRemove).toBe('unknown');
-    access.recordPermission(leader.uid, kind);
-    expect(access.mayRemove).toBe(kind);
-    expect([access.needsPermissionProbe(leader.uid), access.needsPermissionProbe(successor.uid)]).toEqual([
-      same,
-      other,
-    ]);
-  });
+  ] as const)(
+    'after a leader reported %s, needs a probe of that leader: %s, of another: %s',
+    async (kind, same, other) => {
+      const { accesses } = setUp();
+      const access = await accesses.of(key, cluster({}), signal);
+      expect(access.mayRemove).toBe('unknown');
+      access.recordPermission(leader.uid, kind);
+      expect(access.mayRemove).toBe(kind);
+      expect([access.needsPermissionProbe(leader.uid), access.needsPermissionProbe(successor.uid)]).toEqual([
+        same,
+        other,
+      ]);
+    },
+  );
 
-  test('that a leader could not tell is asked for again after a minute, not in every pass', async () => {
+  test('is probed again after a minute if the probe was inconclusive, not in every reconcile', async () => {
     const { accesses, clock } = setUp();
     const access = await accesses.of(key, cluster({}), signal);
     access.recordPermission(leader.uid, 'unknown');

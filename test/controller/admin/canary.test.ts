@@ -21,7 +21,7 @@ const talkative = () =>
       : answered(400, { code: 3, message: `no: ${headers?.['authorization']} ${body}` }),
   );
 
-test('neither a password nor the token for it shows in a log line, an event or a status, though etcd repeats them', async () => {
+test('neither a password nor its token appears in a log line, event or status, even if etcd echoes them', async () => {
   const driver = createEtcdDriver();
   const asked: PlayedEtcd[] = [];
   const http = (): PlayedEtcd => {
@@ -52,9 +52,9 @@ const { cert, key } = selfSigned();
 
 test.each([
   ['belongs to another certificate', selfSigned().key],
-  ['is cut off', key.slice(0, 90)],
-  ['has no frame', 'canary-of-a-private-key'],
-])('a client’s private key that %s shows nowhere, though every connection fails by it', async (_, given) => {
+  ['is truncated', key.slice(0, 90)],
+  ['has no PEM markers', 'canary-of-a-private-key'],
+])('a client private key that %s appears nowhere, although it makes every connection fail', async (_, given) => {
   const world = World.healthy({
     store: { type: 'Etcd' },
     admin: { scheme: 'HTTPS', clientCertificateSecretRef: { name: 'client' } },

@@ -19,14 +19,14 @@ const { signal } = new AbortController();
 const read = async (kube: FakeKube, admin: object, type = 'Arc') =>
   readCredentials(kube, namespace, adminOf(admin, type), signal);
 
-test('reads the token and the CA of a spec that names them, without the line break at their ends', async () => {
+test('reads the token and the CA that a spec names, without trailing newlines', async () => {
   const kube = new FakeKube();
   kube.put(secret('token', { admin: 'canary\n' }));
   kube.put(secret('tls', { 'ca.crt': 'PEM\n' }));
   expect(await read(kube, { ...ca, ...token })).toEqual({ kind: 'read', token: 'canary', ca: 'PEM' });
 });
 
-test('reads a password, and a client certificate with its key in one go', async () => {
+test('reads a password, and a client certificate with its key in one request', async () => {
   const kube = new FakeKube();
   kube.put(secret('root', { password: 'canary\n' }));
   kube.put(secret('client', { 'tls.crt': 'PEM\n', 'tls.key': 'KEY\n', 'ca.crt': 'other' }));
@@ -43,7 +43,7 @@ test('reads a password, and a client certificate with its key in one go', async 
   expect(kube.count('get', 'secrets')).toBe(2);
 });
 
-test('reads the user beside a password that its Secret names, as one for basic authentication does', async () => {
+test('reads the username from the password’s Secret, as in a basic-auth Secret', async () => {
   const kube = new FakeKube();
   kube.put(secret('basic', { username: 'made-up\n', password: 'canary' }));
   const admin = { passwordSecretRef: { name: 'basic' } };
@@ -111,12 +111,12 @@ function failing(code: KubeErrorCode): FakeKube {
   return kube;
 }
 
-test('a Secret that the operator may not read is missing as well', async () => {
+test('a Secret that the operator may not read counts as missing', async () => {
   const message =
     'The operator is not allowed to read Secret token in namespace store. Grant it get on that Secret (docs/guides/tls-and-auth.md).';
   expect(await read(failing('forbidden'), token)).toEqual({ kind: 'missing', message });
 });
 
-test('an API server that cannot say is an error', async () => {
+test('an API server failure throws', async () => {
   await expect(read(failing('unavailable'), token)).rejects.toMatchObject({ code: 'unavailable' });
 });

@@ -26,8 +26,8 @@ function failTokenRequests(world: World, error: KubeError, failing = 'serviceacc
   };
 }
 
-describe('who receives what', () => {
-  test('the active pod alone gets the JWT, which lasts ten minutes and names the RaftCluster', async () => {
+describe('token recipients', () => {
+  test('only the active pod gets the JWT, which lasts ten minutes and names the RaftCluster', async () => {
     const world = loginWorld();
     world.login.active = ['arc-3'];
     await world.pass();
@@ -58,7 +58,7 @@ describe('who receives what', () => {
     expect(tokenRequests(world)).toBe(0);
   });
 
-  test('nor while the operator cannot find out who it is', async () => {
+  test('no token is requested while the operator cannot determine its own identity', async () => {
     const world = loginWorld();
     failTokenRequests(world, new KubeError('forbidden', 'POST selfsubjectreviews: 403'), 'selfsubjectreviews');
     await world.pass();
@@ -66,7 +66,7 @@ describe('who receives what', () => {
     expect(tokenRequests(world)).toBe(0);
   });
 
-  test('a token is kept when the spec changes, unless it could then go elsewhere', async () => {
+  test('a token is kept when the spec changes, unless it could then be sent elsewhere', async () => {
     const world = loginWorld();
     await world.pass();
     editSpec(world, { removal: { delay: '30s' } });
@@ -94,8 +94,8 @@ describe('who receives what', () => {
   });
 });
 
-describe('the life of a token', () => {
-  test('it is renewed for most of its maximum TTL, replaced before that, and revoked', async () => {
+describe('a token', () => {
+  test('is renewed for most of its maximum TTL, then replaced and revoked', async () => {
     const world = loginWorld();
     const reasons = readyReasons(world);
     await running(world, 54 * minutes, async () => {
@@ -108,7 +108,7 @@ describe('the life of a token', () => {
     });
   });
 
-  test('one that expires between two polls is replaced before it is used', async () => {
+  test('that expires between two polls is replaced before it is used', async () => {
     const world = loginWorld({ pollInterval: '1h' });
     await world.pass();
     await world.clock.advance(60 * minutes);
@@ -117,7 +117,7 @@ describe('the life of a token', () => {
     expect([...world.store.tokens]).toEqual(['store-token-2']);
   });
 
-  test.each(['arc-0', 'arc-1'])('one that is revoked before %s is read is replaced silently', async (next) => {
+  test.each(['arc-0', 'arc-1'])('that is revoked before %s is read is replaced silently', async (next) => {
     const world = loginWorld();
     await running(world, minutes, async () => {
       const reasons = readyReasons(world);
@@ -188,7 +188,7 @@ describe('standbys that check tokens themselves', () => {
     expect(world.status()).toMatchObject({ liveVoters: 5 });
   });
 
-  test('and one that never does is treated as unreachable, with no further logins or polls', async () => {
+  test('are treated as unreachable if they never accept it, with no further logins or polls', async () => {
     const [world, down] = [loginWorld(), loginWorld()];
     knownToArc2After(world, Infinity);
     down.store.reading = (id, node) => (id === 'arc-2' ? failed('unreachable', 'down') : readWithToken(down, id, node));
@@ -263,7 +263,7 @@ describe('backoff', () => {
     expect(world.login.validTokens.length).toBeLessThanOrEqual(1);
   });
 
-  test('ends when a user asks for a reconcile', async () => {
+  test('ends when a user requests a reconcile', async () => {
     const world = loginWorld();
     const { role } = world.login;
     world.login.role = undefined;

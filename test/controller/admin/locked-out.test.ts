@@ -17,7 +17,7 @@ async function lockedOut(): Promise<World> {
   return world;
 }
 
-test('who is locked out is told when the Secrets are read again, and how at once', async () => {
+test('rejected credentials are reported with when the Secrets are reread, and how to force it', async () => {
   const world = await lockedOut();
   expect(ready(world)).toMatchObject({ status: 'Unknown', reason: 'AdminUnauthorized' });
   expect(ready(world)?.message).toMatch(
@@ -26,7 +26,7 @@ test('who is locked out is told when the Secrets are read again, and how at once
   world.stopping.abort();
 });
 
-test('a corrected Secret is noticed within ten seconds [it took 42]', async () => {
+test('a corrected Secret is noticed within ten seconds', async () => {
   const world = await lockedOut();
   const reads = () => world.kube.count('get', 'secrets');
   // Just too late for a look.
@@ -37,7 +37,7 @@ test('a corrected Secret is noticed within ten seconds [it took 42]', async () =
   world.stopping.abort();
 });
 
-test('so is one that may remove, where the old one could only read', async () => {
+test('a Secret that gains the permission to remove is noticed within ten seconds', async () => {
   const world = World.healthy(spec);
   world.kube.put(secret('token', { token: 'reader' }));
   world.store.permission = { kind: 'forbidden' };
@@ -51,7 +51,7 @@ test('so is one that may remove, where the old one could only read', async () =>
   world.stopping.abort();
 });
 
-test('while all is well no Secret is read again', async () => {
+test('no Secret is reread while the credentials work', async () => {
   const world = World.healthy(spec);
   world.kube.put(secret('token', { token: 'new' }));
   void world.controller.run(world.stopping.signal);

@@ -27,7 +27,7 @@ async function results(world: World): Promise<Readonly<Record<string, number>>> 
   return counted;
 }
 
-describe('a pass is counted by how it ended, in controller-runtime’s words', () => {
+describe('a reconcile is counted by its result, with controller-runtime’s labels', () => {
   const ends: readonly [string, (now: number) => number][] = [
     ['success', () => Infinity],
     ['requeue_after', (now) => now + 1],
@@ -43,7 +43,7 @@ describe('a pass is counted by how it ended, in controller-runtime’s words', (
     expect(await results(world)).toEqual({ [result]: 1 });
   });
 
-  test('error, and a defect as a panic besides', async () => {
+  test('error, and an internal error also as a panic', async () => {
     const world = World.healthy();
     const errors: unknown[] = [new KubeError('unavailable', 'away'), new TypeError('a defect')];
     running(world, async () => {
@@ -61,7 +61,7 @@ describe('a pass is counted by how it ended, in controller-runtime’s words', (
     });
   });
 
-  test('what a stop breaks off is no defect', async () => {
+  test('a reconcile that shutdown interrupts is not a panic', async () => {
     const world = World.healthy();
     const gate = Promise.withResolvers<number>();
     const stop = running(world, async () => gate.promise);
@@ -73,7 +73,7 @@ describe('a pass is counted by how it ended, in controller-runtime’s words', (
   });
 });
 
-test('the queue and its workers are seen at work', async () => {
+test('metrics show the queue and its active workers', async () => {
   const world = World.healthy();
   world.apply(raftCluster({ name: 'other', spec: { members: [{ statefulSet: 'another' }] } }));
   const gates = [Promise.withResolvers<number>(), Promise.withResolvers<number>()];
@@ -97,7 +97,7 @@ test('the queue and its workers are seen at work', async () => {
   });
 });
 
-test('a RaftCluster that waits for a worker is depth, and its wait is measured', async () => {
+test('a RaftCluster that waits for a worker counts as queue depth, and its wait is measured', async () => {
   const world = new World();
   for (let index = 0; index < 65; index++) {
     world.apply(raftCluster({ name: `c${index}`, spec: { members: [{ statefulSet: `s${index}` }] } }));
@@ -121,7 +121,7 @@ test('a RaftCluster that waits for a worker is depth, and its wait is measured',
   });
 });
 
-test('a store that never answers hangs a pass, and ten minutes later the operator says so', async () => {
+test('a reconcile that waits for a store that never responds is reported as hung after ten minutes', async () => {
   const world = World.healthy();
   const stop = new AbortController();
   world.store.reading = async () => new Promise(() => {});
@@ -136,7 +136,7 @@ describe('requests to a store', () => {
   const request = (operation: string, result: string, part: string): string =>
     `raftcluster_admin_request_duration_seconds_${part}{store="Arc",operation="${operation}",result="${result}"}`;
 
-  test('are timed by what they were for and what they brought', async () => {
+  test('are timed by operation and result', async () => {
     const world = await World.scaledDown();
     world.store.answer = { kind: 'unknown', message: 'reset while removing arc-4' };
     world.store.removing = async () => world.clock.sleep(700);
@@ -151,7 +151,7 @@ describe('requests to a store', () => {
     );
   });
 
-  test('that fail are told from those that do not', async () => {
+  test('that fail are distinguished from those that succeed', async () => {
     const world = World.healthy();
     world.store.reading = (id) =>
       id === 'arc-3' ? { kind: 'failed', failure: 'unreachable', message: 'arc-3 is down' } : undefined;

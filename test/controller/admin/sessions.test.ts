@@ -9,7 +9,7 @@ function setUp() {
 }
 const pod = { name: 'etcd-0', uid: 'a' };
 
-test('a token is used until it is about to end', async () => {
+test('a token is used until it is about to expire', async () => {
   const { clock, sessions } = setUp();
   const session = sessions.of(pod);
   expect(session.needsRefresh).toBe(true);
@@ -32,14 +32,14 @@ test('a failed renewal is retried after five seconds', async () => {
   expect(session.needsRefresh).toBe(true);
 });
 
-test('a pod keeps its session, and its successor has another one', () => {
+test('a pod keeps its session, and a recreated pod gets a new one', () => {
   const { sessions } = setUp();
   sessions.of(pod).setToken('one');
   expect(sessions.of(pod).token).toBe('one');
   expect(sessions.of({ ...pod, uid: 'b' }).token).toBeUndefined();
 });
 
-test('the last token of any pod can be borrowed; while there is none, one is still due', () => {
+test('the last token of any pod can be borrowed, and a login stays due while there is none', () => {
   const { sessions } = setUp();
   const learner = sessions.of({ name: 'etcd-3', uid: 'c' });
   learner.borrowToken();
@@ -49,7 +49,7 @@ test('the last token of any pod can be borrowed; while there is none, one is sti
   expect([learner.token, learner.needsRefresh]).toEqual(['one', false]);
 });
 
-test('a token that a learner does not know is replaced by all, for it knows those that are given from now on', async () => {
+test('all pods renew a token that a learner rejects, because it accepts only newer ones', async () => {
   const { clock, sessions } = setUp();
   const voter = sessions.of(pod);
   voter.setToken('one');

@@ -16,7 +16,7 @@ test('RaftClusters of one TLS configuration share their clients: one for reads, 
   expect(closed()).toEqual([false, false]);
 });
 
-test('other configurations have clients of their own; no TLS is not TLS without options', () => {
+test('other configurations have their own clients, and no TLS differs from TLS without options', () => {
   const { clients, closed } = setUp();
   clients.use('a', undefined);
   clients.use('b', {});
@@ -41,14 +41,14 @@ test('they are closed with the last RaftCluster that uses them', () => {
   expect(closed()).toEqual([true, true, false, false]);
 });
 
-test('a RaftCluster whose CA changes gives up the old ones', () => {
+test('a RaftCluster whose CA changes releases its old clients', () => {
   const { clients, closed } = setUp();
   clients.use('a', { ca: 'old' });
   clients.use('a', { ca: 'new' });
   expect(closed()).toEqual([true, true, false, false]);
 });
 
-test('in the end all are closed', async () => {
+test('all clients are closed on shutdown', async () => {
   const { clients, closed } = setUp();
   clients.use('a', undefined);
   clients.use('b', { ca: 'PEM' });

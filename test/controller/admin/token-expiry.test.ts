@@ -27,7 +27,7 @@ async function poll(world: World, times: number, interval = minute): Promise<voi
 const readyIn = (world: World) => world.status().conditions?.find(({ type }) => type === 'Ready');
 const warningsIn = (world: World) => world.events.filter(({ reason }) => reason === 'TokenExpiring');
 
-test('a static token whose renewals shrink is reported once, with its end, while the cluster stays Ready', async () => {
+test('a static token whose renewals shrink is reported once, with its expiry, while the cluster stays Ready', async () => {
   const world = renewing('capped');
   const end = new Date(world.clock.now().wall + 2 * day).toISOString().slice(0, 13);
   await poll(world, 3, day / 2);

@@ -6,7 +6,7 @@ import { World } from '../fakes/world.ts';
 describe('the credentials', () => {
   const spec = { admin: { tokenSecretRef: { name: 'token', key: 'token' } } };
 
-  test('are read once, and go to the pods of the set alone', async () => {
+  test('are read once, and sent only to the pods of the StatefulSet', async () => {
     const world = World.healthy(spec);
     world.kube.put(secret('token', { token: 'canary' }));
     world.apply(pod('arc-9', { owned: false }));
@@ -17,7 +17,7 @@ describe('the credentials', () => {
     expect(world.store.requests).not.toContain('read arc-9');
   });
 
-  test('do not go to a pod that took the name of the leader while it was asked', async () => {
+  test('are not sent to a pod that replaced the leader during the poll', async () => {
     const world = World.healthy(spec);
     world.kube.put(secret('token', { token: 'canary' }));
     world.store.reading = (id) => {
@@ -33,7 +33,7 @@ describe('the credentials', () => {
     expect(asked).toEqual([]);
   });
 
-  test('that are missing are told, and nobody is asked', async () => {
+  test('that are missing are reported, and no pod is queried', async () => {
     const world = World.healthy(spec);
     await world.pass();
     expect(world.store.requests).toEqual([]);
@@ -44,7 +44,7 @@ describe('the credentials', () => {
     expect(world.reasons).toEqual(['AdminUnauthorized', 'Healthy']);
   });
 
-  test('that may not remove are told apart, and read again with every poll until they may', async () => {
+  test('that may not remove are reported as such, and reread at every poll until they may', async () => {
     const world = World.healthy(spec);
     world.kube.put(secret('token', { token: 'reader' }));
     world.store.permission = { kind: 'forbidden' };
@@ -59,7 +59,7 @@ describe('the credentials', () => {
     expect(world.store.sent).toEqual(['arc-4']);
   });
 
-  test('never show in a log line, an event or a status', async () => {
+  test('never appear in a log line, an event or a status', async () => {
     const world = World.healthy(spec);
     world.kube.put(secret('token', { token: 'canary-4711' }));
     await world.settleAt(4);

@@ -56,7 +56,7 @@ function other(resourceVersion: string, currentHealthy: number): object {
   return { metadata, spec: { selector: {} }, status: { observedGeneration: 1, currentHealthy } };
 }
 
-test('budgets are watched from the first request, and only changes that decide something are passed on', async () => {
+test('budgets are watched from the first request, and only changes that affect a decision are forwarded', async () => {
   expect(watch.factsOf(cluster, pods)).toBeUndefined();
   const stream = await server.next();
   expect(stream.path).toBe('/apis/policy/v1/poddisruptionbudgets');

@@ -10,7 +10,7 @@ const podsOf = (world: World): readonly string[] => {
   return set ? world.caches.podsOf(set).map(({ name }) => name) : [];
 };
 
-test('knows the pods that a StatefulSet controls, by its UID', () => {
+test('indexes pods by the UID of the StatefulSet that controls them', () => {
   const world = World.healthy();
   world.apply(pod('arc-5', { set: 'other' }));
   world.apply(pod('arc-6', { owned: false }));
@@ -21,7 +21,7 @@ test('knows the pods that a StatefulSet controls, by its UID', () => {
   expect(podsOf(world)).toEqual(['arc-0', 'arc-1', 'arc-2']);
 });
 
-test('knows which RaftClusters need facts of a StatefulSet, through every change of their specs', () => {
+test('indexes RaftClusters by StatefulSet, through every change of their specs', () => {
   const world = new World();
   world.apply(raftCluster());
   world.apply(raftCluster({ name: 'second', spec: { members: [{ statefulSet: 'arc' }, { statefulSet: 'more' }] } }));
@@ -37,7 +37,7 @@ test('knows which RaftClusters need facts of a StatefulSet, through every change
   expect(clustersOf(world, 'arc')).toEqual([]);
 });
 
-test('knows the StatefulSets that decommissioned ids name as well', () => {
+test('also indexes the StatefulSets that decommissioned IDs name', () => {
   const world = new World();
   world.apply(raftCluster({ spec: { decommission: ['gone-3'] } }));
   expect(clustersOf(world, 'gone')).toEqual(['arc']);

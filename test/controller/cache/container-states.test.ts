@@ -12,14 +12,14 @@ const ran = (seconds: number): object => ({
 const container = { restartCount: 2, lastState: ran(30) };
 
 test.each([
-  ['was started twice anew and ended within a minute', { containerStatuses: [container] }, true],
-  ['does so before its containers start', { initContainerStatuses: [container] }, true],
-  ['ended once', { containerStatuses: [{ ...container, restartCount: 1 }] }, undefined],
+  ['restarted twice and exited within a minute', { containerStatuses: [container] }, true],
+  ['crash-loops as an init container', { initContainerStatuses: [container] }, true],
+  ['exited once', { containerStatuses: [{ ...container, restartCount: 1 }] }, undefined],
   ['hung until its liveness probe killed it', { containerStatuses: [{ ...container, lastState: ran(240) }] }, true],
   ['ran for over ten minutes', { containerStatuses: [{ ...container, lastState: ran(601) }] }, undefined],
-  ['never ended', { containerStatuses: [{ restartCount: 0, lastState: {} }] }, undefined],
+  ['never exited', { containerStatuses: [{ restartCount: 0, lastState: {} }] }, undefined],
   ['has no status yet', undefined, undefined],
-])('of a pod whose container %s is kept whether it ends soon after each start', (_, status, expected) => {
+])('detects whether a pod is crash-looping if its container %s', (_, status, expected) => {
   expect(projectPod({ ...pod('arc-0'), status }).crashLooping).toBe(expected);
 });
 

@@ -41,43 +41,43 @@ function setUp() {
   return { clock, memories, sighted };
 }
 
-test('tells whether anybody is sighted to be gone', () => {
+test('reports whether any absence timer is running', () => {
   const { memories } = setUp();
   expect(memories.hasAbsenceTimers(`${cluster.namespace}/${cluster.name}`)).toBe(true);
   expect(memories.hasAbsenceTimers(`${cluster.namespace}/another`)).toBe(false);
 });
 
-test('a pod that is seen ends the sighting of its ordinal at once', () => {
+test('a pod event immediately cancels the absence timer of its ordinal', () => {
   const { memories, sighted } = setUp();
   memories.onPod({ type: 'added', object: projectPod(pod('arc-4')) });
   expect(sighted()).toEqual(['3']);
 });
 
-test('so does the place that a pod gets in the store', () => {
+test('adding a learner cancels the absence timer of its pod', () => {
   const { memories, sighted } = setUp();
   memories.recordLearnerChange(cluster, 'arc-3', { startedAt: 'now', until: 1, isOver: false });
   expect(sighted()).toEqual(['4']);
 });
 
-test('that a pod is gone is no news', () => {
+test('a pod deletion cancels no absence timer', () => {
   const { memories, sighted } = setUp();
   memories.onPod({ type: 'deleted', object: projectPod(pod('arc-4')) });
   expect(sighted()).toEqual(['3', '4']);
 });
 
-test('a set that wants an ordinal again ends its sighting at once, others go on', () => {
+test('an ordinal that is back in range loses its absence timer immediately, and others keep theirs', () => {
   const { memories, sighted } = setUp();
   memories.onSet({ type: 'updated', previous: set(3, 2), object: set(4, 3) });
   expect(sighted()).toEqual(['4']);
 });
 
-test('a generation that nobody saw ends all sightings of the set', () => {
+test('a missed generation cancels all absence timers of the StatefulSet', () => {
   const { memories, sighted } = setUp();
   memories.onSet({ type: 'updated', previous: set(3, 2), object: set(3, 4) });
   expect(sighted()).toEqual([]);
 });
 
-test('so does the end of the set, and its successor', () => {
+test('deleting or recreating the StatefulSet cancels all its absence timers', () => {
   const gone = setUp();
   gone.memories.onSet({ type: 'deleted', object: set(3, 2) });
   expect(gone.sighted()).toEqual([]);
@@ -86,20 +86,20 @@ test('so does the end of the set, and its successor', () => {
   expect(replaced.sighted()).toEqual([]);
 });
 
-test('events of other namespaces and other sets change nothing', () => {
+test('events of other namespaces and other StatefulSets change nothing', () => {
   const { memories, sighted } = setUp();
   memories.onPod({ type: 'added', object: { ...projectPod(pod('arc-4')), namespace: 'elsewhere' } });
   memories.onSet({ type: 'deleted', object: { ...set(3, 2), name: 'other' } });
   expect(sighted()).toEqual(['3', '4']);
 });
 
-test('a RaftCluster that was re-created is remembered anew', () => {
+test('a recreated RaftCluster starts with empty memory', () => {
   const { memories } = setUp();
   const second = projectCluster(raftCluster({ uid: 'second' }));
   expect(memories.getOrCreate(second, 0)).toMatchObject({ uid: 'second', absenceTimers: new Map() });
 });
 
-test('what is known of a removal is revised only if it is still the one in flight, of this very RaftCluster', () => {
+test('a removal is updated only while it is in flight for the same RaftCluster', () => {
   const { memories } = setUp();
   memories.startRemoval(cluster, flight);
   memories.updateRemoval(cluster, 'another', { response: 'no' });
@@ -109,7 +109,7 @@ test('what is known of a removal is revised only if it is still the one in fligh
   expect(memories.getOrCreate(cluster, 0).attempt?.response).toBe('yes');
 });
 
-test('what is forgotten is begun anew', () => {
+test('a forgotten RaftCluster starts with empty memory', () => {
   const { memories, sighted } = setUp();
   memories.forget('store', 'arc');
   memories.forget('store', 'arc');
@@ -120,7 +120,7 @@ test.each([
   ['without a status', raftCluster({ status: {} }), 18_000],
   ['with a status, and old', raftCluster(), 0],
   [
-    'with a status, but younger than that',
+    'with a status, but recently created',
     raftCluster({ metadata: { creationTimestamp: '2027-01-01T00:16:30Z' } }),
     8000,
   ],

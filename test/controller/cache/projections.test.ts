@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { projectPod, projectSet } from '../../../src/controller/cache/projections.ts';
 import { pod, statefulSet } from '../fakes/objects.ts';
 
-test('keeps of a StatefulSet its range, what its controller has seen, and how it rolls', () => {
+test('keeps a StatefulSet’s ordinal range, observed generation and update strategy', () => {
   const set = statefulSet({ replicas: 3, generation: 7, observedGeneration: 6 });
   expect(projectSet(set)).toMatchObject({
     replicas: 3,
@@ -31,27 +31,27 @@ test.each([
   [{ rollingUpdate: { maxUnavailable: '10%' } }, 7, 1],
   [{ type: 'Recreate' }, 7, 7],
   [{ type: 'OnDelete' }, 3, 0],
-])('a rolling update by %j may have of %i pods %i down at once', (updateStrategy, replicas, down) => {
+])('a rolling update with %j and %i pods may take %i down at once', (updateStrategy, replicas, down) => {
   expect(projectSet({ ...statefulSet(), spec: { replicas, updateStrategy } }).rolling).toBe(down);
 });
 
-test('keeps how many of its first pods a rolling update leaves as they are', () => {
+test('keeps the partition of a rolling update', () => {
   const of = (updateStrategy?: object) => projectSet({ ...statefulSet(), spec: { updateStrategy } }).partition;
   expect([of(), of({ type: 'OnDelete' }), of({ rollingUpdate: { partition: 2 } })]).toEqual([0, 0, 2]);
 });
 
-test('keeps of a StatefulSet what its volume claims are called', () => {
+test('keeps the names of a StatefulSet’s volume claim templates', () => {
   const { spec, ...set } = statefulSet();
   const volumeClaimTemplates = [{ metadata: { name: 'data' } }, {}];
   expect(projectSet({ ...set, spec: Object.assign({}, spec, { volumeClaimTemplates }) }).claims).toEqual(['data']);
   expect(projectSet({ ...set, spec }).claims).toEqual([]);
 });
 
-test('a StatefulSet that does not say how many pods it wants wants one', () => {
+test('a StatefulSet without replicas defaults to one', () => {
   expect(projectSet({ ...statefulSet(), spec: {} }).replicas).toBe(1);
 });
 
-test('keeps of a pod who controls it, whether it is on its way out, and where it is', () => {
+test('keeps a pod’s owner, IP and whether it is terminating', () => {
   expect(projectPod(pod('arc-3'))).toMatchObject({
     ownerUid: 'uid-set-arc',
     ownerName: 'arc',
@@ -68,7 +68,7 @@ test('keeps of a pod who controls it, whether it is on its way out, and where it
   });
 });
 
-test('an owner that is no controller, or no StatefulSet, is none', () => {
+test('ignores an owner that is not a controller or not a StatefulSet', () => {
   const { metadata, ...rest } = pod('arc-3');
   const owner = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'arc', uid: 'u' };
   expect(projectPod({ ...rest, metadata: { ...metadata, ownerReferences: [owner] } }).ownerUid).toBeNull();

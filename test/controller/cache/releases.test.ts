@@ -31,7 +31,7 @@ test.each([
   ['kubectl apply', entry('kubectl-client-side-apply', 1)],
   ['kubectl apply --server-side', entry('kubectl', 1, { operation: 'Apply' })],
   ['an autoscaler', entry('kube-controller-manager', 1, scale)],
-])('%s sets a size again and again', (_, given) => {
+])('%s counts as setting replicas repeatedly', (_, given) => {
   expect(releaseOf(given, entry('kube-controller-manager', 2, status))).toBe(`${given.manager} at 01, of its size`);
 });
 
@@ -40,16 +40,16 @@ test.each([
   ['kubectl edit', entry('kubectl-edit', 1)],
   ['the operator', entry('raftcluster-operator', 1, scale)],
   ['another tool, by the scale subresource', entry('k9s', 1, scale)],
-  ['nobody who says when', { ...entry('helm', 1), time: undefined }],
-])('%s does it once', (_, given) => {
+  ['a manager without a timestamp', { ...entry('helm', 1), time: undefined }],
+])('%s counts as a one-off change', (_, given) => {
   expect(releaseOf(given)).toBeUndefined();
 });
 
-test('whoever set the size comes before who wrote last', () => {
+test('the manager that owns replicas takes precedence over the last writer', () => {
   expect(releaseOf(entry('helm', 1), entry('reloader', 2, { size: false }))).toBe('helm at 01, of its size');
   expect(releaseOf(entry('helm', 1, { size: false }), entry('reloader', 2, { size: false }))).toBe('reloader at 02');
 });
 
-test('a set without managed fields tells of nobody', () => {
+test('a StatefulSet without managed fields has no release', () => {
   expect(projectSet(statefulSet()).release).toBeUndefined();
 });

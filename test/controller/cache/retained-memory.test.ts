@@ -28,7 +28,7 @@ function received(object: object): KubeObject {
   return JSON.parse(JSON.stringify(object)) as KubeObject;
 }
 
-test('of thousands of RaftClusters, each with five pods, the caches keep little', async () => {
+test('the caches retain little memory for thousands of RaftClusters with five pods each', async () => {
   const count = 2000;
   const world = World.healthy();
   await world.pass();

@@ -45,7 +45,7 @@ async function asked(): Promise<ReadonlyMap<string, Exchange>> {
   return new Map(exchanges.map((exchange) => [exchange.path.split('/').at(-1) ?? '', exchange]));
 }
 
-test('a watch is stale from the last word of the server, even if that was a bookmark', async () => {
+test('a watch’s staleness counts from the server’s last message, even a bookmark', async () => {
   const opened = await asked();
   expect(staleness()).toEqual({ raftclusters: Infinity, statefulsets: Infinity, pods: Infinity });
   for (const exchange of opened.values()) exchange.bookmark('5', true);

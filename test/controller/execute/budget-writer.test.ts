@@ -77,7 +77,7 @@ test('the budget closes if the credentials cannot be read', async () => {
   expect(budgetOf(world)).toEqual(['5 of 5']);
 });
 
-test('a budget that somebody else has taken over is not changed', async () => {
+test('a budget that another owner has taken over is not changed', async () => {
   const world = await guarded();
   world.budgets.freeze();
   const object = world.kube.peek(budgets, 'raftcluster-arc');

@@ -6,7 +6,7 @@ import { World } from '../fakes/world.ts';
 
 const startOver = expect.any(StaleReadError);
 
-test('asks the leader by its own address, and reads everything afresh after the round of the confirmation', async () => {
+test('queries the leader directly, and reads everything uncached after the confirming poll', async () => {
   const world = await World.scaledDown();
   const order: string[] = [];
   world.store.reading = (id) => void order.push(`read ${id}`);
@@ -18,7 +18,7 @@ test('asks the leader by its own address, and reads everything afresh after the 
   expect(world.store.deletions).toEqual([{ id: 'arc-4', origin: 'http://10.0.0.1:8000', sent: true }]);
 });
 
-test('begins with the fresh reads once the settling delay is over, for everything else was known before', async () => {
+test('starts with the uncached reads once the removal delay has elapsed, because everything else is already known', async () => {
   const world = World.healthy();
   await world.pass();
   const due = world.clock.now().monotonic + 60_000;
@@ -35,7 +35,7 @@ test('begins with the fresh reads once the settling delay is over, for everythin
   expect(asked).toEqual([...round, ...uncached, 'update raftclusters', 'DELETE']);
 });
 
-test('after fresh reads that led to nothing the caches come first again, for people to be told what they show', async () => {
+test('returns to the caches after uncached reads that led to no action, so that the status is reported', async () => {
   const world = await World.scaledDown();
   world.blind = true;
   world.apply(statefulSet({ replicas: 5, generation: 3 }));
@@ -47,7 +47,7 @@ test('after fresh reads that led to nothing the caches come first again, for peo
   expect(world.status().liveVoters).toBeUndefined();
 });
 
-test('the removal that comes next begins with the proof of the one before', async () => {
+test('the next removal starts with the verification of the previous one', async () => {
   const world = await World.scaledDown(3);
   await world.pass();
   const gets = world.kube.count('get', 'pods');
@@ -59,24 +59,24 @@ test('the removal that comes next begins with the proof of the one before', asyn
   expect(world.store.requests.slice(length).filter((request) => request === 'read arc-1')).toHaveLength(1);
 });
 
-describe('sends nothing when the caches say yes, but fresh reads say that', () => {
+describe('sends nothing if the caches allow a removal but uncached reads show that', () => {
   test.each<[string, (world: World) => void]>([
-    ['the set wants the pod again', (world) => world.apply(statefulSet({ replicas: 5, generation: 3 }))],
+    ['the ordinal is back in range', (world) => world.apply(statefulSet({ replicas: 5, generation: 3 }))],
     [
-      'the set is another one',
+      'the StatefulSet was recreated',
       (world) =>
         world.apply({
           ...statefulSet({ replicas: 4, generation: 2 }),
           metadata: { ...statefulSet().metadata, uid: 'another', generation: 2 },
         }),
     ],
-    ['the set is gone', (world) => world.delete('statefulsets', 'arc')],
+    ['the StatefulSet was deleted', (world) => world.delete('statefulsets', 'arc')],
     [
       'the RaftCluster is suspended',
       (world) => world.apply(raftCluster({ spec: { suspend: true }, metadata: { generation: 2 } })),
     ],
-    ['the RaftCluster is another one', (world) => world.apply(raftCluster({ uid: 'another' }))],
-    ['the RaftCluster is gone', (world) => world.delete('raftclusters', 'arc')],
+    ['the RaftCluster was recreated', (world) => world.apply(raftCluster({ uid: 'another' }))],
+    ['the RaftCluster was deleted', (world) => world.delete('raftclusters', 'arc')],
     [
       'the RaftCluster is being deleted',
       (world) => {
@@ -84,7 +84,7 @@ describe('sends nothing when the caches say yes, but fresh reads say that', () =
         world.apply({ ...rest, metadata: { ...metadata, deletionTimestamp: '2027-01-01T00:00:00Z' } });
       },
     ],
-  ])('%s: the pass starts over', async (_, change) => {
+  ])('%s: the reconcile restarts', async (_, change) => {
     const world = await World.scaledDown();
     world.blind = true;
     change(world);
@@ -110,7 +110,7 @@ describe('sends nothing when the caches say yes, but fresh reads say that', () =
     expect(world.verdicts()['arc-4']).toBe('SetNotObserved');
   });
 
-  test('the leader leads no more', async () => {
+  test('the leader has lost leadership', async () => {
     const world = await World.scaledDown();
     // Once it has been proven in the round.
     let reads = 0;
@@ -123,7 +123,7 @@ describe('sends nothing when the caches say yes, but fresh reads say that', () =
     expect(world.kube.count('get', 'pods')).toBe(1);
   });
 
-  test('another member’s turn it is: the pass starts over, and no record is left', async () => {
+  test('another member is next: the reconcile restarts, and no record is left', async () => {
     const world = await World.scaledDown(3);
     world.blind = true;
     world.apply(pod('arc-4'));
@@ -133,7 +133,7 @@ describe('sends nothing when the caches say yes, but fresh reads say that', () =
   });
 });
 
-test('a sighting that an event ended during the round does not come back with the pass', async () => {
+test('an absence timer that an event cancelled during the poll is not restored by the reconcile', async () => {
   const world = await World.scaledDown();
   world.store.reading = () => {
     world.store.reading = undefined;
@@ -145,7 +145,7 @@ test('a sighting that an event ended during the round does not come back with th
   expect(world.verdicts()['arc-4']).toBe('Settling');
 });
 
-test('a sighting that an event ended during the fresh reads stops the removal', async () => {
+test('an absence timer that an event cancelled during the uncached reads stops the removal', async () => {
   const world = await World.scaledDown();
   world.kube.before = ({ resource }) => {
     if (resource !== 'pods') return;

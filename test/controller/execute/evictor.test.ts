@@ -17,7 +17,7 @@ describe('a rollout', () => {
     expect(world.kube.calls.at(-1)).toEqual({ verb: 'create', resource: 'pods/eviction', name: 'arc-4' });
   });
 
-  test('sends a slow eviction once, and goes on reconciling', async () => {
+  test('sends a slow eviction once, and keeps reconciling', async () => {
     const world = await rolling();
     before(world, 'create', 'pods/eviction', async () => world.clock.sleep(20_000));
     await world.pass();
@@ -56,7 +56,7 @@ describe('a rollout', () => {
   test.each([
     ['throttled', 'budget', 1000, 'The budget refused the last attempt.'],
     ['forbidden', 'cannot create resource "pods/eviction"', 10_000, 'set disruptionGuard.rollouts to true'],
-  ] as const)('whose eviction is %s says so and pauses', async (code, message, pause, reported) => {
+  ] as const)('whose eviction is %s reports it and pauses', async (code, message, pause, reported) => {
     const world = await rolling();
     before(world, 'create', 'pods/eviction', failing(code, message));
     await world.pass();

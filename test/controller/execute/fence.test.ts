@@ -39,7 +39,7 @@ function touch(
   });
 }
 
-test('writes the record onto the RaftCluster as it is, whatever the cache says, before anything is sent', async () => {
+test('writes the record onto the current RaftCluster, even with a stale cache, before anything is sent', async () => {
   const world = await World.scaledDown();
   touch(world, { metadata: { annotations: { note: 'newer than the cache' } } });
   onceRecorded(world, () => expect(world.store.deletions).toEqual([]));
@@ -76,13 +76,13 @@ const ended = {
 test.each([
   ['its spec', { metadata: { generation: 2 }, spec: { suspend: true } }],
   ['its UID', { metadata: { uid: 'another' } }],
-  ['that it is being deleted', { metadata: { deletionTimestamp: '2026-01-02T00:00:00Z' } }],
+  ['its deletion timestamp', { metadata: { deletionTimestamp: '2026-01-02T00:00:00Z' } }],
   ['the removal in flight', { status: { removal: record } }],
-  ['the removals that ended', { status: { removals: [ended] } }],
-  ['the term that is known', { status: { term: '99' } }],
-  ['the pod that led last', { status: { leaderPodUid: 'another' } }],
-  ['who was declared gone and is', { status: { decommissioned: ['arc-9'] } }],
-  ['the StatefulSet that is accepted', { status: { statefulSets: undefined } }],
+  ['the finished removals', { status: { removals: [ended] } }],
+  ['the known term', { status: { term: '99' } }],
+  ['the last leader pod', { status: { leaderPodUid: 'another' } }],
+  ['the decommissioned members', { status: { decommissioned: ['arc-9'] } }],
+  ['the accepted StatefulSet', { status: { statefulSets: undefined } }],
 ])('sends nothing when the RaftCluster changed meanwhile: %s', async (_, change) => {
   const world = await World.scaledDown();
   beforeRecord(world, () => touch(world, change));
@@ -91,7 +91,7 @@ test.each([
   expect(world.status().removal?.holder).not.toBe('me');
 });
 
-test('does not write again when the facts are two seconds old', async () => {
+test('does not retry the write once the reads are two seconds old', async () => {
   const world = await World.scaledDown();
   beforeRecord(world, async () => {
     await world.clock.sleep(2001);
@@ -102,12 +102,12 @@ test('does not write again when the facts are two seconds old', async () => {
   expect(world.store.deletions).toEqual([]);
 });
 
-describe('takes the record back in the same pass, unsent, when after the write', () => {
+describe('withdraws the unsent record in the same reconcile if, after the write,', () => {
   test.each<[string, (world: World) => Promise<void> | void]>([
-    ['the facts are more than three seconds old', (world) => world.clock.sleep(3001)],
-    ['this replica leads no more', (world) => void (world.leading = false)],
-    ['the process is being stopped', (world) => world.stopping.abort()],
-    ['the leader is another pod of that name', (world) => world.apply(pod('arc-0', { uid: 'successor' }))],
+    ['the reads are more than three seconds old', (world) => world.clock.sleep(3001)],
+    ['this replica is no longer the leader', (world) => void (world.leading = false)],
+    ['the process is shutting down', (world) => world.stopping.abort()],
+    ['the leader’s pod was recreated', (world) => world.apply(pod('arc-0', { uid: 'successor' }))],
     ['the leader’s pod is gone', (world) => world.delete('pods', 'arc-0')],
   ])('%s', async (_, event) => {
     const world = await World.scaledDown();
@@ -119,11 +119,11 @@ describe('takes the record back in the same pass, unsent, when after the write',
   });
 });
 
-describe('takes the record back in the next pass, unsent, when the request', () => {
+describe('withdraws the unsent record in the next reconcile if the request', () => {
   test.each<[string, (world: World) => void]>([
-    ['was held up in this process until the facts were old', (world) => world.clock.freeze(3001)],
-    ['was held up until another replica led', (world) => void (world.leading = false)],
-    ['was held up until the process was stopped', (world) => world.stopping.abort()],
+    ['was delayed in this process until the reads expired', (world) => world.clock.freeze(3001)],
+    ['was delayed until another replica led', (world) => void (world.leading = false)],
+    ['was delayed until shutdown', (world) => world.stopping.abort()],
     ['found no open connection', (world) => void (world.store.connected = 'never')],
   ])('%s', async (_, event) => {
     const world = await World.scaledDown();
@@ -139,7 +139,7 @@ describe('takes the record back in the next pass, unsent, when the request', () 
   });
 });
 
-test('sends at three seconds, which is not too late', async () => {
+test('still sends when the reads are exactly three seconds old', async () => {
   const world = await World.scaledDown();
   let readAt = 0;
   world.kube.before = ({ resource }) => void (readAt ||= resource === 'pods' ? world.clock.now().monotonic : 0);
@@ -148,7 +148,7 @@ test('sends at three seconds, which is not too late', async () => {
   expect(world.store.sent).toEqual(['arc-4']);
 });
 
-test('takes back a record whose write timed out and was done all the same', async () => {
+test('withdraws a record whose write timed out but was applied', async () => {
   const world = await World.scaledDown();
   onceRecorded(world, () => {
     throw new KubeError('timeout', 'no answer in time');
@@ -164,7 +164,7 @@ test('takes back a record whose write timed out and was done all the same', asyn
   expect(world.store.sent).toEqual(['arc-4']);
 });
 
-test('takes back a record whose write was done long after its time-out, also as a standby', async () => {
+test('withdraws a record whose write was applied long after its timeout, even as a standby', async () => {
   const world = await World.scaledDown();
   const before = world.kube.peek('raftclusters', 'arc');
   onceRecorded(world, () => {

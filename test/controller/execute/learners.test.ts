@@ -19,7 +19,7 @@ function adding(): World {
   return world;
 }
 
-test('a new pod gets its place, then it comes, and then its vote, each by a record of its own', async () => {
+test('adds a learner, creates its pod and promotes it, each with its own record', async () => {
   const world = adding();
   await world.pass();
   expect([world.store.admitted, sizeOf(world)]).toEqual([['http://arc-5.arc:7000'], 5]);
@@ -36,7 +36,7 @@ test('a new pod gets its place, then it comes, and then its vote, each by a reco
   expect([condition(world)?.reason, world.status().scaling?.admission]).toEqual(['SizeReached', undefined]);
 });
 
-test('nobody gets a place for a pod that may not come', async () => {
+test('adds no learner if its pod cannot be created', async () => {
   const world = adding();
   world.kube.before = ({ resource }) => {
     if (resource === 'statefulsets/scale') throw new KubeError('forbidden', 'me cannot update resource "x"');
@@ -88,7 +88,7 @@ describe('without the permission to scale, nothing is sent to the store for a po
   });
 });
 
-test('what the store refuses is told, and asked for again after a while', async () => {
+test('a refusal by the store is reported, and the request is retried later', async () => {
   const world = adding();
   world.store.admission = { kind: 'refused', message: 'too many learners' };
   await world.pass();
@@ -103,7 +103,7 @@ test('what the store refuses is told, and asked for again after a while', async 
   expect(world.store.admitted).toHaveLength(2);
 });
 
-test('without an answer nothing else is asked while it may still take effect', async () => {
+test('after a request without a response, no other is sent while it may still take effect', async () => {
   const world = adding();
   world.store.admission = { kind: 'unknown', message: 'no answer' };
   await world.pass();
@@ -115,7 +115,7 @@ test('without an answer nothing else is asked while it may still take effect', a
   expect(world.store.admitted).toHaveLength(2);
 });
 
-test('nothing is asked on facts that have grown old, or of another pod than the leader’s', async () => {
+test('no request is sent on expired reads, or to a pod other than the leader', async () => {
   const old = adding();
   old.store.reading = async () => old.clock.sleep(1600);
   await old.pass().catch(() => undefined);
@@ -128,7 +128,7 @@ test('nothing is asked on facts that have grown old, or of another pod than the 
   expect(other.store.admitted).toEqual([]);
 });
 
-test('fresh reads that speak for somebody else stop it', async () => {
+test('uncached reads that call for another learner stop the request', async () => {
   const world = adding();
   let looks = 0;
   world.store.reading = (id) => {

@@ -13,7 +13,7 @@ function expelling(): World {
   return world;
 }
 
-test('the vote of a live member goes first, by a record of its own; then the set is lowered', async () => {
+test('a live member is removed first, with its own record, and then the StatefulSet is scaled down', async () => {
   const world = expelling();
   world.store.removing = () => {
     expect(world.status().removal).toMatchObject({ member: 'arc-4', planned: true });
@@ -26,7 +26,7 @@ test('the vote of a live member goes first, by a record of its own; then the set
   expect(world.status().removals).toMatchObject([{ member: 'arc-4', result: 'Removed', planned: true }]);
 });
 
-test('it stays where the pod has become another since it was asked', async () => {
+test('the member stays if its pod was replaced since it was queried', async () => {
   const world = expelling();
   world.blind = true;
   world.apply(pod('arc-4', { uid: 'another' }));
@@ -37,7 +37,7 @@ test('it stays where the pod has become another since it was asked', async () =>
 test.each([
   ['its vote', 'arc-0'],
   ['its leadership', 'arc-4'],
-])('a pod keeps %s where the set may not be lowered afterwards', async (_, leader) => {
+])('a pod keeps %s if the StatefulSet cannot be scaled down afterwards', async (_, leader) => {
   const world = expelling();
   world.store.leader = leader;
   world.kube.before = ({ resource }) => {
@@ -54,7 +54,7 @@ test.each([
   expect(world.status().removals).toEqual([]);
 });
 
-test('the guard, which counts the vote until it is gone, does not keep it', async () => {
+test('the guard, which counts the voter until it is removed, does not block the removal', async () => {
   const world = expelling();
   world.kube.before = ({ resource }) => {
     if (resource === 'statefulsets/scale')
@@ -67,7 +67,7 @@ test('the guard, which counts the vote until it is gone, does not keep it', asyn
   expect(world.store.sent).toEqual(['arc-4']);
 });
 
-test('a guard that fails to evaluate keeps it: the pod could not be deleted afterwards', async () => {
+test('a guard that fails to evaluate blocks the removal, because the pod could not be deleted afterwards', async () => {
   const world = expelling();
   world.kube.before = ({ resource }) => {
     if (resource === 'statefulsets/scale')
@@ -80,14 +80,14 @@ test('a guard that fails to evaluate keeps it: the pod could not be deleted afte
   expect(world.store.sent).toEqual([]);
 });
 
-describe('a leader whose pod goes next', () => {
+describe('a leader whose pod is deleted next', () => {
   const led = () => {
     const world = expelling();
     world.store.leader = 'arc-4';
     return world;
   };
 
-  test('hands over to the first voter, and loses its vote then', async () => {
+  test('transfers leadership to the first voter, and is then removed', async () => {
     const world = led();
     await world.pass();
     expect([world.store.heirs, world.store.sent]).toEqual([['arc-0'], []]);
@@ -95,7 +95,7 @@ describe('a leader whose pod goes next', () => {
     expect(world.store.sent).toEqual(['arc-4']);
   });
 
-  test('is asked once, and its pod goes as it is if it does not', async () => {
+  test('gets one transfer request, and its pod is deleted anyway if it keeps leading', async () => {
     const world = led();
     world.store.handsOver = false;
     await world.pass();
@@ -105,7 +105,7 @@ describe('a leader whose pod goes next', () => {
     expect([world.store.heirs, world.store.sent, sizeOf(world)]).toEqual([['arc-0'], [], 4]);
   });
 
-  test('is asked again at once if the request was not sent', async () => {
+  test('gets the request again immediately if it was not sent', async () => {
     const world = led();
     world.store.sendsTransfers = false;
     await world.pass();
@@ -115,7 +115,7 @@ describe('a leader whose pod goes next', () => {
     expect(world.store.heirs).toEqual(['arc-0']);
   });
 
-  test('is not asked on facts that have grown old', async () => {
+  test('gets no request on expired reads', async () => {
     const world = led();
     world.store.reading = async () => world.clock.sleep(1600);
     await world.pass().catch(() => undefined);

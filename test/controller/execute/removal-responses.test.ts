@@ -4,7 +4,7 @@ import type { RemovalResponse } from '../../../src/membership/model/evidence.ts'
 import { raftCluster } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
-describe('whatever the store answers, the proof decides', () => {
+describe('verification decides the result, regardless of the store’s response', () => {
   const answers: readonly RemovalResponse[] = [
     { kind: 'removed' },
     { kind: 'absent' },
@@ -32,7 +32,7 @@ describe('whatever the store answers, the proof decides', () => {
   });
 
   test.each(answers)(
-    '$kind, and the voter stays: the record stays until its time is up, then NotRemoved',
+    '$kind, and the voter stays: the record stays until it expires, then NotRemoved',
     async (answer) => {
       const world = await World.scaledDown();
       world.store.answer = answer;
@@ -48,14 +48,14 @@ describe('whatever the store answers, the proof decides', () => {
     },
   );
 
-  test('a rejected removal is a defect of ours, and logged as one', async () => {
+  test('a rejected removal is an operator bug, and logged as an error', async () => {
     const world = await World.scaledDown();
     world.store.answer = { kind: 'rejected', message: 'invalid node ID' };
     await world.pass();
     expect(world.log.lines.filter(({ level }) => level === 'error')).toMatchObject([{ fields: { member: 'arc-4' } }]);
   });
 
-  test('a version without the endpoint is not asked again while its pod runs', async () => {
+  test('a version without the endpoint gets no further request while its pod runs', async () => {
     const world = await World.scaledDown();
     world.store.answer = { kind: 'unsupported' };
     world.store.obeys = false;
@@ -70,7 +70,7 @@ describe('whatever the store answers, the proof decides', () => {
   });
 });
 
-test('a member that the store does not have any more holds up nobody', async () => {
+test('a member that the store no longer has does not delay other removals', async () => {
   const world = await World.scaledDown(3);
   world.store.answer = { kind: 'absent' };
   await world.pass();
@@ -79,7 +79,7 @@ test('a member that the store does not have any more holds up nobody', async () 
   expect(world.store.sent).toEqual(['arc-4', 'arc-3']);
 });
 
-test('a proof that is faster than the answer ends the removal as soon as that comes', async () => {
+test('a removal that is verified before its response finishes as soon as the response arrives', async () => {
   const world = await World.scaledDown();
   const answered = Promise.withResolvers<void>();
   world.store.removing = async () => {
@@ -95,7 +95,7 @@ test('a proof that is faster than the answer ends the removal as soon as that co
   expect(world.status().removals).toMatchObject([{ result: 'Removed', answer: 'removed' }]);
 });
 
-test('a request that hangs holds up the next one until the store cannot act on it any more, and is given up then', async () => {
+test('a hung request blocks the next one until it can no longer take effect, and is then aborted', async () => {
   const world = await World.scaledDown(3);
   let signal: AbortSignal | undefined;
   world.store.removing = async (node) => {
@@ -117,7 +117,7 @@ test('a request that hangs holds up the next one until the store cannot act on i
   expect(world.store.sent).toEqual(['arc-4', 'arc-3']);
 });
 
-test('an answer that comes when the RaftCluster has been re-created changes nothing', async () => {
+test('a response that arrives after the RaftCluster was recreated changes nothing', async () => {
   const world = await World.scaledDown();
   const answered = Promise.withResolvers<void>();
   world.store.removing = async () => answered.promise;

@@ -17,7 +17,7 @@ function beforeScale(world: World, action: () => Promise<void> | void): void {
   };
 }
 
-test('a pod goes once the status says so, by the StatefulSet as it was read afresh', async () => {
+test('scales down after the status records the step, conditional on the StatefulSet as read uncached', async () => {
   const world = World.healthy({ replicas: 3 });
   beforeScale(world, () => expect(world.status().scaling).toMatchObject({ from: 5, replicas: 4, wanted: 3 }));
   await world.pass();
@@ -32,14 +32,14 @@ test('a pod goes once the status says so, by the StatefulSet as it was read afre
   expect(world.reasons).toEqual(['Healthy', 'ScalingDown']);
 });
 
-test('nobody is scaled while no size is wanted', async () => {
+test('scales nothing without spec.replicas', async () => {
   const world = World.healthy();
   await world.pass();
   expect(world.kube.count('update', 'statefulsets/scale')).toBe(0);
   expect(world.status()).not.toHaveProperty('scaling');
 });
 
-test('the whole way down: the vote of the pod goes soon after the pod, and then it is over', async () => {
+test('in a full scale-down, each member is removed soon after its pod, and then scaling ends', async () => {
   const world = World.healthy({ replicas: 4 });
   await world.pass();
   world.scale(4);
@@ -53,14 +53,14 @@ test('the whole way down: the vote of the pod goes soon after the pod, and then 
   expect(world.reasons).toEqual(['Healthy', 'ScalingDown', 'Settling', 'RemovingVoter', 'Removed', 'SizeReached']);
 });
 
-describe('nothing is scaled when the caches say yes, but', () => {
+describe('scales nothing if the caches allow it, but', () => {
   test.each<[string, (world: World) => void]>([
-    ['the StatefulSet has another size', (world) => world.apply(statefulSet({ replicas: 6, generation: 2 }))],
+    ['the StatefulSet has different replicas', (world) => world.apply(statefulSet({ replicas: 6, generation: 2 }))],
     [
-      'the wish is another',
+      'the spec has changed',
       (world) => world.apply(raftCluster({ spec: { replicas: 6 }, metadata: { generation: 2 } })),
     ],
-  ])('%s: the pass starts over', async (_, change) => {
+  ])('%s: the reconcile restarts', async (_, change) => {
     const world = World.healthy({ replicas: 3 });
     world.blind = true;
     change(world);
@@ -68,14 +68,14 @@ describe('nothing is scaled when the caches say yes, but', () => {
     expect(world.kube.count('update', 'statefulsets/scale')).toBe(0);
   });
 
-  test('somebody changes the StatefulSet in the last moment', async () => {
+  test('another client changes the StatefulSet at the last moment', async () => {
     const world = World.healthy({ replicas: 3 });
     beforeScale(world, () => void world.kube.put(statefulSet({ replicas: 7, generation: 2 })));
     await expect(world.pass()).rejects.toEqual(startOver);
     expect(sizeOf(world)).toBe(7);
   });
 
-  test('the reads have grown old', async () => {
+  test('the reads have expired', async () => {
     const world = World.healthy({ replicas: 3 });
     world.kube.written = async () => world.clock.sleep(3001);
     await expect(world.pass()).rejects.toEqual(startOver);
@@ -89,7 +89,7 @@ describe('nothing is scaled when the caches say yes, but', () => {
     expect(sizeOf(world)).toBe(5);
   });
 
-  test('the CRD is older, and has no place for the record', async () => {
+  test('an older CRD drops the record', async () => {
     const world = World.healthy({ replicas: 3 });
     world.kube.prunes = 'scaling';
     await expect(world.pass()).rejects.toMatchObject({
@@ -99,11 +99,16 @@ describe('nothing is scaled when the caches say yes, but', () => {
   });
 });
 
-describe('a refusal of the API server', () => {
+describe('a refusal by the API server', () => {
   test.each([
-    ['of the permission', 'forbidden', 'cannot update resource "statefulsets/scale"', /install config\/rbac-scaling/],
+    [
+      'for a missing permission',
+      'forbidden',
+      'cannot update resource "statefulsets/scale"',
+      /install config\/rbac-scaling/,
+    ],
     ['by a policy', 'invalid', 'RaftCluster arc: the floor is 5', /Blocked.* RaftCluster arc: the floor is 5/],
-  ] as const)('%s is told, and asked again after a while', async (_, code, message, expected) => {
+  ] as const)('%s is reported, and retried later', async (_, code, message, expected) => {
     const world = World.healthy({ replicas: 3 });
     beforeScale(world, () => {
       throw new KubeError(code, message);
@@ -118,7 +123,7 @@ describe('a refusal of the API server', () => {
     expect(sizeOf(world)).toBe(4);
   });
 
-  test('that says nothing is an error like any other', async () => {
+  test('without a verdict is an ordinary error', async () => {
     const world = World.healthy({ replicas: 3 });
     beforeScale(world, () => {
       throw new KubeError('unavailable', 'gone');
@@ -131,7 +136,7 @@ describe('a refusal of the API server', () => {
   });
 });
 
-describe('a store that takes no removed member in again', () => {
+describe('a store that does not readmit removed members', () => {
   const world = (): World => {
     const made = World.healthy({ replicas: 6 });
     made.store.traits.rejoins = false;
@@ -153,7 +158,7 @@ describe('a store that takes no removed member in again', () => {
     expect(sizeOf(etcd)).toBe(6);
   });
 
-  test('says which permission it lacks to look for it', async () => {
+  test('reports the missing permission to read PVCs', async () => {
     const etcd = world();
     etcd.kube.before = ({ resource }) => {
       if (resource === 'persistentvolumeclaims') throw new KubeError('forbidden', 'cannot get resource "x"');
@@ -164,7 +169,7 @@ describe('a store that takes no removed member in again', () => {
     expect(sizeOf(etcd)).toBe(5);
   });
 
-  test('waits while nobody knows whether there is any', async () => {
+  test('waits while it is unknown whether old data exists', async () => {
     const etcd = world();
     etcd.kube.before = ({ resource }) => {
       if (resource === 'persistentvolumeclaims') throw new KubeError('unavailable', 'gone');
@@ -174,7 +179,7 @@ describe('a store that takes no removed member in again', () => {
   });
 });
 
-test('people hear of what kept a step back in the last moment', async () => {
+test('a step that is blocked at the last moment is reported with its cause', async () => {
   const world = World.healthy({ replicas: 3 });
   const asked = new Map<string, number>();
   world.store.reading = (id) => {
@@ -187,7 +192,7 @@ test('people hear of what kept a step back in the last moment', async () => {
   expect(world.status().liveVoters).toBe(3);
 });
 
-test('a step whose answer was lost is not taken twice', async () => {
+test('a step whose response was lost is not taken twice', async () => {
   const world = World.healthy({ replicas: 3 });
   beforeScale(world, () => {
     world.apply(statefulSet({ replicas: 4, generation: 2 }));

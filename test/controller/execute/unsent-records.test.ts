@@ -4,7 +4,7 @@ import { UnsentRecords } from '../../../src/controller/execute/remover.ts';
 
 const record = (startedAt: string, holder = 'me') => ({ holder, startedAt });
 
-test('knows the records of one RaftCluster, as long as that is the same one', () => {
+test('tracks the records of a RaftCluster until it is recreated', () => {
   const records = new UnsentRecords();
   records.add('store/arc', 'first', record('then'));
   expect(records.has('store/arc', 'first', record('then'))).toBe(true);
@@ -25,7 +25,7 @@ test('keeps the newest sixteen', () => {
     expect(records.has('store/arc', 'uid', record(String(second)))).toBe(true);
 });
 
-test('takes none of another operator for its own, though both began in one millisecond', () => {
+test('does not mistake another replica’s record for its own, even if both began in the same millisecond', () => {
   const records = new UnsentRecords();
   records.add('store/arc', 'uid', record('then'));
   expect(records.has('store/arc', 'uid', record('then', 'another'))).toBe(false);

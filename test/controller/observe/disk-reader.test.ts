@@ -53,7 +53,7 @@ async function read(served: Served, volumes: readonly string[] = [], minutes = 1
 const diskOf = async (served: Served, minutes?: number) =>
   (await read({ ...well, ...served }, [], minutes))?.pods.get('etcd-1');
 
-test('a pod’s disk is its volume, by the storage that this stands for', async () => {
+test('a pod’s disk is identified by the backing storage of its volume', async () => {
   expect(await diskOf({})).toEqual({
     podUid: 'pod-uid',
     volumes: [{ name: 'pvc-1', uid: 'volume-uid', storage: 'ebs.csi.aws.com vol-1' }],
@@ -61,7 +61,7 @@ test('a pod’s disk is its volume, by the storage that this stands for', async 
   });
 });
 
-test('nobody is asked for nothing', async () => {
+test('sends no request if there is nothing to read', async () => {
   const clock = { now: () => Promise.reject(new Error('asked')) as never };
   const reader = new DiskReader({ get: () => Promise.reject(new Error('asked')) }, clock);
   expect(await reader.read('db', { pods: [], volumes: [] }, new AbortController().signal)).toBeUndefined();
@@ -73,13 +73,13 @@ const affinity = (...values: string[]) => ({
 
 test.each([
   ['a local volume', { local: { path: '/mnt/a' }, ...affinity('node-1') }, 'node-1 /mnt/a'],
-  ['a folder of a node', { hostPath: { path: '/mnt/a' }, ...affinity('node-2', 'node-1') }, 'node-1 node-2 /mnt/a'],
-])('%s is known by its node and path', async (_, spec, storage) => {
+  ['a host path', { hostPath: { path: '/mnt/a' }, ...affinity('node-2', 'node-1') }, 'node-1 node-2 /mnt/a'],
+])('%s is identified by its node and path', async (_, spec, storage) => {
   const served = { 'persistentvolumes/pvc-1': object('pvc-1', 'volume-uid', { spec }) };
   expect(await diskOf(served)).toMatchObject({ volumes: [{ storage }] });
 });
 
-test('a claim that goes with the pod is called by both', async () => {
+test('an ephemeral volume’s PVC is named after the pod and the volume', async () => {
   const served = {
     'pods/etcd-1': pod({ ephemeral: { volumeClaimTemplate: {} } }),
     'persistentvolumeclaims/etcd-1-data': claim,
@@ -89,27 +89,23 @@ test('a claim that goes with the pod is called by both', async () => {
 });
 
 test.each<[what: string, served: Served, unknown: RegExp]>([
-  ['no claim', { 'pods/etcd-1': pod({ emptyDir: {} }) }, /has no PersistentVolume/],
-  ['a volume of another kind', { 'pods/etcd-1': pod({ nfs: {} }) }, /of type nfs/],
-  [
-    'a claim that is not bound',
-    { 'persistentvolumeclaims/data-etcd-1': object('a', 'b', { spec: {} }) },
-    /is not bound/,
-  ],
+  ['no PVC', { 'pods/etcd-1': pod({ emptyDir: {} }) }, /has no PersistentVolume/],
+  ['a volume of another type', { 'pods/etcd-1': pod({ nfs: {} }) }, /of type nfs/],
+  ['an unbound PVC', { 'persistentvolumeclaims/data-etcd-1': object('a', 'b', { spec: {} }) }, /is not bound/],
   ['a pod whose containers have not started', { 'pods/etcd-1': pod(undefined, {}) }, /has not started yet/],
-  ['a claim that is gone', { 'persistentvolumeclaims/data-etcd-1': 'notFound' }, /notFound/],
+  ['a deleted PVC', { 'persistentvolumeclaims/data-etcd-1': 'notFound' }, /notFound/],
   [
-    'storage that cannot be told apart',
+    'storage that cannot be identified',
     { 'persistentvolumes/pvc-1': object('pvc-1', 'u', { spec: { nfs: {} } }) },
     /cannot be identified/,
   ],
-  ['an API server that is slow', { 'persistentvolumes/pvc-1': 'timeout' }, /timeout/],
+  ['a slow API server', { 'persistentvolumes/pvc-1': 'timeout' }, /timeout/],
   ['no permission', { 'persistentvolumes/pvc-1': 'forbidden' }, /apply config\/rbac-disks.*rbac\.readVolumes/],
-])('%s: nobody knows', async (_, served, unknown) => {
+])('%s: the disk is unknown', async (_, served, unknown) => {
   expect(await diskOf(served)).toMatchObject({ unknown: expect.stringMatching(unknown) });
 });
 
-test('a person hears of what does not pass by itself', async () => {
+test('a problem that does not resolve itself is marked as lasting', async () => {
   expect(await diskOf({ 'persistentvolumes/pvc-1': 'forbidden' })).toMatchObject({ isLasting: true });
   expect(await diskOf({ 'pods/etcd-1': pod({ emptyDir: {} }) })).toMatchObject({ isLasting: true });
   expect(await diskOf({ 'persistentvolumes/pvc-1': 'timeout' })).toMatchObject({ isLasting: false });
@@ -142,9 +138,9 @@ const inUse = 'it was in use while the operator was not watching';
 const filled = { volumeName: 'pvc-1', dataSource: { kind: 'VolumeSnapshot' } };
 
 test.each<[what: string, doubt: RegExp, served: Served]>([
-  ['a member may have lived on it', new RegExp(inUse), { 'pods/etcd-1': ended(2, 60) }],
+  ['a member may have run on it', new RegExp(inUse), { 'pods/etcd-1': ended(2, 60) }],
   [
-    'its pod was made long after it',
+    'its pod was created long after it',
     new RegExp(inUse),
     {
       'pods/etcd-1': {
@@ -169,7 +165,7 @@ test.each<[what: string, doubt: RegExp, served: Served]>([
     },
   ],
   [
-    'its volume was there before its claim',
+    'its volume existed before its PVC',
     /^PersistentVolume pvc-1 existed before its PVC/,
     {
       'persistentvolumes/pvc-1': {
@@ -179,7 +175,7 @@ test.each<[what: string, doubt: RegExp, served: Served]>([
     },
   ],
   [
-    'its volume is another claim’s',
+    'its volume belongs to another PVC',
     /^PersistentVolume pvc-1 existed before its PVC/,
     { 'persistentvolumeclaims/data-etcd-1': object('a', 'other', { spec: { volumeName: 'pvc-1' } }) },
   ],
@@ -187,7 +183,7 @@ test.each<[what: string, doubt: RegExp, served: Served]>([
   expect(await diskOf(served)).toMatchObject({ doubt: expect.stringMatching(doubt) });
 });
 
-test('it is empty when its pod has ended again and again since', async () => {
+test('a disk is empty if its pod has crash-looped since it was created', async () => {
   expect(await diskOf({ 'pods/etcd-1': ended(12, 60) })).toMatchObject({ doubt: undefined });
 });
 
@@ -195,7 +191,7 @@ test('a container that has run for long may hold a member that is only cut off',
   expect(await diskOf({}, 7)).toMatchObject({ doubt: inUse });
 });
 
-test('a container beside it that ends again and again says nothing of the store’s own', async () => {
+test('a crash-looping sidecar is no evidence about the store’s container', async () => {
   const containerStatuses = [
     { restartCount: 12, lastState: { terminated: { finishedAt: after(60) } } },
     { restartCount: 0 },
@@ -235,17 +231,17 @@ test.each<[what: string, store: object, sidecar: object, restarts: readonly numb
 
 test.each<[what: string, served: Served, gone: readonly string[]]>([
   ['a 404', {}, ['old-uid']],
-  ['another one of its name', { 'persistentvolumes/old': object('old', 'another') }, ['old-uid']],
+  ['another volume with its name', { 'persistentvolumes/old': object('old', 'another') }, ['old-uid']],
   [
-    'one made anew for its storage',
+    'a volume recreated for its storage',
     { 'persistentvolumes/old': object('old', 'another', { spec: { csi: { driver: 'a', volumeHandle: 'old' } } }) },
     [],
   ],
-  ['the very one', { 'persistentvolumes/old': object('old', 'old-uid') }, []],
+  ['the same volume', { 'persistentvolumes/old': object('old', 'old-uid') }, []],
   ['a refusal', { 'persistentvolumes/old': 'forbidden' }, []],
   ['silence', { 'persistentvolumes/old': 'timeout' }, []],
-  ['a kind that is not known', { 'persistentvolumes/old': 'unknownKind' }, []],
-])('whether a volume is gone, by %s', async (_, served, gone) => {
+  ['an unknown kind', { 'persistentvolumes/old': 'unknownKind' }, []],
+])('decides whether a volume is gone from %s', async (_, served, gone) => {
   expect([...((await read({ ...well, ...served }, ['old']))?.gone ?? [])]).toEqual(gone);
 });
 

@@ -46,7 +46,7 @@ function round(
   return { clock, stop, asked, givenUp, ended, state };
 }
 
-test('asks every pod once, at the same time, and ends when all have answered', async () => {
+test('queries every pod once, in parallel, and ends when all have responded', async () => {
   const { clock, asked, ended, state } = round(['a', 'b', 'c'], { a: 30, b: 10, c: 20 }, () => notEnough);
   await clock.advance(100);
   expect(await ended).toEqual(['b', 'c', 'a']);
@@ -54,7 +54,7 @@ test('asks every pod once, at the same time, and ends when all have answered', a
   expect(state.took).toBe(30);
 });
 
-test('asks the pod that led last before the others, which then need no second question', async () => {
+test('queries the last leader first, so that the others need no second query', async () => {
   const { clock, asked, ended, state } = round(['a', 'b', 'c'], { a: 10, b: 30, c: 5 }, () => notEnough, 'b');
   await clock.advance(29);
   expect(asked).toEqual(['b']);
@@ -63,7 +63,7 @@ test('asks the pod that led last before the others, which then need no second qu
   expect(state.took).toBe(40);
 });
 
-test('where nobody knows who leads it asks one pod, then whom that names, and then the others', async () => {
+test('without a known leader, queries one pod, then the leader that it names, then the others', async () => {
   const { clock, asked, ended } = round(
     ['a', 'b', 'c'],
     { a: 10, b: 10 },
@@ -80,7 +80,7 @@ test('where nobody knows who leads it asks one pod, then whom that names, and th
   expect(await ended).toEqual(['a', 'b', 'c']);
 });
 
-test('a leader that is only named holds up the others for 100 ms at most', async () => {
+test('a leader that another pod named delays the others by at most 100 ms', async () => {
   const { clock, ended, state } = round(
     ['a', 'b', 'c'],
     { b: 'hangs' },
@@ -95,7 +95,7 @@ test('a leader that is only named holds up the others for 100 ms at most', async
 });
 
 test.each(['b', 'x'])(
-  'waits 100 ms at most for %s, which led last and does not answer or is no more',
+  'waits at most 100 ms for the last leader %s, which does not respond or no longer exists',
   async (first) => {
     const { clock, asked, state, ended } = round(['a', 'b'], { a: 10, b: 'hangs' }, () => enough, first);
     await clock.advance(1000);
@@ -105,7 +105,7 @@ test.each(['b', 'x'])(
   },
 );
 
-test('weighs answers together that come within 20 ms of each other', async () => {
+test('evaluates responses together if they arrive within 20 ms of each other', async () => {
   const weighed: number[] = [];
   const count = (readings: readonly Reading[]): PollNeeds => {
     weighed.push(readings.length);
@@ -117,7 +117,7 @@ test('weighs answers together that come within 20 ms of each other', async () =>
   expect(weighed).toEqual([4, 5]);
 });
 
-test('while all is well all answers are weighed at once, and a leader that is slow has a second', async () => {
+test('in a steady cluster, evaluates all responses together, and gives a slow leader one second', async () => {
   const weighed: number[] = [];
   const count = (readings: readonly Reading[]): PollNeeds => {
     weighed.push(readings.length);
@@ -131,14 +131,14 @@ test('while all is well all answers are weighed at once, and a leader that is sl
   expect(weighed).toEqual([3]);
 });
 
-test('while all is well somebody who hangs is noticed all the same', async () => {
+test('in a steady cluster, still notices a hung pod', async () => {
   const { clock, ended, state } = round(['a', 'b', 'c'], { a: 1, b: 1, c: 'hangs' }, () => enough, 'a', true);
   await clock.advance(2000);
   expect(await ended).toEqual(['a', 'b']);
   expect(state.took).toBe(1 + 250 + 250);
 });
 
-test('once it knows enough it waits 250 ms for the others, and gives up who still hangs', async () => {
+test('once enough is known, waits 250 ms for the others and then aborts their requests', async () => {
   const { clock, givenUp, ended, state } = round(['a', 'b', 'c'], { a: 10, b: 'hangs', c: 200 }, () => enough);
   await clock.advance(1000);
   expect(await ended).toEqual(['a', 'c']);
@@ -146,14 +146,14 @@ test('once it knows enough it waits 250 ms for the others, and gives up who stil
   expect(givenUp).toContain('b');
 });
 
-test('as long as it does not know enough it waits for everybody', async () => {
+test('waits for every pod until enough is known', async () => {
   const { clock, ended, state } = round(['a', 'b'], { a: 10, b: 4000 }, () => notEnough);
   await clock.advance(5000);
   expect(await ended).toEqual(['a', 'b']);
   expect(state.took).toBe(4000);
 });
 
-test('asks again whom it needs again: at once the second time, after a pause from then on', async () => {
+test('repeats a query on demand: immediately the second time, and after a pause from then on', async () => {
   const again = (readings: readonly Reading[]): PollNeeds => ({
     again: readings.length < 4 ? ['a'] : [],
     patience: undefined,
@@ -165,7 +165,7 @@ test('asks again whom it needs again: at once the second time, after a pause fro
   expect(state.took).toBe(50);
 });
 
-test('asks nobody again who has yet to answer, and nobody who is not of the round', async () => {
+test('does not repeat a query that is still open, or query a pod outside the poll', async () => {
   const { clock, asked, ended } = round(['a', 'b'], { a: 0, b: 50 }, () => ({ again: ['b', 'x'], patience: 250 }));
   await clock.advance(1000);
   await ended;
@@ -173,7 +173,7 @@ test('asks nobody again who has yet to answer, and nobody who is not of the roun
   expect(asked).not.toContain('x');
 });
 
-test('ends at once when it is stopped, with what it has', async () => {
+test('returns the responses so far immediately when it is aborted', async () => {
   const { clock, stop, ended, givenUp } = round(['a', 'b'], { a: 5, b: 'hangs' }, () => notEnough);
   await clock.advance(10);
   stop.abort();
@@ -181,7 +181,7 @@ test('ends at once when it is stopped, with what it has', async () => {
   expect(givenUp).toContain('b');
 });
 
-test('asks nobody when it is stopped before it begins, or has nobody to ask', async () => {
+test('sends no query if it is already aborted or has no pods', async () => {
   const signal = AbortSignal.abort();
   const options = {
     clock: new ManualClock(),
@@ -192,7 +192,7 @@ test('asks nobody when it is stopped before it begins, or has nobody to ask', as
   expect(await pollMembers({ ...options, signal: new AbortController().signal, pods: [] })).toEqual([]);
 });
 
-test('a defect in what it calls ends it with that error', async () => {
+test('rejects with the error that a callback throws', async () => {
   const needs = (): never => {
     throw new TypeError('a defect');
   };
@@ -202,7 +202,7 @@ test('a defect in what it calls ends it with that error', async () => {
   await failed;
 });
 
-test('what an answer refutes ends no round: it waits again as long as it takes', async () => {
+test('drops its deadline when a later response invalidates it', async () => {
   const needs = (readings: readonly Reading[]): PollNeeds => ({
     again: [],
     patience: readings.length === 1 ? 1000 : undefined,

@@ -5,7 +5,7 @@ import { World } from '../fakes/world.ts';
 
 const asked = (world: World) => world.store.requests.filter((request) => request.startsWith('ask '));
 
-test('whether the credentials may remove is asked with the next poll while many RaftClusters wait', async () => {
+test('the permission probe is deferred to the next poll while the queue is long', async () => {
   const world = World.healthy();
   world.isBusy = true;
   await world.pass();
@@ -17,7 +17,7 @@ test('whether the credentials may remove is asked with the next poll while many 
   expect(asked(world)).toEqual(['ask arc-0']);
 });
 
-test('before a removal it is asked however many wait', async () => {
+test('the permission is probed before a removal, however long the queue is', async () => {
   const world = World.healthy();
   world.isBusy = true;
   await world.pass();
@@ -62,7 +62,7 @@ test('a member in another namespace is not removed as the absent local pod of th
   expect(world.verdicts()['arc-4']).toBe('Unmanaged');
 });
 
-test('a pod that turns out to lead during the confirmation is asked for its signs of life before a removal', async () => {
+test('a pod that turns out to lead during the confirmation is queried for its signs of life before a removal', async () => {
   const world = await World.scaledDown();
   const { store } = world;
   const heard = new Map([['arc-4', { isConnected: true }]]);

@@ -19,7 +19,7 @@ function setUp() {
   return { clock, debouncer, looks, postpone, storm };
 }
 
-test('however many events concern one RaftCluster: it is looked at once, a moment after the first', async () => {
+test('any number of events for one RaftCluster cause one reconcile, shortly after the first', async () => {
   const { clock, debouncer, looks, postpone } = setUp();
   for (let event = 0; event < 100; event++) {
     debouncer.add('mine');
@@ -30,7 +30,7 @@ test('however many events concern one RaftCluster: it is looked at once, a momen
   expect(postpone).toEqual([]);
 });
 
-test('a pass that begins meanwhile is that look; an event after its beginning has another', async () => {
+test('a reconcile that begins meanwhile cancels the pending one, and a later event causes another', async () => {
   const { clock, debouncer, looks } = setUp();
   debouncer.add('mine');
   await clock.advance(100);
@@ -40,7 +40,7 @@ test('a pass that begins meanwhile is that look; an event after its beginning ha
   expect(looks).toEqual([250]);
 });
 
-test('in a storm the look waits for its end, and takes the place of the poll; afterwards all is as before', async () => {
+test('during a storm the reconcile waits for its end and replaces the poll, and afterwards the usual delay applies', async () => {
   const { clock, debouncer, looks, postpone, storm } = setUp();
   storm();
   debouncer.add('mine');
@@ -51,7 +51,7 @@ test('in a storm the look waits for its end, and takes the place of the poll; af
   expect(postpone.filter((key) => key === 'mine')).toHaveLength(1);
 });
 
-test('a storm that never ends holds up no look for more than three seconds', async () => {
+test('an endless storm delays no reconcile by more than three seconds', async () => {
   const { clock, debouncer, looks, storm } = setUp();
   for (let step = 0; step < 20; step++) {
     storm();

@@ -23,7 +23,7 @@ function setUp(attempt: () => boolean = () => true) {
   return { alarm, after, failures, stop, now: () => clock.now().monotonic };
 }
 
-test('looks once, a while after the first of several events, and not again', async () => {
+test('runs once, shortly after the first of several events', async () => {
   const { alarm, after } = setUp();
   alarm.notify('a');
   alarm.notify('b');
@@ -35,7 +35,7 @@ test('looks once, a while after the first of several events, and not again', asy
   expect(await after(400)).toEqual(['a']);
 });
 
-test('doubts a pod until a pass has concluded that began later', async () => {
+test('keeps a pod suspect until a reconcile that began later has finished', async () => {
   const { alarm, after, now } = setUp();
   const before = now();
   await after(10);
@@ -50,7 +50,7 @@ test('doubts a pod until a pass has concluded that began later', async () => {
   expect(await after(400)).toEqual(['a']);
 });
 
-test('heeds nothing before it is started', async () => {
+test('ignores notifications before it is started', async () => {
   const clock = new ManualClock();
   const looks: string[] = [];
   const raise = async (key: string): Promise<boolean> => looks.push(key) > 0;
@@ -63,7 +63,7 @@ test('heeds nothing before it is started', async () => {
   expect(looks).toEqual(['b']);
 });
 
-test('tries again, later and later, until the floors are written, and says why each time', async () => {
+test('retries with backoff until minSafeReplicas is written, and reports each failure', async () => {
   let times = 2;
   const { alarm, after, failures } = setUp(() => {
     if (times-- > 0) throw new Error('conflict');
@@ -78,7 +78,7 @@ test('tries again, later and later, until the floors are written, and says why e
   expect(failures).toEqual(['a Error: conflict', 'a Error: conflict']);
 });
 
-test('is silent once it is stopped, also while it looks', async () => {
+test('does nothing after it is stopped, even during an attempt', async () => {
   const { alarm, after, failures, stop } = setUp(() => {
     stop.abort();
     throw new Error('the API server is away');

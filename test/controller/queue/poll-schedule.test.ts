@@ -54,12 +54,12 @@ describe('the next poll', () => {
     }
   });
 
-  test('of thousands they begin many times a second', () => {
+  test('with thousands of RaftClusters, batches start many times a second', () => {
     const polls = wakeUps('1m', 0, 60_500, 10_000);
     expect(polls).toEqual(fractions.map(() => 60_480));
   });
 
-  test('eight begin at once, and leave a removal its turn; of a larger crowd the next come a second before', () => {
+  test('starts in groups of eight to leave room for a removal, and overflows into the batch a second earlier', () => {
     const cluster = projectCluster(raftCluster({ spec: { admin: { pollInterval: '1m' } } }));
     const polls = new PollSchedule();
     const times = Array.from({ length: 25 }, () =>
@@ -76,6 +76,6 @@ describe('the next poll', () => {
   });
 });
 
-test.each([41_234.5, Infinity])('what comes sooner, or never, is left as it is: %s', (wakeAt) => {
+test.each([41_234.5, Infinity])('a reconcile that is due sooner, or never, is not moved: %s', (wakeAt) => {
   expect(wakeUps('1m', 1000, wakeAt)).toEqual(fractions.map(() => wakeAt));
 });

@@ -19,7 +19,7 @@ function crowd() {
   return { clock, begun, enter };
 }
 
-test('lets in as many as there are places, and the others in the order in which they came', async () => {
+test('runs as many tasks as it has permits, and the others in arrival order', async () => {
   const { begun, enter } = crowd();
   const [first, second, third, fourth] = ['first', 'second', 'third', 'fourth'].map(enter);
   expect(begun).toEqual(['first', 'second']);
@@ -38,7 +38,7 @@ test('lets in as many as there are places, and the others in the order in which 
   expect(begun.slice(4)).toEqual(['fifth', 'sixth']);
 });
 
-test('who hangs holds up the others for a while only, and its place is given away once', async () => {
+test('a hung task blocks the others only for a while, and its permit is released once', async () => {
   const { clock, begun, enter } = crowd();
   const [hanging, other] = ['hanging', 'other', 'next', 'last'].map(enter);
   other?.resolve('');

@@ -13,7 +13,7 @@ function setUp(isPressing?: (key: string) => boolean) {
   return { clock, queue, taken, take, now };
 }
 
-test('hands out each key once, in the order in which they were added', async () => {
+test('dispatches each key once, in the order in which they were added', async () => {
   const { clock, queue, taken, take } = setUp();
   for (const key of ['a', 'b', 'a', 'a']) queue.add(key);
   take();
@@ -26,7 +26,7 @@ test('hands out each key once, in the order in which they were added', async () 
   expect(taken).toEqual(['a', 'b', 'c']);
 });
 
-test('works on a key once at a time; what is added meanwhile gets its turn afterwards, once', async () => {
+test('processes a key in one worker at a time, and requeues it once if it was added meanwhile', async () => {
   const { clock, queue, taken, take } = setUp();
   queue.add('a');
   take();
@@ -45,7 +45,7 @@ test('works on a key once at a time; what is added meanwhile gets its turn after
   expect(taken).toEqual(['a', 'a']);
 });
 
-test('hands a key out again at the moment that its last pass asked for', async () => {
+test('dispatches a key again at the time that its last reconcile requested', async () => {
   const { clock, queue, taken, take, now } = setUp();
   queue.add('a');
   take();
@@ -58,7 +58,7 @@ test('hands a key out again at the moment that its last pass asked for', async (
   expect(taken).toEqual(['a', 'a']);
 });
 
-test('an event before that moment comes first, and the moment is forgotten', async () => {
+test('an earlier event dispatches the key and cancels its scheduled time', async () => {
   const { clock, queue, taken, take, now } = setUp();
   queue.add('a');
   take();
@@ -75,7 +75,7 @@ test('an event before that moment comes first, and the moment is forgotten', asy
   expect(taken).toEqual(['a', 'a', 'a']);
 });
 
-test('an event while the key is worked on comes before the moment that the pass asks for', async () => {
+test('an event during processing overrides the time that the reconcile requests', async () => {
   const { clock, queue, taken, take, now } = setUp();
   queue.add('a');
   take();
@@ -91,7 +91,7 @@ test('an event while the key is worked on comes before the moment that the pass 
   expect(taken).toEqual(['a', 'a']);
 });
 
-test('a moment that has passed is now', async () => {
+test('a time in the past dispatches the key immediately', async () => {
   const { clock, queue, taken, take, now } = setUp();
   queue.add('a');
   take();
@@ -102,7 +102,7 @@ test('a moment that has passed is now', async () => {
   expect(taken).toEqual(['a', 'a']);
 });
 
-test('waits longer after every failure in a row, up to half a minute to a minute, and forgets them after a success', async () => {
+test('backs off after consecutive failures, up to 30 to 60 seconds, and resets after a success', async () => {
   const { clock, queue, now } = setUp();
   const waits: number[] = [];
   const fail = async (): Promise<void> => {
@@ -124,7 +124,7 @@ test('waits longer after every failure in a row, up to half a minute to a minute
   expect(waits.at(-1)).toBe(125);
 });
 
-test('an event ends the wait after a failure', async () => {
+test('an event ends the backoff', async () => {
   const { clock, queue, taken, take } = setUp();
   queue.add('a');
   take();
@@ -136,7 +136,7 @@ test('an event ends the wait after a failure', async () => {
   expect(taken).toEqual(['a', 'a']);
 });
 
-test('closed, it hands out nothing more, and lets those go who wait', async () => {
+test('once closed, dispatches nothing and releases waiting workers', async () => {
   const { clock, queue, taken, take, now } = setUp();
   queue.add('a');
   take();
@@ -150,7 +150,7 @@ test('closed, it hands out nothing more, and lets those go who wait', async () =
   expect(taken).toEqual(['a', undefined, undefined]);
 });
 
-test('closed, it forgets who was in line', async () => {
+test('once closed, drops the queued keys', async () => {
   const { clock, queue, taken, take } = setUp();
   queue.add('a');
   queue.close();
@@ -159,7 +159,7 @@ test('closed, it forgets who was in line', async () => {
   expect(taken).toEqual([undefined]);
 });
 
-test('the moment that was agreed on can be put off, but not that of a key that is urgent', async () => {
+test('a scheduled time can be postponed, unless the key is urgent', async () => {
   const { clock, queue, taken, take, now } = setUp((key) => key === 'urgent');
   for (const key of ['calm', 'urgent']) {
     queue.add(key);
@@ -173,7 +173,7 @@ test('the moment that was agreed on can be put off, but not that of a key that i
   expect(taken).toEqual(['urgent']);
 });
 
-test('a key that is urgent does not wait behind those that are not, and not for ever do they', async () => {
+test('urgent keys go first, but do not starve the others', async () => {
   const urgent = new Set(['x1', 'x2', 'x3', 'x4', 'x5']);
   const { clock, queue, taken, take } = setUp((key) => urgent.has(key));
   for (const key of ['a', 'b', 'late', 'x1', 'x2', 'x3', 'x4', 'x5']) queue.add(key);
@@ -186,8 +186,8 @@ test('a key that is urgent does not wait behind those that are not, and not for 
   expect(taken).toEqual(['x1', 'x2', 'x3', 'a', 'x4', 'x5', 'late', 'b']);
 });
 
-describe('beside a urgent key that is being worked on', () => {
-  test('no other begins until it is done', async () => {
+describe('while an urgent key is being processed', () => {
+  test('no normal key starts until it is done', async () => {
     const { clock, queue, taken, take } = setUp((key) => key.startsWith('x'));
     for (const key of ['x1', 'a', 'x2']) queue.add(key);
     for (let key = 0; key < 3; key++) take();
@@ -201,7 +201,7 @@ describe('beside a urgent key that is being worked on', () => {
     expect(taken).toEqual(['x1', 'x2', 'a']);
   });
 
-  test('or until the other has waited for a quarter of a second', async () => {
+  test('a normal key starts after waiting 250 ms', async () => {
     const { clock, queue, taken, take } = setUp((key) => key.startsWith('x'));
     for (const key of ['x', 'a']) queue.add(key);
     take();
@@ -213,7 +213,7 @@ describe('beside a urgent key that is being worked on', () => {
   });
 });
 
-test('hands out sixteen side by side, and another one for each that takes long or is done', async () => {
+test('dispatches sixteen keys at once, and another for each that is slow or done', async () => {
   const { clock, queue, taken, take, now } = setUp();
   for (let index = 0; index < 40; index++) {
     queue.add(`key-${index}`);
@@ -231,7 +231,7 @@ test('hands out sixteen side by side, and another one for each that takes long o
   expect(taken).toHaveLength(33);
 });
 
-test('a turn is near for five seconds in line, and a quarter of a second from its beginning on', async () => {
+test('a key is imminent for five seconds after it is queued, and for 250 ms after it starts', async () => {
   const { clock, queue, take } = setUp();
   queue.add('a');
   expect([queue.isImminent('a'), queue.isImminent('b')]).toEqual([true, false]);

@@ -17,7 +17,7 @@ async function samplesOf(world: World, name = 'arc'): Promise<readonly string[]>
 const age = (samples: readonly string[]): number =>
   Number(samples.find((text) => text.startsWith('oldest_dead_voter_age_seconds'))?.split(': ')[1]);
 
-test('a healthy cluster: what its status says, and nothing else', async () => {
+test('a healthy cluster reports its status and nothing else', async () => {
   const world = World.healthy();
   await world.pass();
   expect((await samplesOf(world)).toSorted()).toEqual([
@@ -35,7 +35,7 @@ test('a healthy cluster: what its status says, and nothing else', async () => {
   ]);
 });
 
-test('a voter that is missing ages from its first sighting, whoever asks and however often', async () => {
+test('a missing voter ages from the start of its absence timer, regardless of scrapes', async () => {
   const world = await World.scaledDown(4, { removal: { mode: 'Observe' } });
   await world.pass();
   const before = await samplesOf(world);
@@ -47,14 +47,14 @@ test('a voter that is missing ages from its first sighting, whoever asks and how
   expect(age(await samplesOf(world)) - age(before)).toBe(5);
 });
 
-test('of several the oldest counts', async () => {
+test('the oldest of several dead voters is reported', async () => {
   const world = await World.scaledDown(4, { removal: { mode: 'Observe' } });
   world.scale(3);
   await world.pass();
   expect(age(await samplesOf(world))).toBeGreaterThan(60);
 });
 
-test('a voter that is down but wanted is dead, and not missing', async () => {
+test('a desired voter that is down counts as dead, but has no age', async () => {
   const world = World.healthy();
   await world.pass();
   world.store.reading = (id) =>
@@ -74,7 +74,7 @@ test('a decommissioned voter of no StatefulSet ages, too', async () => {
   expect(age(await samplesOf(world))).toBeGreaterThanOrEqual(30);
 });
 
-test('says what blocks a removal while it does, and how many members wait for what', async () => {
+test('reports what blocks a removal while it does, and the number of members per reason', async () => {
   const world = await World.scaledDown(3, { removal: { mode: 'Observe' } });
   await world.pass();
   const samples = await samplesOf(world);
@@ -98,7 +98,7 @@ test('says what blocks a removal while it does, and how many members wait for wh
   ]);
 });
 
-test('one that nothing is known of is there, and nothing was removed', async () => {
+test('a RaftCluster without a status is listed, with no removals', async () => {
   expect((await samplesOf(World.healthy())).toSorted()).toEqual([
     'removal_delay_seconds: 60',
     'removals_total NotRemoved: 0',
@@ -107,7 +107,7 @@ test('one that nothing is known of is there, and nothing was removed', async () 
   ]);
 });
 
-test('a suspended one has no voters: what its status says of them is old', async () => {
+test('a suspended RaftCluster reports no voters, because its status is outdated', async () => {
   const world = World.healthy();
   await world.pass();
   world.apply(raftCluster({ metadata: { generation: 2 }, spec: { suspend: true }, status: world.status() }));
@@ -121,7 +121,7 @@ test('a suspended one has no voters: what its status says of them is old', async
   ]);
 });
 
-test('says why the operator cannot go on', async () => {
+test('reports why the operator is stalled', async () => {
   const world = World.healthy();
   await world.pass();
   world.apply(raftCluster({ metadata: { generation: 2 }, spec: { members: [] }, status: world.status() }));
@@ -131,7 +131,7 @@ test('says why the operator cannot go on', async () => {
   expect(samples.filter((text) => /^(live|dead|fault|removal_delay)/.test(text))).toEqual([]);
 });
 
-test('without a proven leader nobody knows who lives', async () => {
+test('live voters are not reported without a verified leader', async () => {
   const world = World.healthy();
   await world.pass();
   world.store.reading = () => ({ kind: 'failed', failure: 'unreachable', message: 'down' });
@@ -141,7 +141,7 @@ test('without a proven leader nobody knows who lives', async () => {
   expect(samples.filter((text) => /^(live|dead|fault)/.test(text))).toEqual([]);
 });
 
-test('one whose status is not understood is there, and says nothing', async () => {
+test('a RaftCluster with an invalid status is listed, with no other series', async () => {
   const world = new World();
   world.apply(raftCluster({ status: { removals: 'many' } }));
   expect(await samplesOf(world)).toEqual(['suspended: 0']);

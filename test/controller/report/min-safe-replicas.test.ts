@@ -20,7 +20,7 @@ async function hanging(): Promise<World> {
   return world;
 }
 
-test('a floor is raised within a second of a pod that goes, while the pass waits for nodes that hang', async () => {
+test('minSafeReplicas is raised within a second of a pod deletion, while the reconcile waits for hung nodes', async () => {
   const world = await hanging();
   const before = writes(world);
   world.delete('pods', 'arc-1');
@@ -30,7 +30,7 @@ test('a floor is raised within a second of a pod that goes, while the pass waits
   world.stopping.abort();
 });
 
-test('so is that of a voter whose pod is not Ready any more', async () => {
+test('minSafeReplicas is raised when a voter’s pod is no longer Ready', async () => {
   const world = await hanging();
   world.apply(pod('arc-2', { ready: false }));
   await world.clock.advance(500);
@@ -38,7 +38,7 @@ test('so is that of a voter whose pod is not Ready any more', async () => {
   world.stopping.abort();
 });
 
-test('so is that of a set that shrinks', async () => {
+test('minSafeReplicas is raised when a StatefulSet is scaled down', async () => {
   const world = await hanging();
   world.scale(4);
   world.apply(pod('arc-4', { deletionTimestamp: '2026-01-01T00:00:00Z' }));
@@ -47,7 +47,7 @@ test('so is that of a set that shrinks', async () => {
   world.stopping.abort();
 });
 
-test('a storm of events about other RaftClusters puts off the look, but not the floor', async () => {
+test('a storm of events for other RaftClusters delays the reconcile, but not minSafeReplicas', async () => {
   const world = World.healthy();
   for (let other = 0; other < 40; other++)
     world.apply(raftCluster({ name: `other-${other}`, spec: { members: [{ statefulSet: 'another' }] } }));
@@ -68,9 +68,9 @@ test('a storm of events about other RaftClusters puts off the look, but not the 
 });
 
 test.each([
-  { what: 'are not held against the caches once more', isDisturbed: false, times: 0 },
-  { what: 'are held against the caches if an event came since it began', isDisturbed: true, times: 1 },
-])('the floors that a pass writes $what', async ({ isDisturbed, times }) => {
+  { what: 'is not compared with the caches again', isDisturbed: false, times: 0 },
+  { what: 'is compared with the caches if an event arrived since it began', isDisturbed: true, times: 1 },
+])('the minSafeReplicas that a reconcile writes $what', async ({ isDisturbed, times }) => {
   const world = World.healthy();
   await world.pass();
   let raised = 0;
@@ -92,7 +92,7 @@ test.each([
   expect(raised).toBe(times);
 });
 
-test('nothing is written while nothing has become too low', async () => {
+test('nothing is written while minSafeReplicas is high enough', async () => {
   const world = await hanging();
   const before = writes(world);
   await world.clock.advance(60_000);
@@ -102,7 +102,7 @@ test('nothing is written while nothing has become too low', async () => {
   world.stopping.abort();
 });
 
-test('a pass that nobody holds up writes once', async () => {
+test('a reconcile that no pod delays writes once', async () => {
   const world = World.healthy();
   void world.controller.run(world.stopping.signal);
   await world.clock.advance(5_000);
@@ -145,7 +145,7 @@ test.each([{ suspend: true }, { removal: { delay: 'soon' } }])(
   },
 );
 
-test('what a pass is about to find out is not written before it, but for a floor that is too low', async () => {
+test('before an imminent reconcile, only a minSafeReplicas that is too low is written', async () => {
   const world = World.healthy();
   await world.pass();
   const when = { signal: world.stopping.signal, isReconcileImminent: true };

@@ -5,7 +5,7 @@ import { testLog } from '../../kube/test-log.ts';
 
 const identity = 'raftcluster-operator-0_6f1b3a52-0000-0000-0000-0123456789ab';
 
-test('the lines of one pass have one id, those of another have another', () => {
+test('the lines of one reconcile share an ID, which differs from that of the next', () => {
   const log = testLog();
   const logs = new ReconcileLogs(log, identity);
   logs.begin('store/arc');
@@ -21,7 +21,7 @@ test('the lines of one pass have one id, those of another have another', () => {
   ]);
 });
 
-test('what a pass brings after its end still has its id', () => {
+test('a line logged after its reconcile has ended keeps the ID', () => {
   const log = testLog();
   const logs = new ReconcileLogs(log, identity);
   logs.begin('store/arc');
@@ -31,7 +31,7 @@ test('what a pass brings after its end still has its id', () => {
   expect(log.lines).toMatchObject([{ fields: { pass: '456789ab-1' } }]);
 });
 
-test('passes over two RaftClusters at the same time are told apart, and outside of one there is no id', () => {
+test('concurrent reconciles of two RaftClusters have different IDs, and lines outside a reconcile have none', () => {
   const log = testLog();
   const logs = new ReconcileLogs(log, identity);
   logs.begin('store/arc');

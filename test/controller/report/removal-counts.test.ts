@@ -20,7 +20,7 @@ async function passes(world: World, times = 4): Promise<void> {
 const ends = (world: World): readonly string[] =>
   world.reasons.filter((reason) => reason === 'Removed' || reason === 'NotRemoved');
 
-test('a removal is counted when its end is proven, once', async () => {
+test('a removal is counted once, when it is verified', async () => {
   const world = await World.scaledDown();
   await world.pass();
   expect(world.status().removal?.member).toBe('arc-4');
@@ -36,7 +36,7 @@ test('several are counted one by one', async () => {
   expect(await counted(world)).toEqual({ Removed: 2, NotRemoved: 0 });
 });
 
-test('one that is proven to have done nothing is counted as that', async () => {
+test('a removal that is verified to have had no effect is counted as NotRemoved', async () => {
   const world = await World.scaledDown();
   world.store.obeys = false;
   await world.pass();
@@ -45,7 +45,7 @@ test('one that is proven to have done nothing is counted as that', async () => {
   expect(await counted(world)).toEqual({ Removed: 0, NotRemoved: 1 });
 });
 
-test('a record that was found is counted by who proves its end, what others proved before is not', async () => {
+test('an inherited record is counted by the replica that verifies it, and earlier results are not', async () => {
   const before = await World.scaledDown(3);
   before.store.voters('arc-0', 'arc-1', 'arc-2', 'arc-3', 'arc-4');
   await before.pass();
@@ -67,7 +67,7 @@ test('a record that was found is counted by who proves its end, what others prov
   expect(await counted(world)).toEqual({ Removed: 1, NotRemoved: 0 });
 });
 
-describe('an end whose write was never answered', () => {
+describe('a result whose write got no response', () => {
   async function unanswered(code: 'timeout' | 'network', isDone: boolean): Promise<World> {
     const world = await World.scaledDown();
     await world.pass();
@@ -85,7 +85,7 @@ describe('an end whose write was never answered', () => {
   }
 
   test.each(['timeout', 'network'] as const)(
-    '%s, but it was written: told and counted by the next pass',
+    '%s, but it was applied: reported and counted by the next reconcile',
     async (code) => {
       const world = await unanswered(code, true);
       expect(world.status().removals).toHaveLength(1);
@@ -95,7 +95,7 @@ describe('an end whose write was never answered', () => {
     },
   );
 
-  test('and it was not written: told and counted when it is', async () => {
+  test('and was not applied: reported and counted once it is written', async () => {
     const world = await unanswered('timeout', false);
     expect(world.status().removals).toEqual([]);
     await passes(world);
@@ -103,7 +103,7 @@ describe('an end whose write was never answered', () => {
     expect(await counted(world)).toEqual({ Removed: 1, NotRemoved: 0 });
   });
 
-  test('is nothing of the next RaftCluster of that name', async () => {
+  test('is not counted for a recreated RaftCluster', async () => {
     const world = await unanswered('timeout', true);
     const { removals } = world.status();
     world.delete('raftclusters', 'arc');
@@ -115,7 +115,7 @@ describe('an end whose write was never answered', () => {
 });
 
 describe('the series of a RaftCluster that is deleted', () => {
-  test('disappear, and those of the next one of its name begin anew', async () => {
+  test('disappear, and those of a recreated one start at zero', async () => {
     const world = await World.scaledDown();
     await passes(world);
     world.delete('raftclusters', 'arc');
@@ -127,7 +127,7 @@ describe('the series of a RaftCluster that is deleted', () => {
     expect(await counted(world)).toEqual({ Removed: 0, NotRemoved: 0 });
   });
 
-  test('do not come back when the answer to a last write comes after the deletion', async () => {
+  test('do not come back when the response to a last write arrives after the deletion', async () => {
     const world = await World.scaledDown();
     await world.pass();
     world.kube.written = () => world.delete('raftclusters', 'arc');

@@ -31,7 +31,7 @@ const record = { member: 'arc-4', holder: 'me', phase: 'Removing' as const, star
 const told = (before: RaftClusterStatus, after: RaftClusterStatus) =>
   statusEventsBetween(before, after).map(({ type, reason, note }) => `${type} ${reason} ${note}`);
 
-test('where nothing changed there is nothing to tell', () => {
+test('an unchanged status produces no event', () => {
   const status = {
     ...member('Waiting', 'Settling'),
     ...condition('QuorumHealthy', 'True', 'Healthy'),
@@ -54,7 +54,7 @@ describe('dead voters that leave no fault tolerance', () => {
     expect(warnings(exposed, { ...exposed, ...member('Removing', 'RemovingVoter') })).toEqual([]);
   });
 
-  test('are no warning while a voter can be spared, or the operator stopped the pod itself', () => {
+  test('are not a warning while a voter can be spared, or the operator stopped the pod itself', () => {
     const scaling = { statefulSet: 'arc', uid: 'a', wanted: 2, from: 3, replicas: 2, startedAt: at };
     expect(warnings({}, { ...exposed, faultTolerance: 1 })).toEqual([]);
     expect(warnings({}, { ...exposed, scaling })).toEqual([]);
@@ -88,11 +88,11 @@ describe('removals', () => {
     ]);
   });
 
-  test('that are taken back are no news', () => {
+  test('that are withdrawn produce no event', () => {
     expect(told({ removal: record }, {})).toEqual([]);
   });
 
-  test('of the same member are told each', () => {
+  test('of the same member are each reported', () => {
     const before = { removals: [ended('NotRemoved')] };
     const after = { removals: [ended('NotRemoved'), ended('Removed', '2026-01-01T00:05:00.000Z')] };
     expect(told(before, after)).toHaveLength(1);
@@ -119,13 +119,13 @@ describe('members', () => {
     expect(told(member(verdict, reason), member(verdict, reason))).toEqual([]);
   });
 
-  test('somebody has decided of every reason to wait whether people are told', () => {
+  test('every reason to wait is classified as producing an event or not', () => {
     const waits = (refusal: string) => refusal.startsWith('Waiting ');
     const decided = notesOf.map(([verdict, reason]) => `${verdict} ${reason}`);
     expect(decided.filter(waits).toSorted()).toEqual([...refusals()].filter(waits).toSorted());
   });
 
-  test('that are blocked by what the whole cluster suffers from do not say it again, each', () => {
+  test('that are blocked by a cluster-wide problem do not each repeat it', () => {
     const after = { ...member('Blocked', 'NoLeader'), ...condition('QuorumHealthy', 'False', 'NoLeader') };
     expect(told({}, after)).toEqual(['Warning NoLeader why']);
   });
@@ -146,14 +146,14 @@ describe('conditions', () => {
     expect(told({}, condition(type, status, reason))).toEqual(notes);
   });
 
-  test('tell when a missing voter is back', () => {
+  test('report when a missing voter is back', () => {
     const missing = condition('Ready', 'True', 'VoterNotLive');
     expect(told(missing, missing)).toEqual([]);
     expect(told(missing, condition('Ready', 'True', 'Healthy'))).toEqual(['Normal Healthy why']);
     expect(told(missing, condition('Ready', 'False', 'QuorumLost'))).toEqual([]);
   });
 
-  test('that turn for one reason tell it once', () => {
+  test('that change for the same reason report it once', () => {
     const after = {
       conditions: [
         ...(condition('QuorumHealthy', 'Unknown', 'InvalidSpec').conditions ?? []),
@@ -164,7 +164,7 @@ describe('conditions', () => {
   });
 });
 
-test('an entry of spec.decommission that is no member is told once, one that was removed is not', () => {
+test('an entry of spec.decommission that is not a member is reported once, unless it was removed', () => {
   const absent = { decommissioned: ['arc-9'] };
   expect(told({}, absent)).toEqual(['Normal Absent arc-9 is listed in spec.decommission but is not a member.']);
   expect(told(absent, absent)).toEqual([]);
@@ -173,14 +173,14 @@ test('an entry of spec.decommission that is no member is told once, one that was
   );
 });
 
-test('a member whose row is gone since its removal was proven is called by its pod', () => {
+test('a member whose row is gone after a verified removal is named by its pod', () => {
   const removals = [{ ...ended('Removed'), member: 'beef', pod: 'etcd-4' }];
   expect(told({}, { removals, decommissioned: ['etcd-4'] })).toEqual([
     'Normal Removed etcd-4 (beef) was removed: absent.',
   ]);
 });
 
-test('a member whose id does not tell its pod is called by both', () => {
+test('a member whose ID does not identify its pod is named by both', () => {
   const members = [{ ...member('Waiting', 'Settling').members?.[0], id: 'beef', name: 'etcd-4' }] as Member[];
   const removal = { ...record, member: 'beef' };
   const removals = [{ ...ended('Removed'), member: 'beef' }];
@@ -193,10 +193,10 @@ test('a member whose id does not tell its pod is called by both', () => {
   ]);
 });
 
-describe('of sizes', () => {
+describe('scaling', () => {
   const scaling = { statefulSet: 'arc', uid: 'u', wanted: 4, startedAt: at };
 
-  test('each step tells why it is taken', () => {
+  test('each step reports why it is taken', () => {
     expect(told({}, { scaling: { ...scaling, from: 3, replicas: 4 } })).toEqual([
       'Normal ScalingUp Scaling StatefulSet arc from 3 to 4 replicas because spec.replicas is 4.',
     ]);
@@ -208,7 +208,7 @@ describe('of sizes', () => {
     ]);
   });
 
-  test('that a tool may put its own back is told once', () => {
+  test('a tool that may revert the replicas is reported once', () => {
     const contested = condition('SizeContested', 'True', 'SizeOwnedElsewhere');
     expect(told({}, contested)).toEqual(['Warning SizeOwnedElsewhere why']);
     expect(told(contested, contested)).toEqual([]);

@@ -12,7 +12,7 @@ async function setUp() {
   return { world, cluster: { ...cluster, status: cluster.status } };
 }
 
-test('writes a status whole, and remembers the object as it is afterwards', async () => {
+test('writes the whole status, and caches the resulting object', async () => {
   const { world, cluster } = await setUp();
   const { leader: _, ...status } = cluster.status;
   const written = await world.statuses.write(cluster, status, {});
@@ -21,7 +21,7 @@ test('writes a status whole, and remembers the object as it is afterwards', asyn
   expect([...world.caches.clusters()][0]?.resourceVersion).toBe(written.resourceVersion);
 });
 
-test('takes what the watch has delivered before the answer to the write', async () => {
+test('uses the object that the watch delivered before the response to the write', async () => {
   const { world, cluster } = await setUp();
   const { leader: _, ...status } = cluster.status;
   let delivered: unknown;
@@ -34,14 +34,14 @@ test('takes what the watch has delivered before the answer to the write', async 
   expect(world.caches.cluster('store', 'arc')).toBe(delivered);
 });
 
-test('writes nothing and tells nothing when nothing changed', async () => {
+test('writes and reports nothing when nothing changed', async () => {
   const { world, cluster } = await setUp();
   expect(await world.statuses.write(cluster, { ...cluster.status }, {})).toBe(cluster);
   expect(world.kube.calls).toEqual([]);
   expect(world.events).toEqual([]);
 });
 
-test('writes only onto the state that the status was decided on, and tells nothing otherwise', async () => {
+test('writes only onto the version that the status was decided on, and reports nothing otherwise', async () => {
   const { world, cluster } = await setUp();
   world.kube.put(world.kube.peek('raftclusters', 'arc'));
   await expect(world.statuses.write(cluster, {}, {})).rejects.toMatchObject({ code: 'conflict' });
@@ -51,7 +51,7 @@ test('writes only onto the state that the status was decided on, and tells nothi
   expect(world.events).toEqual([]);
 });
 
-test('tells a change in an event and a log line about the RaftCluster', async () => {
+test('reports a change in an event and a log line about the RaftCluster', async () => {
   const { world, cluster } = await setUp();
   const removal = {
     member: 'arc-4',
