@@ -200,11 +200,11 @@ export class Controller {
       const countResult = (result: 'success' | 'requeue' | 'requeue_after' | 'error'): void =>
         metrics.count('controller_runtime_reconcile_total', { ...labels, result });
       try {
-        const { wakeAt } = await reconciler.reconcile(key, signal);
-        this.#queue.done(key, wakeAt);
+        const { requeueAt } = await reconciler.reconcile(key, signal);
+        this.#queue.done(key, requeueAt);
         this.#minSafe.reconciled(key, start);
-        if (wakeAt === Infinity) countResult('success');
-        else countResult(wakeAt > clock.now().monotonic ? 'requeue_after' : 'requeue');
+        if (requeueAt === Infinity) countResult('success');
+        else countResult(requeueAt > clock.now().monotonic ? 'requeue_after' : 'requeue');
       } catch (error) {
         countResult(error instanceof StaleReadError ? 'requeue' : 'error');
         if (!(error instanceof StaleReadError)) metrics.count('controller_runtime_reconcile_errors_total', labels);

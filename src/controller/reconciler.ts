@@ -36,12 +36,12 @@ import type { ReconcileLogs } from './report/reconcile-logs.ts';
 import { reportTimeout, writeReport } from './report/status-store.ts';
 import type { StatusStore } from './report/status-store.ts';
 
-/** `wakeAt` is the time of the next reconcile, in monotonic milliseconds. Infinity waits for an event. */
+/** `requeueAt` is the time of the next reconcile, in monotonic milliseconds. Infinity waits for an event. */
 export interface ReconcileResult {
-  readonly wakeAt: number;
+  readonly requeueAt: number;
 }
 
-const noRequeue: ReconcileResult = { wakeAt: Infinity };
+const noRequeue: ReconcileResult = { requeueAt: Infinity };
 /** Milliseconds from sending an action to the next reconcile, whether or not a response has arrived. */
 const verifyAfter = 50;
 /** Milliseconds until a failed tightening of the budget is retried. */
@@ -95,7 +95,7 @@ export class Reconciler {
     if (metadata.deletionTimestamp !== undefined) return noRequeue;
     const reportable = { ...cluster, status };
     // Withdraw unsent records even on a standby, or they block the next leader.
-    if (await remover.withdrawUnsent(reportable)) return { wakeAt: clock.now().monotonic };
+    if (await remover.withdrawUnsent(reportable)) return { requeueAt: clock.now().monotonic };
     if (!isLeading()) return this.#reconcileOnStandby(cluster);
     if (isReadable(cluster) && !isFullySuspended(cluster)) return this.#reconcileAsLeader(key, cluster, signal);
     const decision = decide(this.#options.observer.withoutPoll(cluster), ...this.#inputs(cluster));
@@ -183,7 +183,7 @@ export class Reconciler {
     const observed = await observer.fresh(cluster, access, memory, intent.pod, signal);
     if (this.#mustStop(signal)) return noRequeue;
     this.#reviewCredentials(key, observed.observation);
-    if (await remover.withdrawUnsent(observed.cluster)) return { wakeAt: clock.now().monotonic };
+    if (await remover.withdrawUnsent(observed.cluster)) return { requeueAt: clock.now().monotonic };
     const decision = this.#remember(cluster, decide(observed.observation, ...this.#inputs(cluster)));
     const { action, status } = decision;
     if (!action) return this.#report(observed.cluster, decision, signal);
@@ -195,7 +195,7 @@ export class Reconciler {
     await executor.execute(action, status, observed, access, signal);
     // Every other action has written the status with its record.
     if (action.kind === 'TransferLeadership') await this.#report(observed.cluster, decision, signal);
-    return { wakeAt: clock.now().monotonic + verifyAfter };
+    return { requeueAt: clock.now().monotonic + verifyAfter };
   }
 
   /** While the store cannot be observed, no voter is known to be live. */
@@ -236,11 +236,11 @@ export class Reconciler {
     return this.#schedule(cluster, isBehind ? Math.min(requeueAt, clock.now().monotonic + tightenRetry) : requeueAt);
   }
 
-  #schedule(cluster: CachedCluster, wakeAt: number): ReconcileResult {
+  #schedule(cluster: CachedCluster, requeueAt: number): ReconcileResult {
     const { accesses, caches, clock, random } = this.#options;
-    const next = this.#polls.next(cluster, { now: clock.now().monotonic, wakeAt, random, clusters: caches.size });
+    const next = this.#polls.next(cluster, { now: clock.now().monotonic, requeueAt, random, clusters: caches.size });
     // Without a scheduled poll there are no credentials to retry.
-    return { wakeAt: next === Infinity ? next : Math.min(next, accesses.retryAt(keyOf(cluster))) };
+    return { requeueAt: next === Infinity ? next : Math.min(next, accesses.retryAt(keyOf(cluster))) };
   }
 
   #mustStop(signal: AbortSignal): boolean {

@@ -17,7 +17,7 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
   const { transferLeadership, changeLearner, readPlacement, login } = driver;
   return {
     ...driver,
-    read: (node, closely) => timed('read', () => driver.read(node, closely)),
+    read: (node, withSignsOfLife) => timed('read', () => driver.read(node, withSignsOfLife)),
     mayRemove: async (node) => timed('mayRemove', async () => driver.mayRemove(node)),
     remove: async (node, id, mayStillSend) => timed('remove', async () => driver.remove(node, id, mayStillSend)),
     ...(readPlacement && {

@@ -25,16 +25,16 @@ export class MemoryStore {
   }
 
   /**
-   * `longestAct` is how long a removal sent for an earlier RaftCluster of this name may still take effect, in
+   * `maxRequestLifetime` is how long a removal sent for an earlier RaftCluster of this name may still take effect, in
    * milliseconds.
    */
-  getOrCreate(cluster: CachedCluster, longestAct: number): Memory {
+  getOrCreate(cluster: CachedCluster, maxRequestLifetime: number): Memory {
     const known = this.get(cluster);
     if (known) return known;
     const fresh = newMemory(
       cluster.uid,
       this.#clock.now().monotonic,
-      this.#quietPeriod(cluster, fenceWindow + longestAct),
+      this.#quietPeriod(cluster, fenceWindow + maxRequestLifetime),
     );
     this.put(cluster, fresh);
     return fresh;

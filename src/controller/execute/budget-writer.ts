@@ -61,7 +61,7 @@ export class BudgetWriter {
 
   /**
    * An eviction writes the status of the same object. It is therefore either in the version that is read here, or makes this
-   * write fail, or is judged by the raised budget. Throws `StaleReadError` or `KubeError` if the step may not be taken. After a slow
+   * write fail, or is checked against the raised budget. Throws `StaleReadError` or `KubeError` if the step may not be taken. After a slow
    * write, a later reconcile finds the reservation in place.
    */
   async reserve(cluster: CachedCluster, reservation: Reservation): Promise<void> {

@@ -53,15 +53,12 @@ export class DataReader {
     const skipped = comparesData ? ({ comparison: { kind: 'skipped' } } as const) : {};
     if (isSettled && !status.removals?.some(({ pod }) => pod !== undefined)) return skipped;
     const settings = settingsOf(namespace, spec);
-    const seen = factsOf(this.#caches, cluster, readings, 'unknown');
-    const judgement = buildRaftState(seen, settings, this.#clock.now().monotonic);
-    const names = new Set([
-      ...pvcsOfInterest(seen, settings),
-      ...pvcsOfVoters(seen, settings, judgement, comparesData),
-    ]);
+    const facts = factsOf(this.#caches, cluster, readings, 'unknown');
+    const raft = buildRaftState(facts, settings, this.#clock.now().monotonic);
+    const names = new Set([...pvcsOfInterest(facts, settings), ...pvcsOfVoters(facts, settings, raft, comparesData)]);
     const pvcs = names.size > 0 ? { pvcs: await readPvcs(this.#client, namespace, [...names], signal) } : {};
     if (isSettled || !comparesData) return { ...pvcs, ...skipped };
-    const query = { facts: { ...seen, ...pvcs }, settings, judgement, access, pods: this.#poller.podsToQuery(cluster) };
+    const query = { facts: { ...facts, ...pvcs }, settings, raft, access, pods: this.#poller.podsToQuery(cluster) };
     return { ...pvcs, comparison: await this.#hashes.read(query, signal) };
   }
 
@@ -74,8 +71,8 @@ export class DataReader {
   ): Promise<DiskFacts | undefined> {
     const settings = settingsOf(cluster.namespace, cluster.spec);
     const facts = factsOf(this.#caches, cluster, readings, 'unknown');
-    const judgement = buildRaftState(facts, settings, this.#clock.now().monotonic);
-    const interest = disksOfInterest(facts, settings, judgement);
+    const raft = buildRaftState(facts, settings, this.#clock.now().monotonic);
+    const interest = disksOfInterest(facts, settings, raft);
     if (!cacheKey) return this.#disks.read(cluster.namespace, interest, signal);
     return this.#disks.readRecent({ cacheKey, namespace: cluster.namespace, pods: facts.pods }, interest, signal);
   }
@@ -101,7 +98,7 @@ interface HashQuery {
   readonly settings: Settings;
   readonly access: AdminAccess;
   readonly pods: readonly AddressedPod[];
-  readonly judgement: RaftState;
+  readonly raft: RaftState;
 }
 
 interface Attempt {
@@ -121,11 +118,11 @@ class HashReader {
     this.#clock = clock;
   }
 
-  async read({ facts, settings, judgement, access, pods }: HashQuery, signal: AbortSignal): Promise<DataComparison> {
+  async read({ facts, settings, raft, access, pods }: HashQuery, signal: AbortSignal): Promise<DataComparison> {
     const { compareData } = access.driver;
     const startedAt = this.#clock.now().monotonic;
-    const { leader, views, liveVoters } = judgement;
-    const isDue = leader && isFollowed(judgement, leader) && isComparisonDue(facts, settings, judgement);
+    const { leader, views, liveVoters } = raft;
+    const isDue = leader && isFollowed(raft, leader) && isComparisonDue(facts, settings, raft);
     if (!compareData || !isDue) return { kind: 'skipped' };
     const voters = pods.flatMap((pod) => {
       const id = views.find(({ podUid }) => podUid === pod.uid)?.view.memberId;

@@ -150,7 +150,7 @@ const transientVolumes = new Set(['configMap', 'downwardAPI', 'emptyDir', 'image
 /** The names of a pod's PVCs. Unknown if it may store data anywhere else. */
 function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): readonly string[] | UnknownDisk {
   const spec = field(object, 'spec');
-  const volumes = listIn(field(spec, 'volumes')).filter((volume) => !isOnlyRead(field(volume, 'name'), spec));
+  const volumes = listIn(field(spec, 'volumes')).filter((volume) => !isReadOnly(field(volume, 'name'), spec));
   const claims = volumes.flatMap((volume) => {
     const name = String(field(volume, 'name'));
     if (field(volume, 'ephemeral') !== undefined) return `${pod}-${name}`;
@@ -171,7 +171,7 @@ function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): readonly 
 const isLasting = true;
 
 /** Whether every mount of the volume is read-only. Such a volume holds no member data. */
-function isOnlyRead(volume: unknown, spec: unknown): boolean {
+function isReadOnly(volume: unknown, spec: unknown): boolean {
   const containers = [...listIn(field(spec, 'containers')), ...listIn(field(spec, 'initContainers'))];
   const mounts = containers
     .flatMap((container) => listIn(field(container, 'volumeMounts')))
@@ -233,16 +233,16 @@ function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): 
   const sources = [field(spec, 'dataSource'), field(spec, 'dataSourceRef'), claim.metadata.labels?.[restoredBy]];
   if (sources.some((source) => source !== undefined))
     return `PersistentVolumeClaim ${claim.metadata.name} was created from a snapshot, clone or backup`;
-  const isItsOwn = field(field(field(volume, 'spec'), 'claimRef'), 'uid') === claim.metadata.uid;
+  const isBoundToClaim = field(field(field(volume, 'spec'), 'claimRef'), 'uid') === claim.metadata.uid;
   const createdAt = timeIn(claim.metadata, 'creationTimestamp') ?? Infinity;
   // An administrator may have created this volume for data that was retained or moved.
-  if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < createdAt)
+  if (!isBoundToClaim || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < createdAt)
     return `PersistentVolume ${volume.metadata.name} existed before its PVC`;
   const restarts = storeContainersOf(pod).map((container) => Number(field(container, 'restartCount') ?? 0));
   const times = runsOf(pod).flatMap((run) => [timeIn(run, 'startedAt') ?? [], timeIn(run, 'finishedAt') ?? []].flat());
   const newest = Math.max(wall, timeIn(pod.metadata, 'creationTimestamp') ?? Infinity, ...times);
-  const isSeen = newest - createdAt <= (Math.min(...restarts) + 1) * maxCrashCycle;
-  return isSeen ? undefined : 'it was in use while the operator was not watching';
+  const isAccountedFor = newest - createdAt <= (Math.min(...restarts) + 1) * maxCrashCycle;
+  return isAccountedFor ? undefined : 'it was in use while the operator was not watching';
 }
 
 /**

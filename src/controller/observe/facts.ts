@@ -91,13 +91,13 @@ function podFacts(
     const set = caches.set(namespace, name);
     for (const pod of set ? caches.podsOf(set) : []) pods.set(pod.name, pod);
   }
-  for (const name of podsOfInterest(namedIn(readings, membersOfInterest({ cluster }, settings, undefined)), settings))
+  for (const name of podsOfInterest(membersIn(readings, membersOfInterest({ cluster }, settings, undefined)), settings))
     if (!pods.has(name)) pods.set(name, caches.pod(namespace, name) ?? 'absent');
   return pods;
 }
 
 /** The distinct members in `known` and in the responses. Every node lists the same few members twice. */
-function namedIn(readings: readonly Reading[], known: readonly Named[]): Iterable<Named> {
+function membersIn(readings: readonly Reading[], known: readonly Named[]): Iterable<Named> {
   const members = new Map<string, Named>();
   const ids = new Set<string>();
   const add = (member: Named): void => {

@@ -89,17 +89,17 @@ export class Observer {
   ): Promise<CachedState> {
     const { status, metadata } = cluster;
     const current = { status, generation: metadata.generation, requestedAt: requestedAt(metadata.annotations) };
-    const calm = isSteady(current, memory, this.#poller.podsToQuery(cluster));
+    const steady = isSteady(current, memory, this.#poller.podsToQuery(cluster));
     const request = { cluster, access, memory, signal };
-    const first = await this.#poller.poll(request, calm);
+    const first = await this.#poller.poll(request, steady);
     const polledAt = this.#clock.now().monotonic;
     const history = await this.#data.readHistory(cluster, access, first, signal);
     const isStale = history.comparison !== undefined && this.#clock.now().monotonic - polledAt > longestComparison;
-    const readings = isStale ? await this.#poller.poll(request, calm) : first;
+    const readings = isStale ? await this.#poller.poll(request, steady) : first;
     const disks = detectsLostDisks(cluster) ? await this.#data.readDisks(cluster, readings, signal, access) : undefined;
     const placement = hasShards(access) ? await this.#data.readPlacement(cluster, access, readings, signal) : undefined;
     const now = this.#latest(cluster);
-    const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access.mayRemove, calm));
+    const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access.mayRemove, steady));
     const observation = {
       ...facts,
       ...(disks && { disks }),

@@ -11,7 +11,7 @@ const pause = 25;
  */
 const longPause = 60;
 /** Milliseconds that the other pods wait for the last leader, and within which responses are evaluated together. */
-const paces = { calm: { headStart: 1000, together: 250 }, usual: { headStart: 100, together: 20 } } as const;
+const paces = { steady: { headStart: 1000, batchWindow: 250 }, usual: { headStart: 100, batchWindow: 20 } } as const;
 
 interface PolledPod {
   readonly name: string;
@@ -24,7 +24,7 @@ export interface PollOptions<Pod extends PolledPod> {
   /** The last leader, or a pod that may know the leader. Other responses can be evaluated only after the leader's. */
   readonly first?: string | undefined;
   /** No change is expected, so responses are evaluated once all have arrived, and a busy server gets more time. */
-  readonly isCalm?: boolean;
+  readonly isSteady?: boolean;
   /** The least time that the others wait for `first`, in milliseconds. */
   readonly headStart?: number | undefined;
   /** Queries one pod. Resolves within the request timeout, or earlier if the signal aborts. */
@@ -61,10 +61,10 @@ class Poll<Pod extends PolledPod> {
   #evaluationTimer: Timer | undefined;
   /** Ends the poll even if requests are still open. */
   #deadline: { readonly at: number; readonly timer: Timer } | undefined;
-  readonly #pace: { readonly headStart: number; readonly together: number };
+  readonly #pace: { readonly headStart: number; readonly batchWindow: number };
 
   constructor(options: PollOptions<Pod>) {
-    this.#pace = options.isCalm === true ? paces.calm : paces.usual;
+    this.#pace = options.isSteady === true ? paces.steady : paces.usual;
     this.#options = options;
     this.#pods = new Map(options.pods.map((pod) => [pod.name, pod]));
   }
@@ -123,7 +123,7 @@ class Poll<Pod extends PolledPod> {
     if (isFirst && this.#startFirst(this.#options.leaderIn?.(result))) return;
     if (isFirst) this.#startOthers();
     if (this.#pending.size === 0) this.#evaluate();
-    else this.#evaluationTimer ??= clock.after(this.#pace.together, () => this.#evaluateFromTimer());
+    else this.#evaluationTimer ??= clock.after(this.#pace.batchWindow, () => this.#evaluateFromTimer());
   }
 
   #evaluateFromTimer(): void {

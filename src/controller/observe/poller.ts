@@ -30,9 +30,9 @@ interface Round {
 
 interface PollMode {
   /** No change is expected. */
-  readonly isCalm: boolean;
+  readonly isSteady: boolean;
   /** Also read the leader's signs of life. */
-  readonly closely: boolean;
+  readonly withSignsOfLife: boolean;
 }
 
 /** Milliseconds for one request to the leader. The fence allows 3 s in total. */
@@ -62,9 +62,9 @@ export class StorePoller {
   }
 
   /** Polls once. While the queue is long, the permission probe is deferred to a later poll or a removal. */
-  async poll(request: PollRequest, isCalm: boolean): Promise<readonly Reading[]> {
+  async poll(request: PollRequest, isSteady: boolean): Promise<readonly Reading[]> {
     // Once a pod is absent, the decision depends on signs of life.
-    const round = await this.#round(request, { isCalm, closely: request.memory.absenceTimers.size > 0 });
+    const round = await this.#round(request, { isSteady, withSignsOfLife: request.memory.absenceTimers.size > 0 });
     if (!this.#isBusy()) await this.#probePermission(request, round);
     return round.readings;
   }
@@ -75,7 +75,7 @@ export class StorePoller {
    * instead.
    */
   async pollToConfirm(request: PollRequest): Promise<readonly Reading[]> {
-    const round = await this.#round(request, { isCalm: false, closely: false });
+    const round = await this.#round(request, { isSteady: false, withSignsOfLife: false });
     await this.#probePermission(request, round);
     const readings = [...round.readings];
     const reread = new Set<string>();
@@ -108,7 +108,7 @@ export class StorePoller {
     return access.withLogin(this.podsToQuery(cluster), signal, () => this.#read(request, mode));
   }
 
-  async #read(request: PollRequest, { isCalm, closely }: PollMode): Promise<Round> {
+  async #read(request: PollRequest, { isSteady, withSignsOfLife }: PollMode): Promise<Round> {
     const { cluster, access, signal } = request;
     const settings = settingsOf(cluster.namespace, cluster.spec);
     const pods = this.podsToQuery(cluster);
@@ -119,16 +119,16 @@ export class StorePoller {
       pods,
       first: firstPodToQuery(pods, cluster, settings),
       leaderIn: (result) => leaderIn(result, pods, settings),
-      isCalm,
+      isSteady,
       headStart: access.driver.traits.headStart,
       query: (pod, abandoned) =>
         access.missing === undefined
           ? access.driver
-              .read(access.readNode(pod, abandoned), closely)
+              .read(access.readNode(pod, abandoned), withSignsOfLife)
               .then((read) => matchByAddress(read, pod.name, settings))
           : Promise.resolve({ kind: 'failed', failure: 'unauthorized', message: access.missing }),
       needs: (responses) => {
-        const needs = this.#evaluate(request, responses, isCalm);
+        const needs = this.#evaluate(request, responses, isSteady);
         claim = needs.claim;
         return needs;
       },
@@ -136,8 +136,8 @@ export class StorePoller {
     return { readings, claim };
   }
 
-  #evaluate({ cluster, access, memory }: PollRequest, readings: readonly Reading[], isCalm: boolean): PollAssessment {
-    const facts = factsOf(this.#caches, cluster, readings, access.mayRemove, isCalm);
+  #evaluate({ cluster, access, memory }: PollRequest, readings: readonly Reading[], isSteady: boolean): PollAssessment {
+    const facts = factsOf(this.#caches, cluster, readings, access.mayRemove, isSteady);
     return pollNeeds(facts, settingsOf(cluster.namespace, cluster.spec), memory, this.#clock.now().monotonic);
   }
 

@@ -33,7 +33,7 @@ const maxSearched = 200;
 
 interface Timing {
   readonly now: number;
-  readonly wakeAt: number;
+  readonly requeueAt: number;
   readonly random: Random;
   /** The number of RaftClusters. */
   readonly clusters: number;
@@ -49,16 +49,16 @@ export class PollSchedule {
    * A poll joins the last batch with room, up to a tenth of the interval early. Anything due sooner runs on time. After a start,
    * thousands are due within seconds: those that find no room are spread over the whole interval, once.
    */
-  next({ spec }: CachedCluster, { now, wakeAt, random, clusters }: Timing): number {
-    if ('invalid' in spec || wakeAt === Infinity) return wakeAt;
+  next({ spec }: CachedCluster, { now, requeueAt, random, clusters }: Timing): number {
+    if ('invalid' in spec || requeueAt === Infinity) return requeueAt;
     const pollInterval = pollIntervalOf(spec);
     const tenth = pollInterval / 10;
-    if (wakeAt - now <= 9 * tenth) return wakeAt;
+    if (requeueAt - now <= 9 * tenth) return requeueAt;
     const batchInterval = Math.min(Math.ceil((batchSize * pollInterval) / clusters), maxBatchInterval);
     const at =
-      this.#findRoom(wakeAt, wakeAt - tenth, batchInterval) ??
-      this.#findRoom(wakeAt - (wakeAt - now) * random.fraction(), now + batchInterval, batchInterval) ??
-      wakeAt - (wakeAt % batchInterval);
+      this.#findRoom(requeueAt, requeueAt - tenth, batchInterval) ??
+      this.#findRoom(requeueAt - (requeueAt - now) * random.fraction(), now + batchInterval, batchInterval) ??
+      requeueAt - (requeueAt % batchInterval);
     return this.#join(at, batchInterval, now);
   }
 

@@ -77,10 +77,10 @@ export class WorkQueue {
     return taken;
   }
 
-  /** Schedules the key for `wakeAt` (monotonic milliseconds, or Infinity for never), unless it was added meanwhile. */
-  done(key: string, wakeAt: number): void {
+  /** Schedules the key for `requeueAt` (monotonic milliseconds, or Infinity for never), unless it was added meanwhile. */
+  done(key: string, requeueAt: number): void {
     this.#failures.delete(key);
-    this.#release(key, wakeAt);
+    this.#release(key, requeueAt);
   }
 
   /** Retries the key after a backoff that grows with consecutive failures, unless it was added meanwhile. */
@@ -120,7 +120,7 @@ export class WorkQueue {
     for (const worker of this.#workers.splice(0)) worker(undefined);
   }
 
-  #release(key: string, wakeAt: number): void {
+  #release(key: string, requeueAt: number): void {
     const since = this.#processing.get(key);
     this.#processing.delete(key);
     this.#freeSlot(key);
@@ -128,7 +128,7 @@ export class WorkQueue {
     const isDirty = this.#dirty.delete(key);
     if (this.#closed) return;
     if (isDirty) this.#enqueue(key);
-    else this.#wait(key, wakeAt);
+    else this.#wait(key, requeueAt);
   }
 
   #cancelTimer(key: string): void {

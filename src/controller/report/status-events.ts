@@ -45,12 +45,12 @@ export function removalsFinishedBetween(before: RaftClusterStatus, after: RaftCl
 
 function removalsEnded(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   return removalsFinishedBetween(before, after).map((about) => {
-    const { result, evidence, answer } = about;
+    const { result, evidence, answer: response } = about;
     const member = labelOf(nameIn(before, about));
     const action = removalAction;
     if (result === 'Removed')
       return { type: 'Normal', reason: result, action, note: `${member} was removed: ${evidence}.`, about };
-    const note = `${member} was not removed: ${evidence}. Response from the store: ${answer}.`;
+    const note = `${member} was not removed: ${evidence}. Response from the store: ${response}.`;
     return { type: 'Warning', reason: result, action, note, about };
   });
 }
@@ -219,8 +219,8 @@ const action = 'Scale';
 /** The events for each step towards `spec.replicas`, and for reaching it. */
 function scalingEventsBetween(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   return [
-    ...oneWay(before, after),
-    ...limited(before, after),
+    ...oneWayScaleDown(before, after),
+    ...scaleDownLimited(before, after),
     ...stepBegun(before, after),
     ...sizeReached(before, after),
     ...sizeContested(before, after),
@@ -228,7 +228,7 @@ function scalingEventsBetween(before: RaftClusterStatus, after: RaftClusterStatu
 }
 
 /** Raised as soon as fewer pods are requested, before any member is removed. */
-function oneWay(before: RaftClusterStatus, after: RaftClusterStatus): StatusEvent[] {
+function oneWayScaleDown(before: RaftClusterStatus, after: RaftClusterStatus): StatusEvent[] {
   return (after.statefulSets ?? []).flatMap(({ name, replicas, scaleDownWarning }) => {
     const earlier = before.statefulSets?.find((row) => row.name === name);
     const note = earlier?.scaleDownWarning ?? scaleDownWarning;
@@ -245,7 +245,7 @@ function requestedIn({ scaling }: RaftClusterStatus, set: string, replicas: numb
 }
 
 /** Raised before the first step of a scale-down that cannot reach `spec.replicas`. */
-function limited(before: RaftClusterStatus, after: RaftClusterStatus): StatusEvent[] {
+function scaleDownLimited(before: RaftClusterStatus, after: RaftClusterStatus): StatusEvent[] {
   const stopsAt = after.scaling?.stopsAt;
   const scaled = after.conditions?.find(({ type }) => type === 'Scaled');
   if (stopsAt === undefined || stopsAt === before.scaling?.stopsAt || !scaled) return [];
@@ -254,13 +254,13 @@ function limited(before: RaftClusterStatus, after: RaftClusterStatus): StatusEve
 
 function stepBegun({ scaling: before }: RaftClusterStatus, { scaling: after }: RaftClusterStatus): StatusEvent[] {
   if (after?.from === undefined || after.startedAt === before?.startedAt) return [];
-  const { statefulSet, from, replicas, wanted } = after;
-  const isTowards = Math.sign(wanted - from) === replicas - from;
+  const { statefulSet, from, replicas, wanted: desired } = after;
+  const isTowards = Math.sign(desired - from) === replicas - from;
   const detour =
     replicas < from
       ? 'to recreate its last pod, whose member was removed'
       : 'to restore a pod that became a voter again';
-  const why = isTowards ? `because spec.replicas is ${wanted}` : detour;
+  const why = isTowards ? `because spec.replicas is ${desired}` : detour;
   const note = `Scaling StatefulSet ${statefulSet} from ${from} to ${counted(replicas, 'replica')} ${why}.`;
   return [{ type: 'Normal', reason: replicas < from ? 'ScalingDown' : 'ScalingUp', action, note }];
 }

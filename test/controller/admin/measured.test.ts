@@ -12,7 +12,7 @@ const ofController = (name: string): string => `controller_runtime_${name}{contr
 /** The world's own controller at work, all of whose passes end as `pass` says. */
 function running(world: World, pass: () => Promise<number>): AbortController {
   const stop = new AbortController();
-  world.reconciler.reconcile = async () => ({ wakeAt: await pass() });
+  world.reconciler.reconcile = async () => ({ requeueAt: await pass() });
   void world.controller.run(stop.signal);
   return stop;
 }
@@ -35,10 +35,10 @@ describe('a reconcile is counted by its result, with controller-runtime’s labe
     ['requeue', (now) => now],
     ['requeue', (now) => now - 1],
   ];
-  test.each(ends)('%s', async (result, wakeAt) => {
+  test.each(ends)('%s', async (result, requeueAt) => {
     const world = World.healthy();
     let passes = 0;
-    running(world, async () => (passes++ === 0 ? wakeAt(world.clock.now().monotonic) : new Promise(() => {})));
+    running(world, async () => (passes++ === 0 ? requeueAt(world.clock.now().monotonic) : new Promise(() => {})));
     await world.clock.advance(0);
     expect(await results(world)).toEqual({ [result]: 1 });
   });

@@ -123,7 +123,7 @@ describe('a refusal by the API server', () => {
     expect(sizeOf(world)).toBe(4);
   });
 
-  test('without a verdict is an ordinary error', async () => {
+  test('that is neither a denial nor a conflict is an ordinary error', async () => {
     const world = World.healthy({ replicas: 3 });
     beforeScale(world, () => {
       throw new KubeError('unavailable', 'gone');

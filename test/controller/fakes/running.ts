@@ -16,7 +16,7 @@ export function running(
   const stop = new AbortController();
   const reconcile = async (key: string) => {
     passes.push(key);
-    return { wakeAt: await pass(key) };
+    return { requeueAt: await pass(key) };
   };
   const queue = new WorkQueue(clock, random, metrics);
   const reconciler = {

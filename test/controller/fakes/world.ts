@@ -180,8 +180,8 @@ export class World {
 
   /** One pass; time passes while it waits for it. Answers in how many milliseconds it wants the next one. */
   async pass(name = key): Promise<number> {
-    const { wakeAt } = await this.timely(this.reconciler.reconcile(name, this.stopping.signal));
-    return wakeAt - this.clock.now().monotonic;
+    const { requeueAt } = await this.timely(this.reconciler.reconcile(name, this.stopping.signal));
+    return requeueAt - this.clock.now().monotonic;
   }
 
   /** Lets time pass until `work` is done. */

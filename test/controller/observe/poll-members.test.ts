@@ -14,7 +14,7 @@ function round(
   script: Readonly<Record<string, number | 'hangs'>>,
   needs: (readings: readonly Reading[]) => PollNeeds,
   first?: string,
-  isCalm = false,
+  isSteady = false,
   leaderIn: () => string | undefined = () => undefined,
 ) {
   const clock = new ManualClock();
@@ -28,7 +28,7 @@ function round(
     signal: stop.signal,
     pods: names.map((name) => ({ name, uid: `uid-${name}` })),
     first,
-    isCalm,
+    isSteady,
     leaderIn,
     needs,
     query: async ({ name }, signal) => {

@@ -8,10 +8,10 @@ import { raftCluster } from '../fakes/objects.ts';
 const fractions = [0, 0.1, 0.5, 0.9, 0.999];
 const randomOf = (fraction: number) => ({ fraction: () => fraction, uuid: () => '' });
 
-function wakeUps(pollInterval: string, now: number, wakeAt: number, clusters = 1): readonly number[] {
+function wakeUps(pollInterval: string, now: number, requeueAt: number, clusters = 1): readonly number[] {
   const cluster = projectCluster(raftCluster({ spec: { admin: { pollInterval } } }));
   const polls = new PollSchedule();
-  return fractions.map((fraction) => polls.next(cluster, { now, wakeAt, clusters, random: randomOf(fraction) }));
+  return fractions.map((fraction) => polls.next(cluster, { now, requeueAt, clusters, random: randomOf(fraction) }));
 }
 
 /** Thousands are looked at one after the other within so many milliseconds, and then polled every minute: when, and how late. */
@@ -24,7 +24,7 @@ function pollsAfterStart(clusters: number, duration: number) {
   let round = Array.from({ length: clusters }, (_, index) => (index / clusters) * duration);
   for (let rounds = 0; rounds < 5; rounds++) {
     round = round.map((now) => {
-      const at = polls.next(cluster, { now, wakeAt: now + 60_000, clusters, random });
+      const at = polls.next(cluster, { now, requeueAt: now + 60_000, clusters, random });
       longest = Math.max(longest, at - now);
       return at;
     });
@@ -63,7 +63,7 @@ describe('the next poll', () => {
     const cluster = projectCluster(raftCluster({ spec: { admin: { pollInterval: '1m' } } }));
     const polls = new PollSchedule();
     const times = Array.from({ length: 25 }, () =>
-      polls.next(cluster, { now: 0, wakeAt: 60_000, clusters: 1, random: randomOf(0.5) }),
+      polls.next(cluster, { now: 0, requeueAt: 60_000, clusters: 1, random: randomOf(0.5) }),
     );
     const count = (at: number): number => times.filter((time) => time === at).length;
     expect([60_000, 59_950, 59_900, 59_000].map(count)).toEqual([8, 8, 4, 5]);
@@ -76,6 +76,6 @@ describe('the next poll', () => {
   });
 });
 
-test.each([41_234.5, Infinity])('a reconcile that is due sooner, or never, is not moved: %s', (wakeAt) => {
-  expect(wakeUps('1m', 1000, wakeAt)).toEqual(fractions.map(() => wakeAt));
+test.each([41_234.5, Infinity])('a reconcile that is due sooner, or never, is not moved: %s', (requeueAt) => {
+  expect(wakeUps('1m', 1000, requeueAt)).toEqual(fractions.map(() => requeueAt));
 });

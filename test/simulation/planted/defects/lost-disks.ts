@@ -41,8 +41,8 @@ export const lostDisks: readonly Defect[] = [
     edits: [
       {
         file: 'src/controller/observe/disk-reader.ts',
-        find: "if (!isItsOwn || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < createdAt)",
-        replace: 'if (!isItsOwn)',
+        find: "if (!isBoundToClaim || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < createdAt)",
+        replace: 'if (!isBoundToClaim)',
       },
     ],
     likely: '48i',
