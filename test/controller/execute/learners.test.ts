@@ -143,7 +143,7 @@ test('a driver that cannot add learners gets no request, and no pod is created',
   const accessOf = world.accesses.of.bind(world.accesses);
   world.accesses.of = async (...args) => {
     const access = await accessOf(...args);
-    Object.assign(access.driver, { admit: undefined });
+    Object.assign(access.driver, { changeLearner: undefined });
     return access;
   };
   await world.pass();
