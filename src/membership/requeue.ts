@@ -31,7 +31,7 @@ export function requeueAt(
   const { settings, removalProgress, memory } = context;
   // Whole milliseconds: a timer adds up fractions, and may end a trace before.
   const due = Math.ceil(memory.predictedRemoval?.at ?? Infinity);
-  const settled = [
+  const waitEnds = [
     ...assessments
       .map(({ refusal }) => refusal.until)
       .filter((until) => until !== undefined)
@@ -40,7 +40,7 @@ export function requeueAt(
   ];
   const moments = [
     now + settings.pollInterval,
-    ...settled.filter((at) => at < due - skipWindow || at > due),
+    ...waitEnds.filter((at) => at < due - skipWindow || at > due),
     ...planned.filter((at) => at !== undefined),
     ...[...memory.staleClaims.values()].map((since) => since + staleClaimGrace),
     ...[...memory.failures.values()].map(({ firstAt }) => firstAt + stallAfter),

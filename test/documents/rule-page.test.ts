@@ -4,14 +4,14 @@ import { join } from 'node:path';
 
 import { removalChecks } from '../../src/membership/checks/removal-checks.ts';
 import { refusals } from '../membership/checks/rows.ts';
-import { clauses as dropped } from '../simulation/planted/defects/clauses.ts';
+import { removalChecks as dropped } from '../simulation/planted/defects/removal-checks.ts';
 import { scenarios } from '../simulation/scenarios/all.ts';
 import { disruptionScenarios } from '../simulation/scenarios/disruptions/all.ts';
 import { clausesOfPage, disruptionScenariosOfPage, situationsOfPage, storiesOfPage } from './rule-page.ts';
 
 const told = new Set(scenarios.map(({ number }) => number));
 
-test('docs/development/safety-rules.md has the clauses of clauses.ts, in their order', () => {
+test('docs/development/safety-rules.md has the checks of removal-checks.ts, in their order', () => {
   expect(clausesOfPage().map(({ name }) => name)).toEqual(removalChecks.map(([name]) => name));
 });
 
@@ -23,7 +23,7 @@ describe.each(removalChecks.map(([clause]) => clause))('what docs/development/sa
   });
 
   test('names the story that fails when the clause is dropped (make planted)', () => {
-    const planted = dropped.find(({ name }) => name.startsWith(`clause ${clause} dropped`));
+    const planted = dropped.find(({ name }) => name.startsWith(`check ${clause} dropped`));
     expect(text?.stories).toContain(planted?.likely);
   });
 });

@@ -1,6 +1,7 @@
 import { labelOf } from '../../api/text.ts';
 import type { Reason } from '../../api/reasons.ts';
-import { firstRefusal } from '../checks/removal-checks.ts';
+import { firstFailure } from '../checks/check.ts';
+import { removalChecks } from '../checks/removal-checks.ts';
 import type { Member } from '../model/evidence.ts';
 import { knownMembers } from '../model/identity.ts';
 import type { Context } from '../state/context.ts';
@@ -39,7 +40,7 @@ export function assess(context: Context): ClusterAssessment {
 function nextTarget(context: Context): Target | undefined {
   return [...memberTargets(context), ...leftoverTargets(context)]
     .toSorted(byRemovalOrder(context))
-    .find((target) => firstRefusal(target, context) === undefined);
+    .find((target) => firstFailure(removalChecks, target, context) === undefined);
 }
 
 /**

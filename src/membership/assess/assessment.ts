@@ -7,7 +7,7 @@ export interface Assessment {
   readonly target: Target;
   readonly suffrage: Member['suffrage'];
   readonly refusal: Refusal;
-  readonly goneForGood: boolean;
+  readonly isDead: boolean;
   readonly live: boolean;
   /** Since when verdict, reason and `live` are so. */
   readonly since: string;

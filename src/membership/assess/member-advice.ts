@@ -2,7 +2,7 @@ import { isCrashLooping } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import type { Assessment } from './assessment.ts';
-import { isExpectedBack, whyNotLive } from './member-liveness.ts';
+import { isExpectedBack } from './member-liveness.ts';
 import { promotionAdvice, rejoinAdvice, templateProblem, unknownStartup } from './rejoin-advice.ts';
 
 /** What a user can do for a member that is kept but is not a live voter. */
@@ -24,20 +24,22 @@ export function memberAdvice({ target, suffrage, refusal, live }: Assessment, co
 const runbook = 'docs/runbooks/lost-disk.md';
 
 /**
- * Advice for a member whose desired pod is crash-looping, in a store whose IDs belong to volumes (`idBoundToVolume`).
- * A crash loop does not show its cause, so the user must check the log. The old member may be removed only while the others
- * have a verified quorum.
+ * Whether a voter's desired pod is crash-looping beside a verified quorum, in a store whose IDs belong to volumes
+ * (`idBoundToVolume`). Without that quorum, the old member may not be removed.
  */
-export function lostDiskAdvice(target: Target, context: Context): string | undefined {
-  const { facts, settings, state, traits, raft } = context;
-  const { id, pod, podOrdinal } = target;
+export function mayHaveLostDisk(target: Target, context: Context): boolean {
+  const { facts, state, traits, raft } = context;
+  const { id, pod } = target;
   if (!traits.idBoundToVolume || !state.committed || pod === undefined || !isExpectedBack(target, context))
-    return undefined;
-  if (!isCrashLooping(pod, facts)) return undefined;
+    return false;
   const member = raft.configuration.find((listed) => listed.id === id);
   // A member that never ran has no volume to lose. A learner's pod often crash-loops until the moment it is added.
-  if (member?.suffrage !== 'Voter' || member.neverRan === true) return undefined;
-  if (whyNotLive(member, context) === undefined) return undefined;
+  return isCrashLooping(pod, facts) && member?.suffrage === 'Voter' && member.neverRan !== true && !raft.live.has(id);
+}
+
+/** A crash loop does not show its cause, so the user must check the log before removing the member. */
+function lostDiskAdvice({ id, pod, podOrdinal }: Target, context: Context): string {
+  const { facts, settings, traits } = context;
   const inNamespace = `-n ${settings.namespace}`;
   const check = `Pod ${pod} is crash-looping and may have lost its volume. Check \`kubectl logs ${inNamespace} ${pod} --previous\` (${runbook}).`;
   const set = podOrdinal && facts.sets.get(podOrdinal.set);

@@ -1,8 +1,8 @@
 import type { Reason } from '../../api/reasons.ts';
 import { formatTime, parseTime } from '../../ports/wall-time.ts';
-import { refuse } from '../checks/check.ts';
+import { firstFailure, refuse } from '../checks/check.ts';
 import type { Refusal } from '../checks/check.ts';
-import { firstRefusal, isDead } from '../checks/removal-checks.ts';
+import { isDead, removalChecks } from '../checks/removal-checks.ts';
 import type { Member } from '../model/evidence.ts';
 import { viewLabel } from '../model/identity.ts';
 import type { Moment } from '../model/observation.ts';
@@ -13,7 +13,7 @@ import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import type { Assessment } from './assessment.ts';
 import { liveMembers } from './member-liveness.ts';
-import { lostDiskAdvice } from './member-advice.ts';
+import { mayHaveLostDisk } from './member-advice.ts';
 
 /** `chosen`: whose removal is next, so that the others queue behind it. */
 export function assessMember(member: Member, context: Context, chosen: Target | undefined): Assessment {
@@ -21,9 +21,10 @@ export function assessMember(member: Member, context: Context, chosen: Target | 
   const isNext = chosen !== undefined && chosen.id === target.id;
   const others = { ...context, inFlight: context.inFlight || chosen !== undefined };
   const found =
-    inFlight(target, context) ?? withPending(firstRefusal(target, isNext ? context : others) ?? next, target, context);
+    inFlight(target, context) ??
+    withPending(firstFailure(removalChecks, target, isNext ? context : others) ?? next, target, context);
   const refusal =
-    found.reason === 'InRange' && lostDiskAdvice(target, context) ? { ...found, reason: lostDisk } : found;
+    found.reason === 'InRange' && mayHaveLostDisk(target, context) ? { ...found, reason: lostDisk } : found;
   const { facts, now } = context;
   const before = facts.cluster.status.members?.find(({ id }) => id === target.id);
   const live = liveMembers(context).has(target.id);
@@ -32,7 +33,7 @@ export function assessMember(member: Member, context: Context, chosen: Target | 
     target,
     suffrage: member.suffrage,
     refusal,
-    goneForGood: isDead(target, context),
+    isDead: isDead(target, context),
     live,
     since: isSame ? before.since : formatTime(now.wall),
     removableAt: endOfWait(refusal, now, before?.removableAt),

@@ -1,6 +1,6 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { knownMembers, memberNameFor, nameOf, podOrdinalOf } from '../model/identity.ts';
-import { inRange, podName } from '../model/observation.ts';
+import { desiredPodsOf, inRange, podName } from '../model/observation.ts';
 import type { Facts, PodFacts, SetFacts } from '../model/observation.ts';
 import type { MemberSet, Settings } from '../model/settings.ts';
 import type { Context } from '../state/context.ts';
@@ -97,7 +97,7 @@ export function marginOf(names: MemberNames, facts: Facts, settings: Settings): 
 function neverAdded(sets: readonly SetFacts[], { size }: Settings): readonly string[] {
   const set = sets.find(({ name }) => name === size?.set);
   if (!set || size?.addsMembers !== true) return [];
-  return Array.from({ length: set.replicas }, (_, index) => podName(set.name, set.start + index)).slice(size.replicas);
+  return desiredPodsOf(set).slice(size.replicas);
 }
 
 /** What a StatefulSet wants, as the status says it. */

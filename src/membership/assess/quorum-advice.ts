@@ -4,10 +4,11 @@ import type { Settings } from '../model/settings.ts';
 import { labelIn, nameOf, podOrdinalOf } from '../model/identity.ts';
 import { inRange, isCrashLooping, podName } from '../model/observation.ts';
 import type { Facts, PodOrdinal } from '../model/observation.ts';
+import { outageStart } from '../model/stored-conditions.ts';
 import { leaderlessVoters } from '../views/no-leader.ts';
 import type { LeaderlessVoters } from '../views/no-leader.ts';
 import type { RaftState } from '../views/raft-state.ts';
-import { outageStart, volumeOf } from '../views/volumes.ts';
+import { volumeOf } from '../views/volumes.ts';
 
 const runbook = 'docs/runbooks/quorum-lost.md';
 

@@ -1,6 +1,28 @@
 import type { verdicts } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
 
+/** Returns why `subject` may not be acted on now, or undefined if the check passes. */
+export type Check<Subject, Context, Failure = Refusal> = (subject: Subject, context: Context) => Failure | undefined;
+
+/** Named checks, in the order in which they run. Removals, scaling steps and rollouts each have such tables. */
+export type CheckTable<Subject, Context, Failure = Refusal> = readonly (readonly [
+  name: string,
+  check: Check<Subject, Context, Failure>,
+])[];
+
+/** Runs the checks in order and returns the first failure. */
+export function firstFailure<Subject, Context, Failure>(
+  table: CheckTable<Subject, Context, Failure>,
+  subject: Subject,
+  context: Context,
+): Failure | undefined {
+  for (const [, check] of table) {
+    const failure = check(subject, context);
+    if (failure) return failure;
+  }
+  return undefined;
+}
+
 export type Verdict = (typeof verdicts)[number];
 
 /** A clause that does not hold: why, and when time alone may change that (monotonic milliseconds). */

@@ -13,12 +13,9 @@ import {
 import { automatic, backoff, hourlyLimit, nothingInFlight } from './pace-checks.ts';
 import { leaderAccepts, minVoters, noHeartbeat, notLeader, quorumKept, viewsAgree } from './store-checks.ts';
 import { refuse } from './check.ts';
-import type { Refusal } from './check.ts';
+import type { CheckTable, Refusal } from './check.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
-
-/** Says why the member may not be removed, or nothing if this clause holds. */
-export type Clause = (target: Target, context: Context) => Refusal | undefined;
 
 /**
  * The removal rule, §3, in its order; `soleOwner` is a part of `identity` that explicit intent does not replace. A
@@ -26,38 +23,29 @@ export type Clause = (target: Target, context: Context) => Refusal | undefined;
  * whoever sends.
  */
 export const removalChecks = [
-  ['valid', notDeleting],
+  ['notDeleting', notDeleting],
   ['identity', identity],
-  ['unrivalled', soleOwner],
+  ['soleOwner', soleOwner],
   ['outOfRange', outOfRange],
   ['diskGone', diskGone],
   ['diskNew', diskNew],
   ['unprotected', unprotected],
-  ['observed', specObserved],
+  ['specObserved', specObserved],
   ['podGone', podGone],
   ['notHibernating', notHibernating],
-  ['settled', delayElapsed],
-  ['silent', noHeartbeat],
-  ['leader', leaderAccepts],
-  ['agreement', viewsAgree],
-  ['quorum', quorumKept],
-  ['notSelf', notLeader],
+  ['delayElapsed', delayElapsed],
+  ['noHeartbeat', noHeartbeat],
+  ['leaderAccepts', leaderAccepts],
+  ['viewsAgree', viewsAgree],
+  ['quorumKept', quorumKept],
+  ['notLeader', notLeader],
   ['minVoters', minVoters],
   ['dataSafe', dataSafe],
   ['backoff', backoff],
-  ['budget', hourlyLimit],
-  ['alone', nothingInFlight],
-  ['intent', automatic],
-] as const satisfies readonly (readonly [string, Clause])[];
-
-/** The first clause that does not hold. */
-export function firstRefusal(target: Target, context: Context): Refusal | undefined {
-  for (const [, check] of removalChecks) {
-    const refusal = check(target, context);
-    if (refusal) return refusal;
-  }
-  return undefined;
-}
+  ['hourlyLimit', hourlyLimit],
+  ['nothingInFlight', nothingInFlight],
+  ['automatic', automatic],
+] as const satisfies CheckTable<Target, Context>;
 
 /**
  * Out of range, seen by its controller, its pod 404, and settled: gone for good, whatever else forbids its removal. Of one

@@ -224,6 +224,10 @@ export function isCrashLooping(pod: string, { pods }: Pick<Facts, 'pods'>): bool
   return typeof found === 'object' && found.crashLooping === true;
 }
 
+export function desiredPodsOf({ name, start, replicas }: SetFacts): readonly string[] {
+  return Array.from({ length: replicas }, (_, index) => podName(name, start + index));
+}
+
 export function podName(set: string, ordinal: number): string {
   return `${set}-${ordinal}`;
 }

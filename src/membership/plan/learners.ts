@@ -1,14 +1,14 @@
 import { requestCommand } from '../../api/annotations.ts';
 import { rollingIn } from '../assess/min-safe-replicas.ts';
 import type { Refusal } from '../checks/check.ts';
-import { inRange, podName } from '../model/observation.ts';
+import { desiredPodsOf, inRange, podName } from '../model/observation.ts';
 import { leavingPod } from '../state/planned-removal.ts';
 import { planAddLearner } from './actions/add-learner.ts';
 import { planPromoteLearner } from './actions/promote-learner.ts';
 import { planRemoveLearner } from './actions/remove-learner.ts';
 import { blocked, lastMember, lastPodOf, nextPodOf } from './step/context.ts';
 import type { Outcome, ScalingContext } from './step/context.ts';
-import { desiredPodsOf, isVoter, runningPod } from './disruption/guard-context.ts';
+import { isVoter, runningPod } from './disruption/guard-context.ts';
 import { planStepDown } from './step-down.ts';
 
 /**
@@ -75,7 +75,7 @@ function isNeededFirst(scaling: ScalingContext): boolean {
   const { set, desired, assessments } = scaling;
   const last = lastMember(scaling);
   const voters = new Set(assessments.filter(({ suffrage }) => suffrage === 'Voter').map(({ target }) => target.pod));
-  const staying = Array.from({ length: desired }, (_, index) => podName(set.name, set.start + index));
+  const staying = desiredPodsOf({ ...set, replicas: desired });
   if (staying.every((pod) => voters.has(pod))) return last?.suffrage !== 'Voter' && holdsUpRollout(scaling);
   return last ? last.suffrage === 'Voter' && last.live : !('action' in planStepDown(scaling));
 }

@@ -3,8 +3,10 @@ import { requestCommand } from '../../api/annotations.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import { knownSet } from '../assess/min-safe-replicas.ts';
 import { quorumLostAdvice } from '../assess/quorum-advice.ts';
+import { firstFailure } from '../checks/check.ts';
 import type { Action } from '../model/action.ts';
 import type { Finding, ScalingRecord } from '../model/records.ts';
+import { wasScaled } from '../model/stored-conditions.ts';
 import type { Memory } from '../state/memory.ts';
 import { leavingPod } from '../state/planned-removal.ts';
 import { isHibernating } from '../views/no-leader.ts';
@@ -15,8 +17,8 @@ import { limitOf, planStepDown } from './step-down.ts';
 import type { Limit } from './step-down.ts';
 import { allLive, leaderVerified, noPendingRemoval } from './step/checks.ts';
 import { contestOf } from './step/contested.ts';
-import { firstFailure, lastPodOf, nextPodOf, podsNotLive } from './step/context.ts';
-import type { CheckTable, Outcome, ScalingContext } from './step/context.ts';
+import { lastPodOf, nextPodOf, podsNotLive } from './step/context.ts';
+import type { Outcome, ScalingContext, StepChecks } from './step/context.ts';
 import { continueRecord, withReaddedMember } from './step/record.ts';
 
 /** How the StatefulSet gets to `spec.replicas`. */
@@ -102,7 +104,7 @@ export const sizeReachedChecks = [
   ['leaderVerified', leaderVerified],
   ['noPendingRemoval', noPendingRemoval],
   ['allLive', allLive],
-] as const satisfies CheckTable;
+] as const satisfies StepChecks;
 
 /** Once the size has been reached, a member that is down for a while is no longer a matter of scaling. */
 function atDesiredSize(scaling: ScalingContext): Finding {
@@ -121,9 +123,8 @@ function atDesiredSize(scaling: ScalingContext): Finding {
 }
 
 function wasReached({ set, context }: ScalingContext): boolean {
-  const { scaling, conditions } = context.facts.cluster.status;
-  const isTrue = conditions?.some(({ type, status }) => type === 'Scaled' && status === 'True');
-  return isTrue === true && scaling?.uid === set.uid && scaling.replicas === set.replicas;
+  const { scaling } = context.facts.cluster.status;
+  return wasScaled(context.facts) && scaling?.uid === set.uid && scaling.replicas === set.replicas;
 }
 
 /** Where scaling stands. */

@@ -1,12 +1,13 @@
 import { formatMilliTime } from '../../ports/wall-time.ts';
+import { firstFailure } from '../checks/check.ts';
 import type { Refusal } from '../checks/check.ts';
 import { podName } from '../model/observation.ts';
 import { hour } from '../state/removal-history.ts';
 import { planRemoveLiveMember } from './actions/remove-live-member.ts';
 import { planScaleDown } from './actions/scale-down.ts';
 import { leadershipMovable, planTransferLeadership } from './actions/transfer-leadership.ts';
-import { blocked, firstFailure, lastMember } from './step/context.ts';
-import type { CheckTable, MemberStep, Outcome, ScalingContext } from './step/context.ts';
+import { blocked, lastMember } from './step/context.ts';
+import type { MemberStep, Outcome, ScalingContext, StepChecks } from './step/context.ts';
 import { wasReadded } from './step/record.ts';
 
 /** When a member is removed before its pod. If one of these fails, the pod is deleted first instead. */
@@ -17,7 +18,7 @@ export const memberFirstChecks = [
   ['knownToStayOut', knownToStayOut],
   ['notRejectedTwice', notRejectedTwice],
   ['leadershipMovable', leadershipMovable],
-] as const satisfies CheckTable<MemberStep>;
+] as const satisfies StepChecks<MemberStep>;
 
 /**
  * The next action of a step down. Removing a member before its pod costs no fault tolerance on the way, and is the only way

@@ -3,6 +3,7 @@ import { formatTime } from '../../ports/wall-time.ts';
 import { sizeOf } from '../assess/min-safe-replicas.ts';
 import type { SetRow } from '../assess/min-safe-replicas.ts';
 import type { Budget } from '../model/budget.ts';
+import { wasSuspended } from '../model/stored-conditions.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import type { Context } from '../state/context.ts';
 import { withCondition } from './conditions/conditions.ts';
@@ -72,7 +73,6 @@ export function suspendedStatus(
 ): RaftClusterStatus {
   const { generation } = facts.cluster;
   const { disruptionGuard: _, ...status } = facts.cluster.status;
-  const wasSuspended = status.conditions?.some(({ type }) => type === 'Suspended') ?? false;
   const statefulSets = settings.statefulSets.map(({ set: name }) => {
     const set = facts.sets.get(name);
     const known = status.statefulSets?.find((row) => row.name === name);
@@ -88,6 +88,6 @@ export function suspendedStatus(
     observedGeneration: generation,
     conditions: withCondition(status.removal ? conditions : resting, 'Suspended', suspended, { facts, now }),
     ...(guard.status && { disruptionGuard: guard.status }),
-    ...(!wasSuspended && { statefulSets }),
+    ...(!wasSuspended(facts) && { statefulSets }),
   };
 }

@@ -5,12 +5,13 @@ import { labelIn, memberNameFor, viewLabel } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { Facts } from '../model/observation.ts';
 import type { MemberSet, Settings } from '../model/settings.ts';
+import { lastQuorumReason, outageStart } from '../model/stored-conditions.ts';
 import type { PodView } from './leadership.ts';
 import { lastKnownVoters, problem } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
 import type { RaftState } from './raft-state.ts';
 import { ordinalIn } from './responses.ts';
-import { outageStart, volumeOf } from './volumes.ts';
+import { volumeOf } from './volumes.ts';
 
 /**
  * Terms only grow, and each has one leader at most. So one in an earlier term than was known, or in that term in another pod,
@@ -152,12 +153,11 @@ export function isSameLeader({ term, leaderPodUid }: RaftClusterStatus, readings
 
 /** The voters that still have to be compared: all of them after a sign of another history, else those on record. */
 function openCheck(facts: Facts, settings: Settings, raft: RaftState, found?: Problem): DataCheck {
-  const { dataCheck, conditions } = facts.cluster.status;
+  const { dataCheck } = facts.cluster.status;
   const { voters, quorum } = raft.voters.length > 0 ? raft : lastKnownVoters(facts, settings);
-  const published = conditions?.find(({ type }) => type === 'QuorumHealthy')?.reason;
   const replaced = replacedVolumes(facts, settings).filter((id) => voters.includes(id));
   const isSuspect =
-    suspectReasons.has(published) ||
+    suspectReasons.has(lastQuorumReason(facts)) ||
     suspectReasons.has(found?.reason) ||
     replaced.length > 0 ||
     isOtherTerm(facts, raft);

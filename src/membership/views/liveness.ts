@@ -14,7 +14,7 @@ export const notLiveMessages = {
   otherTerm: 'is in a different term',
   otherConfiguration: 'reports a different configuration',
   noContact: 'has had no recent contact with the leader',
-  askAgain: 'has no response recent enough to evaluate',
+  needsNewerRead: 'has no response recent enough to evaluate',
   lagging: 'lags behind the leader',
 } as const;
 
@@ -66,7 +66,7 @@ function appliedBehind(
       sameConfiguration(result.view.configuration, leader.configuration),
   );
   const committed = committedBefore(queriedAt, leader, proofs);
-  if (committed === undefined) return 'askAgain';
+  if (committed === undefined) return 'needsNewerRead';
   return view.commitIndex < committed ? 'lagging' : undefined;
 }
 
@@ -77,7 +77,7 @@ function loggedBehind(
 ): NotLiveReason | undefined {
   const committed = committedBefore(queriedAt, leader, reads);
   if (committed !== undefined) return newestIndex(view) < committed ? 'lagging' : undefined;
-  return hadReached(newestIndex(view), queriedAt, leader, reads) ? undefined : 'askAgain';
+  return hadReached(newestIndex(view), queriedAt, leader, reads) ? undefined : 'needsNewerRead';
 }
 
 /**

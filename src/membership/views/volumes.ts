@@ -36,12 +36,3 @@ export function pvcsOfMember({ name }: Named, { sets }: Pick<Facts, 'sets'>, set
 export function pvcsOf({ claims }: SetFacts, pod: string): readonly string[] {
   return claims.map((template) => `${template}-${pod}`);
 }
-
-/**
- * When the operator first found no verified leader, in wall milliseconds. Infinity if the status still shows one. Unlike
- * QuorumHealthy, MembersInSync keeps one status throughout an outage.
- */
-export function outageStart({ cluster }: Pick<Facts, 'cluster'>): number | undefined {
-  const sync = cluster.status.conditions?.find(({ type }) => type === 'MembersInSync');
-  return sync && (sync.status === 'Unknown' ? parseTime(sync.lastTransitionTime) : Infinity);
-}

@@ -8,8 +8,8 @@ function rival(name: string, createdAt: string, ...sets: string[]): Cluster {
   return settled().facts({ otherClusters: [{ name, createdAt, sets }] });
 }
 
-export const identityRows: Cases<'valid' | 'identity' | 'unrivalled'> = {
-  valid: [
+export const identityRows: Cases<'notDeleting' | 'identity' | 'soleOwner'> = {
+  notDeleting: [
     ['the RaftCluster exists', removed, () => settled()],
     ['it is being deleted', 'Blocked InvalidSpec', () => settled().facts({ deleting: true })],
   ],
@@ -112,7 +112,7 @@ export const identityRows: Cases<'valid' | 'identity' | 'unrivalled'> = {
       'stranger',
     ],
   ],
-  unrivalled: [
+  soleOwner: [
     [
       'two older ones name the set',
       'Blocked TargetConflict',

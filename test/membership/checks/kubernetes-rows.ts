@@ -3,7 +3,7 @@ import { removed, settled, withReader } from './row.ts';
 import type { Cases } from './row.ts';
 
 export const kubernetesRows: Cases<
-  'outOfRange' | 'unprotected' | 'observed' | 'podGone' | 'notHibernating' | 'settled'
+  'outOfRange' | 'unprotected' | 'specObserved' | 'podGone' | 'notHibernating' | 'delayElapsed'
 > = {
   outOfRange: [
     [
@@ -55,7 +55,7 @@ export const kubernetesRows: Cases<
       'arc-0',
     ],
   ],
-  observed: [
+  specObserved: [
     [
       'the controller has seen more than the newest spec',
       removed,
@@ -103,7 +103,7 @@ export const kubernetesRows: Cases<
           .pod('arc-2'),
     ],
   ],
-  settled: [
+  delayElapsed: [
     ['the delay is over to the millisecond', removed, () => settled()],
     ['a moment is missing', 'Waiting Settling', () => settled().after(-301)],
     ['it was not sighted before', 'Waiting Settling', () => scaledDown()],

@@ -1,12 +1,11 @@
 import { afterEach, describe, expect, test } from '@jest/globals';
 
 import { removalChecks } from '../../../src/membership/checks/removal-checks.ts';
-import type { Clause } from '../../../src/membership/checks/removal-checks.ts';
 import { removed } from './row.ts';
 import { rowsOf } from './rows.ts';
 
 /** The table itself, writable: a clause is deleted by taking it out. */
-const table = removalChecks as unknown as (readonly [string, Clause])[];
+const table = removalChecks as unknown as (typeof removalChecks)[number][];
 const whole = [...table];
 
 afterEach(() => {
@@ -17,7 +16,7 @@ afterEach(() => {
  * Without one of these, something else still prevents the removal: another check, an absence timer that does not start, or
  * the planner, which needs a committed configuration.
  */
-const doublyGuarded: ReadonlySet<string> = new Set(['outOfRange', 'diskGone', 'diskNew', 'podGone', 'agreement']);
+const doublyGuarded: ReadonlySet<string> = new Set(['outOfRange', 'diskGone', 'diskNew', 'podGone', 'viewsAgree']);
 
 const proofs = ['compared', 'vouched'] as const;
 

@@ -31,7 +31,7 @@ function failedBefore(world: Cluster, backoffUntil: number): Cluster {
   return world;
 }
 
-export const paceRows: Cases<'backoff' | 'budget' | 'alone' | 'intent'> = {
+export const paceRows: Cases<'backoff' | 'hourlyLimit' | 'nothingInFlight' | 'automatic'> = {
   backoff: [
     [
       'the backoff has run out',
@@ -50,7 +50,7 @@ export const paceRows: Cases<'backoff' | 'budget' | 'alone' | 'intent'> = {
       },
     ],
   ],
-  budget: [
+  hourlyLimit: [
     ['the oldest of eight is an hour old', removed, () => sent(settled(), 8, '2027-01-31T11:01:00.310Z')],
     ['seven were sent', removed, () => sent(settled(), 7, '2027-01-31T12:00:00Z')],
     ['eight were sent', 'Waiting BudgetSpent', () => sent(settled(), 8, '2027-01-31T11:01:00.311Z')],
@@ -94,7 +94,7 @@ export const paceRows: Cases<'backoff' | 'budget' | 'alone' | 'intent'> = {
       },
     ],
   ],
-  alone: [
+  nothingInFlight: [
     [
       'whatever a predecessor began is over',
       removed,
@@ -140,7 +140,7 @@ export const paceRows: Cases<'backoff' | 'budget' | 'alone' | 'intent'> = {
       },
     ],
   ],
-  intent: [
+  automatic: [
     ['mode is Automatic', removed, () => settled().spec({ removal: { mode: 'Automatic' } })],
     ['mode is Observe', 'Blocked ObserveOnly', () => settled().spec({ removal: { mode: 'Observe' } })],
   ],

@@ -22,8 +22,10 @@ function leaderReadOnce(world: Cluster): Cluster {
   return world;
 }
 
-export const storeRows: Cases<'silent' | 'leader' | 'agreement' | 'quorum' | 'notSelf' | 'minVoters'> = {
-  silent: [
+export const storeRows: Cases<
+  'noHeartbeat' | 'leaderAccepts' | 'viewsAgree' | 'quorumKept' | 'notLeader' | 'minVoters'
+> = {
+  noHeartbeat: [
     ['the store never heard from it', removed, () => scaledDown().heardFrom('arc-4', null).settled()],
     ['the store lost its record', removed, () => settled().heardFrom('arc-4', undefined)],
     [
@@ -66,7 +68,7 @@ export const storeRows: Cases<'silent' | 'leader' | 'agreement' | 'quorum' | 'no
       'Process/17',
     ],
   ],
-  leader: [
+  leaderAccepts: [
     [
       'an ex-leader has given up',
       removed,
@@ -185,7 +187,7 @@ export const storeRows: Cases<'silent' | 'leader' | 'agreement' | 'quorum' | 'no
     ],
     ['two clusters answer', 'Blocked SplitBrain', () => settled(4).answers('arc-3', { clusterName: 'another' })],
   ],
-  agreement: [
+  viewsAgree: [
     [
       'the commit index passed an earlier last log index',
       { compared: removed, vouched: 'Blocked ViewsDisagree' },
@@ -222,11 +224,11 @@ export const storeRows: Cases<'silent' | 'leader' | 'agreement' | 'quorum' | 'no
       () => settled(4).answers('arc-3', { role: 'Candidate', leaderId: null, term: 99n }),
     ],
   ],
-  quorum: [
+  quorumKept: [
     ['exactly a quorum stays', removed, () => settled()],
     ['one of them is being stopped', 'Blocked QuorumGuard', () => settled().terminating('arc-2')],
   ],
-  notSelf: [
+  notLeader: [
     [
       'the id names the pod of a follower',
       removed,

@@ -76,7 +76,7 @@ export const rows = {
   minVotersKept: [(world) => world.spec({ removal: { minVoters: 5 } }), /^none ScalingBlocked: .*would leave 4 voters/],
   dataKept: [(world) => sharded(world, ...Array<string>(5).fill('2.0')), /^none ScalingBlocked: .*could destroy/],
   leaderCanStop: [(world) => world.leader('arc-4').hangs('arc-1'), /^none ScalingWaits: .*arc-1 is not a live member/],
-  budget: [
+  hourlyLimit: [
     (world) => withStatus(world.spec({ removal: { maxPerHour: 1 } }), { removals: [finished(world, 'x', 'Removed')] }),
     /^none ScalingWaits: .*maxPerHour is 1/,
   ],

@@ -7,7 +7,7 @@ import { restorableChecks, restorePodChecks } from '../../../src/membership/plan
 import { scaleDownChecks } from '../../../src/membership/plan/actions/scale-down.ts';
 import { scaleUpChecks } from '../../../src/membership/plan/actions/scale-up.ts';
 import { transferLeadershipChecks } from '../../../src/membership/plan/actions/transfer-leadership.ts';
-import type { CheckTable, MemberStep } from '../../../src/membership/plan/step/context.ts';
+import type { MemberStep, StepChecks } from '../../../src/membership/plan/step/context.ts';
 import { sizeReachedChecks } from '../../../src/membership/plan/scaling.ts';
 import { memberFirstChecks } from '../../../src/membership/plan/step-down.ts';
 import type { Cluster } from '../cluster.ts';
@@ -19,7 +19,7 @@ type Name = keyof typeof rows;
 
 export interface TableCase {
   readonly title: string;
-  readonly table: CheckTable<MemberStep & LearnerStep>;
+  readonly table: StepChecks<MemberStep & LearnerStep>;
   /** Written out here, so that deleting or moving an entry of the table fails a test. */
   readonly names: readonly Name[];
   /** A cluster that passes every check, and the outcome then. */
@@ -41,7 +41,7 @@ const stepUp = [
   'quorumAfterJoin',
   'templateCanJoin',
 ] as const;
-const limits = ['minVotersMet', 'unprotected', 'minVotersKept', 'dataKept', 'leaderCanStop', 'budget'] as const;
+const limits = ['minVotersMet', 'unprotected', 'minVotersKept', 'dataKept', 'leaderCanStop', 'hourlyLimit'] as const;
 const stepDown = [...permission, 'leaderVerified', ...stability, ...limits] as const;
 const removable = ['identity', 'leaderAccepts', 'backoff'] as const;
 
@@ -142,7 +142,7 @@ export const tables: readonly TableCase[] = [
   {
     title: 'remove a learner',
     table: removeLearnerChecks,
-    names: ['lastPod', 'startOverdue', ...permission, 'leaderVerified', 'nothingInFlight', ...removable, 'budget'],
+    names: ['lastPod', 'startOverdue', ...permission, 'leaderVerified', 'nothingInFlight', ...removable, 'hourlyLimit'],
     passing: withOverdueLearner,
     outcome: /^RemoveMember ScalingUp/,
     by: 0,

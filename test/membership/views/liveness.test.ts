@@ -41,18 +41,18 @@ test('contact and the age of the answer count together, to the millisecond', () 
 });
 
 test('nobody but the leader itself is judged before a read of the leader has ended', () => {
-  expect(dissent({}, [read(0, 2)])).toBe('askAgain');
-  expect(dissent({}, [read(0, 1, { term: 6n })])).toBe('askAgain');
-  expect(dissent({}, [read(0, 1, { role: 'Follower' })])).toBe('askAgain');
-  expect(dissent({}, [world.hangs('arc-0').reading('arc-0', 0, 1)])).toBe('askAgain');
+  expect(dissent({}, [read(0, 2)])).toBe('needsNewerRead');
+  expect(dissent({}, [read(0, 1, { term: 6n })])).toBe('needsNewerRead');
+  expect(dissent({}, [read(0, 1, { role: 'Follower' })])).toBe('needsNewerRead');
+  expect(dissent({}, [world.hangs('arc-0').reading('arc-0', 0, 1)])).toBe('needsNewerRead');
   expect(notLiveReasonOf({ ...read(0, 1), view: leader }, leader, [], world.monotonic)).toBeUndefined();
 });
 
 test('whoever was asked before the leader is live if its log had reached what the leader shows since', () => {
   expect(dissent({}, [read(1, 2)])).toBeUndefined();
-  expect(dissent({ lastLogIndex: 99n }, [read(1, 2)])).toBe('askAgain');
-  expect(dissent({}, [read(1, 2, { commitIndex: 101n })])).toBe('askAgain');
-  expect(dissent({}, [read(1, 2, { term: 6n })])).toBe('askAgain');
+  expect(dissent({ lastLogIndex: 99n }, [read(1, 2)])).toBe('needsNewerRead');
+  expect(dissent({}, [read(1, 2, { commitIndex: 101n })])).toBe('needsNewerRead');
+  expect(dissent({}, [read(1, 2, { term: 6n })])).toBe('needsNewerRead');
 });
 
 test('the log must reach the commit index of the last read that ended before', () => {

@@ -55,14 +55,14 @@ describe.each(versions)('Vault %s', (_, recorded) => {
 
   test('nothing is inferred for a standby that was read before the leader', async () =>
     expect(await judged(['vault-1', later(1)], ['vault-0', recorded.active(`${cut}roundAtOnce/`)])).toMatchObject({
-      'vault-1': 'askAgain',
+      'vault-1': 'needsNewerRead',
     }));
 
   test('nothing is inferred from a write that confirmed another configuration', async () => {
     const changed = recorded.active('remove-dead, roundAfter/');
     expect(
       await judged(['vault-0', recorded.active(`${cut}roundAtOnce/`)], ['vault-1', later(1)], ['vault-0', changed]),
-    ).toMatchObject({ isProven: true, 'vault-1': 'askAgain' });
+    ).toMatchObject({ isProven: true, 'vault-1': 'needsNewerRead' });
   });
 
   test('reads of a cut-off leader prove nothing, however many there are', async () => {

@@ -1,8 +1,9 @@
+import { firstFailure } from '../../checks/check.ts';
 import type { Refusal } from '../../checks/check.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { PodView } from '../../views/leadership.ts';
-import { blocked, firstFailure } from '../step/context.ts';
-import type { CheckTable, Outcome, ScalingContext, Step } from '../step/context.ts';
+import { blocked } from '../step/context.ts';
+import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
 import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
 import { oldPvcs, scaleUpChecks } from './scale-up.ts';
 import { peerUrlOf } from '../../model/peer-address.ts';
@@ -18,13 +19,13 @@ export const addLearnerChecks = [
   ...stabilityChecks,
   ['quorumAfterJoin', quorumAfterJoin],
   ['peerUrlKnown', peerUrlKnown],
-] as const satisfies CheckTable<LearnerStep>;
+] as const satisfies StepChecks<LearnerStep>;
 
 /** For the pod that the next step up creates. */
 export const addNextLearnerChecks = [
   ...scaleUpChecks,
   ['peerUrlKnown', peerUrlKnown],
-] as const satisfies CheckTable<LearnerStep>;
+] as const satisfies StepChecks<LearnerStep>;
 
 /** Adds a pod's member as a learner before the pod first starts, so that the pod finds itself in the member list. */
 export function planAddLearner(step: LearnerStep, leader: PodView, scaling: ScalingContext): Outcome {

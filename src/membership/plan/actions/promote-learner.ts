@@ -1,9 +1,10 @@
 import { labelOf } from '../../../api/text.ts';
+import { firstFailure } from '../../checks/check.ts';
 import type { Refusal } from '../../checks/check.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { PodView } from '../../views/leadership.ts';
-import { firstFailure, waiting } from '../step/context.ts';
-import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import { waiting } from '../step/context.ts';
+import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
 import { withLearnerChange } from '../step/record.ts';
 import type { LearnerStep } from './add-learner.ts';
@@ -13,7 +14,7 @@ export const promoteLearnerChecks = [
   ...permissionChecks,
   ...stabilityChecks,
   ['quorumAfterJoin', quorumAfterJoin],
-] as const satisfies CheckTable<MemberStep>;
+] as const satisfies StepChecks<MemberStep>;
 
 export function planPromoteLearner(step: MemberStep & LearnerStep, leader: PodView, scaling: ScalingContext): Outcome {
   const refusal = firstFailure(promoteLearnerChecks, step, scaling);

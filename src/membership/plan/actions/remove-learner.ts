@@ -1,7 +1,8 @@
+import { firstFailure } from '../../checks/check.ts';
 import { hourlyLimit } from '../../checks/pace-checks.ts';
 import type { Refusal } from '../../checks/check.ts';
-import { blocked, firstFailure, lastPodOf } from '../step/context.ts';
-import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import { blocked, lastPodOf } from '../step/context.ts';
+import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { leaderVerified, nothingInFlight, permissionChecks } from '../step/checks.ts';
 import { awaitingStart } from './promote-learner.ts';
 import { ofMember, removableChecks, removalIn } from './remove-live-member.ts';
@@ -16,8 +17,8 @@ export const removeLearnerChecks = [
   ['leaderVerified', leaderVerified],
   ['nothingInFlight', nothingInFlight],
   ...removableChecks,
-  ['budget', ofMember(hourlyLimit)],
-] as const satisfies CheckTable<MemberStep>;
+  ['hourlyLimit', ofMember(hourlyLimit)],
+] as const satisfies StepChecks<MemberStep>;
 
 /** Removes a learner that never started. etcd allows one learner at a time, and another pod may need to be one. */
 export function planRemoveLearner(step: MemberStep, scaling: ScalingContext): Outcome {

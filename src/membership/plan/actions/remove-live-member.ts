@@ -1,14 +1,16 @@
 import { labelOf } from '../../../api/text.ts';
 import { safeMargin } from '../../assess/min-safe-replicas.ts';
+import { firstFailure } from '../../checks/check.ts';
 import { identity } from '../../checks/identity-checks.ts';
 import { backoff } from '../../checks/pace-checks.ts';
-import type { Refusal } from '../../checks/check.ts';
-import type { Clause } from '../../checks/removal-checks.ts';
+import type { Check, Refusal } from '../../checks/check.ts';
 import { leaderAccepts } from '../../checks/store-checks.ts';
 import type { RemoveMember } from '../../model/action.ts';
+import type { Context } from '../../state/context.ts';
+import type { Target } from '../../state/target.ts';
 import { quorumOf } from '../../views/quorum.ts';
-import { firstFailure, fromRemoval, lastPodOf, waiting } from '../step/context.ts';
-import type { Check, CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import { fromRemoval, lastPodOf, waiting } from '../step/context.ts';
+import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { stepDownChecks } from '../step/checks.ts';
 import { planRemoval } from './remove-member.ts';
 
@@ -17,13 +19,13 @@ export const removableChecks = [
   ['identity', ofMember(identity)],
   ['leaderAccepts', ofMember(leaderAccepts)],
   ['backoff', ofMember(backoff)],
-] as const satisfies CheckTable<MemberStep>;
+] as const satisfies StepChecks<MemberStep>;
 
 export const removeLiveMemberChecks = [
   ...stepDownChecks,
   ...removableChecks,
   ['quorumWithoutMember', quorumWithoutMember],
-] as const satisfies CheckTable<MemberStep>;
+] as const satisfies StepChecks<MemberStep>;
 
 /** Removes the member of the last pod while that pod still runs. */
 export function planRemoveLiveMember(step: MemberStep, scaling: ScalingContext): Outcome {
@@ -43,7 +45,7 @@ export function removalIn(
   return removal && { ...removal, preflight: { set: set.name, to } };
 }
 
-export function ofMember(check: Clause): Check<MemberStep> {
+export function ofMember(check: Check<Target, Context>): Check<MemberStep, ScalingContext> {
   return ({ member }, { context }) => fromRemoval(check(member.target, context));
 }
 

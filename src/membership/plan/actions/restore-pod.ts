@@ -1,9 +1,11 @@
 import type { Assessment } from '../../assess/assessment.ts';
+import { firstFailure } from '../../checks/check.ts';
 import type { Refusal } from '../../checks/check.ts';
+import { outageStart } from '../../model/stored-conditions.ts';
 import { isDeletedByLastStep } from '../../state/planned-removal.ts';
-import { outageStart, volumeOf } from '../../views/volumes.ts';
-import { firstFailure, nextPodOf, waiting } from '../step/context.ts';
-import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import { volumeOf } from '../../views/volumes.ts';
+import { nextPodOf, waiting } from '../step/context.ts';
+import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { nothingInFlight, permissionChecks } from '../step/checks.ts';
 import { oldPvcs } from './scale-up.ts';
 import { stepTo } from '../step/record.ts';
@@ -15,13 +17,13 @@ export const restorableChecks = [
   ['notDecommissioned', notDecommissioned],
   ['notNewLearner', notNewLearner],
   ['volumeRetained', volumeRetained],
-] as const satisfies CheckTable<MemberStep>;
+] as const satisfies StepChecks<MemberStep>;
 
 /** The member list does not change, so this needs neither a leader nor live members. It may be what restores quorum. */
 export const restorePodChecks = [
   ...permissionChecks,
   ['nothingInFlight', nothingInFlight],
-] as const satisfies CheckTable;
+] as const satisfies StepChecks;
 
 /** Scales up to bring back the pod of a member that is still listed. Undefined if there is no such member. */
 export function planRestorePod(scaling: ScalingContext): Outcome | undefined {

@@ -1,8 +1,9 @@
 import { labelOf } from '../../../api/text.ts';
+import { firstFailure } from '../../checks/check.ts';
 import type { Refusal } from '../../checks/check.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
-import { blocked, firstFailure, lastMember, lastPodOf, waiting } from '../step/context.ts';
-import type { CheckTable, Outcome, ScalingContext, Step } from '../step/context.ts';
+import { blocked, lastMember, lastPodOf, waiting } from '../step/context.ts';
+import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
 import { allLive, stepDownChecks } from '../step/checks.ts';
 import { stepTo } from '../step/record.ts';
 
@@ -17,7 +18,7 @@ export const scaleDownChecks = [
   ['notJoining', notJoining],
   ['minSafeReplicas', minSafeReplicas],
   ['minSafePublished', minSafePublished],
-] as const satisfies CheckTable<PodStep>;
+] as const satisfies StepChecks<PodStep>;
 
 /** Deletes the last pod. If it still has a member, that is removed afterwards like any dead member. */
 export function planScaleDown(step: PodStep, scaling: ScalingContext): Outcome {

@@ -1,10 +1,11 @@
 import { memberNameOf, templateProblem, unknownStartup } from '../../assess/rejoin-advice.ts';
 import { ageOf, lastRemovalIn, oldDataGuide } from '../../assess/storage.ts';
+import { firstFailure } from '../../checks/check.ts';
 import type { Refusal } from '../../checks/check.ts';
 import type { OldPvcs } from '../../model/action.ts';
 import { pvcsOf } from '../../views/volumes.ts';
-import { blocked, firstFailure, nextPodOf } from '../step/context.ts';
-import type { CheckTable, Outcome, ScalingContext, Step } from '../step/context.ts';
+import { blocked, nextPodOf } from '../step/context.ts';
+import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
 import { allLive, leaderVerified, permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
 import { stepTo } from '../step/record.ts';
 
@@ -15,7 +16,7 @@ export const scaleUpChecks = [
   ['allLive', allLive],
   ['quorumAfterJoin', quorumAfterJoin],
   ['templateCanJoin', templateCanJoin],
-] as const satisfies CheckTable;
+] as const satisfies StepChecks;
 
 /** Adds one pod, which joins as a new member. */
 export function planScaleUp(scaling: ScalingContext): Outcome {

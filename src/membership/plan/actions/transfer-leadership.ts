@@ -1,10 +1,11 @@
 import { labelOf } from '../../../api/text.ts';
+import { firstFailure } from '../../checks/check.ts';
 import type { Refusal } from '../../checks/check.ts';
 import type { TransferLeadership } from '../../model/action.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { PodView } from '../../views/leadership.ts';
-import { blocked, firstFailure, lastPodOf, waiting } from '../step/context.ts';
-import type { CheckTable, MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import { blocked, lastPodOf, waiting } from '../step/context.ts';
+import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { removeLiveMemberChecks } from './remove-live-member.ts';
 import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } from '../../assess/successors.ts';
 
@@ -12,7 +13,7 @@ import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } f
 export const transferLeadershipChecks = [
   ...removeLiveMemberChecks,
   ['noTransferInFlight', noTransferInFlight],
-] as const satisfies CheckTable<MemberStep>;
+] as const satisfies StepChecks<MemberStep>;
 
 /** Moves leadership away from the last pod, so that its member can be removed. */
 export function planTransferLeadership(step: MemberStep, leader: PodView, scaling: ScalingContext): Outcome {

@@ -2,7 +2,6 @@ import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { knownSet } from '../../assess/min-safe-replicas.ts';
 import type { Budget, OwnBudget } from '../../model/budget.ts';
-import { podName } from '../../model/observation.ts';
 import type { Facts, PodFacts, SetFacts } from '../../model/observation.ts';
 import type { GuardSettings } from '../../model/settings.ts';
 
@@ -29,10 +28,6 @@ export function votingSets({ context: { facts, settings }, assessments }: Cluste
       const members = assessments.filter(({ target }) => target.podOrdinal?.set === name);
       return members.length === 0 || members.some(isVoter);
     });
-}
-
-export function desiredPodsOf({ name, start, replicas }: SetFacts): readonly string[] {
-  return Array.from({ length: replicas }, (_, index) => podName(name, start + index));
 }
 
 export function isVoter({ suffrage }: Pick<Assessment, 'suffrage'>): boolean {

@@ -3,7 +3,7 @@ import { knownSet } from '../../assess/min-safe-replicas.ts';
 import type { Action, UpdateBudget } from '../../model/action.ts';
 import type { Budget, Reservation } from '../../model/budget.ts';
 import { knownMembers } from '../../model/identity.ts';
-import { podName } from '../../model/observation.ts';
+import { desiredPodsOf, podName } from '../../model/observation.ts';
 import type { Memory } from '../../state/memory.ts';
 import { quorumOf } from '../../views/quorum.ts';
 import { describeGuard } from './describe.ts';
@@ -16,7 +16,7 @@ import {
   sharedLabels,
   tightened,
 } from './desired-budget.ts';
-import { desiredPodsOf, runningPod, votingSets } from './guard-context.ts';
+import { runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { guardState, heldPods, statusOf } from './guard-state.ts';
 import type { Enabled, GuardReport } from './guard-state.ts';

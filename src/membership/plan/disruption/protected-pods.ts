@@ -2,11 +2,11 @@ import { limits } from '../../../api/limits.ts';
 import { knownSet } from '../../assess/min-safe-replicas.ts';
 import type { Member } from '../../model/evidence.ts';
 import { podOrdinalOf } from '../../model/identity.ts';
-import { inRange, podName } from '../../model/observation.ts';
+import { desiredPodsOf, inRange, podName } from '../../model/observation.ts';
 import type { Facts } from '../../model/observation.ts';
 import type { Settings } from '../../model/settings.ts';
 import { ordinalIn } from '../../views/responses.ts';
-import { desiredPodsOf, isVoter } from './guard-context.ts';
+import { isVoter } from './guard-context.ts';
 
 /**
  * The pods that the guard protects: those of the known voters, live or not, those that it protected before, and the desired pods

@@ -1,8 +1,10 @@
 import { isShrinking } from '../../assess/min-safe-replicas.ts';
+import type { CheckTable } from '../../checks/check.ts';
 import type { Release } from '../../model/action.ts';
 import { isSameBudget } from '../../model/budget.ts';
+import { desiredPodsOf } from '../../model/observation.ts';
 import type { PodFacts, SetFacts } from '../../model/observation.ts';
-import { desiredPodsOf, evictionsAllowed, isDown, runningPod, votingSets } from './guard-context.ts';
+import { evictionsAllowed, isDown, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 
 /** The replacement of one outdated pod. */
@@ -19,13 +21,10 @@ export interface Wait {
   readonly until?: number;
 }
 
-type Checks = readonly (readonly [
-  name: string,
-  check: (step: RolloutStep, guarded: GuardContext) => Wait | undefined,
-])[];
+type RolloutChecks = CheckTable<RolloutStep, GuardContext, Wait>;
 
 /** When the operator may evict a live voter, in order. The API server then checks the budget again, atomically. */
-export const rolloutChecks: Checks = [
+export const rolloutChecks: RolloutChecks = [
   ['rollsOnePod', rollsOnePod],
   ['setSettled', setSettled],
   ['updatedPodsReady', updatedPodsReady],
@@ -40,7 +39,7 @@ export const rolloutChecks: Checks = [
 ];
 
 /** What a pod waits for although a release check applies to it. A pending scale-down is not among them: it may need the fix. */
-export const releaseWaits: Checks = [
+export const releaseWaits: RolloutChecks = [
   ['rollsOnePod', rollsOnePod],
   ['specObserved', specObserved],
   ['dataSurvives', dataSurvives],
@@ -50,18 +49,10 @@ export const releaseWaits: Checks = [
 ];
 
 /** When the operator may evict a pod that is released. */
-export const evictionChecks: Checks = [
+export const evictionChecks: RolloutChecks = [
   ['notSelected', notSelected],
   ['notRefused', notRefused],
 ];
-
-export function firstWait(checks: Checks, step: RolloutStep, guarded: GuardContext): Wait | undefined {
-  for (const [, check] of checks) {
-    const wait = check(step, guarded);
-    if (wait) return wait;
-  }
-  return undefined;
-}
 
 function rollsOnePod({ set }: RolloutStep): Wait | undefined {
   const message = 'The Recreate strategy would stop every voter at once. Use RollingUpdate.';

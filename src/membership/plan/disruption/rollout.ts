@@ -1,14 +1,15 @@
+import { firstFailure } from '../../checks/check.ts';
 import type { EvictPod, TransferLeadership } from '../../model/action.ts';
-import { podName } from '../../model/observation.ts';
+import { desiredPodsOf, podName } from '../../model/observation.ts';
 import type { SetFacts } from '../../model/observation.ts';
 import type { Memory } from '../../state/memory.ts';
 import { recipient } from '../../views/leadership.ts';
 import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } from '../../assess/successors.ts';
-import { desiredPodsOf, runningPod, votingSets } from './guard-context.ts';
+import { runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { releaseChecks } from './release-checks.ts';
 import type { ReleaseCheck } from './release-checks.ts';
-import { evictionChecks, firstWait, releaseWaits, rolloutChecks } from './rollout-checks.ts';
+import { evictionChecks, releaseWaits, rolloutChecks } from './rollout-checks.ts';
 import type { RolloutStep, Wait } from './rollout-checks.ts';
 
 /** How a rolling update gets past the pods that the admission policy holds. */
@@ -97,7 +98,7 @@ const recheckAfter = 500;
 function planRelease(steps: readonly RolloutStep[], guarded: GuardContext): RolloutPlan | undefined {
   const { memory, now } = guarded.context;
   const candidates = releasesAmong(steps, guarded).map(({ step, check }) => {
-    return { step, check, wait: firstWait(releaseWaits, { ...step, release: check.name }, guarded) };
+    return { step, check, wait: firstFailure(releaseWaits, { ...step, release: check.name }, guarded) };
   });
   const candidate = candidates.find(({ wait }) => !wait) ?? candidates[0];
   if (!candidate) return undefined;
@@ -114,14 +115,16 @@ function planRelease(steps: readonly RolloutStep[], guarded: GuardContext): Roll
       until,
       releaseTimer,
     };
-  const outcome = firstWait(evictionChecks, step, guarded) ?? { action: { ...evictionOf(step), release: check.name } };
+  const outcome = firstFailure(evictionChecks, step, guarded) ?? {
+    action: { ...evictionOf(step), release: check.name },
+  };
   // An eviction that is still in admission is cancelled if its evidence ends.
   const recheck = memory.refusedEviction?.until === Infinity && { until: now.monotonic + recheckAfter };
   return { step, message: evidence, ...outcome, ...recheck, isReleased: true, releaseTimer };
 }
 
 function planEviction(step: RolloutStep, guarded: GuardContext): RolloutPlan {
-  const outcome = firstWait(rolloutChecks, step, guarded) ?? planTransfer(step, guarded);
+  const outcome = firstFailure(rolloutChecks, step, guarded) ?? planTransfer(step, guarded);
   return { step, ...(outcome ?? { action: evictionOf(step) }) };
 }
 

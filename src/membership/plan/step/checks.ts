@@ -7,13 +7,13 @@ import { dataBlocksScaleDown } from '../../checks/data-checks.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { conflictIn } from '../../checks/identity-checks.ts';
 import { hourlyLimit, waitForInFlight } from '../../checks/pace-checks.ts';
-import { podName } from '../../model/observation.ts';
+import { desiredPodsOf } from '../../model/observation.ts';
 import type { SetFacts } from '../../model/observation.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
 import type { Target } from '../../state/target.ts';
 import { quorumOf } from '../../views/quorum.ts';
 import { blocked, fromRemoval, lastMember, lastPodOf, nextPodOf, podsNotLive, waiting } from './context.ts';
-import type { CheckTable, ScalingContext, Step } from './context.ts';
+import type { ScalingContext, Step, StepChecks } from './context.ts';
 
 /** The operator is allowed to act. Every action begins with these. */
 export const permissionChecks = [
@@ -21,7 +21,7 @@ export const permissionChecks = [
   ['automatic', automatic],
   ['notRefused', notRefused],
   ['soleOwner', soleOwner],
-] as const satisfies CheckTable;
+] as const satisfies StepChecks;
 
 /** Nothing else is changing the cluster. */
 export const stabilityChecks = [
@@ -29,7 +29,7 @@ export const stabilityChecks = [
   ['noPendingRemoval', noPendingRemoval],
   ['setsStable', setsStable],
   ['noLostDisk', noLostDisk],
-] as const satisfies CheckTable;
+] as const satisfies StepChecks;
 
 function notDeleting(_: Step, { context: { facts } }: ScalingContext): Refusal | undefined {
   return facts.cluster.deleting ? blocked('The RaftCluster is being deleted.') : undefined;
@@ -84,7 +84,7 @@ export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal
 /** With `addMembers` a pod cannot become a member by itself, and the operator adds none to a recreated StatefulSet. */
 function notAccepted({ name }: SetFacts, { set, assessments, context }: ScalingContext): Refusal {
   const message = `StatefulSet ${name} was recreated, and is not scaled until each of its pods is a live member.`;
-  const pods = Array.from({ length: set.replicas }, (_, index) => podName(set.name, set.start + index));
+  const pods = desiredPodsOf(set);
   const outside = pods.find((pod) =>
     assessments.every((member) => member.target.pod !== pod || member.suffrage !== 'Voter'),
   );
@@ -144,8 +144,8 @@ export const stepDownChecks = [
   ['minVotersKept', minVotersKept],
   ['dataKept', dataKept],
   ['leaderCanStop', leaderCanStop],
-  ['budget', withinHourlyLimit],
-] as const satisfies CheckTable;
+  ['hourlyLimit', withinHourlyLimit],
+] as const satisfies StepChecks;
 
 /** Below `minVoters`, `minSafeReplicas` keeps every pod, even one without a vote. */
 function minVotersMet(_: Step, { context: { raft, settings } }: ScalingContext): Refusal | undefined {

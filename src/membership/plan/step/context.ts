@@ -2,9 +2,9 @@ import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { knownSet } from '../../assess/min-safe-replicas.ts';
 import { refuse } from '../../checks/check.ts';
-import type { Refusal } from '../../checks/check.ts';
+import type { CheckTable, Refusal } from '../../checks/check.ts';
 import type { Action } from '../../model/action.ts';
-import { podName } from '../../model/observation.ts';
+import { desiredPodsOf, podName } from '../../model/observation.ts';
 import type { SetFacts } from '../../model/observation.ts';
 import type { ScalingRecord } from '../../model/records.ts';
 import type { MemberSet } from '../../model/settings.ts';
@@ -44,9 +44,7 @@ export function podsNotLive({ context: { facts, settings }, assessments }: Scali
   const live = new Set(assessments.filter((member) => member.live).map(({ target }) => target.pod));
   return settings.statefulSets
     .flatMap((target) => knownSet(target, facts) ?? [])
-    .flatMap(({ name, start, replicas }) =>
-      Array.from({ length: replicas }, (_, index) => podName(name, start + index)),
-    )
+    .flatMap(desiredPodsOf)
     .filter((pod) => !live.has(pod));
 }
 
@@ -60,11 +58,8 @@ export interface MemberStep extends Step {
   readonly member: Assessment;
 }
 
-/** Returns why an action may not be taken now, or nothing if this check passes. */
-export type Check<S extends Step = Step> = (step: S, scaling: ScalingContext) => Refusal | undefined;
-
-/** Named checks in order. The first one that fails determines the `Scaled` condition. */
-export type CheckTable<S extends Step = Step> = readonly (readonly [name: string, check: Check<S>])[];
+/** The first check that fails determines the `Scaled` condition. */
+export type StepChecks<S extends Step = Step> = CheckTable<S, ScalingContext>;
 
 /** An action that has passed its checks. */
 interface Approved {
@@ -74,18 +69,6 @@ interface Approved {
 }
 
 export type Outcome = Approved | Refusal;
-
-export function firstFailure<S extends Step>(
-  table: CheckTable<S>,
-  step: S,
-  scaling: ScalingContext,
-): Refusal | undefined {
-  for (const [, check] of table) {
-    const refusal = check(step, scaling);
-    if (refusal) return refusal;
-  }
-  return undefined;
-}
 
 /** A refusal that ends without the user. `until` is when time alone may end it, in monotonic milliseconds. */
 export function waiting(message: string, until?: number): Refusal {

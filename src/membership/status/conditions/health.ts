@@ -93,7 +93,7 @@ export function membersSync({ context, assessments, absentees }: Findings): Find
   if (!state.leader) return { status: 'Unknown', ...state.problem };
   const isPlanned = removalProgress.kind === 'inFlight' && removalProgress.record.planned === true;
   const removing = assessments.filter(({ target }) => isBeingRemoved(target.id, removalProgress) && !isPlanned);
-  const dead = assessments.filter((assessment) => assessment.goneForGood || removing.includes(assessment));
+  const dead = assessments.filter((assessment) => assessment.isDead || removing.includes(assessment));
   if (dead.length > 0) {
     const reason = removing.length > 0 ? 'RemovingVoter' : 'DeadVoterPending';
     const names = dead.map(({ target }) => labelOf(target)).join(', ');

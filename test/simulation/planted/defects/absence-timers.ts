@@ -1,7 +1,7 @@
 import type { Defect } from '../defect.ts';
 
 const absenceTimers = 'src/membership/state/absence-timers.ts';
-const clauses = 'src/membership/checks/kubernetes-checks.ts';
+const kubernetesChecks = 'src/membership/checks/kubernetes-checks.ts';
 
 /** Since when somebody has been gone. */
 export const sightingDefects: readonly Defect[] = [
@@ -63,7 +63,7 @@ export const sightingDefects: readonly Defect[] = [
     why: 'a clock that jumps ends the delay at once, or never',
     edits: [
       {
-        file: clauses,
+        file: kubernetesChecks,
         find: '  const until = absenceTimer.since + delay;',
         replace: `  const seen = \`\${target.absenceKey} \${absenceTimer.since}\`;
   const seenAt = wallTimes.get(seen) ?? now.wall;
@@ -71,7 +71,7 @@ export const sightingDefects: readonly Defect[] = [
   const until = now.monotonic + seenAt + delay - now.wall;`,
       },
       {
-        file: clauses,
+        file: kubernetesChecks,
         find: '/** Out of range and absent for at least `delay`',
         replace: 'const wallTimes = new Map<string, number>();\n\n/** Out of range and absent for at least `delay`',
       },
@@ -81,7 +81,9 @@ export const sightingDefects: readonly Defect[] = [
   {
     name: 'delay halved',
     why: 'a member is gone for good after the delay that a person has set, and no sooner',
-    edits: [{ file: clauses, find: 'absenceTimer.since + delay;', replace: 'absenceTimer.since + delay / 2;' }],
+    edits: [
+      { file: kubernetesChecks, find: 'absenceTimer.since + delay;', replace: 'absenceTimer.since + delay / 2;' },
+    ],
     likely: '41',
   },
   {
@@ -89,7 +91,7 @@ export const sightingDefects: readonly Defect[] = [
     why: 'ordinal 3 of one set says nothing of ordinal 3 of another',
     edits: [
       {
-        file: clauses,
+        file: kubernetesChecks,
         find: 'const set = facts.sets.get(podOrdinal.set);\n  if (set === undefined)',
         replace:
           'const set = facts.sets.get(settings.statefulSets[0]?.set ?? podOrdinal.set);\n  if (set === undefined)',

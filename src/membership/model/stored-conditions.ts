@@ -1,0 +1,36 @@
+import type { Condition, ConditionType } from '../../api/conditions.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import type { Facts } from './observation.ts';
+
+// Decisions rest on facts, not on conditions. These functions are the exceptions: each reads a fact about the past that
+// has no other record after an operator restart.
+
+type Stored = Pick<Facts, 'cluster'>;
+
+/**
+ * When the operator first found no verified leader, in wall milliseconds. Infinity if the status still shows one. Unlike
+ * QuorumHealthy, MembersInSync keeps one status throughout an outage.
+ */
+export function outageStart(facts: Stored): number | undefined {
+  const sync = stored('MembersInSync', facts);
+  return sync && (sync.status === 'Unknown' ? parseTime(sync.lastTransitionTime) : Infinity);
+}
+
+/** The quorum problem that the last reconcile found. A status from an older operator has no `dataCheck` to record it. */
+export function lastQuorumReason(facts: Stored): string | undefined {
+  return stored('QuorumHealthy', facts)?.reason;
+}
+
+/** Whether the last reconcile found scaling complete. */
+export function wasScaled(facts: Stored): boolean {
+  return stored('Scaled', facts)?.status === 'True';
+}
+
+/** Whether an earlier reconcile has already handled `spec.suspend`. */
+export function wasSuspended(facts: Stored): boolean {
+  return stored('Suspended', facts) !== undefined;
+}
+
+function stored(type: ConditionType, { cluster }: Stored): Condition | undefined {
+  return cluster.status.conditions?.find((condition) => condition.type === type);
+}

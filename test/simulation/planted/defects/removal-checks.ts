@@ -1,0 +1,94 @@
+import type { Defect } from '../defect.ts';
+
+const file = 'src/membership/checks/removal-checks.ts';
+
+/** One defect for each removal check, in the order of the table. */
+export const removalChecks: readonly Defect[] = [
+  {
+    name: 'check notDeleting dropped, and its backstop',
+    why: 'a RaftCluster that is being deleted removes nobody any more; the reconciler does not even look at it',
+    edits: [
+      { file, find: "  ['notDeleting', notDeleting],\n", replace: '' },
+      {
+        file: 'src/controller/reconciler.ts',
+        find: 'if (metadata.deletionTimestamp !== undefined) return noRequeue;',
+        replace: '',
+      },
+    ],
+    likely: '34c',
+  },
+  dropped('identity', 'somebody whose id nobody gave a pod is removed', '25'),
+  dropped('soleOwner', 'two RaftClusters act on one store', '39'),
+  dropped('outOfRange', 'nobody says that a pod is wanted', '4'),
+  {
+    name: 'check diskGone dropped, and its backstop',
+    why: 'whoever has a new claim passes for lost, and its volume may be bound again; a loss is detected by the same check',
+    edits: [
+      {
+        file: 'src/membership/checks/disk-checks.ts',
+        find: 'if (left === undefined) return undefined;',
+        replace: 'if (left === undefined || left !== undefined) return undefined;',
+      },
+    ],
+    likely: '48c',
+  },
+  {
+    name: 'check diskNew dropped, and its backstop',
+    why: 'the data is there under another name; a loss is detected by the same check',
+    edits: [
+      {
+        file: 'src/membership/checks/disk-checks.ts',
+        find: 'if (!formerDisk) return undefined;',
+        replace: 'if (!formerDisk || formerDisk) return undefined;',
+      },
+    ],
+    likely: '48d',
+  },
+  dropped('unprotected', 'the pod that bootstraps the store is removed', '13'),
+  dropped('specObserved', 'a pod of an older spec is still to come', '1b'),
+  dropped('podGone', 'nobody says that a pod is Terminating', '11a'),
+  dropped('notHibernating', 'a cluster that sleeps is taken apart', '10c'),
+  dropped('delayElapsed', 'who is scaled up again in a moment is removed', '41'),
+  dropped('noHeartbeat', 'a process that goes on without its pod is removed', '11b'),
+  dropped('leaderAccepts', 'nobody says that the quorum is lost', '9'),
+  {
+    name: 'check viewsAgree dropped, and its backstop',
+    why: 'a configuration that is not committed may be another tomorrow; no order is made without the proof',
+    edits: [
+      { file, find: "  ['viewsAgree', viewsAgree],\n", replace: '' },
+      {
+        file: 'src/membership/plan/actions/remove-member.ts',
+        find: 'if (!leader || !committed) return undefined;',
+        replace: 'if (!leader) return undefined;',
+      },
+      {
+        file: 'src/membership/plan/actions/remove-member.ts',
+        find: 'String(committed.term)',
+        replace: 'String(leader.view.term)',
+      },
+      {
+        file: 'src/membership/plan/actions/remove-member.ts',
+        find: 'String(committed.commitIndex)',
+        replace: 'String(leader.view.commitIndex)',
+      },
+    ],
+    likely: '22d',
+  },
+  dropped('quorumKept', 'a voter that leaves counts as one that stays', '9b'),
+  dropped('notLeader', 'the node that is asked is asked to remove its own pod', '26b'),
+  dropped('minVoters', 'fewer voters are left than a person wants', '1c'),
+  dropped('dataSafe', 'a member is removed with its only copy of a shard', '49'),
+  dropped('backoff', 'a store that does not remove is asked again and again', '15'),
+  dropped('hourlyLimit', 'a wrong spec takes everything apart at once', '31'),
+  dropped('nothingInFlight', 'two removals are in flight at once', '17a'),
+  dropped('automatic', 'mode Observe acts', '27'),
+];
+
+function dropped(check: string, why: string, likely: string): Defect {
+  return {
+    name: `check ${check} dropped`,
+    why,
+    edits: [{ file, find: `  ['${check}', ${check}],\n`, replace: '' }],
+    likely,
+  };
+}
