@@ -12,16 +12,16 @@ import type { Target } from './state/target.ts';
 import { stallAfter } from './status/conditions/progress.ts';
 import { staleClaimGrace } from './views/cluster-state.ts';
 
-/** The end of a wait is not looked at by itself when a removal is due so soon after. Milliseconds. */
+/** A wait that ends this shortly before a predicted removal gets no reconcile of its own. Milliseconds. */
 const skipWindow = 5000;
-/** How soon something that looks wrong is looked at again: a quarter of its age, within these bounds. Milliseconds. */
+/** A problem is polled again after a quarter of its age, within these bounds. Milliseconds. */
 const soonest = 250;
 const latest = 15_000;
-/** The same for a removal that is being verified, until its time is up. */
+/** The bounds for a removal that is being verified, until its request expires. */
 const verifySoonest = 20;
 const verifyLatest = 2000;
 
-/** The next moment, monotonic milliseconds, at which something can change without an event. Always later than now. */
+/** The next time at which something can change without an event, in monotonic milliseconds. Always later than now. */
 export function requeueAt(
   context: Context,
   assessments: readonly Assessment[],
@@ -29,7 +29,7 @@ export function requeueAt(
 ): number {
   const now = context.now.monotonic;
   const { settings, removalProgress, memory } = context;
-  // Whole milliseconds: a timer adds up fractions, and may end a trace before.
+  // Round up: a timer that accumulates fractions may fire slightly early.
   const due = Math.ceil(memory.predictedRemoval?.at ?? Infinity);
   const waitEnds = [
     ...assessments
@@ -61,7 +61,7 @@ function pacedVerification({ attempt, until }: InFlight, now: number): number {
   return paced(now - (attempt.sentAt ?? attempt.seenAt), verifySoonest, now < until ? verifyLatest : latest);
 }
 
-/** Somebody is sighted of whom the leader has not been asked since: its silence is measured from the next answer on. */
+/** An absence timer started after the leader's last sample. The member's silence is measured from the next one. */
 function lacksBaseline({ memory: { heartbeats, absenceTimers }, state }: Context): boolean {
   if (!state.leader || !heartbeats) return false;
   return [...absenceTimers.values()].some(({ since }) =>
@@ -69,12 +69,12 @@ function lacksBaseline({ memory: { heartbeats, absenceTimers }, state }: Context
   );
 }
 
-/** Those who become due so soon after each other go by turn. Milliseconds. */
+/** Members that become due this close together are taken in removal order. Milliseconds. */
 const batchWindow = 100;
 
 /**
- * Who is next after `chosen`, if only the settling delay or the store's silence is still awaited. It saves a look whether
- * there is anything to do; what may be done only fresh reads say, of every clause.
+ * The member to remove after `chosen`, if it waits only for the removal delay or for its heartbeats to stop. This lets
+ * the reconciler skip the cached poll and go straight to confirmation, where every check runs again on uncached reads.
  */
 export function predictRemoval(chosen: Target | undefined, context: Context): PredictedRemoval | undefined {
   if (context.memory.absenceTimers.size === 0) return undefined;
@@ -90,7 +90,7 @@ export function predictRemoval(chosen: Target | undefined, context: Context): Pr
   return { intent: intentToRemove(next.target), at: next.at, after: chosen?.id };
 }
 
-/** When the clauses that only time keeps from holding will hold; Infinity: others do not, or nobody knows. */
+/** When the checks that wait only for time will pass. Infinity if another check fails, or the time is unknown. */
 function dueAt(target: Target, context: Context): number {
   const waits = [delayElapsed, noHeartbeat].map((check) => check(target, context));
   const isOnlyWaiting = waits.every((refusal) => refusal === undefined || refusal.reason === 'Settling');

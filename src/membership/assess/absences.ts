@@ -12,7 +12,10 @@ import { isGone, ordinalKey } from '../state/absence-timers.ts';
 import type { Absence, AbsenceTimers } from '../state/absence-timers.ts';
 import { decommissionedPod, memberTarget, targetOf } from '../state/target.ts';
 
-/** All that matter: members now, members as status lists them, ids in the leader's other records, decommissioned ones. */
+/**
+ * The members to observe: current ones, those in the status, IDs in the leader's other records, and decommissioned
+ * ones.
+ */
 export function membersOfInterest(
   facts: Pick<Facts, 'cluster'>,
   settings: Settings,
@@ -21,13 +24,13 @@ export function membersOfInterest(
   const named = new Map<string, Named>();
   for (const id of settings.decommission) named.set(id, asNamed(id));
   raft?.claims.highest?.view.records.forEach((_, id) => named.set(id, asNamed(id)));
-  // Who lists a member knows best what it is called.
+  // A member list has the best name for a member, so it overrides the bare IDs.
   for (const member of knownMembers(facts, [])) named.set(member.id, member);
   for (const member of raft?.configuration ?? []) named.set(member.id, member);
   return [...named.values()];
 }
 
-/** The StatefulSets of which facts are needed: the spec's, and those that decommissioned members name. */
+/** The StatefulSets to observe: those of the spec, and those that the names of decommissioned members point to. */
 export function setsOfInterest(settings: Settings, { members = [] }: RaftClusterStatus): ReadonlySet<string> {
   const sets = new Set<string>();
   for (const { set } of settings.statefulSets) sets.add(set);
@@ -37,7 +40,7 @@ export function setsOfInterest(settings: Settings, { members = [] }: RaftCluster
   return sets;
 }
 
-/** The names of pods that may have to be absent, so that an observation says of each whether it is. */
+/** The pods whose absence a removal may depend on. An observation reports for each whether it exists. */
 export function podsOfInterest(members: Iterable<Named>, settings: Settings): ReadonlySet<string> {
   const names = new Set<string>();
   for (const member of members) {
@@ -51,12 +54,12 @@ export function podsOfInterest(members: Iterable<Named>, settings: Settings): Re
   return names;
 }
 
-/** Nobody is while all pods are there, unless a person or a lost disk says otherwise. */
+/** While all pods exist, only `spec.decommission` or a lost disk can make a member absent. */
 export function mayBeAbsent({ pods }: Facts, { decommission, removesLostDisks }: Settings): boolean {
   return removesLostDisks || decommission.length > 0 || [...pods.values()].includes('absent');
 }
 
-/** What is out of range with its pod 404 now, for `continueAbsenceTimers`. */
+/** The current absences, for `continueAbsenceTimers`: scaled-away pods, decommissioned members and lost disks. */
 export function absencesIn(
   context: Pick<Context, 'facts' | 'settings' | 'raft' | 'acceptedSets'>,
   before: AbsenceTimers,
@@ -78,7 +81,7 @@ export function absencesIn(
   return absences;
 }
 
-/** Of a disk no pod, and no wish, says how it is. */
+/** A lost disk is not tied to a pod or StatefulSet, so their events do not reset its timer. */
 const diskAbsence: Absence = { pod: undefined, set: undefined, setUid: undefined, ordinal: undefined };
 
 function lostDisksIn(
@@ -92,7 +95,7 @@ function lostDisksIn(
     .map(({ absenceKey }) => absenceKey);
 }
 
-/** Whom the entries of `spec.decommission` mean; one that means no member stands for itself. */
+/** The members that `spec.decommission` matches. An entry that matches none is treated as an ID. */
 function decommissioned({ facts, settings, raft }: Pick<Context, 'facts' | 'settings' | 'raft'>) {
   const members = knownMembers(facts, raft.configuration);
   return settings.decommission.flatMap((entry) => {
@@ -101,7 +104,7 @@ function decommissioned({ facts, settings, raft }: Pick<Context, 'facts' | 'sett
   });
 }
 
-/** A absence timer goes on while its ordinal is of interest or was sighted before, so that a round that fails ends none. */
+/** Includes the ordinals that already have a timer, so that a failed poll resets none. */
 function ordinalsOfInterest(
   facts: Facts,
   settings: Settings,
@@ -118,7 +121,7 @@ function ordinalsOfInterest(
   return podOrdinals;
 }
 
-/** A pod that exists, but answers under another id, is not the one that is gone. */
+/** A pod that exists but responds under another ID is not recorded as the absent pod. */
 function absenceOf({ podOrdinal, pod }: ReturnType<typeof targetOf>, { sets, pods }: Facts): Absence {
   const set = podOrdinal && sets.get(podOrdinal.set);
   return {

@@ -8,7 +8,7 @@ import { leavingPod } from '../state/planned-removal.ts';
 import { isInOwnConfiguration } from '../views/leadership.ts';
 import { rejoinAdvice } from './rejoin-advice.ts';
 
-/** A pod that exists but is not seen to be the member that it should be, and why. */
+/** A pod that exists but is not known to run its expected member, and why. */
 export interface Absentee {
   readonly pod: string;
   readonly why:
@@ -25,7 +25,7 @@ export interface Absentee {
   readonly inRange: boolean;
 }
 
-/** `members`: the names in the configuration or, while none is known, those last known. */
+/** `members` holds the names in the configuration, or the last known ones if no configuration was read. */
 export function absenteesIn(
   context: Pick<Context, 'facts' | 'settings' | 'raft' | 'state' | 'traits'>,
   members: ReadonlySet<string>,
@@ -93,7 +93,7 @@ function isSealed(reading: Reading | undefined): boolean {
   return reading?.result.kind === 'failed' && reading.result.failure === 'sealed';
 }
 
-/** It takes itself for a member, and follows nobody. */
+/** The node considers itself a member, but has no leader. */
 function isLeftOut(reading: Reading | undefined): boolean {
   const result = reading?.result;
   return result?.kind === 'view' && result.view.leaderId === null && isInOwnConfiguration(result.view);

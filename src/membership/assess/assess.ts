@@ -18,9 +18,9 @@ import type { SetRow } from './min-safe-replicas.ts';
 
 /** The state of a cluster as the planner and the status see it. */
 export interface ClusterAssessment {
-  /** With a removal that this observation verified already among the finished ones. */
+  /** A removal that this observation verified is already listed among the finished ones. */
   readonly context: Context;
-  /** The first member, in turn, that passes every removal check. */
+  /** The first member, in removal order, that passes every removal check. */
   readonly next: Target | undefined;
   readonly assessments: readonly Assessment[];
   readonly absentees: readonly Absentee[];
@@ -44,8 +44,8 @@ function nextTarget(context: Context): Target | undefined {
 }
 
 /**
- * The members shown: the configuration's; while none is known those last known; and the one whose removal is in flight, until
- * it is proven to be none any more.
+ * The members to show: those in the configuration, or the last known ones without it. A member that is being removed
+ * stays until its removal is verified.
  */
 function shownMembers({ raft, facts, removalProgress }: Context): readonly Member[] {
   const known = knownMembers(facts, raft.configuration);
@@ -64,12 +64,12 @@ function withFinishedRemoval(context: Context): Context {
   return { ...context, facts: { ...facts, cluster: { ...facts.cluster, status } } };
 }
 
-/** Why a member stays whose pod is to be there. */
+/** The reasons for keeping a member whose pod is desired. */
 const desiredReasons: ReadonlySet<Reason> = new Set(['InRange', 'MayHaveLostDisk']);
 
 /**
- * What is not as it should be, and may mend itself without an event: looked at soon at first, then ever more seldom.
- * A member that goes from silence to an answer, say, is something new: it may be live a moment later.
+ * Problems that may resolve without an event. They are polled often at first, then less often. Any change restarts that
+ * pace: a silent member that starts to respond may be live a moment later.
  */
 function unsettledIn(
   { state, raft, pendingRemovals, memory, now }: Context,

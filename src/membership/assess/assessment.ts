@@ -9,8 +9,8 @@ export interface Assessment {
   readonly refusal: Refusal;
   readonly isDead: boolean;
   readonly live: boolean;
-  /** Since when verdict, reason and `live` are so. */
+  /** When the verdict, the reason or `live` last changed. */
   readonly since: string;
-  /** When its wait ends by itself. */
+  /** When its wait expires. */
   readonly removableAt: string | undefined;
 }

@@ -23,11 +23,11 @@ import { pendingRemovalsIn } from '../state/pending-removals.ts';
 /** What a decision needs besides the observation and the memory. */
 export interface Environment {
   readonly traits: StoreTraits;
-  /** The identity of this process, as records name it. */
+  /** The identity of this process, as written in removal records. */
   readonly holder: string;
 }
 
-/** Judges the answers, brings the memory up to date with them, and lays out what the clauses look at. */
+/** Evaluates the responses, updates the memory, and returns everything that the checks read. */
 export function buildContext(
   facts: Observation,
   settings: Settings,
@@ -60,10 +60,10 @@ export function buildContext(
     ...before,
     staleClaims: orNothing(staleClaims),
     absenceTimers: orNothing(absenceTimers),
-    // Silence counts from the first answer after somebody was seen to be gone.
+    // Silence is measured from the first response after an absence timer started.
     heartbeats: absenceTimers.size === 0 ? undefined : heartbeats,
     failures: orNothing(rememberFailures(context, removalProgress, before)),
-    // A status that does not show the record yet, or any more, is no reason to forget when it was sent.
+    // Keep the send time even if the status does not show the record yet, or no longer does.
     attempt: removalProgress.kind === 'none' ? before.attempt : removalProgress.attempt,
     receivers,
     quietUntil: Math.max(before.quietUntil, quietAfter(removalProgress)),
@@ -88,7 +88,7 @@ function withoutPending(raft: RaftState, pending: Context['pendingRemovals']): R
   return { ...raft, stayingVoters: raft.stayingVoters.difference(new Set(pending.map(({ member }) => member))) };
 }
 
-/** Of thousands of RaftClusters nearly all have nothing to remember: they share one empty map. */
+/** Nearly all of thousands of RaftClusters have nothing to remember, so they share one empty map. */
 const nothing: ReadonlyMap<never, never> = new Map<never, never>();
 
 function orNothing<K, V>(map: ReadonlyMap<K, V>): ReadonlyMap<K, V> {
@@ -102,8 +102,8 @@ function rememberClaims(raft: RaftState, { staleClaims }: Memory): ReadonlyMap<s
 }
 
 /**
- * Of members that are still to go: who is gone from the configuration has nothing left to fail, and one that is wanted again
- * must not make a cluster stalled in which all is well.
+ * Keeps the failures of members that are still to be removed. A member that left the configuration cannot fail again,
+ * and one that is desired again must not mark a healthy cluster as stalled.
  */
 function rememberFailures(
   { facts, settings, raft: { configuration }, now }: Pick<Context, 'facts' | 'settings' | 'raft' | 'now'>,

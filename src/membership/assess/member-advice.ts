@@ -59,7 +59,7 @@ function lostDiskAdvice({ id, pod, podOrdinal }: Target, context: Context): stri
 
 /**
  * Advice for a member whose pod runs as another member of the same name: etcd admits one if the peer URLs differ. Equal
- * names prove nothing, because pods of two Kubernetes clusters may share a store.
+ * names are no evidence, because pods of two Kubernetes clusters may share a store.
  */
 function leftOverAdvice(
   { id, name }: Target,

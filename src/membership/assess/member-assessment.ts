@@ -15,7 +15,7 @@ import type { Assessment } from './assessment.ts';
 import { liveMembers } from './member-liveness.ts';
 import { mayHaveLostDisk } from './member-advice.ts';
 
-/** `chosen`: whose removal is next, so that the others queue behind it. */
+/** `chosen` is the next member to remove. The others queue behind it. */
 export function assessMember(member: Member, context: Context, chosen: Target | undefined): Assessment {
   const target = memberTarget(member, context.facts, context.settings);
   const isNext = chosen !== undefined && chosen.id === target.id;
@@ -40,18 +40,18 @@ export function assessMember(member: Member, context: Context, chosen: Target | 
   };
 }
 
-/** What becomes of a member that is to go, and until when it waits. */
+/** The verdict's message, with the end of the wait if that is known. */
 export function describeVerdict({ refusal: { message }, removableAt }: Assessment): string {
   return removableAt === undefined ? message : `${message} Next check at ${removableAt}.`;
 }
 
-/** A member that stays because its pod is wanted, though that may never help. */
+/** The member is kept because its pod is desired, although the pod may never recover. */
 const lostDisk: Reason = 'MayHaveLostDisk';
 
-/** Not refused at all. */
+/** The verdict if every check passes. */
 const next = refuse('Removing', 'RemovingVoter', 'All safety checks passed. This member is removed next.');
 
-/** While T's removal is in flight its verdict is `Removing`, whatever the clauses say. */
+/** While a member's removal is in flight, its verdict is `Removing` regardless of the checks. */
 function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
   const { removalProgress, facts } = context;
   if (removalProgress.kind !== 'inFlight' || !isBeingRemoved(id, removalProgress)) return undefined;
@@ -77,7 +77,7 @@ function withPending(refusal: Refusal, { id }: Target, context: Context): Refusa
     : { ...refusal, message: `${refusal.message} ${message}` };
 }
 
-/** Why neither end of a removal is proven after all that time. */
+/** Why an overdue removal is verified neither as done nor as failed. */
 function whyUnverified(id: string, { state, raft }: Context): string {
   if (state.problem) return state.problem.message;
   if (state.disagreement) return state.disagreement.message;
@@ -89,8 +89,8 @@ function whyUnverified(id: string, { state, raft }: Context): string {
 }
 
 /**
- * When time alone ends a wait; undefined: something else does. `before` is what was told last: two clocks never agree to the
- * millisecond, and a time that is only a moment off is not worth a write.
+ * When a wait expires. Undefined if time alone does not end it. `before` is the published time, which is kept if it is
+ * close: two clocks never agree to the millisecond, and a small difference is not worth a write.
  */
 function endOfWait(
   { verdict, until }: Refusal,

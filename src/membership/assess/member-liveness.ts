@@ -8,8 +8,8 @@ import { notLiveMessages } from '../views/liveness.ts';
 import type { Assessment } from './assessment.ts';
 
 /**
- * The members that the status calls live, in every number and row alike: who follows the proven leader; while it is proven
- * that there is none, who answers; while neither is known, nobody.
+ * The members that every count and row of the status shows as live. With a verified leader, these are its followers. If
+ * it is verified that there is no leader, they are the members that respond. Otherwise there are none.
  */
 export function liveMembers({
   raft: { live, views, configuration },
@@ -21,7 +21,10 @@ export function liveMembers({
   return new Set(configuration.map(({ id }) => id).filter((id) => responding.has(id)));
 }
 
-/** Those of them that are not live, and why: their pods may be Ready. Of one that is to come back also since when. */
+/**
+ * Lists the members that are not live, with the cause, since their pods may be Ready. For a member that is expected
+ * back, it adds the time.
+ */
 export function notLive(assessments: readonly Assessment[], context: Context): string {
   const { configuration } = context.raft;
   const named = assessments.flatMap(({ target, suffrage, since }) => {
@@ -33,7 +36,10 @@ export function notLive(assessments: readonly Assessment[], context: Context): s
   return named.length > 0 ? ` Not live: ${named.toSorted().join(', ')}.` : '';
 }
 
-/** Whether a StatefulSet of the spec wants its pod. Who belongs to another cannot be asked, and may be well. */
+/**
+ * Whether a StatefulSet of the spec desires the member's pod. Members of other StatefulSets cannot be queried, and may
+ * be healthy.
+ */
 export function isExpectedBack(
   { podOrdinal }: Target,
   { facts, settings }: Pick<Context, 'facts' | 'settings'>,
@@ -42,8 +48,8 @@ export function isExpectedBack(
 }
 
 /**
- * Why a member is not live although there is a leader, in words that follow its id: its pod may be Ready and nothing else
- * may show it. Undefined: it is live, or without a leader nobody can say.
+ * Why a member is not live although there is a leader, as words that follow its ID. Its pod may be Ready, so nothing
+ * else may show this. Undefined if it is live, or if there is no leader.
  */
 export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'settings' | 'raft' | 'state'>) {
   const { facts, settings, raft, state } = context;
@@ -51,14 +57,14 @@ export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'set
   const reason = raft.notLiveReasons.get(member.id);
   if (reason !== undefined) return notLiveMessages[reason];
   const { pod, podOrdinal } = memberTarget(member, facts, settings);
-  // Only pods of the spec's sets are asked.
+  // Only pods of the spec's StatefulSets are queried.
   if (pod === undefined || !settings.statefulSets.some(({ set }) => set === podOrdinal?.set))
     return 'has no pod that the operator can query';
   const known = facts.pods.get(pod);
   if (known === 'absent') return 'has no pod';
   const result = raft.newest.get(pod)?.result;
   switch (result?.kind) {
-    // Without an address it was not asked; else the round was over before it answered.
+    // A pod without an IP was not queried. Any other did not respond before the poll ended.
     case undefined:
       return known?.ip === null ? 'has a pod that has not started' : failures.timeout;
     case 'view':

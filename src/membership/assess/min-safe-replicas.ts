@@ -10,24 +10,26 @@ import { ordinalIn } from '../views/responses.ts';
 import { liveMembers } from './member-liveness.ts';
 import { scaleDownWarning } from './rejoin-advice.ts';
 
-/** What the size of one step down depends on, for the whole cluster. */
+/** The cluster-wide numbers that limit a scale-down. */
 interface Margin {
-  /** Their names. */
+  /** Names of all voters. */
   readonly voters: readonly string[];
   /** Names of live voters whose pod is not Terminating. */
   readonly live: ReadonlySet<string>;
-  /** In-range pods that are no members yet: each will raise n when it joins. */
+  /** Desired pods that are not members yet. Each adds a voter when it joins. */
   readonly joining: number;
-  /** The last pod of a set, whose vote went before it: it costs nobody anything, and will not join. */
+  /**
+   * The last pod of a StatefulSet, if its member was removed first. Deleting it costs no vote, and it will not join.
+   */
   readonly leaving?: string | undefined;
-  /** Pods that rolling updates may have down at any moment, of all sets. */
+  /** Pods that rolling updates may have down at any moment, across all StatefulSets. */
   readonly rolling: number;
   readonly minVoters: number;
 }
 
 /**
- * The smallest `replicas` to which this set alone can be scaled in one step (removal rule §5): the live voters that go
- * must leave a quorum of all voters, those about to join included. `set.replicas` where no smaller one qualifies.
+ * The smallest `replicas` to which this StatefulSet alone can be scaled in one step. The remaining live voters must be
+ * a quorum of all voters, including those about to join. Returns `set.replicas` if no smaller count qualifies.
  */
 export function minSafeReplicas(set: SetFacts, target: MemberSet, margin: Margin, namespace: string): number {
   const { voters, live, joining, leaving, rolling, minVoters } = margin;
@@ -46,7 +48,7 @@ export function minSafeReplicas(set: SetFacts, target: MemberSet, margin: Margin
   return safe;
 }
 
-/** A set that loses pods: until they are gone, nobody knows what the next step would cut. */
+/** Whether the StatefulSet is losing pods. Until they are deleted, the effect of another step is unknown. */
 export function isShrinking(set: SetFacts, pods: ReadonlyMap<string, PodFacts | 'absent'>): boolean {
   if (set.deleting || set.statusReplicas > set.replicas) return true;
   return [...pods].some(([name, pod]) => {
@@ -55,9 +57,9 @@ export function isShrinking(set: SetFacts, pods: ReadonlyMap<string, PodFacts | 
   });
 }
 
-/** The members of the store, as far as they are known. */
+/** The known members of the store, by name. */
 export interface MemberNames {
-  /** Names of all members, of any suffrage. */
+  /** All members, of any suffrage. */
   readonly members: readonly string[];
   readonly voters: readonly string[];
   /** Names of live voters whose pod is not Terminating. */
@@ -65,8 +67,8 @@ export interface MemberNames {
 }
 
 /**
- * What every set of the cluster may lose; undefined while one of them shrinks or is not known: no step can be called safe
- * then. Ordinals that are wanted and no members yet count as joining, whether their pod exists already or not.
+ * The margin that all StatefulSets share. Undefined while one of them is shrinking or unknown, because no step is safe
+ * then. A desired ordinal without a member counts as joining, whether or not its pod exists.
  */
 export function marginOf(names: MemberNames, facts: Facts, settings: Settings): Margin | undefined {
   const sets = settings.statefulSets.map((target) => knownSet(target, facts)).filter((set) => set !== undefined);
@@ -100,7 +102,7 @@ function neverAdded(sets: readonly SetFacts[], { size }: Settings): readonly str
   return desiredPodsOf(set).slice(size.replicas);
 }
 
-/** What a StatefulSet wants, as the status says it. */
+/** The desired ordinals of a StatefulSet, in the form of the status. */
 export function sizeOf({ replicas, start }: SetFacts): { readonly replicas: number; readonly start?: number } {
   return { replicas, ...(start > 0 && { start }) };
 }
@@ -113,8 +115,8 @@ export function knownSet({ set: name }: Pick<MemberSet, 'set'>, { sets }: Pick<F
 type RolloutFacts = Pick<Facts, 'cluster' | 'pods' | 'budgets'>;
 
 /**
- * Pods that a rolling update of this set may still take down at once. Those below the partition it leaves alone, so a canary
- * that is parked there takes none, though the revisions of the set differ for as long as it is.
+ * How many pods a rolling update of this StatefulSet may still stop at once. It skips pods below the partition, so a
+ * paused canary counts as none, although the StatefulSet's revisions differ.
  */
 export function rollingIn(set: SetFacts, facts: RolloutFacts, settings: Settings): number {
   const old = [...facts.pods.keys()].filter((name) => {
@@ -136,10 +138,10 @@ function isRolloutHeld(pods: readonly string[], { cluster, budgets }: RolloutFac
   return isEnforced && pods.every((pod) => heldPods.includes(pod)) && evictionsAllowed === 0 && liveVoters === voters;
 }
 
-/** What is known of one StatefulSet of the spec. */
+/** The status of one StatefulSet of the spec. */
 export interface SetRow {
   readonly row: NonNullable<RaftClusterStatus['statefulSets']>[number];
-  /** It has a pod to lose, and the one it would lose first is not protected. */
+  /** It has at least one pod, and its highest ordinal is not protected. */
   readonly mayShrink: boolean;
 }
 
@@ -173,14 +175,14 @@ export function setRows(context: Context): readonly SetRow[] {
   });
 }
 
-/** Of a set that was not read; one that does not exist wants none. */
+/** For a StatefulSet that was not read. One that does not exist has no replicas. */
 function lastKnownSize({ set: name }: MemberSet, { facts }: Context): ReturnType<typeof sizeOf> {
   const row = facts.cluster.status.statefulSets?.find((known) => known.name === name);
   if (facts.sets.get(name) === 'absent' || row === undefined) return { replicas: 0 };
   return { replicas: row.replicas, ...(row.start !== undefined && { start: row.start }) };
 }
 
-/** Undefined where no step can be called safe: without a leader, while views disagree, and while a set shrinks. */
+/** Undefined if no step is safe: without a leader, while views disagree, or while a StatefulSet shrinks. */
 export function safeMargin({ raft, settings, facts, state }: Context): Margin | undefined {
   if (!state.committed) return undefined;
   const { configuration, voters, stayingVoters } = raft;

@@ -12,7 +12,7 @@ import { volumeOf } from '../views/volumes.ts';
 
 const runbook = 'docs/runbooks/quorum-lost.md';
 
-/** Of credentials that are of no use: when corrected ones are noticed, and how at once. */
+/** Says when the operator notices corrected credentials, and how to make it retry at once. */
 export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
   const retry = settings.logsIn
     ? `The operator retries the login within ${(longestLoginPause + longestLockout(settings)) / 1000}s. To retry now`
@@ -30,9 +30,8 @@ interface Voter {
 }
 
 /**
- * The way back from a lost quorum (removal rule §5), by how many voters still have their data: a quorum, a minority or none.
- * Empty pods can found a second cluster, so scaling up is advised only for volumes that predate the loss, or after that
- * condition.
+ * How to recover from a lost quorum, by how many voters still have their data: a quorum, a minority or none. Empty pods
+ * can start a second cluster, so scaling up is advised only for volumes that predate the loss, or on that condition.
  */
 export function quorumLostAdvice(facts: Facts, settings: Settings, raft: RaftState): string {
   const present = leaderlessVoters(facts, settings, raft);
@@ -55,7 +54,9 @@ export function quorumLostAdvice(facts: Facts, settings: Settings, raft: RaftSta
   );
 }
 
-/** The same while the loss is not verified, as when empty pods crash-loop. Undefined unless the volumes rule out a quorum. */
+/**
+ * Advice while the loss is not verified, as when empty pods crash-loop. Undefined unless the volumes rule out a quorum.
+ */
 export function dataLossAdvice(facts: Facts, settings: Settings, raft: RaftState): string | undefined {
   const present = leaderlessVoters(facts, settings, raft);
   return present.voters.length > 0 ? dataLoss(votersOf(present, facts, settings), present.quorum) : undefined;
@@ -74,7 +75,7 @@ function dataLoss(voters: readonly Voter[], quorum: number): string | undefined 
   );
 }
 
-/** How to bring back the missing ones among `usable`, as the end of a sentence. */
+/** How to bring back the missing voters among `usable`, as the end of a sentence. */
 function restart(usable: readonly Voter[], all: readonly Voter[], needed: number, { namespace }: Settings): string {
   const missing = usable.filter(({ isMissing }) => isMissing);
   const steps = missing.flatMap(({ step }) => step ?? []);

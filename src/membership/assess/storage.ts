@@ -12,14 +12,17 @@ import type { RaftState } from '../views/raft-state.ts';
 import { ordinalIn } from '../views/responses.ts';
 import { pvcsOf, pvcsOfMember } from '../views/volumes.ts';
 
-/** What has to be looked into before a decision. */
+/** The storage to read before a decision. */
 export interface DisksOfInterest {
   readonly pods: readonly string[];
-  /** Whether they still exist. */
+  /** Volumes to check for existence. */
   readonly volumes: readonly Volume[];
 }
 
-/** The disks of members in pods that the status does not know yet, and what became of those that may be lost. At rest none. */
+/**
+ * The disks of members whose pods the status does not know yet, and the volumes that may be lost. Empty in a steady
+ * state.
+ */
 export function disksOfInterest(
   facts: Facts,
   settings: Settings,
@@ -41,8 +44,8 @@ export function disksOfInterest(
 }
 
 /**
- * On what each member was last seen alive, for the status: written while it is, and only then. Of one that answers in a pod
- * whose disk nobody knows nothing is known any more.
+ * `status.disks`: the volumes on which each member was last seen live. An entry is written only while its member is
+ * live, and is dropped if the member responds from a pod whose disk is unknown.
  */
 export function disksAfter({
   facts,
@@ -76,7 +79,10 @@ function knownDisk(id: string, { cluster }: Facts): RememberedDisk | undefined {
 
 export const oldDataGuide = 'docs/guides/old-data.md';
 
-/** The PVCs to read: those of removed members whose pods are desired again, or are the next to be created. None at rest. */
+/**
+ * The PVCs to read: those of removed members whose pods are desired again, or are the next to be created. Empty in a
+ * steady state.
+ */
 export function pvcsOfInterest(
   { cluster, sets }: Pick<Facts, 'cluster' | 'sets'>,
   { size, statefulSets }: Pick<Settings, 'size' | 'statefulSets'>,
@@ -92,8 +98,8 @@ export function pvcsOfInterest(
 }
 
 /**
- * The PVCs of all voters, if they may show that quorum is lost for good, or that a new leader has another history. None
- * while a store that cannot compare data has a leader, or is merely unreachable.
+ * The PVCs of all voters, if they may show that quorum is permanently lost, or that a new leader has another history.
+ * Empty while a store that cannot compare data has a leader, or is merely unreachable.
  */
 export function pvcsOfVoters(
   facts: Facts,

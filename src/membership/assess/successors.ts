@@ -1,12 +1,12 @@
 import type { ClusterAssessment } from './assess.ts';
 import type { Memory } from '../state/memory.ts';
 
-/** An election is over by then. Milliseconds. */
+/** The time within which an election completes. Milliseconds. */
 export const electionTime = 5000;
 /** After this long, a failed transfer is tried again. Milliseconds. */
 export const transferRetryAfter = 300_000;
 
-/** When this member was last asked to transfer leadership, in monotonic milliseconds. */
+/** When the operator last requested a leadership transfer from this member, in monotonic milliseconds. */
 export function transferRequestedAt(member: string, { leadershipTransfer }: Memory): number {
   return leadershipTransfer?.from === member ? leadershipTransfer.at : -Infinity;
 }

@@ -25,7 +25,7 @@ export function firstFailure<Subject, Context, Failure>(
 
 export type Verdict = (typeof verdicts)[number];
 
-/** A clause that does not hold: why, and when time alone may change that (monotonic milliseconds). */
+/** Why a check failed. `until` is when time alone may change that, in monotonic milliseconds. */
 export interface Refusal {
   readonly verdict: Verdict;
   readonly reason: Reason;

@@ -7,7 +7,7 @@ import type { Refusal } from './check.ts';
 
 type Inputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits'>;
 
-/** The removal cannot destroy data, or a user accepted the loss for this departure of the member. */
+/** Passes if the removal cannot destroy data, or a user accepted the loss for this departure of the member. */
 export function dataSafe(target: Target, context: Context): Refusal | undefined {
   const risk = dataRisk(target, context);
   if (risk === undefined) return undefined;

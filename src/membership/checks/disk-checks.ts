@@ -6,13 +6,13 @@ import type { Target } from '../state/target.ts';
 
 interface Inputs {
   readonly facts: Facts;
-  /** Since a loss was sighted this process has watched. */
+  /** A running timer means that this process has watched the disk since it was lost. */
   readonly memory: Pick<Memory, 'absenceTimers'>;
 }
 
 /**
- * Of a wanted T, whose pod exists: every volume on which it was last seen alive exists no more. A claim that is new or
- * unbound, a node that is away and a pod that ends again and again prove nothing.
+ * For a member whose desired pod exists: passes if every volume on which it was last seen live has been deleted. A new
+ * or unbound PVC, an unreachable node and a crash-looping pod are no evidence.
  */
 export function diskGone({ formerDisk, pod }: Target, { facts }: Pick<Inputs, 'facts'>): Refusal | undefined {
   const left = formerDisk?.volumes.find(({ uid }) => !facts.disks?.gone.has(uid));
@@ -21,8 +21,9 @@ export function diskGone({ formerDisk, pod }: Target, { facts }: Pick<Inputs, 'f
 }
 
 /**
- * The pod has other storage than that, and it is empty but for what T's successor has written. A volume may be made anew for
- * storage that was kept, or from a snapshot; and a member may have been taken in again under its old id while nobody looked.
+ * Passes if the pod has different storage, which holds only what the member's successor wrote. A volume may be
+ * recreated on retained storage or from a snapshot, and a member may have rejoined under its old ID while the operator
+ * was not watching.
  */
 export function diskNew(target: Target, { facts, memory }: Inputs): Refusal | undefined {
   const { formerDisk, pod, absenceKey } = target;
@@ -40,7 +41,7 @@ function kept(pod: string | undefined, why: string): Refusal {
   return refuse('Keep', 'InRange', `Pod ${pod} is desired, and ${why}.`);
 }
 
-/** What the pod, as it is now, has for a disk, or why nobody knows. */
+/** The current pod's disk, or why it is unknown. */
 function diskOf({ pod: name }: Target, { pods, disks }: Facts): PodDisk | string {
   const pod = pods.get(String(name));
   const disk = disks?.pods.get(String(name));
@@ -48,7 +49,7 @@ function diskOf({ pod: name }: Target, { pods, disks }: Facts): PodDisk | string
   return disk && typeof pod === 'object' && disk.podUid === pod.uid ? disk : 'the volume has not been read yet';
 }
 
-/** Whether its pod is wanted, and the disk that held its data is proven to be lost. */
+/** Whether the member's pod is desired, and the disk that held its data is verified as lost. */
 export function hasLostDisk(target: Target, context: Inputs): boolean {
   return target.formerDisk !== undefined && !diskGone(target, context) && !diskNew(target, context);
 }

@@ -9,7 +9,10 @@ import type { Settings, MemberSet } from '../model/settings.ts';
 import type { Target } from '../state/target.ts';
 import { labelOf } from '../../api/text.ts';
 
-/** T's name maps to exactly one place, its address does not say otherwise, and the set's pods confirm how ids are formed. */
+/**
+ * Passes if the member's name maps to exactly one ordinal, its address agrees, and a pod of the StatefulSet has
+ * confirmed the ID template.
+ */
 export function identity(target: Target, context: Context): Refusal | undefined {
   const { name, decommission } = target;
   const { settings } = context;
@@ -23,7 +26,7 @@ export function identity(target: Target, context: Context): Refusal | undefined 
   return refusal && decommission === 'honoured' ? decommissionSpent : refusal;
 }
 
-/** Of two members with one name a person has to say which. */
+/** If two members share a name, `spec.decommission` must list the ID. */
 function uniqueName({ id, name }: Target, { settings, raft: { configuration } }: Context): Refusal | undefined {
   const others = configuration.filter((member) => member.name === name && member.id !== id);
   if (others.length === 0 || settings.decommission.includes(id)) return undefined;
@@ -41,7 +44,7 @@ function unmanaged(target: Target): Refusal {
   );
 }
 
-/** An entry that was honoured is no intent any more. */
+/** A `spec.decommission` entry applies only once. */
 export const decommissionSpent = refuse(
   'Blocked',
   'DecommissionSpent',
@@ -49,7 +52,9 @@ export const decommissionSpent = refuse(
     'the member is gone again.',
 );
 
-/** Not even a person's word helps: it would not say which of the pods has to be unwanted and gone. */
+/**
+ * Even `spec.decommission` does not help, because it would not say which of the pods must be scaled away and deleted.
+ */
 function ambiguous(target: Target, podOrdinals: readonly PodOrdinal[]): Refusal {
   const pods = podOrdinals.map(({ set, ordinal }) => podName(set, ordinal)).join(' and ');
   return refuse(
@@ -66,9 +71,9 @@ function addressMismatch(target: Target, { set, ordinal }: PodOrdinal, settings:
   return refuse('Blocked', 'IdentityAmbiguous', message);
 }
 
-/** Whether the template is wrong for this set, or has never been seen to be right. */
+/** Refuses if the template is wrong for this StatefulSet, or has never been confirmed. */
 function templateMismatch(podOrdinal: PodOrdinal, { settings, raft, acceptedSets }: Context): Refusal | undefined {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a place is always one in a set of the spec
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the ordinal belongs to a StatefulSet of the spec
   const { template } = settings.statefulSets.find(({ set }) => set === podOrdinal.set) as MemberSet;
   const stranger = raft.misnamed.find(({ pod }) => ordinalIn(podOrdinal.set, pod) !== undefined);
   if (stranger) {
@@ -80,7 +85,7 @@ function templateMismatch(podOrdinal: PodOrdinal, { settings, raft, acceptedSets
   return refuse('Blocked', 'IdentityMismatch', message);
 }
 
-/** What is wrong, and the cure: no template gives an id that ends in the number of a process. */
+/** The problem and its remedy. No template can match an ID that ends in a process number. */
 export function describeMisnamed(pod: string, name: string, template: string): string {
   const message = `Pod ${pod} reports the ID ${name}, which does not match spec.members[].memberId "${template}". ${namingAdvice(pod, name)}`;
   if (!name.startsWith(`${pod}-`) || !/^\d+$/.test(name.slice(pod.length + 1))) return message;
@@ -91,16 +96,19 @@ export function describeMisnamed(pod: string, name: string, template: string): s
 }
 
 /**
- * No older RaftCluster names a StatefulSet of this one. The rule asks that of T's set; two clusters that share one set are
- * one store, in which there must never be two removals in flight, so the younger waits with all of them. Explicit intent
- * does not help: the older one can be told.
+ * Passes if no older RaftCluster lists a StatefulSet of this one. Two RaftClusters that share a StatefulSet manage one
+ * store, which must never have two removals in flight, so the newer one removes no member at all. `spec.decommission`
+ * does not override this: the entry can be added to the older RaftCluster.
  */
 export function soleOwner(_: Target, { facts, settings }: Context): Refusal | undefined {
   const conflict = conflictIn(facts, settings);
   return conflict === undefined ? undefined : refuse('Blocked', 'TargetConflict', conflict);
 }
 
-/** Which older RaftCluster names a set of this one, for people; of equal age the smaller name is the older. */
+/**
+ * Describes the older RaftCluster that lists a StatefulSet of this one, if any. At equal age, the smaller name counts
+ * as older.
+ */
 export function conflictIn({ cluster, otherClusters }: Facts, { statefulSets }: Settings): string | undefined {
   if (otherClusters.length === 0) return undefined;
   const [oldest] = otherClusters

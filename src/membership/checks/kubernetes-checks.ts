@@ -9,8 +9,9 @@ import { isHibernating } from '../views/no-leader.ts';
 import { isDeletedByLastStep } from '../state/planned-removal.ts';
 
 /**
- * The ordinal is not wanted: by a set that exists, is not being deleted, and is the accepted one. Or its pod is another one
- * than that in which T was last seen alive, and the spec wants to know whether its disk is lost: the next clauses tell.
+ * Passes if the ordinal is not desired by a StatefulSet that exists, is not being deleted, and has the accepted UID.
+ * Also passes if `spec.removal.lostDisks` is Remove and the pod was replaced since the member was last seen live: the
+ * disk checks decide then.
  */
 export function outOfRange(
   { id, podOrdinal, decommission, formerDisk }: Target,
@@ -40,7 +41,7 @@ function rangeOf({ start, replicas }: SetFacts): string {
   return replicas === 1 ? `ordinal ${start}` : `ordinals ${start} to ${start + replicas - 1}`;
 }
 
-/** The first pod of a store bootstraps a second cluster if it comes back empty and is no member. */
+/** The first pod of a store bootstraps a second cluster if it returns empty and is not a member. */
 export function unprotected(
   { podOrdinal, decommission, formerDisk }: Target,
   { settings }: Context,
@@ -64,7 +65,10 @@ export function unprotected(
   return refuse('Blocked', 'Protected', message);
 }
 
-/** The StatefulSet controller has seen the newest spec, so that no pod of an older one is still to come. */
+/**
+ * Passes once the StatefulSet controller has observed the latest spec, so that it creates no more pods for an older
+ * one.
+ */
 export function specObserved({ podOrdinal }: Target, { facts }: Pick<Context, 'facts'>): Refusal | undefined {
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
   if (set === undefined || set === 'absent' || set.observedGeneration >= set.generation) return undefined;
@@ -76,8 +80,8 @@ export function specObserved({ podOrdinal }: Target, { facts }: Pick<Context, 'f
 }
 
 /**
- * A 404 for that name. Any phase counts as present, Terminating too; so does a pod of which nothing is known. Of T whose disk
- * is lost the pod is another one: it may be there.
+ * Passes on a 404 for the pod's name. A pod in any phase counts as present, including Terminating, and so does one that
+ * was not read. A member with a lost disk has a replacement pod, which may exist.
  */
 export function podGone(
   { id, pod, decommission, formerDisk }: Target,
@@ -99,16 +103,19 @@ function respondsAsOtherMember(id: string, pod: string, { newest }: Context['raf
   return result?.kind === 'view' && result.view.memberId !== id;
 }
 
-/** All sets at 0 is hibernation; one set at 0 beside others is a scale-down. */
+/** The cluster hibernates if all its StatefulSets are at 0. Only some at 0 is a scale-down. */
 export function notHibernating(_: Target, { facts, settings }: Context): Refusal | undefined {
   if (!isHibernating(facts, settings)) return undefined;
   return refuse('Blocked', 'Hibernating', 'All StatefulSets of the cluster are scaled to 0.');
 }
 
-/** Whom a planned step took nobody else wanted to go: so long a wish may still be taken back. Milliseconds. */
+/** The delay if the operator's own step deleted the pod. It leaves time to revert `spec.replicas`. Milliseconds. */
 const plannedDelay = 5000;
 
-/** Out of range and absent for at least `delay`, on at least two observations (`AbsenceTimer`). */
+/**
+ * Passes once the pod has been out of range and absent for the removal delay, across at least two observations
+ * (`AbsenceTimer`).
+ */
 export function delayElapsed(target: Target, context: Context): Refusal | undefined {
   const { memory, settings, raft, now } = context;
   const absenceTimer = memory.absenceTimers.get(target.absenceKey);
@@ -124,7 +131,7 @@ export function delayElapsed(target: Target, context: Context): Refusal | undefi
   return refuse('Waiting', 'Settling', message, until);
 }
 
-/** Whether a planned step took its pod. */
+/** Whether the operator's own scaling step deleted the member's pod. */
 export function isPlannedDeletion({ podOrdinal }: Target, { facts, settings }: Context): boolean {
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
   return (

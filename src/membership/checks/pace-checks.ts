@@ -15,8 +15,8 @@ export function backoff({ id }: Target, { memory, now }: Context): Refusal | und
 }
 
 /**
- * By wall time, so that it outlives a restart. A dead voter does not wait for members without a vote [four readers used up the
- * hour, and two dead voters stayed]; those count all.
+ * Uses wall time, so that the limit survives a restart. Only voter removals count against a dead voter: otherwise four
+ * read replicas could use up the hour while two dead voters stay. All removals count against a non-voter.
  */
 export function hourlyLimit({ kind }: Target, { facts, settings, now }: Context): Refusal | undefined {
   if (kind === 'leftover') return undefined;
@@ -38,7 +38,7 @@ export function nothingInFlight(_: Target, context: Context): Refusal | undefine
   return waitForInFlight(context);
 }
 
-/** Nothing is in flight, and nothing that a predecessor sent can be. */
+/** Passes if no membership change is in flight, including any that an earlier operator process sent. */
 export function waitForInFlight(context: Context): Refusal | undefined {
   const { inFlight, removalProgress, pendingRemovals, raft, memory, now } = context;
   const { quietUntil, learnerChange } = memory;

@@ -18,9 +18,9 @@ import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 
 /**
- * The removal rule, §3, in its order; `soleOwner` is a part of `identity` that explicit intent does not replace. A
- * member's verdict and reason are those of the first clause that does not hold. The fence, the last clause, is kept by
- * whoever sends.
+ * The checks that a removal must pass, in order (docs/development/safety-rules.md). The first failure gives the member
+ * its verdict and reason. `soleOwner` is separate from `identity` because `spec.decommission` does not override it. The
+ * executor applies the last safeguard, the fence.
  */
 export const removalChecks = [
   ['notDeleting', notDeleting],
@@ -48,8 +48,9 @@ export const removalChecks = [
 ] as const satisfies CheckTable<Target, Context>;
 
 /**
- * Out of range, seen by its controller, its pod 404, and settled: gone for good, whatever else forbids its removal. Of one
- * that a planned step took the store may notice later: until then all goes as planned.
+ * Whether the member's pod is scaled away and deleted, and the removal delay has elapsed, even if another check blocks
+ * the removal. After a planned step the store may take longer to notice. That is expected, so the member is not
+ * reported as dead until then.
  */
 export function isDead(target: Target, context: Context): boolean {
   const isGone = [outOfRange, specObserved, podGone, notHibernating, delayElapsed].every(
@@ -58,7 +59,7 @@ export function isDead(target: Target, context: Context): boolean {
   return isGone && !(isPlannedDeletion(target, context) && noHeartbeat(target, context)?.reason === 'Settling');
 }
 
-/** An invalid spec never comes so far (`status/blind.ts`). */
+/** An invalid spec never reaches the checks: see `invalidSpecStatus`. */
 function notDeleting(_: Target, { facts }: Context): Refusal | undefined {
   return facts.cluster.deleting ? refuse('Blocked', 'InvalidSpec', 'The RaftCluster is being deleted.') : undefined;
 }

@@ -8,14 +8,14 @@ import type { Target } from '../state/target.ts';
 import { viewLabel } from '../model/identity.ts';
 import { labelOf } from '../../api/text.ts';
 
-/** No node that answers calls itself T, and the store itself does not hear from it. */
+/** Passes if no pod responds as this member, and the store receives no heartbeats from it. */
 export function noHeartbeat(target: Target, { facts, state, raft, memory, traits }: Context): Refusal | undefined {
   const { id, pod, absenceKey, formerDisk } = target;
   const label = labelOf(target);
   const self = facts.readings.find(({ result }) => result.kind === 'view' && result.view.memberId === id);
   if (self) return refuse('Blocked', 'StillAlive', `Pod ${self.pod} still responds as member ${label}.`);
   const { leader } = state;
-  if (!leader) return undefined; // Nobody to say so; clause `leader` tells why.
+  if (!leader) return undefined; // `leaderAccepts` reports this.
   const { recordsError } = leader.view;
   if (recordsError !== undefined) {
     const message =
@@ -61,12 +61,12 @@ export function noHeartbeat(target: Target, { facts, state, raft, memory, traits
   }
 }
 
-/** Another member has its name, so that whose pod is gone is a guess, unless a person has said that this one is. */
+/** If another member has the same name, it is unknown which one lost its pod, unless `spec.decommission` says so. */
 function isConfusable({ id, name, decommission }: Target, { configuration }: Context['raft']): boolean {
   return decommission !== 'open' && configuration.some((other) => other.name === name && other.id !== id);
 }
 
-/** Why the store would refuse any removal, and what a person does about it. */
+/** Why the store would refuse any removal, and the remedy. */
 export const cannotRemoveMessages = {
   forbidden: ({ removalRight }: StoreTraits) =>
     `The credentials are valid but not allowed to remove members. Grant them ${removalRight}, or use other ` +
@@ -76,7 +76,10 @@ export const cannotRemoveMessages = {
   }: StoreTraits) => lacksRemoval,
 } as const;
 
-/** A leader that q(n) live voters follow (judged in `cluster-state.ts`), that stays, and that would obey. */
+/**
+ * Passes if a quorum of live voters follows a leader (see `clusterState`) that is not terminating and would accept the
+ * request.
+ */
 export function leaderAccepts(_: Target, { state, facts, traits }: Context): Refusal | undefined {
   const { leader, problem } = state;
   if (problem) return refuse('Blocked', problem.reason, problem.message);
@@ -93,7 +96,10 @@ export function leaderAccepts(_: Target, { state, facts, traits }: Context): Ref
   return undefined;
 }
 
-/** The leader's configuration is committed and nobody contradicts. That q(n) live voters show it is part of being live. */
+/**
+ * Passes if the leader's configuration is committed and no node contradicts it. Being live already implies that a voter
+ * shows it.
+ */
 export function viewsAgree(_: Target, { state: { disagreement } }: Context): Refusal | undefined {
   return disagreement && refuse('Blocked', disagreement.reason, disagreement.message);
 }
@@ -109,8 +115,8 @@ export function quorumKept(target: Target, { raft }: Context): Refusal | undefin
 }
 
 /**
- * Compares pods too: a decommissioned id may name the pod of the leader, which answers under another id. It could be
- * removed through another leader only.
+ * Also compares pods: a decommissioned ID may map to the leader's pod, which responds under another ID. Only another
+ * leader could remove it.
  */
 export function notLeader(target: Target, { raft: { leader } }: Context): Refusal | undefined {
   const { id, pod } = target;

@@ -85,7 +85,10 @@ interface LearnerChange extends LeaderRequest {
 /** An action that is sent to the store's leader. */
 export interface LeaderRequest {
   readonly leader: { readonly pod: string; readonly podUid: string; readonly memberId: string };
-  /** The scaling step that this action is part of. A dry run of it must pass first, which also proves the permission to scale. */
+  /**
+   * The scaling step that this action is part of. A dry run of it must pass first, which also verifies the permission
+   * to scale.
+   */
   readonly preflight?: Replicas | undefined;
 }
 
@@ -99,7 +102,7 @@ export type Confirmed<A extends Action = Action> = A & {
 };
 
 export function confirm(action: Action, { firstReadAt, readings }: FreshObservation): Confirmed {
-  // That a pod is stopped is read from Kubernetes after the store's round, which other pods can drag out by hanging.
+  // A stopped pod is read from Kubernetes after the store is polled, and other pods can prolong that poll by hanging.
   const oldest =
     action.kind === 'EvictPod' && action.release === 'stopped'
       ? Math.max(firstReadAt, ...readings.map(({ respondedAt }) => respondedAt))
@@ -112,7 +115,7 @@ export function confirm(action: Action, { firstReadAt, readings }: FreshObservat
 export interface Intent {
   /** Equal for two decisions that make the same change. */
   readonly key: string;
-  /** A pod to read uncached although its StatefulSet may not want it. */
+  /** A pod to read uncached although its StatefulSet may not desire it. */
   readonly pod?: string | undefined;
 }
 
@@ -144,24 +147,24 @@ export function withRecord(status: RaftClusterStatus, action: Action): RaftClust
   return action.kind === 'RemoveMember' ? { ...status, removal: action.record } : { ...status, scaling: action.record };
 }
 
-/** What a removal rests on, for people and their logs: facts of its clauses, as they were read afresh. */
+/** The uncached facts on which a removal was decided. They are logged under these keys. */
 export interface RemovalEvidence {
   readonly kind: 'voter' | 'nonvoter' | 'leftover';
   /**
-   * The pod that is gone, its GET answered 404; of a planned step that goes next; or that was made anew after its disk was lost.
-   * Undefined: its name is not known.
+   * The pod that returned 404, that a planned step deletes next, or that was recreated after its disk was lost.
+   * Undefined if its name is unknown.
    */
   readonly pod: string | undefined;
-  /** Its set, as it is stored; undefined: a person said that it is gone (`spec.decommission`). */
+  /** Its StatefulSet, as stored. Absent if the member was decommissioned without one. */
   readonly statefulSet?: {
     readonly name: string;
     readonly generation: number;
     readonly start: number;
     readonly replicas: number;
   };
-  /** For how long it has been seen to be gone, milliseconds; undefined: it lives, and its vote goes before its pod. */
+  /** How long it has been absent, in milliseconds. Absent if a live member is removed before its pod. */
   readonly goneFor?: number;
-  /** The volumes that held its data and exist no more, where its pod is wanted. */
+  /** The deleted volumes that held its data, if its pod is still desired. */
   readonly lostVolumes?: readonly string[];
   readonly leader: string;
   readonly term: string;

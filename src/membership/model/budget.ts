@@ -1,4 +1,4 @@
-/** What the operator's PodDisruptionBudget says. */
+/** The contents of the operator's PodDisruptionBudget. */
 export interface Budget {
   /** The pods that it selects, each with the UID that was verified as a live voter, or else with one of `unverified`. */
   readonly pods: ReadonlyMap<string, string>;
@@ -52,7 +52,7 @@ export interface KnownBudgets {
   readonly policyProblem?: string | undefined;
 }
 
-/** Undefined stands for no budget. */
+/** An undefined budget means that none exists. */
 export interface BudgetChange {
   /** The write is made only if this is still what the budget says. */
   readonly from: Budget | undefined;

@@ -1,63 +1,64 @@
-/** What the rule rests on (removal rule §2), as plain data. A driver reports it; only the core judges it. */
+/** What a store's driver reports, as plain data. Only `membership` draws conclusions from it. */
 
 export type Suffrage = 'Voter' | 'Nonvoter' | 'Staging';
 
 /** An entry of the store's Raft configuration. */
 export interface Member {
-  /** Opaque text, as the store's own tools show it: what identifies a member. */
+  /** Identifies the member. Opaque text, as the store's own tools show it. */
   readonly id: string;
   /**
-   * What tells whose pod it is: the `memberId` templates are compared with it. The id where that names the pod; `''` where
-   * the store shows nothing that does. Two members may have one name: of a pod that lost its data, and of its successor.
+   * Maps the member to its pod, by comparison with the `memberId` templates. It equals the ID if that names the pod,
+   * and is `''` if the store shows nothing that does. Two members may share a name: that of a pod that lost its data,
+   * and its successor.
    */
   readonly name: string;
   readonly suffrage: Suffrage;
-  /** It was announced and has yet to start: no data anywhere is its own. False where the store does not tell. */
+  /** It was added but has never started, so it owns no data. False if the store does not report this. */
   readonly neverRan?: boolean;
   /** As configured, e.g. a DNS name with a port; `''` where the store shows none. */
   readonly address: string;
-  /** Under which the others reach it, where it is one, and one like it can be given to a newcomer. */
+  /** The URL at which its peers reach it, if it has exactly one and the store accepts such a URL for a new member. */
   readonly peerUrl?: string;
 }
 
 export type RaftRole = 'Leader' | 'Follower' | 'Candidate' | 'Shutdown';
 
-/** What ONE node said about itself and the cluster in one answer. */
+/** What one node reported about itself and the cluster in one response. */
 export interface View {
-  /** The id by which the node calls itself. */
+  /** The node's own ID. */
   readonly memberId: string;
-  /** Its name, as of a `Member`; `''`: it does not tell. */
+  /** Its `Member.name`, or `''` if it reports none. */
   readonly name: string;
   readonly clusterName: string;
-  /** The store version that the node reports, e.g. `1.35.2`. Absent: unknown. */
+  /** The store version that the node reports, e.g. `1.35.2`. Absent if unknown. */
   readonly version?: string;
-  /** An alarm that the store raised and that keeps it from serving clients: state, cause and action, in sentences. */
+  /** An alarm that keeps the store from serving clients: its state, cause and remedy, as sentences. */
   readonly alarm?: string;
   readonly role: RaftRole;
-  /** Whom it follows, itself if it leads, `null` when it knows no leader. */
+  /** The leader that it follows, its own ID if it leads, or `null` if it knows no leader. */
   readonly leaderId: string | null;
-  /** The name of that leader, where `configuration` is empty. */
+  /** The name of that leader, if `configuration` is empty. */
   readonly leaderName?: string;
-  /** 0, in which nobody ever leads: the store does not tell. */
+  /** 0 if the store does not report terms. No leader ever has that term. */
   readonly term: bigint;
-  /** Of the newest entry of its log, committed or not; `null`: the store does not tell. */
+  /** Describes the last entry of its log, committed or not. `null` if the store does not report it. */
   readonly lastLogTerm: bigint | null;
   readonly lastLogIndex: bigint | null;
   readonly commitIndex: bigint;
-  /** The latest that it shows, committed or not. Empty: it shows none. */
+  /** The latest configuration that it shows, committed or not. Empty if it shows none. */
   readonly configuration: readonly Member[];
   /**
-   * Milliseconds since it heard from its leader, by its own clock; 0 on a leader and where the answer is `confirmed`,
-   * `null`: never, or nobody knows.
+   * Milliseconds since its last contact with the leader, by its own clock. 0 on a leader and in a `confirmed` response,
+   * and `null` if it had none or does not report it.
    */
   readonly leaderContact: number | null;
   /**
-   * A quorum vouched for this answer between question and answer (a linearizable read): its leader led in its term, and
-   * the node had applied all that was committed, the configuration that it shows too. False where the store has no such
-   * read: then several answers have to prove as much.
+   * This was a linearizable read: a quorum confirmed the leader's term during the request, and the node had applied
+   * everything committed, including the configuration that it shows. False if the store has no such read. Several
+   * responses must then establish the same.
    */
   readonly confirmed: boolean;
-  /** The node only passes on what the leader says: no second witness. */
+  /** The node only relays the leader's response, so it is not independent evidence. */
   readonly forwarded: boolean;
   /**
    * The node shows its own log position and leader, but no configuration (a standby of Vault). That it holds the leader's is
@@ -66,7 +67,7 @@ export interface View {
   readonly configurationInferred?: boolean;
   /** The members in the store's other records (Arc: the registry), by id. */
   readonly records: ReadonlyMap<string, MemberRecord>;
-  /** Why `records` could not be read. Then a member's absence from them proves nothing. */
+  /** Why `records` could not be read. A member's absence from them is then no evidence. */
   readonly recordsError?: string;
   /** IDs of the members that may hold files which the store deletes some time after their removal. Absent: none. */
   readonly mayHoldUnpublished?: ReadonlySet<string>;
@@ -91,22 +92,22 @@ export type DataComparison =
   | { readonly kind: 'different'; readonly reference: string; readonly members: readonly string[] }
   | { readonly kind: 'failed'; readonly cause: string; readonly isForbidden: boolean };
 
-/** What the node's other records hold of a member: a sign of life, as the store gives it. */
+/** The sign of life that the node's other records hold for a member, in the store's own form. */
 export type MemberRecord =
-  /** When the store last heard from it, by the store's own clock, to be compared for equality only; `null`: never. */
+  /** The last heartbeat, by the store's clock, or `null` if there was none. Compare it only for equality. */
   | { readonly lastHeard: string | null }
   /**
-   * Whether this node is connected to it at this moment. `received`: how much has come from it, to be compared for equality
-   * only, where a store may take a connection for open that is not.
+   * Whether this node is connected to the member now. `received` counts the bytes from it, for stores that may report a
+   * dead connection as open. Compare it only for equality.
    */
   | { readonly isConnected: boolean; readonly received?: string }
   /**
-   * Milliseconds since this node heard from it, by a report that may be 2 s old. `isPresumed`: this node has not heard from
-   * it, and counts from the start of its own leadership.
+   * Milliseconds since the member's last heartbeat, from a report that may be 2 s old. With `isPresumed`, this node has
+   * received none, and counts from the start of its own leadership.
    */
   | { readonly silentFor: number; readonly isPresumed: boolean };
 
-/** Why a pod gave no view. */
+/** Why a pod returned no view. */
 export type ReadFailure =
   | 'unreachable'
   | 'timeout'
@@ -119,12 +120,12 @@ export type ReadFailure =
   | 'sealed'
   /** The node reports that it was removed and takes no part in Raft, even if the leader still lists it. */
   | 'removed'
-  /** The node reports that it has no leader, and without one it cannot tell which member it is. */
+  /** The node reports that it has no leader, and without one it cannot report which member it is. */
   | 'leaderless';
 
 export type ReadResult =
   | { readonly kind: 'view'; readonly view: View }
-  /** It answers, and says that it takes part in no cluster. */
+  /** The node responds that it is not part of any cluster. */
   | { readonly kind: 'notClustered'; readonly message: string }
   | {
       readonly kind: 'failed';
@@ -134,20 +135,20 @@ export type ReadResult =
       readonly clusterName?: string;
     };
 
-/** One request to one pod in an admin round; times are monotonic milliseconds. */
+/** One request to one pod during a poll. Times are monotonic milliseconds. */
 export interface Reading {
   readonly pod: string;
-  /** The pod object asked, so that an answer is never credited to its successor. */
+  /** The UID of the queried pod, so that a response is never attributed to its replacement. */
   readonly podUid: string;
   readonly queriedAt: number;
   readonly respondedAt: number;
   readonly result: ReadResult;
 }
 
-/** What a removal call brought (removal rule §4). Never proof of anything but `notSent`. */
+/** The response to a removal request. Only `notSent` is conclusive: the result of any other must be verified. */
 export type RemovalResponse =
   | { readonly kind: 'removed' }
-  /** The store has no such member: nothing is under way any more, whoever removed it. */
+  /** The store has no such member, so no removal is in progress, regardless of what removed it. */
   | { readonly kind: 'absent' }
   | { readonly kind: 'notClustered' }
   | { readonly kind: 'notLeader' }
@@ -155,6 +156,6 @@ export type RemovalResponse =
   | { readonly kind: 'forbidden' }
   | { readonly kind: 'unsupported' }
   | { readonly kind: 'rejected'; readonly message: string }
-  /** Anything else: an error, a reset, a timeout. It may have happened, or happen later. */
+  /** An error, a reset or a timeout. The removal may have happened, or may happen later. */
   | { readonly kind: 'unknown'; readonly message: string }
   | { readonly kind: 'notSent'; readonly why: 'noOpenConnection' | 'tooLate' };

@@ -7,9 +7,9 @@ import type { MemberSet, Settings } from './settings.ts';
 
 const largestOrdinal = 2 ** 31 - 1;
 
-/** The name of the member that runs in the pod of `podOrdinal`, as `template` gives it. */
+/** The member name that `template` gives for a pod. */
 export function memberNameFor(template: string, { set, ordinal }: PodOrdinal, namespace: string): string {
-  // What nearly every template is, and asked for many times over.
+  // Fast path: nearly every template is this one, and the function is called often.
   if (template === '{pod}') return podName(set, ordinal);
   return withNames(template, set, namespace).replaceAll('{ordinal}', String(ordinal));
 }
@@ -21,7 +21,7 @@ function withNames(template: string, set: string, namespace: string): string {
     .replaceAll('{namespace}', namespace);
 }
 
-/** The places of the spec's sets to which a member's name maps, by exact comparison with what the templates give. */
+/** The ordinals of the spec's StatefulSets whose template gives exactly this member name. */
 export function podOrdinalsOf(name: string, settings: Settings): readonly PodOrdinal[] {
   const known = ordinalCache.get(settings, () => new RecentCache(maxCachedNames));
   return known.get(name, () =>
@@ -31,11 +31,11 @@ export function podOrdinalsOf(name: string, settings: Settings): readonly PodOrd
   );
 }
 
-/** Every round asks the same few names, many times over. */
+/** Every poll looks up the same few names many times. */
 const ordinalCache = new RecentCache<Settings, RecentCache<string, readonly PodOrdinal[]>>(500);
 const maxCachedNames = 200;
 
-/** The place of this set whose member has that name. */
+/** The ordinal of this StatefulSet whose member has that name. */
 function ordinalInSet({ set, template }: MemberSet, name: string, namespace: string): PodOrdinal | undefined {
   const start = template === '{pod}' ? set.length + 1 : withNames(template, set, namespace).indexOf('{ordinal}');
   const digits = name.slice(start, start + 10).replace(/\D.*$/, '');
@@ -48,15 +48,15 @@ function ordinalInSet({ set, template }: MemberSet, name: string, namespace: str
   return undefined;
 }
 
-/** The only place to which a member's name maps, if it is one. */
+/** The ordinal to which a member's name maps. Undefined unless there is exactly one. */
 export function podOrdinalOf(name: string, settings: Settings): PodOrdinal | undefined {
   const podOrdinals = podOrdinalsOf(name, settings);
   return podOrdinals.length === 1 ? podOrdinals[0] : undefined;
 }
 
 /**
- * The places that the name of a decommissioned member may mean: those of the spec's sets; if there is none, those that the templates
- * give when they are read without regard to their own set, which may be outside the spec and need not exist.
+ * The ordinals to which a decommissioned member's name may refer. If none is in the spec's StatefulSets, the templates
+ * are matched against any StatefulSet name, which may be outside the spec and need not exist.
  */
 export function candidateOrdinalsOf(name: string, settings: Settings): readonly PodOrdinal[] {
   const own = podOrdinalsOf(name, settings);
@@ -67,7 +67,7 @@ export function candidateOrdinalsOf(name: string, settings: Settings): readonly 
   return [...new Map(anywhere.map((podOrdinal) => [podName(podOrdinal.set, podOrdinal.ordinal), podOrdinal])).values()];
 }
 
-/** What `template` must have been given to yield `text`. */
+/** The StatefulSet and ordinal for which `template` yields `text`. */
 function readTemplate(template: string, text: string, namespace: string): PodOrdinal | undefined {
   const found = new RegExp(patternOf(template, namespace)).exec(text)?.groups;
   if (found?.['set'] === undefined) return undefined;
@@ -95,7 +95,7 @@ function patternOf(template: string, namespace: string): string {
   return `^${body.join('')}$`;
 }
 
-/** The pod of the spec's sets that a member's address names by its first DNS label, if it names one. */
+/** The pod of the spec's StatefulSets that the first DNS label of a member's address names, if any. */
 export function podInAddress(member: Pick<Member, 'address'>, settings: Settings): string | undefined {
   const label = /^[^.:/[\]]+/.exec(member.address)?.[0] ?? '';
   const set = /^(.+)-(?:0|[1-9]\d*)$/.exec(label)?.[1];
@@ -111,35 +111,35 @@ export function namingAdvice(pod: string, name: string): string {
         'advertise the DNS name of the pod as its peer address.';
 }
 
-/** What identifies a member, and what tells whose pod it is. */
+/** A member's ID, and the name that maps it to its pod. */
 export type Named = Pick<Member, 'id' | 'name'>;
 
-/** What the member with this id is called; of one that is not among `members` nothing but its id is known. */
+/** The name of the member with this ID, or the ID itself if `members` does not list it. */
 export function nameOf(id: string, members: readonly Named[]): string {
   return members.find((member) => member.id === id)?.name ?? id;
 }
 
-/** What people call the member with this id, which `members` may list. */
+/** The display name of the member with this ID, which `members` may list. */
 export function labelIn(members: readonly Named[], id: string): string {
   return labelOf({ id, name: nameOf(id, members) });
 }
 
-/** The node that gave a view, for people. */
+/** The display name of the node that returned a view. */
 export function viewLabel({ memberId, name }: Pick<View, 'memberId' | 'name'>): string {
   return labelOf({ id: memberId, name });
 }
 
-/** Whether a person who writes `entry` down may mean this member. */
+/** Whether an entry of `spec.decommission` matches this member. */
 export function matchesEntry(entry: string, { id, name }: Named): boolean {
   return entry === id || entry === name;
 }
 
-/** Somebody of whom nothing but an id is known. */
+/** A member known only by its ID. */
 export function asNamed(id: string): Named {
   return { id, name: id };
 }
 
-/** The members as the store lists them or, while nobody does, as the status did last. */
+/** The members in the store's configuration, or those in the status if no node shows one. */
 export function knownMembers({ cluster }: Pick<Facts, 'cluster'>, configuration: readonly Member[]): readonly Member[] {
   if (configuration.length > 0) return configuration;
   const rows = cluster.status.members ?? [];

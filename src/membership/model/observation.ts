@@ -6,8 +6,8 @@ import type { DataComparison, DataPlacement, Reading, RemovalEffect } from './ev
 import type { Settings } from './settings.ts';
 
 /**
- * Everything that one decision rests on, as plain data. A cached one tells whether there is anything to do; only a fresh
- * one, made of uncached reads, may lead to a removal: `decide` returns an order to remove for that type alone.
+ * The input of one decision, as plain data. A cached observation shows whether there is anything to do. Only a fresh
+ * one, made of uncached reads, may lead to an action: `decide` returns a `Confirmed` action for that type alone.
  */
 export type Observation = CachedObservation | FreshObservation;
 
@@ -17,9 +17,9 @@ export interface CachedObservation extends Facts {
 
 export interface FreshObservation extends Facts {
   readonly freshness: 'fresh';
-  /** It rests on its own reads alone. */
+  /** A fresh observation relies only on its own reads. */
   readonly isSteady?: false;
-  /** When the first of its reads began, monotonic milliseconds: the fence counts from here. */
+  /** When its first read began, in monotonic milliseconds. The fence counts from here. */
   readonly firstReadAt: number;
 }
 
@@ -27,18 +27,21 @@ export interface Facts {
   readonly cluster: ClusterFacts;
   /** The other RaftClusters of the namespace. */
   readonly otherClusters: readonly OtherCluster[];
-  /** Every set of `setsOfInterest`, by name. Without an entry nothing is known of it. */
+  /** The StatefulSets of `setsOfInterest`, by name. A missing entry means unknown. */
   readonly sets: ReadonlyMap<string, SetFacts | 'absent'>;
-  /** Every pod of the sets and of `podsOfInterest`, by name. `absent` is a 404 for that name; without an entry nothing is known. */
+  /**
+   * The pods of those StatefulSets and of `podsOfInterest`, by name. `absent` means a 404, and a missing entry means
+   * unknown.
+   */
   readonly pods: ReadonlyMap<string, PodFacts | 'absent'>;
-  /** The answers of one admin round, in the order in which they arrived. */
+  /** The responses of one poll, in the order in which they arrived. */
   readonly readings: readonly Reading[];
   /**
-   * All was well at the last look, and nothing has happened since: what the status tells of the leader counts as one of the
-   * reads of a commit proof.
+   * The last reconcile found the cluster healthy, and nothing has changed since. The leader in the status then counts
+   * as one read of a commit proof.
    */
   readonly isSteady?: boolean;
-  /** What some pods have for disks, where the spec asks for lost ones to be noticed. */
+  /** The disks of some pods, if `spec.removal.lostDisks` is Remove. */
   readonly disks?: DiskFacts | undefined;
   /** Read for this observation only, and only when a removal could destroy data. */
   readonly placement?: DataPlacement | undefined;
@@ -50,14 +53,14 @@ export interface Facts {
   readonly budgets?: BudgetFacts | undefined;
   /** When a static token expires that renewals no longer extend, in wall milliseconds. Only for messages. */
   readonly tokenExpiresAt?: number | undefined;
-  /** Whether the credentials may remove, as far as it was asked. */
+  /** Whether the credentials may remove members, if that has been checked. */
   readonly mayRemove: 'allowed' | 'forbidden' | 'unsupported' | 'unknown';
 }
 
 export interface DiskFacts {
-  /** By pod name; without an entry nothing is known. */
+  /** By pod name. A missing entry means unknown. */
   readonly pods: ReadonlyMap<string, PodDisk | UnknownDisk>;
-  /** UIDs of the volumes that were looked for and exist no more: a 404 for the name, or one for other storage has it. */
+  /** UIDs of volumes that are verified as deleted: their name returns 404, or belongs to a volume on other storage. */
   readonly gone: ReadonlySet<string>;
 }
 
@@ -66,22 +69,22 @@ export interface PodDisk {
   readonly podUid: string;
   readonly volumes: readonly Volume[];
   /**
-   * Why they may hold data, for people; undefined: they were made empty for this pod, and no member can have lived on them for
-   * long that nobody has seen.
+   * Why they may hold data, for messages. Undefined if they were provisioned empty for this pod, and no member can have
+   * run on them unobserved for long.
    */
   readonly doubt?: string | undefined;
 }
 
 export interface UnknownDisk {
-  /** Why nobody knows, for people. */
+  /** Why the disk is unknown, for messages. */
   readonly unknown: string;
-  /** Until a person changes something: the operator may not look, say. */
+  /** It stays unknown until a user changes something, such as the operator's permissions. */
   readonly isLasting?: boolean;
 }
 
 export type Volume = RememberedDisk['volumes'][number];
 
-/** On what a member was last seen alive. */
+/** The volumes on which a member was last seen live. */
 export type RememberedDisk = NonNullable<RaftClusterStatus['disks']>[number];
 
 export interface ClusterFacts {
@@ -91,7 +94,7 @@ export interface ClusterFacts {
   /** Wall time, RFC 3339. */
   readonly createdAt: string;
   readonly deleting: boolean;
-  /** What somebody who asks for a look at once wants to see in the status afterwards. */
+  /** The value with which a user requested a reconcile. The status echoes it afterwards. */
   readonly requestedAt?: string | undefined;
   /** An annotation overrides `spec.disruptionGuard`. */
   readonly isGuardLifted?: boolean;
@@ -100,7 +103,7 @@ export interface ClusterFacts {
 }
 
 interface InvalidSettings {
-  /** Names the field and the cure. */
+  /** Names the field and the remedy. */
   readonly invalid: string;
 }
 
@@ -120,9 +123,9 @@ export interface SetFacts {
   readonly start: number;
   /** Pods that exist, condemned and Terminating ones included. */
   readonly statusReplicas: number;
-  /** Pods that a rolling update may have down at once, while there are old ones to take. */
+  /** How many pods a rolling update may have down at once while outdated ones remain. */
   readonly rolling: number;
-  /** Absent: RollingUpdate. */
+  /** Absent for RollingUpdate. */
   readonly strategy?: 'OnDelete' | 'Recreate';
   /** It has the RollingUpdate strategy without a `rollingUpdate` block. */
   readonly isUnpartitioned?: boolean;
@@ -130,28 +133,28 @@ export interface SetFacts {
   readonly isParallel?: boolean;
   /** Pods that have been Ready for `minReadySeconds`. Absent if that is 0. */
   readonly available?: number;
-  /** So many of its first pods a rolling update leaves as they are. */
+  /** How many of its first pods a rolling update skips. */
   readonly partition: number;
-  /** The revision that its newest template is; undefined: nobody has said yet. */
+  /** The revision of its latest template. Undefined until the controller reports it. */
   readonly revision: string | undefined;
-  /** Names of its volume claim templates: a pod's claim is called by one of them and the pod. */
+  /** The names of its volumeClaimTemplates. A PVC is named after one of them and the pod. */
   readonly claims: readonly string[];
   /** Its PVCs are deleted with the pods that a scale-down deletes. */
   readonly deletesClaims?: boolean;
-  /** Absent: the pod template does not show it. Never a fact for a removal. */
+  /** Absent if the pod template does not show it. No removal depends on it. */
   readonly startup?: Startup | undefined;
-  /** Which pods are its own, as a label selector in text. */
+  /** Its label selector, as text. */
   readonly selector: string;
-  /** Never a fact for a removal. */
+  /** No removal depends on it. */
   readonly release?: ManagerWrite | undefined;
 }
 
-/** A write of a set by a tool that does the same again with its next release. */
+/** A write of the StatefulSet by a tool that will repeat it with its next release. */
 export interface ManagerWrite {
   readonly manager: string;
   /** Wall time, RFC 3339. */
   readonly at: string;
-  /** The set has its size from it. */
+  /** That write set the replicas. */
   readonly isOfSize: boolean;
 }
 
@@ -162,31 +165,35 @@ export interface PodFacts {
   readonly ownerUid: string | null;
   readonly terminating: boolean;
   readonly ip: string | null;
-  /** The revision of the template that it was made from. */
+  /** The revision of the template from which it was created. */
   readonly revision: string | undefined;
   /** A Ready pod need not be a live voter. Only the disruption guard reads this, because Kubernetes counts by it. */
   readonly ready?: boolean;
-  /** A container of it has been started again and again, and ended soon each time. Never a fact for a removal. */
+  /** A container has restarted repeatedly and exited soon each time. No removal depends on it. */
   readonly crashLooping?: boolean;
-  /** By the kubelet's report, no container is running, or not those that declare these ports. Never a fact for a removal. */
+  /**
+   * By the kubelet's report, no container is running, or not those that declare these ports. No removal depends on it.
+   */
   readonly stopped?: 'all' | readonly number[];
 }
 
-/** What the rule must know about a store, apart from its answers. Times in milliseconds. */
+/** What decisions must know about a store, apart from its responses. Times are in milliseconds. */
 export interface StoreTraits extends Partial<StoreCapabilities> {
   readonly rejoins: boolean;
-  /** How often the stamps of its records move on (`lastHeard`); `null`: it has none. */
+  /** How often `lastHeard` advances in its records, or `null` if it has no such stamps. */
   readonly heartbeatInterval: number | null;
-  /** The longest that a removal may still take effect after its request was given up. */
+  /** The longest time for which a removal may still take effect after its request was abandoned. */
   readonly maxRequestLifetime: number;
   /** How long followers wait for a read of the leader that takes several requests. One that is read earlier is read twice. */
   readonly headStart?: number;
-  /** Whether its other records may keep a member that is gone from the configuration, and another removal cleans them. */
+  /** Whether its other records may keep a member that left the configuration, until another removal cleans them up. */
   readonly leavesRecords: boolean;
   readonly data: DataLocation;
-  /** What credentials need to remove members, to complete "give them …". */
+  /** The permission that removals need. Completes "Grant them …". */
   readonly removalRight: string;
-  /** Why it may have no endpoint to remove members, and the cure, as a sentence. Absent: its version is too old. */
+  /**
+   * Why it may lack an endpoint to remove members, and the remedy, as a sentence. The default blames an old version.
+   */
   readonly lacksRemoval?: string;
   /** The command with which a user removes a member. Only for messages: no check depends on it. */
   readonly removeCommand?: (id: string) => string;
@@ -203,7 +210,7 @@ export type DataLocation =
   /** Members write files outside the log. Files that a removed member had not published are kept for `retention` ms. */
   | { readonly kind: 'files'; readonly retention: number };
 
-/** A place that a StatefulSet may fill: W and o of the rule. */
+/** One ordinal of a StatefulSet, whether or not its pod exists. */
 export interface PodOrdinal {
   readonly set: string;
   readonly ordinal: number;
@@ -213,7 +220,7 @@ export function inRange(set: SetFacts, ordinal: number): boolean {
   return ordinal >= set.start && ordinal < set.start + set.replicas;
 }
 
-/** Whether its StatefulSet wants the pod of this place. One that is being deleted wants none, whatever its spec says. */
+/** Whether the StatefulSet desires this pod. One that is being deleted desires none, regardless of its spec. */
 export function isDesired(podOrdinal: PodOrdinal | undefined, { sets }: Pick<Facts, 'sets'>): boolean {
   const set = podOrdinal && sets.get(podOrdinal.set);
   return podOrdinal !== undefined && typeof set === 'object' && !set.deleting && inRange(set, podOrdinal.ordinal);
@@ -236,7 +243,9 @@ export function podName(set: string, ordinal: number): string {
 export type Startup =
   /** It starts a new cluster. With `only`, a pod that is not listed may still join. */
   | { readonly kind: 'bootstraps'; readonly only?: readonly string[] }
-  /** It joins once it has been added, if `peers` are exactly the members. Absent: the list cannot be read. */
+  /**
+   * It joins once it has been added, if `peers` are exactly the members. `peers` is absent if the list cannot be read.
+   */
   | { readonly kind: 'joinsFixedPeers'; readonly peers?: readonly string[] }
   /** Its start script adds its member. */
   | { readonly kind: 'addsItself' }
@@ -258,7 +267,10 @@ interface JoinAdvice {
   readonly promote: (id: string) => string;
 }
 
-/** One moment, twice, in milliseconds: `monotonic` for decisions, `wall` for the hourly budget and for what people read. */
+/**
+ * One instant on two clocks, in milliseconds: `monotonic` for decisions, and `wall` for the hourly limit and for
+ * display.
+ */
 export interface Moment {
   readonly monotonic: number;
   readonly wall: number;

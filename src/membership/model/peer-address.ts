@@ -3,7 +3,7 @@ import { memberNameFor, podInAddress, podOrdinalOf, podOrdinalsOf } from './iden
 import { podName } from './observation.ts';
 import type { Settings } from './settings.ts';
 
-/** What `pod` responded, with each member's name corrected by its peer address. */
+/** The response of `pod`, with each member's name corrected by its peer address. */
 export function matchByAddress(result: ReadResult, pod: string, settings: Settings): ReadResult {
   if (result.kind !== 'view') return result;
   const own = result.view.configuration.find(({ id }) => id === result.view.memberId);
@@ -91,7 +91,10 @@ function scopeOf(address: string, settings: Settings): Scope {
   return { namespace: labels[svc - 1], clusterDomain: labels.slice(svc + 1).join('.') || undefined };
 }
 
-/** Under which the others will reach the member of a pod, as it follows from those of its set; undefined: it does not. */
+/**
+ * The peer URL for a pod's new member, derived from the other members of its StatefulSet. Undefined if they follow no
+ * single pattern.
+ */
 export function peerUrlOf(
   pod: string,
   set: string,

@@ -7,7 +7,7 @@ export type RemovalRecord = NonNullable<RaftClusterStatus['removal']>;
 /** A removal whose outcome has been verified. */
 export type FinishedRemoval = NonNullable<RaftClusterStatus['removals']>[number];
 
-/** The last scaling step. It tells the operator's own change of replicas from that of another actor. */
+/** The last scaling step. It distinguishes the operator's own change of replicas from that of another client. */
 export type ScalingRecord = NonNullable<RaftClusterStatus['scaling']>;
 
 /** A removal request without a response that may still take effect after its record was closed. */

@@ -6,7 +6,7 @@ import { guardPollInterval } from '../../api/spec-guards.ts';
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 
-/** The spec as the rule uses it: durations in milliseconds, defaults resolved. */
+/** The spec as decisions use it, with defaults resolved and durations in milliseconds. */
 export interface Settings {
   readonly store: Store;
   readonly namespace: string;
@@ -18,12 +18,12 @@ export interface Settings {
   readonly suspend: boolean;
   readonly automatic: boolean;
   readonly delay: number;
-  /** Whether a member goes whose pod is wanted, once its disk is proven to be lost. */
+  /** Whether a member with a desired pod is removed once its disk is verified as lost. */
   readonly removesLostDisks: boolean;
   readonly minVoters: number;
-  /** The size that one of them is to have; undefined: sizes are left to others. */
+  /** From `spec.replicas`. Undefined if the operator does not scale. */
   readonly size: DesiredSize | undefined;
-  /** Whether a scale-down that could cost the quorum is refused, as far as the spec tells. */
+  /** Whether the spec enforces the scale-down guard. */
   readonly isGuarded: boolean;
   /** Undefined unless `spec.disruptionGuard.evictions` is true. */
   readonly disruptionGuard: GuardSettings | undefined;
@@ -43,22 +43,22 @@ export interface GuardSettings {
 /** One StatefulSet whose pods are members. */
 export interface MemberSet {
   readonly set: string;
-  /** How a pod's member id is formed. */
+  /** The template for a pod's member ID. */
   readonly template: string;
   readonly protectedOrdinals: ReadonlySet<number>;
 }
 
-/** How many pods a StatefulSet of the spec is to have. */
+/** The desired replicas of one StatefulSet of the spec. */
 export interface DesiredSize {
   readonly set: string;
   readonly replicas: number;
-  /** Whether a pod whose member was removed stays out of the store; undefined: nobody has said. */
+  /** Whether a pod stays out of the store after its member was removed. Undefined if the spec does not say. */
   readonly removedMembersStayOut?: boolean | undefined;
-  /** The operator gives each new pod its place in the store. */
+  /** The operator adds the member of each new pod to the store. */
   readonly addsMembers?: boolean | undefined;
 }
 
-/** Of one spec the same settings each time, so that what is worked out with them can be kept. */
+/** Returns the same object for the same spec, so that results derived from it can be cached. */
 const known = new RecentCache<RaftClusterSpec, Settings>(500);
 
 export function settingsOf(namespace: string, spec: RaftClusterSpec): Settings {
@@ -106,8 +106,8 @@ function sizeIn({ replicas, scaling, members: [only] }: RaftClusterSpec): Desire
 }
 
 /**
- * How long it takes at most, in milliseconds, until credentials that were of no use are read again and tried: half a poll, and
- * no longer than a person waits who has just corrected a Secret.
+ * The longest time until rejected credentials are read and tried again, in milliseconds. It is half a poll interval,
+ * capped so that a user who has just corrected a Secret does not wait long.
  */
 export function longestLockout({ pollInterval }: Pick<Settings, 'pollInterval'>): number {
   return Math.min(pollInterval / 2, 10_000);

@@ -12,8 +12,8 @@ import { isVoter, runningPod } from './disruption/guard-context.ts';
 import { planStepDown } from './step-down.ts';
 
 /**
- * With `spec.scaling.addMembers`, what a pod needs next in order to become a voter. `recreate`: the last pod has lost its
- * member, so it is deleted and created again. Undefined: no pod needs anything before the next step.
+ * With `spec.scaling.addMembers`, what a pod needs next in order to become a voter. `recreate` means that the last pod
+ * has lost its member, so it is deleted and created again. Undefined if no pod needs anything before the next step.
  */
 export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | undefined {
   const { context, set, assessments, desired } = scaling;
@@ -70,7 +70,10 @@ export function scaleDownDeadlock({
   );
 }
 
-/** A step down gives up a live voter only after every pod that stays has become one. Any other pod goes first if it can. */
+/**
+ * A step down gives up a live voter only after every pod that stays has become one. Any other pod is deleted first if
+ * possible.
+ */
 function isNeededFirst(scaling: ScalingContext): boolean {
   const { set, desired, assessments } = scaling;
   const last = lastMember(scaling);

@@ -127,7 +127,7 @@ function wasReached({ set, context }: ScalingContext): boolean {
   return wasScaled(context.facts) && scaling?.uid === set.uid && scaling.replicas === set.replicas;
 }
 
-/** Where scaling stands. */
+/** The state of scaling. */
 interface Progress {
   /** What may be done now. */
   readonly action?: Action | undefined;
@@ -171,7 +171,7 @@ function whatToInspect(scaling: ScalingContext): string {
   return `Find out why pod ${pod} is not a live member: ${describe(`pod ${pod}`)}`;
 }
 
-/** Every StatefulSet is scaled to 0. Waking up with too few pods would leave members without theirs. */
+/** Every StatefulSet is scaled to 0. Resuming with too few replicas would leave members without pods. */
 function hibernating({ set, desired, assessments, context: { settings } }: ScalingContext): Finding {
   const sizes = assessments.flatMap(({ target: { podOrdinal } }) =>
     podOrdinal?.set === set.name ? podOrdinal.ordinal - set.start + 1 : [],

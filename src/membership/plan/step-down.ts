@@ -65,7 +65,7 @@ function notReadded(_: MemberStep, scaling: ScalingContext): Refusal | undefined
   return cause === undefined ? undefined : blocked(cause);
 }
 
-/** What the operator has seen overrides what the spec says. */
+/** Observed behaviour overrides the spec. */
 function whyReadded(scaling: ScalingContext): string | undefined {
   if (wasReadded(scaling))
     return `A removed member added itself again when its pod restarted. Fix the start script, roll out the StatefulSet, and set ${field} to true.`;
@@ -95,7 +95,7 @@ export interface Limit {
   readonly cause: string;
 }
 
-/** Looks past the next step, so that the user hears of a limit before the first pod is gone. */
+/** Looks past the next step, so that the user learns of a limit before the first pod is deleted. */
 export function limitOf(scaling: ScalingContext): Limit | undefined {
   const { set, desired, assessments, context } = scaling;
   const memberOf = (index: number) =>

@@ -2,44 +2,47 @@ import { inRange, podName } from '../model/observation.ts';
 import type { PodDisk, PodFacts, SetFacts, UnknownDisk } from '../model/observation.ts';
 
 /**
- * Since when an ordinal has been out of range with its pod 404, without a break (removal rule §2): from Kubernetes facts
- * alone, by the monotonic clock, bound to the StatefulSet's UID. Watch events end it at once through `afterSetEvent` and
- * `afterPodEvent`; `continueAbsenceTimers` begins it, and ends it when an observation does not show it any more. One that is
- * older than the observation at hand therefore rests on two.
+ * Since when an ordinal has been out of range with its pod deleted, without interruption. It uses only Kubernetes facts
+ * and the monotonic clock, and is bound to the StatefulSet's UID. `continueAbsenceTimers` starts it, and stops it when
+ * an observation no longer shows the absence. Watch events stop it at once, through `afterSetEvent` and
+ * `afterPodEvent`. A timer that is older than the current observation therefore rests on two.
  */
 export interface AbsenceTimer extends Absence {
   readonly since: number;
 }
 
-/** What is out of range and absent now. */
+/** A pod that is out of range and absent now. */
 export interface Absence {
-  /** The pod that is gone; undefined where an id names none. */
+  /** The absent pod. Undefined if the ID maps to none. */
   readonly pod: string | undefined;
-  /** The StatefulSet that does not want it; undefined where an id names none. */
+  /** The StatefulSet that does not desire it. Undefined if the ID maps to none. */
   readonly set: string | undefined;
-  /** Undefined: the set did not exist when it was sighted. */
+  /** Undefined if the StatefulSet did not exist when the timer started. */
   readonly setUid: string | undefined;
   readonly ordinal: number | undefined;
 }
 
-/** By `ordinalKey`; for a decommissioned id by `idKey`, for a lost disk by `diskKey`. */
+/** Keyed by `ordinalKey`, by `idKey` for a decommissioned ID, or by `diskKey` for a lost disk. */
 export type AbsenceTimers = ReadonlyMap<string, AbsenceTimer>;
 
 export function ordinalKey(set: string, ordinal: number): string {
-  return `place:${set}/${ordinal}`;
+  return `ordinal:${set}/${ordinal}`;
 }
 
 export function idKey(id: string): string {
   return `id:${id}`;
 }
 
-/** Of a member whose pod is wanted, and whose disk is lost: as long as the pod has this one, which may be restored. */
+/**
+ * The key for a member that lost its disk. It includes the pod's current volumes, so restoring the old ones resets the
+ * timer.
+ */
 export function diskKey(id: string, disk: PodDisk | UnknownDisk | undefined): string {
   const volumes = disk && 'volumes' in disk ? disk.volumes : [];
   return `disk:${id}/${volumes.map(({ uid }) => uid).join()}`;
 }
 
-/** Keeps what is still sighted, begins what is new, and drops all else. */
+/** Keeps the timers of continuing absences, starts new ones, and drops the rest. */
 export function continueAbsenceTimers(
   before: AbsenceTimers,
   absences: ReadonlyMap<string, Absence>,
@@ -55,8 +58,9 @@ export function continueAbsenceTimers(
 }
 
 /**
- * A watch event of a StatefulSet: ends the absence timers of ordinals that are in range now, and all of them when the set is
- * another one, appears, goes, or skipped a generation, since meanwhile they may have been wanted.
+ * Applies a StatefulSet's watch event. It stops the timers of ordinals that are in range now. It stops all of them if
+ * the StatefulSet was created, replaced or deleted, or skipped a generation, since they may have been desired
+ * meanwhile.
  */
 export function afterSetEvent(
   absenceTimers: AbsenceTimers,
@@ -76,7 +80,9 @@ function isNextOf(before: SetFacts, after: SetFacts): boolean {
   return after.generation === before.generation || after.generation === before.generation + 1;
 }
 
-/** A watch event that shows a pod, in any phase, ends its absence timer; so does a place that is given to it. */
+/**
+ * Stops a pod's timer. Called for a watch event that shows the pod in any phase, and when a learner is added for it.
+ */
 export function afterPodEvent(absenceTimers: AbsenceTimers, { name }: Pick<PodFacts, 'name'>): AbsenceTimers {
   return keep(absenceTimers, ({ pod }) => pod !== name);
 }

@@ -4,15 +4,18 @@ import { podName } from '../model/observation.ts';
 import type { Facts, SetFacts } from '../model/observation.ts';
 import type { MemberSet } from '../model/settings.ts';
 
-/** What has been learnt of a StatefulSet and is kept in status, so that it outlives a restart and a scale to 0. */
+/** What is known about a StatefulSet's identity. The status keeps it across restarts and a scale to 0. */
 export interface AcceptedStatefulSet {
-  /** The UID under which the set is accepted. */
+  /** The UID under which the StatefulSet is accepted. */
   readonly uid: string | undefined;
-  /** The memberId template that a pod of the set has confirmed under that UID, by answering with the id that it gives. */
+  /** The `memberId` template that a pod has confirmed under that UID, by responding with the matching ID. */
   readonly confirmedMemberId: string | undefined;
 }
 
-/** What can be relied on of the set of `target` (removal rule §3, "Accepted UID" and clause `identity`). */
+/**
+ * Accepts a recreated StatefulSet only once all its pods are live members, and records whether a pod has confirmed its
+ * template.
+ */
 export function acceptStatefulSet(
   target: MemberSet,
   facts: Facts,
@@ -30,7 +33,7 @@ export function acceptStatefulSet(
   return { uid: set.uid, confirmedMemberId: isConfirmed ? target.template : undefined };
 }
 
-/** The set wants at least one pod, and every in-range pod of it is a live member. */
+/** The StatefulSet has at least one replica, and each desired pod is a live member. */
 function isFullyLive(set: SetFacts, facts: Facts, { views, live }: RaftState): boolean {
   const serving = new Set(views.filter(({ view }) => live.has(view.memberId)).map(({ pod }) => pod));
   for (let ordinal = set.start; ordinal < set.start + set.replicas; ordinal++) {

@@ -7,19 +7,19 @@ import type { Settings } from '../model/settings.ts';
 import type { AcceptedStatefulSet } from './accepted-statefulset.ts';
 import type { PendingRemoval } from '../model/records.ts';
 
-/** Everything that a clause may look at, apart from the member in question. */
+/** Everything that a removal check may read, apart from the member itself. */
 export interface Context {
   readonly facts: Facts;
   readonly settings: Settings;
   readonly raft: RaftState;
   readonly state: ClusterState;
   readonly acceptedSets: ReadonlyMap<string, AcceptedStatefulSet>;
-  /** How the removal that status records stands. */
+  /** The progress of the removal in `status.removal`. */
   readonly removalProgress: RemovalProgress;
-  /** Whether a removal is in flight, or about to be begun by this pass. */
+  /** Whether a removal is in flight, or this reconcile is about to start one. */
   readonly inFlight: boolean;
   readonly pendingRemovals: readonly PendingRemoval[];
-  /** As of this observation. */
+  /** Updated with this observation. */
   readonly memory: Memory;
   readonly now: Moment;
   readonly traits: StoreTraits;

@@ -1,7 +1,7 @@
 import type { MemberRecord } from '../model/evidence.ts';
 import type { PodView } from '../views/leadership.ts';
 
-/** What one leader's records showed of every member, answer by answer, the oldest first. */
+/** The heartbeat stamps that one leader reported for every member, oldest sample first. */
 export interface Heartbeats {
   readonly leader: string;
   readonly term: bigint;
@@ -14,22 +14,22 @@ interface HeartbeatSample {
   readonly lastHeard: ReadonlyMap<string, string | null>;
 }
 
-/** A connection that is still there is looked at again after so long. Milliseconds. */
+/** An open connection is checked again after this long. Milliseconds. */
 export const connectionGrace = 5000;
 
-/** Nothing has come over a connection for so long: there is none, whatever the store says. Milliseconds. */
+/** A connection that has been silent this long counts as closed, whatever the store reports. Milliseconds. */
 export const longestSilence = 10_000;
 
 /** How old a report of `silentFor` may be, with a margin. Milliseconds. */
 const reportAge = 2500;
 
-/** Answers closer together than this tell nothing new. Milliseconds. */
+/** Samples closer together than this add no information. Milliseconds. */
 export const sampleSpacing = 250;
 
 /**
- * Adds a leader's newest answer and drops those that no comparison needs any more. Another leader or term starts anew:
- * its records are others. `sightedAt`: when the last member was seen to be gone, whose silence counts from the first answer
- * after it.
+ * Adds a sample from the leader's latest response, and drops those that no comparison needs. Another leader or term has
+ * other records, so it starts a new series. `absentSince` is when the latest absence timer started: silence is measured
+ * from the first sample after it.
  */
 export function recordHeartbeats(
   heartbeats: Heartbeats | undefined,
@@ -48,7 +48,7 @@ export function recordHeartbeats(
   return { leader: view.memberId, term: view.term, samples };
 }
 
-/** Whether its records tell how much came over a connection. */
+/** Whether the leader's records count the bytes received on each connection. */
 export function countsBytes({ view: { records } }: PodView): boolean {
   return records.values().some((record) => 'received' in record);
 }
@@ -56,14 +56,16 @@ export function countsBytes({ view: { records } }: PodView): boolean {
 export type SignOfLife =
   | { readonly kind: 'notSeen' }
   | { readonly kind: 'seen'; readonly recheckAt: number }
-  /** No answer of this leader and absence timer is old enough; `at` when the oldest will be, undefined: there is none yet. */
+  /**
+   * No sample from this leader since the absence began is old enough. `at` is when the oldest will be, if there is one.
+   */
   | { readonly kind: 'notYetKnown'; readonly at: number | undefined }
   | { readonly kind: 'unsupported' };
 
 /**
- * Whether the store itself still hears `id` (removal rule §2): its record in the leader's newest answer against the newest
- * one of the same leader and absence timer that is two heartbeat intervals older. The stamps are the store's own and are
- * compared for equality alone, so that no clock but the store's matters.
+ * Whether the store still receives heartbeats from `id`. It compares the leader's latest record with the latest sample
+ * that is two heartbeat intervals older, from the same leader and absence. Stamps are compared only for equality, so
+ * only the store's clock matters.
  */
 export function signOfLife(
   id: string,
@@ -89,7 +91,8 @@ export function signOfLife(
     const [oldest] = samples;
     return { kind: 'notYetKnown', at: oldest && oldest.respondedAt + 2 * heartbeatInterval };
   }
-  // A record that went is no sign. One that came, or lost its stamp, is: a member that joins is recorded anew, and heard later.
+  // A deleted record is no sign of life. A new one, or one that lost its stamp, is: a joining member is recorded before
+  // its first heartbeat.
   return record === undefined || record.lastHeard === older.lastHeard.get(id)
     ? { kind: 'notSeen' }
     : { kind: 'seen', recheckAt: leader.respondedAt + 2 * heartbeatInterval };
@@ -109,7 +112,7 @@ function bySilence(
     : { kind: 'seen', recheckAt: respondedAt + connectionGrace };
 }
 
-/** A connection may have none: it is there or not, and what was is of no use. */
+/** A record of a connection may have no stamp. Only its current state matters then. */
 function stampIn(id: string, record: MemberRecord): [string, string | null][] {
   if ('lastHeard' in record) return [[id, record.lastHeard]];
   return 'silentFor' in record || record.received === undefined ? [] : [[id, record.received]];

@@ -6,8 +6,8 @@ import { podName } from '../model/observation.ts';
 import type { ScalingRecord } from '../model/records.ts';
 
 /**
- * How the admission that the status records stands: it is over once its effect is seen, the store has refused it, or it can
- * take effect no more. Until then nothing else is sent, even if the record vanishes.
+ * The progress of the learner change in `status.scaling.admission`. It is over once its effect is seen, the store has
+ * refused it, or it can no longer take effect. Until then nothing else is sent, even if the record disappears.
  */
 export function learnerChangeIn(
   context: Omit<Context, 'removalProgress' | 'inFlight' | 'pendingRemovals' | 'memory'>,
@@ -23,7 +23,7 @@ export function learnerChangeIn(
   return isOver ? { ...found, isOver } : found;
 }
 
-/** Since when members have been awaited; while nobody tells who is one, those of before. */
+/** Since when each learner has been waiting for its first start. Unchanged while no node shows a configuration. */
 export function unstartedLearnersIn(
   { raft: { configuration }, now }: Pick<Context, 'raft' | 'now'>,
   { unstartedLearners }: Memory,

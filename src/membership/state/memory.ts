@@ -6,33 +6,36 @@ import type { RemovalAttempt } from './removal-progress.ts';
 import type { Heartbeats } from './heartbeats.ts';
 
 /**
- * What the operator keeps between the decisions about one RaftCluster: in memory only, bound to its UID, all times
- * monotonic milliseconds. Losing it (a restart, another leader) costs time, never safety.
+ * What the operator remembers about one RaftCluster between decisions. It is kept only in memory and is bound to the
+ * UID. All times are monotonic milliseconds. Losing it in a restart or a change of leader costs time, never safety.
  */
 export interface Memory {
   readonly uid: string;
-  /** Nothing is sent before: a removal that a predecessor sent may still take effect. */
+  /** Nothing is sent before this time, because a removal from an earlier operator process may still take effect. */
   readonly quietUntil: number;
   readonly absenceTimers: AbsenceTimers;
   readonly heartbeats: Heartbeats | undefined;
-  /** Nodes that claim leadership with a term that is not the highest: since when, by `claimKey`. */
+  /** Since when each node has claimed leadership in a term below the highest, by `claimKey`. */
   readonly staleClaims: ReadonlyMap<string, number>;
   /** By member id. */
   readonly failures: ReadonlyMap<string, Failure>;
   readonly attempt: RemovalAttempt | undefined;
   /** For each removal without a response, by `startedAt`: since when its receiver has been responding or gone, or Infinity. */
   readonly receivers?: ReadonlyMap<string, number> | undefined;
-  /** Why the last step towards the wanted size was refused, to how many pods it led, and until when it is not tried again. */
+  /** Why the last scaling step was refused, its target replicas, and when it may be retried. */
   readonly refusedStep?:
     | { readonly message: string; readonly to: number; readonly until: number; readonly isLasting?: boolean }
     | undefined;
-  /** The last admission that was asked for, and when nothing of it can take effect any more; `isOver`: that is known already. */
+  /**
+   * The last request to add or promote a learner, and when it can no longer take effect. `isOver` is set once that is
+   * known.
+   */
   readonly learnerChange?: { readonly startedAt: string; readonly until: number; readonly isOver: boolean } | undefined;
-  /** Members that have a place without a vote and have never run: since when this process has seen that, by id. */
+  /** When this process first saw each learner that has never run, by ID. */
   readonly unstartedLearners: ReadonlyMap<string, number>;
   /** Since when scaling to `desired` replicas has been waiting for something that time alone does not end. */
   readonly scalingWait?: { readonly desired: number; readonly since: number } | undefined;
-  /** The last leader that was asked to hand over, and when. */
+  /** The last request to transfer leadership. */
   readonly leadershipTransfer?: { readonly from: string; readonly at: number } | undefined;
   /** A write of the PodDisruptionBudget has not ended yet. */
   readonly isWritingBudget?: boolean | undefined;
@@ -41,33 +44,39 @@ export interface Memory {
   readonly refusedEviction?: RefusedRequest | undefined;
   /** Since when one release check has applied to one outdated pod. */
   readonly releaseTimer?: { readonly key: string; readonly since: number } | undefined;
-  /** Since when something has been looking wrong, which is looked at more often than the poll. */
+  /** A problem that is polled more often than the poll interval. */
   readonly unsettled: Unsettled | undefined;
-  /** Who is next, as far as the last decision could tell. Never a fact for a removal. */
+  /** The next removal, as the last decision predicted it. It only schedules a confirmation, and no check reads it. */
   readonly predictedRemoval: PredictedRemoval | undefined;
 }
 
 interface RefusedRequest {
   readonly message: string;
-  /** It is not tried again before. */
+  /** The earliest time for a retry. */
   readonly until: number;
 }
 
-/** Whom cached reads will suggest at `at`, monotonic milliseconds, if nothing but time changes until then. */
+/**
+ * The removal that a cached observation would suggest at `at`, in monotonic milliseconds, if only time passes until
+ * then.
+ */
 export interface PredictedRemoval {
   readonly intent: Intent;
   readonly at: number;
-  /** The member whose removal is begun before; undefined: nobody's. */
+  /** The member whose removal starts first, if any. */
   readonly after: string | undefined;
 }
 
-/** What looks wrong, and since when exactly that. */
+/** A description of the current problems, and when it last changed. */
 export interface Unsettled {
   readonly what: string;
   readonly since: number;
 }
 
-/** `quiet`: how long nothing may be sent, milliseconds (removal rule §4: a RaftCluster without status waits). */
+/**
+ * `quiet` is how long nothing may be sent, in milliseconds. A RaftCluster without a status may have a predecessor's
+ * request in flight.
+ */
 export function newMemory(uid: string, now: number, quiet: number): Memory {
   return {
     uid,
@@ -83,11 +92,11 @@ export function newMemory(uid: string, now: number, quiet: number): Memory {
   };
 }
 
-/** The removals of a member that were proven not to have happened, since the last that did. */
+/** A member's removals that were verified as failed, since its last successful one. */
 export interface Failure {
   readonly count: number;
   readonly firstAt: number;
-  /** The member is no candidate before this moment. */
+  /** The member is not removed before this time. */
   readonly backoffUntil: number;
   /** `startedAt` of the last one, so that none is counted twice. */
   readonly startedAt: string;
@@ -96,7 +105,7 @@ export interface Failure {
 const shortestBackoff = 20_000;
 const longestBackoff = 300_000;
 
-/** A member's failures after one more removal was proven not to have happened. Exponential to five minutes. */
+/** Counts one more failed removal. The backoff grows exponentially to five minutes. */
 export function addFailure(before: Failure | undefined, startedAt: string, now: number): Failure {
   if (before?.startedAt === startedAt) return before;
   const count = (before?.count ?? 0) + 1;
@@ -104,10 +113,7 @@ export function addFailure(before: Failure | undefined, startedAt: string, now: 
   return { count, firstAt: before?.firstAt ?? now, backoffUntil: now + backoff, startedAt };
 }
 
-/**
- * Whether all was well at the last look, as the status and the memory have it, every pod is as it should be since, and nobody
- * wants anything new.
- */
+/** True if the last reconcile found the cluster healthy, and neither the pods nor the spec have changed since. */
 export function isSteady(
   { status, generation, requestedAt }: Pick<ClusterFacts, 'status' | 'generation' | 'requestedAt'>,
   { absenceTimers, unsettled }: Memory,
@@ -127,7 +133,7 @@ export function isSteady(
   );
 }
 
-/** Whether a size is still to be reached, or a new pod is being taken in. */
+/** Whether scaling is incomplete, or a learner is being added or promoted. */
 function isResizing(scaling: RaftClusterStatus['scaling']): boolean {
   if (!scaling) return false;
   const { wanted, replicas, finishedAt, admission } = scaling;

@@ -48,7 +48,7 @@ function requestWithoutResponse(
 ): { readonly request: PendingRemoval; readonly sentAt: number } | undefined {
   if (removalProgress.kind === 'none' || removalProgress.attempt.isOver) return undefined;
   const { member, startedAt, receiverUid } = removalProgress.record;
-  // A record of an older operator does not name its receiver.
+  // A record from an older operator does not name its receiver.
   if (receiverUid === undefined) return undefined;
   return { request: { member, startedAt, receiverUid }, sentAt: removalProgress.attempt.sentAt ?? -Infinity };
 }
@@ -69,7 +69,7 @@ function receiverOf({ receiverUid }: PendingRemoval, { pods }: Context['facts'])
   return [...pods].find(([, pod]) => pod !== 'absent' && pod.uid === receiverUid)?.[0];
 }
 
-/** What the user is told about a member that a late request may still remove. */
+/** The message for a member that a late request may still remove. */
 export function describePending(request: PendingRemoval, { facts, settings, traits }: Inputs): string {
   const pod = receiverOf(request, facts);
   const timeout = `${maxRequestLifetime(settings, traits) / 1000}s (spec.admin.removeTimeout)`;

@@ -4,8 +4,8 @@ import type { DesiredSize, Settings } from '../model/settings.ts';
 import type { FinishedRemoval, ScalingRecord } from '../model/records.ts';
 
 /**
- * The last pod of a set whose member the operator took out before it: it goes next, and nobody waits for it to come back.
- * That is so while a smaller size is wanted, and where pods come only with a place that the operator gives them.
+ * The last pod of a StatefulSet, if the operator removed its member first. It is deleted next, and is not expected to
+ * rejoin. This holds while fewer replicas are desired, or if only the operator adds members.
  */
 export function leavingPod(
   facts: Pick<Facts, 'cluster' | 'sets' | 'pods'>,
@@ -34,7 +34,7 @@ export function plannedRemoval(
   return isSamePod || isNotScaledSince || isStepOpen ? removal : undefined;
 }
 
-/** The sets as they are to be once `spec.replicas` is reached, where that takes pods away. */
+/** The StatefulSets as they will be once a scale-down to `spec.replicas` is complete. */
 export function setsAfterScaleDown({ sets }: Pick<Facts, 'sets'>, { size }: Pick<Settings, 'size'>): Facts['sets'] {
   const set = size && sets.get(size.set);
   if (!size || typeof set !== 'object') return sets;
@@ -42,8 +42,8 @@ export function setsAfterScaleDown({ sets }: Pick<Facts, 'sets'>, { size }: Pick
 }
 
 /**
- * Whether this is the pod that the last step took away, and a person still wants it gone. Nobody but the operator did that,
- * so nobody can think better of it meanwhile.
+ * Whether the operator's last step deleted this pod, and `spec.replicas` still excludes it. No other client made that
+ * change, so none will revert it.
  */
 export function isDeletedByLastStep(
   set: SetFacts,

@@ -6,31 +6,31 @@ import { buildRaftState } from '../views/raft-state.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 
-/** Which pods an admin round asks once more, and whether it knows enough to end early. */
+/** Which pods a poll queries again, and whether it may end early. */
 export interface PollNeeds {
   readonly again: readonly string[];
   /**
-   * How much longer to wait for others, milliseconds: who has not answered by then is unknown. Undefined: until all have
-   * answered, or their time is up.
+   * How much longer to wait for the other pods, in milliseconds. A pod that has not responded by then is unknown. If
+   * undefined, the poll waits until all have responded or timed out.
    */
   readonly patience: number | undefined;
 }
 
 export interface PollAssessment extends PollNeeds {
-  /** Who claims to lead, in the highest term. */
+  /** The node that claims leadership in the highest term. */
   readonly claim: PodView | undefined;
 }
 
-/** Once the leader, q(n) live voters and the commit proof are there. Milliseconds. */
+/** The wait once the leader, a quorum of live voters and the commit proof are known. Milliseconds. */
 const grace = 250;
-/** Once it is proven that no quorum can be anywhere: whoever still hangs changes only how many answer. Milliseconds. */
+/** The wait once it is verified that no quorum can exist. A hanging pod then changes only the counts. Milliseconds. */
 const lostGrace = 1000;
 
-/** A follower is asked at most so often in one round, a leader until its configuration is proven. */
+/** The most reads of one pod in a poll. The leader is read until its configuration is verified as committed. */
 const followerReads = 3;
 const leaderReads = 20;
 
-/** What a round still needs after the answers in `facts.readings` (removal rule §3, "Cached and fresh"). */
+/** What a poll still needs after the responses in `facts.readings`. */
 export function pollNeeds(facts: Facts, settings: Settings, memory: Memory, now: number): PollAssessment {
   const raft = buildRaftState(facts, settings, now);
   const { leader, views, notLiveReasons, proof, claims } = raft;
@@ -44,7 +44,7 @@ export function pollNeeds(facts: Facts, settings: Settings, memory: Memory, now:
     .filter(({ view, pod }) => pod !== leader.pod && notLiveReasons.get(view.memberId) !== undefined)
     .map(({ pod }) => pod)
     .filter((pod) => reads(pod) < followerReads);
-  // Where only a quorum can vouch for an answer, comparing many of them leads nowhere.
+  // If only a quorum read can verify a response, comparing many responses does not help.
   const most = needsQuorumRead(leader.view) ? followerReads : leaderReads;
   const isUnverified = proof === undefined && reads(leader.pod) < most;
   return {

@@ -4,12 +4,12 @@ import type { FinishedRemoval } from '../model/records.ts';
 import type { Context } from './context.ts';
 import { describeCommit, finishRemoval } from './verify-removal.ts';
 
-/** The hourly budget looks back so far. Milliseconds. */
+/** The window of the hourly limit. Milliseconds. */
 export const hour = 3_600_000;
 
 /**
- * When a removal was sent, by wall time, if that was within the last hour. A time in the future counts, and one that cannot be
- * read counts as now.
+ * When a removal was sent, by wall time, if that was within the last hour. A future time counts, and an unreadable one
+ * counts as now.
  */
 export function recentStart({ startedAt }: Pick<FinishedRemoval, 'startedAt'>, wall: number): number | undefined {
   const at = parseTime(startedAt) ?? wall;
@@ -17,8 +17,8 @@ export function recentStart({ startedAt }: Pick<FinishedRemoval, 'startedAt'>, w
 }
 
 /**
- * The finished removals that a status has room for. The hourly budget goes by them: room is made by one that is too old to
- * count, else by one of a member without a vote, which no voter waits for.
+ * Trims the finished removals to the status limit. The hourly limit counts them, so it drops one that is too old to
+ * count, or else that of a non-voter, which never delays a voter's removal.
  */
 export function trimRemovals(removals: readonly FinishedRemoval[], wall: number): FinishedRemoval[] {
   if (removals.length <= limits.removals) return [...removals];

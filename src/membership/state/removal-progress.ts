@@ -1,29 +1,29 @@
 import type { FinishedRemoval, RemovalRecord } from '../model/records.ts';
 
-/** What this process knows of the removal in flight beyond `status.removal`. */
+/** What this process knows about the removal in flight, beyond `status.removal`. */
 export interface RemovalAttempt {
   readonly member: string;
   readonly startedAt: string;
   /** When this process first saw the record. */
   readonly seenAt: number;
-  /** When it handed the request over; undefined for a record that it found. */
+  /** When this process sent the request. Undefined for a record that another process wrote. */
   readonly sentAt: number | undefined;
-  /** What the call brought. */
+  /** The store's response, as text. */
   readonly response: string | undefined;
-  /** The store has answered, or nothing was sent: nothing of it can take effect later. */
+  /** The store has responded, or nothing was sent, so the request cannot take effect later. */
   readonly isOver: boolean;
-  /** That it is removed, as soon as it was proven; the record stays until nothing can take effect any more. */
+  /** Set as soon as the removal is verified. The record stays until the request can no longer take effect. */
   readonly proof: FinishedRemoval | undefined;
 }
 
-/** How the record in `status.removal` stands after an observation (removal rule §4): it ends by proof, never by an answer. */
+/** The state of `status.removal` after an observation. Only verification ends it, never the store's response. */
 export type RemovalProgress = { readonly kind: 'none' } | InFlight | Ended;
 
 export interface InFlight extends Known {
   readonly kind: 'inFlight';
-  /** Its time is up, without a proof either way. */
+  /** It has timed out, and neither result is verified. */
   readonly overdue: boolean;
-  /** From when on time alone may end it, monotonic milliseconds. */
+  /** When the request expires, in monotonic milliseconds. */
   readonly until: number;
 }
 
@@ -36,12 +36,12 @@ interface Known {
   readonly attempt: RemovalAttempt;
 }
 
-/** Whether it is proven that the member is none any more; the record only waits until its request can take effect no more. */
+/** Whether the removal is verified, and its record only waits for the request to expire. */
 export function isVerified(removalProgress: RemovalProgress): boolean {
   return removalProgress.kind === 'inFlight' && removalProgress.attempt.proof !== undefined;
 }
 
-/** Whether the removal of this member, not the clean-up of what is left of it, is in flight. */
+/** Whether this member's removal is in flight. A cleanup of its leftover records does not count. */
 export function isBeingRemoved(id: string, removalProgress: RemovalProgress): boolean {
   return (
     removalProgress.kind === 'inFlight' &&

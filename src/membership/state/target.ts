@@ -7,26 +7,26 @@ import { limits } from '../../api/limits.ts';
 import type { Member } from '../model/evidence.ts';
 import type { Context } from './context.ts';
 
-/** T of the rule: a member, or what is left of one in the store's other records. */
+/** A candidate for removal: a member, or its leftover in the store's other records. */
 export interface Target {
   readonly id: string;
-  /** What tells whose pod it is (`Member`). */
+  /** See `Member.name`. */
   readonly name: string;
   readonly kind: 'voter' | 'nonvoter' | 'leftover';
-  /** As configured; `''` where the store shows none. */
+  /** As configured, or `''` if the store shows none. */
   readonly address: string;
-  /** W and o, if the name means one place only. */
+  /** Undefined unless the name maps to exactly one ordinal. */
   readonly podOrdinal: PodOrdinal | undefined;
-  /** `spec.decommission` names it: `honoured` once already, or not yet (`open`). */
+  /** Whether `spec.decommission` lists it, and whether that entry is still `open` or already `honoured`. */
   readonly decommission: 'none' | 'open' | 'honoured';
-  /** The pod that would have to be gone; undefined if its name is not known. */
+  /** The pod that must be absent. Undefined if its name is unknown. */
   readonly pod: string | undefined;
   /**
-   * On what it was last seen alive, where its pod is wanted and is another one by now, in which nobody answers as T: only if
-   * `spec.removal.lostDisks` wants to know.
+   * The volumes on which it was last seen live. Set only if `spec.removal.lostDisks` is Remove, its desired pod has
+   * been replaced, and no pod responds as this member.
    */
   readonly formerDisk?: RememberedDisk | undefined;
-  /** Under which its absence timer is kept. */
+  /** The key of its absence timer. */
   readonly absenceKey: string;
 }
 
@@ -77,7 +77,10 @@ function formerDiskOf(
   return disk && typeof pod === 'object' && pod.uid !== disk.podUid && !responds ? disk : undefined;
 }
 
-/** Of a decommissioned member: the pod that the template gives, else the one of that very name, else none. */
+/**
+ * The pod of a decommissioned member: the one that a template gives, or else the one with the member's name, if that is
+ * a valid pod name.
+ */
 export function decommissionedPod(name: string, settings: Settings): string | undefined {
   const [podOrdinal] = candidateOrdinalsOf(name, settings);
   if (podOrdinal) return podName(podOrdinal.set, podOrdinal.ordinal);
@@ -94,13 +97,13 @@ export function memberTarget({ id, name, suffrage, address }: Member, facts: Fac
 }
 
 /**
- * Ids in the leader's other records that are no members and were not cleaned up yet, not even a moment ago, only beside a
- * committed configuration. None once the list of those is full: one that was forgotten would be cleaned up again and again.
+ * IDs in the leader's other records that are not in its committed configuration and have not been cleaned up. Empty
+ * once `status.leftovers` is full, because an unrecorded cleanup would repeat forever.
  */
 export function leftoverTargets({ facts, settings, raft, state, removalProgress, traits }: Context): readonly Target[] {
   const { leader, committed } = state;
   const done = new Set([...raft.configuration, ...(facts.cluster.status.leftovers ?? [])].map(({ id }) => id));
-  // The status that says so is written by the same pass.
+  // This reconcile has yet to write that cleanup to the status.
   if (removalProgress.kind === 'cleanedUp') done.add(removalProgress.record.member);
   if (!traits.leavesRecords || !leader || !committed) return [];
   if ((facts.cluster.status.leftovers?.length ?? 0) >= limits.leftovers) return [];
@@ -112,8 +115,8 @@ export function leftoverTargets({ facts, settings, raft, state, removalProgress,
 const kinds = { voter: 0, nonvoter: 1, leftover: 2 } as const;
 
 /**
- * Who goes first (removal rule §3): voters, whom the quorum counts, then nonvoters; sets in the order of the spec, of each the highest ordinal;
- * who failed before goes to the back.
+ * Members come before leftovers, and those with fewer failed removals first. Then voters come before non-voters,
+ * because they count toward quorum. Ties go by the order of the spec, then by highest ordinal.
  */
 export function byRemovalOrder({
   settings,

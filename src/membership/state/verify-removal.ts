@@ -12,8 +12,8 @@ import { firstPodNotLive } from '../views/history.ts';
 import type { FinishedRemoval, RemovalRecord } from '../model/records.ts';
 
 /**
- * What passes at most between the first fresh read and the send; a record that was found may have been sent so much
- * later than it was written. Milliseconds.
+ * The longest time between the first uncached read and sending a request. Another process may therefore have sent its
+ * request this long after writing the record. Milliseconds.
  */
 export const fenceWindow = 3000;
 
@@ -37,8 +37,8 @@ export function removalProgressOf(context: Inputs, memory: Memory): RemovalProgr
 }
 
 /**
- * Until when nothing may be sent for the sake of a record that this process found (removal rule §3, "Fence"), even if the
- * record vanishes: whoever wrote it may still act.
+ * Until when nothing may be sent because of another process's record. That process may still act, even if the record
+ * disappears.
  */
 export function quietAfter(removalProgress: RemovalProgress): number {
   return removalProgress.kind === 'inFlight' && removalProgress.attempt.sentAt === undefined
@@ -64,7 +64,7 @@ function progressOfRemoval(context: Inputs, inFlight: InFlight): RemovalProgress
   const { record, attempt } = inFlight;
   const proof = attempt.proof ?? proofOfRemoval(context, inFlight);
   if (proof) {
-    // Else a successor, or a member that joins again, would meet a request that nobody waits for any more.
+    // Keep the record. Otherwise an untracked request could hit a successor, or a member that rejoins.
     if (mayStillAct(context, inFlight)) return { ...inFlight, attempt: { ...attempt, proof }, overdue: false };
     return { kind: 'removed', record, attempt, finished: { ...proof, answer: responseOf(attempt.response) } };
   }
@@ -72,12 +72,15 @@ function progressOfRemoval(context: Inputs, inFlight: InFlight): RemovalProgress
   return finished ? { kind: 'notRemoved', record, attempt, finished } : inFlight;
 }
 
-/** Whoever sent the request has no answer, and its time is not up: it may still take effect, even if all is proven already. */
+/** A request without a response may take effect until it expires, even if the removal is already verified. */
 function mayStillAct({ now }: Inputs, { attempt, until }: InFlight): boolean {
   return !attempt.isOver && now.monotonic < until;
 }
 
-/** The live voters that a proven leader has are a quorum that shows its very configuration: their views need no second look. */
+/**
+ * The live voters of a verified leader are a quorum that shows its configuration, so their views need no separate
+ * check.
+ */
 function proofOfRemoval(context: Inputs, { record, attempt }: InFlight): FinishedRemoval | undefined {
   const { configuration, voters, liveVoters } = context.raft;
   const { leader, committed } = context.state;
@@ -123,7 +126,7 @@ export function finishRemoval(
   };
 }
 
-/** Whose data no member can start on any more, in a store where that is so. */
+/** The removed member's pod, if the store cannot restart a removed member on its old data. */
 function podLeftBehind(member: string, { facts, settings, traits }: Inputs): string | undefined {
   const podOrdinal = podOrdinalOf(nameOf(member, knownMembers(facts, [])), settings);
   return traits.rejoins || !podOrdinal ? undefined : podName(podOrdinal.set, podOrdinal.ordinal);
@@ -139,9 +142,9 @@ export function describeCommit({ leader, term, commitIndex }: CommitProof): stri
 }
 
 /**
- * Terms and commit indexes only grow, so a leader that has not come as far as the record had is one of another cluster: of
- * a first pod that came back empty and bootstrapped itself, say, while nobody else answers. That its configuration lacks
- * the member proves nothing, as long as anybody is left who could be of the first one.
+ * Terms and commit indexes only grow, so a leader that is behind the record belongs to another cluster. For example,
+ * the first pod may have returned empty and bootstrapped itself while no other pod responds. The member's absence from
+ * that configuration is no evidence while any pod could still belong to the original cluster.
  */
 function isBehind(
   { term, commitIndex }: CommitProof,
@@ -152,7 +155,10 @@ function isBehind(
   return isLess && firstPodNotLive(facts, settings, raft) !== undefined;
 }
 
-/** It ends when the id has left the leader's other records and the request is over, or after its time whatever they show. */
+/**
+ * A cleanup ends when the ID has left the leader's other records and the request is over, or else when the request
+ * expires.
+ */
 function progressOfCleanUp(context: Inputs, inFlight: InFlight): RemovalProgress {
   const { record, attempt, until } = inFlight;
   const { leader } = context.state;

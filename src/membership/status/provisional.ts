@@ -19,9 +19,9 @@ const noMargin = {
 } as const;
 
 /**
- * The published status as far as Kubernetes alone refutes it, before anybody is asked: without live voters whose pod is gone,
- * and with its floors raised for those, for a set that shrinks and for pods that are to join. Never lowers a floor; undefined:
- * it is right. `unverifiedPods` are pods of which nobody knows yet what became of their voter.
+ * The published status, corrected from Kubernetes facts before the store is polled. Voters whose pod is deleted are no
+ * longer live, and `minSafeReplicas` rises for them, for a shrinking StatefulSet and for joining pods. It is never
+ * lowered. `unverifiedPods` are pods whose voters are in an unknown state. Undefined if the status needs no correction.
  */
 export function provisionalStatus(
   published: Facts,
@@ -58,14 +58,14 @@ function nameIn({ id, name = id }: MemberRow): string {
   return name;
 }
 
-/** The members as they were last, less those whose pod is not what it was. */
+/** The last known members. A member whose pod has changed does not count as live. */
 function memberNamesIn({ cluster: { status }, sets, pods }: Facts, unverifiedPods: ReadonlySet<string>): MemberNames {
   const { members = [], voters: count = 0, removal, leader } = status;
   const all = members.filter(({ suffrage }) => suffrage === 'Voter');
-  // A member whose removal is in flight is shown until its end is proven, also when it is no voter any more.
+  // A member that is being removed is listed until that is verified, even if it is no longer a voter.
   const voters = all.length > count ? all.filter(({ id }) => id !== removal?.member) : all;
   const live = voters.filter((member) => {
-    // Without a leader `live` says who answers.
+    // Without a leader, `live` only means that the member responds.
     if (leader === undefined || !member.live || member.statefulSet === undefined || member.ordinal === undefined)
       return false;
     const name = podName(member.statefulSet, member.ordinal);
@@ -81,14 +81,14 @@ function memberNamesIn({ cluster: { status }, sets, pods }: Facts, unverifiedPod
 }
 
 /**
- * The published status without live members whose pod has gone since, or is one of `unverifiedPods`: what can be said before the
- * others have been asked. Where they may be too few, or the leader is among those that went, that is doubt, not health.
+ * The published status, with members marked as not live if their pod was deleted since or is in `unverifiedPods`. If
+ * too few voters may remain, or the leader is affected, health becomes Unknown.
  */
 export function withoutUnavailable(facts: Facts, unverifiedPods: ReadonlySet<string>, now: Moment): RaftClusterStatus {
   const { status } = facts.cluster;
   const { members = [], leader, voters = 0, quorum = 0 } = status;
   const unavailable = members.filter((member) => member.live && isGone(member, facts, unverifiedPods));
-  // Without a leader nobody is said to follow one, and the next pass is a matter of a second.
+  // Without a leader the status shows no followers, and the next reconcile is within a second.
   if (unavailable.length === 0 || leader === undefined) return status;
   const names = unavailable.map(labelOf).join(', ');
   const rechecking = `${names} just became unavailable. Rechecking members.`;
@@ -129,7 +129,7 @@ function isGone({ statefulSet, ordinal }: MemberRow, { pods }: Facts, unverified
   return pods.get(pod) === 'absent' || unverifiedPods.has(pod);
 }
 
-/** `status` with `dead` not live any more, in their rows and in those of their sets, and with `finding` as these conditions. */
+/** Marks `dead` as not live in the member and StatefulSet rows, and sets the conditions of `types` to `finding`. */
 function withNotLive(
   {
     members,

@@ -51,20 +51,22 @@ export function renderStatus(
   };
 }
 
-/** Whoever asked for a look sees that it was done. */
+/** Acknowledges a requested reconcile. */
 export function handled({ requestedAt, status }: Facts['cluster']): Pick<RaftClusterStatus, 'lastHandledReconcileAt'> {
   const lastHandledReconcileAt = requestedAt ?? status.lastHandledReconcileAt;
   return lastHandledReconcileAt === undefined ? {} : { lastHandledReconcileAt };
 }
 
-/** The last leader's, also while there is none: by them the next leader is known to lead the same history. */
+/**
+ * Keeps the last leader's term and pod even without a leader. They show whether the next leader has the same history.
+ */
 function leadershipAfter({ state: { leader }, facts }: Context): Pick<RaftClusterStatus, 'term' | 'leaderPodUid'> {
   const { term = '0', leaderPodUid } = facts.cluster.status;
   if (leader) return leader.view.term > 0n ? { term: String(leader.view.term), leaderPodUid: leader.podUid } : {};
   return BigInt(term) > 0n ? { term, ...(leaderPodUid !== undefined && { leaderPodUid }) } : {};
 }
 
-/** Numbers that are known. Without a proven leader nobody knows who lives, unless it is proven that there is none. */
+/** The known counts. Live voters are known only with a verified leader, or if it is verified that there is none. */
 function counts(context: Context): RaftClusterStatus {
   const { raft, state, facts } = context;
   const { voters, quorum, liveVoters, configuration } = raft;
@@ -76,7 +78,7 @@ function counts(context: Context): RaftClusterStatus {
     const { memberId } = state.leader.view;
     const tolerance = faultTolerance(voters.length, liveVoters.length);
     return {
-      // The first that people look at: where an id says nothing, whose pod it is does.
+      // Users read this first, so show the pod's name instead of an opaque ID.
       leader: nameOf(memberId, configuration),
       voters: voters.length,
       liveVoters: liveVoters.length,
@@ -95,7 +97,9 @@ function counts(context: Context): RaftClusterStatus {
   };
 }
 
-/** The removal in flight, those that are finished, and the clean-ups: what the next pass relies on (removal rule §4). */
+/**
+ * The records that the next reconcile relies on: the removal in flight, finished and pending removals, and cleanups.
+ */
 export function recordsAfter(
   context: Context,
 ): Pick<RaftClusterStatus, 'removal' | 'removals' | 'pendingRemovals' | 'leftovers'> {
@@ -118,12 +122,12 @@ export function recordsAfter(
       [...removals.map((known) => withoutReusedPod(known, raft, settings)), ...finished],
       now.wall,
     ),
-    // Of an id that is a member again nothing is left over.
+    // An ID that is a member again is no longer a leftover.
     leftovers: [...leftovers.filter(({ id }) => id !== cleaned[0]?.id), ...cleaned].filter(({ id }) => !isMember(id)),
   };
 }
 
-/** Once a new member has run in the pod, what it holds is not that of the removed one any more. */
+/** Drops the pod from a removal once a new member has run in it, because its data is no longer the removed member's. */
 function withoutReusedPod(removal: FinishedRemoval, { configuration }: RaftState, settings: Settings): FinishedRemoval {
   const { pod, ...rest } = removal;
   const isTaken = configuration.some(({ id, name, neverRan = false }) => {
@@ -138,7 +142,7 @@ function withoutReusedPod(removal: FinishedRemoval, { configuration }: RaftState
   return isTaken ? rest : removal;
 }
 
-/** What autoscalers read, and what the next step goes by; nothing where nobody wants a size. */
+/** The fields for autoscalers and for the next scaling step. Empty unless `spec.replicas` is set. */
 function sizeAfter(
   { facts, settings: { size } }: Context,
   scaling: ScalingPlan | undefined,
@@ -154,7 +158,7 @@ function sizeAfter(
   };
 }
 
-/** An entry is honoured once its id is proven to be no member; it is forgotten when it leaves the spec. */
+/** An entry is honoured once it is verified that no member matches it. It is forgotten when it leaves the spec. */
 function decommissionedAfter({ facts, settings, raft, state, removalProgress }: Context): string[] {
   const before = facts.cluster.status.decommissioned ?? [];
   const removing = knownMembers(facts, []).filter(
@@ -189,11 +193,11 @@ function rowOf(assessment: Assessment, context: Context): MemberRow {
   };
 }
 
-/** Of a member that stays because its pod is wanted: also why it is of no use as it is, and what would cure it. */
+/** For a member that is kept, the message also says why it is not live, and the remedy. */
 function messageOf(assessment: Assessment, context: Context): string {
   const { target, suffrage, refusal } = assessment;
   const { verdict, reason } = refusal;
-  // Who settles says so the same way each time: `removableAt` stands beside it, and events count the repeats.
+  // Keep the `Settling` message constant, so that events count it as a repeat. `removableAt` has the time.
   const message = reason === 'Settling' ? refusal.message : describeVerdict(assessment);
   const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, context) : undefined;
   return [message, why && `The member ${why}.`, memberAdvice(assessment, context)].filter(Boolean).join(' ');

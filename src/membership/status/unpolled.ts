@@ -10,8 +10,8 @@ import { withCondition } from './conditions/conditions.ts';
 import { handled } from './status.ts';
 
 /**
- * A spec that cannot be used (clause `valid`): nobody can be asked, so that nothing is known but what the records say. No
- * step down is safe, and every member known says why nothing happens to it.
+ * The status for an invalid spec. No pod can be queried, so only the records are known. No scale-down is safe, and each
+ * known member shows why it is blocked.
  */
 export function invalidSpecStatus(invalid: string, context: Pick<Context, 'facts' | 'now'>): RaftClusterStatus {
   const { facts, now } = context;
@@ -63,9 +63,9 @@ const suspended = {
 } as const;
 
 /**
- * A suspended RaftCluster is not looked at (removal rule §3): its floors rise to its sizes once, nothing else changes. It
- * keeps the Ready that was known last, so that GitOps tools see it as they did, but once no removal is in flight nothing
- * goes on any more that they could wait for.
+ * The status of a suspended RaftCluster, which is not polled. `minSafeReplicas` rises to the replicas once. Ready keeps
+ * its last value, so that GitOps tools see no change. Reconciling is dropped once no removal is in flight, since they
+ * would wait for it forever.
  */
 export function suspendedStatus(
   { facts, settings, now }: Pick<Context, 'facts' | 'settings' | 'now'>,

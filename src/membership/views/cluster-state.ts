@@ -10,29 +10,29 @@ import type { PodView } from './leadership.ts';
 import { leaderless, problem, whyUnknown } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
 
-/** What is known of the cluster as a whole (clauses `leader` and `agreement`, removal rule §3, and §5 for what is not). */
+/** Whether the cluster has a verified leader. The checks `leaderAccepts` and `viewsAgree` read this. */
 export type ClusterState = WithLeader | WithoutLeader;
 
-/** A leader that q(n) live voters follow. */
+/** A quorum of live voters follows a leader. */
 interface WithLeader {
   readonly leader: PodView;
   readonly problem: undefined;
   /** Why no action may rest on these reads: the configuration is not `committed`, or the store is too slow. */
   readonly disagreement: Problem | undefined;
-  /** The proof that its configuration is committed, while nobody contradicts. */
+  /** The evidence that its configuration is committed. Undefined if a node contradicts it. */
   readonly committed: CommitProof | undefined;
-  /** Who may take members in: it, once it is committed. */
+  /** The leader that may add and promote learners. Set once its configuration is committed. */
   readonly learnerLeader: PodView | undefined;
   readonly quorumHealthy: 'True';
 }
 
 interface WithoutLeader {
   readonly leader: undefined;
-  /** Why there is no proven leader. */
+  /** Why there is no verified leader. */
   readonly problem: Problem;
   readonly disagreement: undefined;
   readonly committed: undefined;
-  /** A leader that does not count yet may do so for want of the pods that it is to take in. */
+  /** A leader that is not trusted yet may need to add the missing pods in order to become trusted. */
   readonly learnerLeader: PodView | undefined;
   readonly quorumHealthy: 'False' | 'Unknown';
 }
@@ -40,17 +40,20 @@ interface WithoutLeader {
 /** A node that still claims a lower term after so long is a second cluster, not an ex-leader. Milliseconds. */
 export const staleClaimGrace = 1000;
 
-/** Whether a leader is proven, step by step; the first that fails says why there is none, or why it cannot be relied on yet. */
+/**
+ * Verifies the leader step by step. The first step that fails says why there is none, or why it cannot be relied on
+ * yet.
+ */
 export function clusterState(
   facts: Facts,
   settings: Settings,
   raft: RaftState,
   staleClaims: ReadonlyMap<string, number>,
 ): ClusterState {
-  // 1. All that answer are of one cluster, and at most one of them claims to lead.
+  // 1. All responding nodes belong to one cluster, and at most one claims leadership.
   const split = splitBrain(raft, staleClaims);
   if (split) return withoutLeader(split, split.reason === 'SplitBrain' ? 'False' : 'Unknown');
-  // 2. The claim counts: of a pod that is still there, under its own name, and the node names itself.
+  // 2. The claim counts: its pod still exists, has the expected name, and reports itself as the leader.
   const { leader, claims } = raft;
   if (claims.highest && !leader) return withoutLeader(unusableClaim(claims.highest, raft), 'Unknown');
   if (!leader) {
@@ -59,13 +62,13 @@ export function clusterState(
   }
   // 3. A quorum of live voters follows it, itself included.
   if (!isFollowed(raft, leader)) return withoutLeader(notFollowed(facts, settings, raft, leader), 'Unknown');
-  // 4. Nobody contradicts, and its configuration is proven committed.
+  // 4. No node contradicts it, and its configuration is verified as committed.
   const disagreement = contradiction(raft, leader) ?? uncommitted(raft, leader);
   const committed = disagreement ? undefined : raft.proof;
   const data = dataProblem(facts, settings, raft);
   const learnerLeader = data ? undefined : committed && leader;
   if (data?.reason === 'SplitBrain') return withoutLeader(data, 'False');
-  // 5. It leads the history that was known, or nobody is left who could hold that.
+  // 5. It has the known history, or no pod remains that could hold that history.
   const other = lostHistory(facts, settings, raft, leader);
   if (other) return withoutLeader(other, 'Unknown', learnerLeader);
   // 6. After a sign of another history, the voters hold the same data.
@@ -74,7 +77,7 @@ export function clusterState(
   return { leader, problem: undefined, disagreement: unreliable, committed, learnerLeader, quorumHealthy: 'True' };
 }
 
-/** By a quorum of live voters, itself included. */
+/** Whether a quorum of live voters, including the leader, follows it. */
 export function isFollowed({ liveVoters, quorum }: RaftState, { view }: PodView): boolean {
   return liveVoters.includes(view.memberId) && liveVoters.length >= quorum;
 }
@@ -90,12 +93,12 @@ function withoutLeader(why: Problem, quorumHealthy: 'False' | 'Unknown', learner
   };
 }
 
-/** The key under which a lesser claim is remembered. */
+/** The key of a claim in `Memory.staleClaims`. */
 export function claimKey({ pod, podUid, view }: PodView): string {
   return `${pod}/${podUid}/${view.term}`;
 }
 
-/** The claims of lower terms than the highest, which an ex-leader gives up within moments. */
+/** Leadership claims in terms below the highest. A former leader gives these up within moments. */
 export function staleClaimsIn({ claims: { claimants } }: RaftState): readonly PodView[] {
   const [first, ...others] = claimants;
   return others.filter(({ view }) => first !== undefined && view.term < first.view.term);
@@ -133,7 +136,7 @@ function splitBrain(
 
 const splitBrainRemedy = 'Stop the pods of the wrong cluster. No member is removed until then.';
 
-/** A first pod that bootstrapped itself is known by its one voter. */
+/** The voter count reveals a first pod that bootstrapped itself. */
 function describeClaim(view: View): string {
   const { term, configuration } = view;
   const voters = configuration.filter(({ suffrage }) => suffrage === 'Voter').length;
@@ -175,9 +178,10 @@ function notFollowed(facts: Facts, settings: Settings, raft: RaftState, leader: 
 }
 
 /**
- * Somebody who is in its own configuration follows another leader: it lags, or it belongs to a cluster whose leader does
- * not answer. An empty first pod that bootstrapped itself is a proven leader of one voter, and this is all that tells: this,
- * and a log that holds entries of a later term than the leader's (Raft thesis §3.6: a leader's log is the newest).
+ * Finds a node that is in its own configuration but follows another leader. It lags, or belongs to a cluster whose
+ * leader does not respond. An empty first pod that bootstrapped itself is a verified leader of one voter. Only such a
+ * node reveals that, or a log with entries from a later term than the leader's (Raft thesis §3.6: a leader's log is the
+ * newest).
  */
 function contradiction({ views, configuration }: RaftState, leader: PodView): Problem | undefined {
   const others = views.flatMap(({ view }) =>

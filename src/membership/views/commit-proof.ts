@@ -2,20 +2,22 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Member, Reading, View } from '../model/evidence.ts';
 import type { PodView } from './leadership.ts';
 
-/** What showed that a configuration is committed. */
+/** The evidence that a configuration is committed. */
 export interface CommitProof {
   readonly leader: string;
   readonly term: bigint;
-  /** The commit index that passed an earlier last log index. */
+  /** The commit index that reached an earlier last log index. */
   readonly commitIndex: bigint;
 }
 
 /**
- * Commit proof (removal rule §2): reads A, B and C of one leader in one term with one configuration, B begun after A
- * ended, C being B or later, with C's commit index at or past B's last log index. hashicorp/raft fills a view in the
- * order last log index, commit index, configuration, so one read alone may show indexes older than its configuration.
- * Reads before one that showed another configuration do not count: what a leader shows now it may have appended since.
- * Where a quorum vouched for the answer itself, that one is enough. `hasEarlierRead`: an earlier round was read A.
+ * Verifies that the leader's configuration is committed. It needs reads A, B and C of one leader, in one term and with
+ * one configuration. B begins after A ends, C is B or later, and C's commit index is at least B's last log index.
+ *
+ * One read is not enough: hashicorp/raft reads the last log index, the commit index and the configuration in that
+ * order, so the indexes may be older than the configuration. Reads before one with another configuration do not count,
+ * since the leader may have appended the current one afterwards. A linearizable read suffices by itself. With
+ * `hasEarlierRead`, an earlier poll serves as read A.
  */
 export function verifyCommit(
   readings: readonly Reading[],
@@ -44,9 +46,10 @@ export function verifyCommit(
 }
 
 /**
- * The same by one read of each: a quorum of voters holds the configuration, each in a log whose newest entry is of the leader's
- * term. What a leader has on a quorum of logs, up to an entry of its own term, is committed (Raft thesis §3.6.2). `live` are the
- * views of live voters: they show the leader's configuration. One voter alone proves nothing by one answer.
+ * Verifies the same from one read of each voter: a quorum holds the configuration, each in a log that ends in the
+ * leader's term. Entries that a quorum holds, up to one of the leader's own term, are committed (Raft thesis §3.6.2).
+ * `live` are the views of live voters, which show the leader's configuration. A single response from a single voter is
+ * not enough.
  */
 export function verifyReplicated(leader: View, live: readonly View[], quorum: number): CommitProof | undefined {
   const ends = live
@@ -58,7 +61,7 @@ export function verifyReplicated(leader: View, live: readonly View[], quorum: nu
   return { leader: leader.memberId, term: leader.term, commitIndex };
 }
 
-/** Whether `view` is one of the same leader in the same term. */
+/** Whether `view` comes from the same leader in the same term. */
 export function isSameLeadership(leader: View, view: View): boolean {
   return view.role === 'Leader' && view.memberId === leader.memberId && view.term === leader.term;
 }
@@ -75,8 +78,8 @@ export function sameConfiguration(a: readonly Member[], b: readonly Member[]): b
 }
 
 /**
- * Whether the status tells that this leader showed these members in this term before: a read of its configuration that
- * ended before this round began.
+ * Whether the status records this leader with these members in this term. That counts as a read of its configuration
+ * that ended before this poll began.
  */
 export function wasSeenInEarlierPoll(status: RaftClusterStatus, { podUid, view }: PodView): boolean {
   const { term, leaderPodUid, members = [] } = status;

@@ -14,10 +14,10 @@ import { ordinalIn } from './responses.ts';
 import { volumeOf } from './volumes.ts';
 
 /**
- * Terms only grow, and each has one leader at most. So one in an earlier term than was known, or in that term in another pod,
- * leads another history: a restored backup, or a cluster that some pods have founded anew, while the data is with those that
- * do not answer. It counts once nobody is left who could hold the other one: every pod that exists or is wanted is a live
- * member.
+ * Terms only grow, and each has at most one leader. A leader in an earlier term than the recorded one, or in that term
+ * in another pod, therefore has another history. It may be a restored backup, or a new cluster that some pods started
+ * while the data is on pods that do not respond. It is accepted once no pod could hold the old history: every existing
+ * or desired pod is a live member.
  */
 export function lostHistory(
   facts: Facts,
@@ -39,7 +39,7 @@ export function lostHistory(
   return problem('ViewsDisagree', message);
 }
 
-/** The first pod that exists or is wanted, and whose member is not live: it may hold another history. */
+/** The first existing or desired pod whose member is not live. It may hold another history. */
 export function firstPodNotLive(
   facts: Facts,
   { statefulSets, namespace }: Settings,
@@ -51,7 +51,6 @@ export function firstPodNotLive(
     .find((pod) => pod !== undefined);
 }
 
-/** The same of one set. */
 function firstNotLiveIn(
   { set, template }: MemberSet,
   { sets, pods }: Facts,
@@ -66,7 +65,7 @@ function firstNotLiveIn(
   const known = sets.get(set);
   if (typeof known === 'object') {
     const end = known.start + known.replicas;
-    // However many are wanted, it ends with the first that is not live.
+    // Stops at the first pod that is not live, however large `replicas` is.
     let ordinal = known.start;
     while (ordinal < end && !isOutside(ordinal)) ordinal++;
     if (ordinal < end) outside.push(ordinal);
@@ -94,8 +93,8 @@ export function dataProblem(facts: Facts, settings: Settings, raft: RaftState): 
   const { liveVoters, configuration } = raft;
   const labels = (ids: readonly string[]) => ids.map((id) => labelIn(configuration, id)).join(', ');
   if (comparison.kind === 'different') {
-    const who = `The data of ${labels(comparison.members)} differs from that of ${labels([comparison.reference])}`;
-    return problem('SplitBrain', `${who}. Do not delete any PVC: either side may hold the only copy (${runbook}).`);
+    const difference = `The data of ${labels(comparison.members)} differs from that of ${labels([comparison.reference])}`;
+    return problem('SplitBrain', `${difference}. Do not delete any PVC: either side may hold the only copy (${runbook}).`);
   }
   const { voters, required } = openCheck(facts, settings, raft);
   const open = uncompared(voters, comparison);
@@ -182,7 +181,7 @@ function replacedVolumes(facts: Facts, settings: Settings): readonly string[] {
   });
 }
 
-/** Terms only grow, and each has one leader at most. */
+/** Terms only grow, and each has at most one leader. */
 function isOtherTerm({ cluster }: Facts, { leader }: RaftState): boolean {
   const { term, leaderPodUid } = cluster.status;
   if (!leader || term === undefined) return false;

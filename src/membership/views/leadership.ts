@@ -10,10 +10,10 @@ export interface PodView {
   readonly respondedAt: number;
 }
 
-/** Who claims to lead, the highest term first. */
+/** The nodes that claim leadership, highest term first. */
 export interface Claims {
   readonly claimants: readonly PodView[];
-  /** The only one of the highest term; undefined if nobody claims, or two do in one term. */
+  /** The only claim in the highest term. Undefined if there is none, or if two share that term. */
   readonly highest: PodView | undefined;
 }
 
@@ -25,32 +25,35 @@ export function claimsAmong(views: readonly PodView[]): Claims {
   return { claimants, highest: second?.view.term === first?.view.term ? undefined : first };
 }
 
-/** A claim holds together when the node names itself as the leader and is in its own configuration. */
+/** A claim is coherent if the node reports itself as the leader and is in its own configuration. */
 export function isCoherentClaim(view: View): boolean {
   return view.leaderId === view.memberId && isInOwnConfiguration(view);
 }
 
-/** The term of the newest entry of its log; where the store does not tell, its own, which no entry can pass. */
+/** The term of its last log entry. If the store does not report that, the node's term, which is an upper bound. */
 export function newestTerm({ lastLogTerm, term }: View): bigint {
   return lastLogTerm ?? term;
 }
 
-/** The index of the newest entry of its log; where the store does not tell, that of the newest committed one, which it has. */
+/** The index of its last log entry. If the store does not report that, the commit index, which is a lower bound. */
 export function newestIndex({ lastLogIndex, commitIndex }: View): bigint {
   return lastLogIndex ?? commitIndex;
 }
 
-/** Only a quorum can vouch for what the node says: it tells nothing of its log by which its answers could be compared. */
+/** The node reports no log position by which its responses could be compared, so only a quorum read can verify them. */
 export function needsQuorumRead({ lastLogIndex }: View): boolean {
   return lastLogIndex === null;
 }
 
-/** Whether a claim to lead can be held against another. One that no quorum vouches for, though it could, is an old leader's. */
+/**
+ * Whether a leadership claim can contradict another. If the store has quorum reads, an unconfirmed claim is a former
+ * leader's.
+ */
 export function isCredibleClaim(view: View): boolean {
   return view.confirmed || !needsQuorumRead(view);
 }
 
-/** Of a node that is not in its own configuration nothing is concluded (removal rule §3, "Never"). */
+/** No conclusion is drawn from a node that is not in its own configuration. */
 export function isInOwnConfiguration(view: View): boolean {
   return view.configuration.some((member) => member.id === view.memberId);
 }

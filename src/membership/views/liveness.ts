@@ -3,10 +3,12 @@ import type { Reading, View } from '../model/evidence.ts';
 import { newestIndex } from './leadership.ts';
 import type { PodView } from './leadership.ts';
 
-/** A member whose last contact with the leader, plus the age of its answer, is older than this is not live. Milliseconds. */
+/**
+ * A member is not live if its last contact with the leader, plus the age of its response, exceeds this. Milliseconds.
+ */
 const contactLimit = 2000;
 
-/** Why a member that answers is not live, in words for people. */
+/** Why a responding member is not live, for messages. */
 export const notLiveMessages = {
   forwarded: 'only forwards requests to the leader',
   noLeader: 'has no leader',
@@ -21,8 +23,8 @@ export const notLiveMessages = {
 export type NotLiveReason = keyof typeof notLiveMessages;
 
 /**
- * Judges one member against the leader (removal rule §2, "live voter"); `undefined`: it is live. `reads` are the readings
- * of the leader's pod. A view asked for before any read of this leader ended says nothing of its log yet: `askAgain`.
+ * Why a member is not live, or undefined if it is. `reads` are the readings of the leader's pod. A view that was
+ * requested before any read of this leader ended may not show whether the member lags: `needsNewerRead`.
  */
 export function notLiveReasonOf(
   counted: PodView,
@@ -44,7 +46,7 @@ export function notLiveReasonOf(
   return loggedBehind(counted, leader, reads);
 }
 
-/** One without a vote whose store lets it show neither configuration nor contact. No quorum rests on it. */
+/** A non-voter that reports neither a configuration nor leader contact. No quorum depends on it. */
 function isSilentLearner({ configuration, memberId }: View, leader: View): boolean {
   const known = leader.configuration.find(({ id }) => id === memberId);
   return configuration.length === 0 && known !== undefined && known.suffrage !== 'Voter';
@@ -81,8 +83,8 @@ function loggedBehind(
 }
 
 /**
- * Whether a log that ended there then had already reached what the leader shows as committed in a read begun since: it had not
- * committed more before.
+ * Whether `index` is at least the leader's commit index in a later read. The leader cannot have committed more before
+ * that.
  */
 function hadReached(index: bigint, queriedAt: number, leader: View, reads: readonly Reading[]): boolean {
   return reads.some(

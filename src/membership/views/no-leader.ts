@@ -9,7 +9,7 @@ import type { Settings } from '../model/settings.ts';
 import type { RaftState } from './raft-state.ts';
 import { quorumOf } from './quorum.ts';
 
-/** Something that keeps the cluster as a whole from being relied on. */
+/** Why the cluster as a whole cannot be relied on. */
 export interface Problem {
   readonly reason: Reason;
   readonly message: string;
@@ -20,8 +20,8 @@ export function problem(reason: Reason, message: string): Problem {
 }
 
 /**
- * Nobody claims to lead. Proven (removal rule §5) only when so many voters are gone, sealed, or answer that they have no
- * leader, that no quorum can be elsewhere.
+ * Diagnoses a cluster in which no node claims leadership. The loss is verified only if so many voters are deleted,
+ * sealed or without a leader that no quorum can exist elsewhere.
  */
 export function leaderless(
   facts: Facts,
@@ -62,7 +62,10 @@ function describeMissing({ configuration, missing, sealed, removed }: Leaderless
     .join('');
 }
 
-/** Why nothing can be proven (removal rule §5, "Unknown is not dead"): the cause that a person should look at first. */
+/**
+ * Why the state of the cluster is unknown, which never counts as dead. Returns the cause that a user should check
+ * first.
+ */
 export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): Problem {
   const missing = missingSets(facts, settings);
   if (missing !== undefined) return missing;
@@ -85,7 +88,7 @@ export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): P
   return firstReadFailure(raft) ?? noResponse(facts, raft);
 }
 
-/** Absence is told before deletion: the one lasts. */
+/** A missing StatefulSet is reported before one that is being deleted, because that state lasts. */
 function missingSets(facts: Facts, { statefulSets, namespace }: Settings): Problem | undefined {
   const sets = statefulSets.map(({ set }) => ({ set, found: facts.sets.get(set) }));
   const absent = sets.filter(({ found }) => found === 'absent');
@@ -100,7 +103,9 @@ function missingSets(facts: Facts, { statefulSets, namespace }: Settings): Probl
   return deleted.length > 0 ? problem('TargetMissing', `${named(deleted)} is being deleted.`) : undefined;
 }
 
-/** No set of the spec is known to want a pod. One that is being deleted wants none, whatever its spec says. */
+/**
+ * No StatefulSet of the spec is known to desire a pod. One that is being deleted desires none, regardless of its spec.
+ */
 export function isHibernating(facts: Facts, settings: Settings): boolean {
   return settings.statefulSets.every(({ set: name }) => {
     const set = facts.sets.get(name);
@@ -108,7 +113,7 @@ export function isHibernating(facts: Facts, settings: Settings): boolean {
   });
 }
 
-/** A leader outside the spec that all but one of a quorum follow: the one is itself. */
+/** A leader outside the spec that, counting itself, has a quorum of followers. */
 function unmanagedLeader(settings: Settings, { views, quorum, configuration }: RaftState): Named | undefined {
   return views
     .flatMap(({ view: { leaderId: id, leaderName } }) =>
@@ -118,7 +123,7 @@ function unmanagedLeader(settings: Settings, { views, quorum, configuration }: R
     .find(({ id }) => views.filter(({ view }) => view.leaderId === id).length >= quorum - 1);
 }
 
-/** The failures that a person can mend stand before those that may pass. */
+/** Failures that a user can fix come before those that may be transient. */
 const reasons = [
   ['unauthorized', 'AdminUnauthorized'],
   ['forbidden', 'AdminForbidden'],
@@ -155,7 +160,7 @@ function firstReadFailure({ newest }: RaftState): Problem | undefined {
   return undefined;
 }
 
-/** What a driver or a node said, so that more can follow it. */
+/** Ends a driver's or node's message with a full stop, so that more text can follow. */
 function sentence(text: string): string {
   return /[.?!]$/.test(text) ? text : `${text}.`;
 }
@@ -174,7 +179,7 @@ function noResponse(facts: Facts, { views, leader }: RaftState): Problem {
   );
 }
 
-/** What is known of each voter, by ID, while no node leads. No action rests on this alone. */
+/** What is known of each voter, by ID, while there is no leader. No action rests on this alone. */
 export interface LeaderlessVoters extends Pick<RaftState, 'configuration' | 'voters' | 'quorum' | 'absentVoters'> {
   /** A member shows the configuration. Otherwise the voters are the last known ones. */
   readonly isShown: boolean;
@@ -202,7 +207,7 @@ export function leaderlessVoters(facts: Facts, settings: Settings, raft: RaftSta
   const responding = [...views.map(({ memberId }) => memberId), ...cutOff];
   const noLeader = isShown ? views.filter(({ leaderId }) => leaderId === null).map(({ memberId }) => memberId) : [];
   const withoutLeader = [...noLeader, ...cutOff];
-  // If nobody reports on the cluster, silence may only mean that the operator cannot reach the pods.
+  // If no node reports on the cluster, silence may only mean that the operator cannot reach the pods.
   const missing =
     isShown || cutOff.length > 0
       ? voters.filter((id) => !responding.includes(id))

@@ -1,9 +1,9 @@
-/** The votes needed among `voters` voters: floor(n/2)+1. Raft thesis, §3. Of no voters: 1, which nobody can give. */
+/** The votes needed for a majority of `voters` (Raft thesis §3). For no voters it is 1, which can never be met. */
 export function quorumOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-/** How many more live voters may be lost before there is no leader; negative: so many are missing. */
+/** How many more live voters can be lost without losing quorum. If negative, how many are missing for a quorum. */
 export function faultTolerance(voters: number, liveVoters: number): number {
   return liveVoters - quorumOf(voters);
 }

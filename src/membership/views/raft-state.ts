@@ -12,28 +12,34 @@ import { quorumOf } from './quorum.ts';
 import type { Settings } from '../model/settings.ts';
 import { nameOf } from '../model/identity.ts';
 
-/** What the answers of one admin round amount to, before anything is asked about a single member. */
+/** What the responses of one poll show about the Raft cluster, before any single member is assessed. */
 export interface RaftState extends Responses {
-  /** When the responses were judged, in monotonic milliseconds. */
+  /** When the responses were evaluated, in monotonic milliseconds. */
   readonly at: number;
-  /** Whoever claims to lead, counted or not: a claim that does not count can still contradict one that does. */
+  /** Every leadership claim. One from a view that does not count can still contradict one that does. */
   readonly claims: Claims;
-  /** The claim of the highest term, if it counts and holds together; whether voters follow it is another matter. */
+  /**
+   * The claim with the highest term, if its view counts and is coherent. `clusterState` verifies that voters follow it.
+   */
   readonly leader: PodView | undefined;
-  /** The leader's, or without one that of the answering voter with the newest log; empty if nobody shows one. */
+  /**
+   * The leader's configuration, or else that of the responding voter with the newest log. Empty if no node shows one.
+   */
   readonly configuration: readonly Member[];
   readonly voters: readonly string[];
   readonly quorum: number;
-  /** That the configuration is the leader's, and committed. */
+  /** The evidence that the configuration is the leader's, and is committed. */
   readonly proof: CommitProof | undefined;
-  /** Of every counted view, by member id, why it is not live; `undefined`: it is. Empty without a leader. */
+  /**
+   * For each view that counts, by member ID: why the member is not live, or undefined if it is. Empty without a leader.
+   */
   readonly notLiveReasons: ReadonlyMap<string, NotLiveReason | undefined>;
   /** Live members of any suffrage. */
   readonly live: ReadonlySet<string>;
   readonly liveVoters: readonly string[];
-  /** L of the rule: live voters whose pod is not Terminating. */
+  /** Live voters whose pod is not Terminating. */
   readonly stayingVoters: ReadonlySet<string>;
-  /** Voters whose pod is 404, by member id. */
+  /** IDs of the voters whose pod returns 404. */
   readonly absentVoters: ReadonlySet<string>;
 }
 
@@ -80,13 +86,12 @@ export function buildRaftState(facts: Facts, settings: Settings, now: number): R
   };
 }
 
-/** Whether the pod is known to be on its way out. */
 export function isTerminating({ pods }: Pick<Facts, 'pods'>, name: string): boolean {
   const pod = pods.get(name);
   return pod !== undefined && pod !== 'absent' && pod.terminating;
 }
 
-/** As the answering voter with the highest (last log term, last log index) sees it. */
+/** The configuration of the responding voter with the highest last log term, then last log index. */
 function newestConfiguration(views: readonly PodView[]): readonly Member[] {
   const [newest] = views
     .map(({ view }) => view)

@@ -4,19 +4,22 @@ import type { PodView } from './leadership.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 
-/** The answers of one admin round, sorted by whether they count. In the order of the pods' names, so that texts stay put. */
+/** The responses of one poll, grouped by whether they count. Sorted by pod name, so that messages are stable. */
 export interface Responses {
-  /** The newest reading of each pod that still is the one that was asked. */
+  /** The latest reading of each pod that has not been replaced since it was queried. */
   readonly newest: ReadonlyMap<string, Reading>;
-  /** The views that count: of a pod that still is the one that was asked, under the name that its member should have. */
+  /** The views that count: the pod has not been replaced, and reports its expected member name. */
   readonly views: readonly PodView[];
-  /** Views under another name. */
+  /** Views that report an unexpected name. */
   readonly misnamed: readonly PodView[];
-  /** Views of pods that are gone or were replaced since they were asked, or whose member was removed: they prove nobody alive, but may contradict. */
+  /**
+   * Views of pods that were deleted or replaced since, or whose member was removed. They show no member as live, but
+   * may contradict a leader.
+   */
   readonly stale: readonly PodView[];
 }
 
-/** `expected`: what `expectedNames` says of these facts. */
+/** `expected` is the result of `expectedNames` for these facts. */
 export function classifyResponses(facts: Facts, expected: ReadonlyMap<string, string>): Responses {
   const listed = listedIn(facts.readings);
   const newest = new Map<string, Reading>();
@@ -37,7 +40,7 @@ export function classifyResponses(facts: Facts, expected: ReadonlyMap<string, st
   return { newest, views, misnamed, stale };
 }
 
-/** Pods of the spec's sets, whether they exist or not: pod name to the name that its member has by its set's template. */
+/** The expected member name for each pod of the spec's StatefulSets, whether or not the pod exists. */
 export function expectedNames(facts: Pick<Facts, 'pods'>, settings: Settings): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   for (const pod of facts.pods.keys()) {
@@ -47,7 +50,7 @@ export function expectedNames(facts: Pick<Facts, 'pods'>, settings: Settings): R
   return names;
 }
 
-/** The same of one pod; undefined: it is named like none of these sets. */
+/** The expected member name for one pod. Undefined if it belongs to no StatefulSet of the spec. */
 export function expectedName(pod: string, { statefulSets, namespace }: Settings): string | undefined {
   let name: string | undefined;
   for (const { set, template } of statefulSets) {
@@ -57,7 +60,7 @@ export function expectedName(pod: string, { statefulSets, namespace }: Settings)
   return name;
 }
 
-/** A node that shows no configuration may not know what the others call it. */
+/** A node that shows no configuration may not know its own name. */
 function withName(reading: Reading, listed: readonly Member[]): Reading {
   const { result } = reading;
   if (result.kind !== 'view' || result.view.name !== '') return reading;
@@ -65,7 +68,7 @@ function withName(reading: Reading, listed: readonly Member[]): Reading {
   return { ...reading, result: { ...result, view: { ...result.view, name } } };
 }
 
-/** A member that was removed may answer until it ends, and nobody can say any more what it was called. */
+/** A removed member may respond until it exits, and no configuration has its name any more. */
 function wasRemoved({ result }: Reading, listed: readonly Member[], { cluster }: Facts): boolean {
   if (result.kind !== 'view' || result.view.name !== '') return false;
   const { memberId } = result.view;

@@ -8,7 +8,7 @@ import type { Settings } from '../model/settings.ts';
 /** What became of a member's volume. `kept`: its PVCs predate some moment. `replaced`: they are all newer. */
 export type VolumeState = 'kept' | 'replaced' | 'deleted' | 'unknown';
 
-/** Judges a member's PVCs against `moment`, in wall milliseconds. Without a moment, only their deletion is known. */
+/** Compares a member's PVCs with `moment`, in wall milliseconds. Without a moment, only their deletion is known. */
 export function volumeOf(member: Named, moment: number | undefined, facts: Facts, settings: Settings): VolumeState {
   // The operator's clock may be behind the API server's, but what it observed came after the RaftCluster was created.
   const earliest = Number(parseTime(facts.cluster.createdAt));

@@ -13,7 +13,10 @@ export interface LearnerStep extends Step {
   readonly pod: string;
 }
 
-/** For a pod that the StatefulSet has already. A leader whose history is not trusted yet may need this pod to become so. */
+/**
+ * For a pod that the StatefulSet already has. A leader whose history is not trusted yet may need this pod to become
+ * trusted.
+ */
 export const addLearnerChecks = [
   ...permissionChecks,
   ...stabilityChecks,

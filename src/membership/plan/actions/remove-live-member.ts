@@ -14,7 +14,7 @@ import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/co
 import { stepDownChecks } from '../step/checks.ts';
 import { planRemoval } from './remove-member.ts';
 
-/** The removal checks that do not ask for the pod to be gone. They apply to every removal. */
+/** The removal checks that do not require the pod to be gone. They apply to every removal. */
 export const removableChecks = [
   ['identity', ofMember(identity)],
   ['leaderAccepts', ofMember(leaderAccepts)],

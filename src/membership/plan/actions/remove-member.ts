@@ -22,7 +22,7 @@ export function planRemoval(target: Target, context: Context, holder: string): R
       holder,
       phase: target.kind === 'leftover' ? 'CleaningUp' : 'Removing',
       ...(target.kind === 'nonvoter' && { suffrage: 'Nonvoter' }),
-      // The pod of all others is gone.
+      // Any other member has no desired pod.
       ...(isDesired(target.podOrdinal, context.facts) && (target.formerDisk ? { lostDisk: true } : { planned: true })),
       ...expiryOfUnpublished(target, leader.view, context),
       startedAt: formatMilliTime(now.wall),

@@ -62,7 +62,7 @@ function minSafeReplicas({ to }: Step, { set, setRows }: ScalingContext): Refusa
 /** How long the guard takes to see a new status. Milliseconds. */
 const guardLag = 100;
 
-/** The guard judges the operator's request by the stored status, so the lower limit must be stored first. */
+/** The guard checks the operator's request by the stored status, so the lower limit must be stored first. */
 function minSafePublished({ to }: Step, { set, context }: ScalingContext): Refusal | undefined {
   const { facts, settings, now } = context;
   const stored = facts.cluster.status.statefulSets?.find(({ name }) => name === set.name);

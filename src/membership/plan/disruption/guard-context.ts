@@ -40,7 +40,7 @@ export function runningPod(name: string, { pods }: Pick<Facts, 'pods'>): PodFact
   return typeof pod === 'object' && !pod.terminating ? pod : undefined;
 }
 
-/** Not Ready, and it reported nothing about the store in this round. */
+/** Not Ready, and it reported nothing about the store in this poll. */
 export function isDown({ name, ready }: PodFacts, { readings }: Pick<Facts, 'readings'>): boolean {
   return ready !== true && !readings.some(({ pod, result }) => pod === name && result.kind === 'view');
 }

@@ -152,7 +152,9 @@ interface Readiness {
   readonly canTakeOver: () => boolean;
 }
 
-/** What else claims these members, and what to do. A budget on non-voters alone is no conflict. */
+/**
+ * Which other budget or RaftCluster covers these members, and the remedy. A budget on non-voters alone is no conflict.
+ */
 function budgetConflict(
   { own, others }: KnownBudgets,
   members: readonly Member[],

@@ -41,9 +41,9 @@ function isNotLive({ name }: PodFacts, { desired }: GuardContext): boolean {
 }
 
 /**
- * A pod that started a cluster of its own keeps any leader from being verified. It may go if the other responses alone show a
- * leader with a quorum. Its followers must be a majority of the selected voters, or of those that are not
- * clusters of one. Otherwise the stray pod would count as a quorum.
+ * A pod that started a cluster of its own keeps any leader from being verified. It may be replaced if the other
+ * responses alone show a leader with a quorum. That leader's followers must be a majority of the selected voters, or of
+ * those that are not clusters of one. Otherwise the stray pod would count as a quorum.
  */
 function isOutsideQuorum({ name }: PodFacts, { desired, own, context }: GuardContext): boolean {
   const { facts, settings, raft, now } = context;
@@ -66,7 +66,7 @@ function isOutsideQuorum({ name }: PodFacts, { desired, own, context }: GuardCon
   });
 }
 
-/** Too many voters are out for a quorum to exist anywhere, and this pod says itself that it is in none. */
+/** Too many voters are down for a quorum to exist anywhere, and this pod itself reports that it has no leader. */
 function hasNoQuorum({ name }: PodFacts, { context: { state, raft } }: GuardContext): boolean {
   const isVerified = state.problem?.reason === 'QuorumLost' || state.problem?.reason === 'NoLeader';
   return isVerified && reportsNoLeader(raft.newest.get(name)?.result);

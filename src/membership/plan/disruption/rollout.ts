@@ -140,7 +140,7 @@ function planTransfer(step: RolloutStep, guarded: GuardContext): Wait | { action
   const requestedAt = transferRequestedAt(leader.view.memberId, memory);
   if (now.monotonic < requestedAt + electionTime) return { until: requestedAt + electionTime };
   if (now.monotonic < requestedAt + transferRetryAfter) return undefined;
-  // A pod that is up to date does not have to pass leadership on again.
+  // Prefer an updated pod, which will not have to transfer leadership again.
   const isUpdated = ({ set, ordinal }: { readonly set: string; readonly ordinal: number }) =>
     runningPod(podName(set, ordinal), facts)?.revision === step.set.revision;
   const [transfer] = successorsOf(leader.view.memberId, guarded)

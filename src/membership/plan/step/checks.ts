@@ -100,7 +100,8 @@ function setsStable({ to }: Step, scaling: ScalingContext): Refusal | undefined 
     if (!set || set.deleting) return waiting(`StatefulSet ${target.set} does not exist or is being deleted.`);
     if (acceptedSets.get(set.name)?.uid !== set.uid) return notAccepted(set, scaling);
     const isSeen = set.observedGeneration >= set.generation;
-    // A pod without a vote never becomes Ready. It holds up a rolling update until it is deleted, or added and promoted.
+    // A pod that is not a voter never becomes Ready. It holds up a rolling update until it is deleted, or added and
+    // promoted.
     const unblocksRollout =
       lastPodOf(set) === leavingPod(facts, settings) || (set === scaling.set && to === set.replicas);
     const isRolling = rollingIn(set, facts, settings) > 0 && !unblocksRollout;
@@ -166,8 +167,8 @@ function minVotersKept(_: Step, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
   const left = raft.voters.length - 1;
   if (member?.suffrage !== 'Voter' || left >= settings.minVoters) return undefined;
-  const who = labelOf(member.target);
-  return blocked(`Removing ${who} would leave ${left} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
+  const label = labelOf(member.target);
+  return blocked(`Removing ${label} would leave ${left} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
 }
 
 /** A step down whose removal would be blocked must not start. */
@@ -187,7 +188,7 @@ function leaderCanStop(step: Step, scaling: ScalingContext): Refusal | undefined
   return traits.idBoundToVolume && isLeader ? allLive(step, scaling) : undefined;
 }
 
-/** The member must be removable right away. Otherwise it would count as a dead voter until the budget allows. */
+/** The member must be removable right away. Otherwise it would count as a dead voter until the hourly limit allows. */
 function withinHourlyLimit(_: Step, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
   return member && fromRemoval(hourlyLimit(member.target, scaling.context));

@@ -7,9 +7,9 @@ import { quorumOf } from '../../views/quorum.ts';
 import type { Finding, ScalingRecord } from '../../model/records.ts';
 
 /**
- * With who else gives this set a size, again and again. Once the operator has changed the size, managed fields do not show
- * it any more. It is forgotten when that tool writes the set and leaves the size as it is, or when a person asks for a look:
- * one that has been given the same number may have nothing to write.
+ * Records which other tool keeps setting the replicas of this StatefulSet. Managed fields no longer show that once the
+ * operator has scaled it. The entry is dropped when that tool writes the StatefulSet without changing the replicas, or
+ * when a user requests a reconcile: a tool that was given the same number may have nothing to write.
  */
 export function withRelease(
   record: ScalingRecord,
@@ -23,7 +23,9 @@ export function withRelease(
   return isRequested || hasWritten ? rest : record;
 }
 
-/** That a tool may put its own, smaller size back in one step, where no quorum would be left and no guard stops it. */
+/**
+ * Warns that a tool may restore its own smaller size in one step, which would break quorum while no guard prevents it.
+ */
 export function contestOf(
   set: SetFacts,
   { released }: ScalingRecord,
@@ -46,7 +48,7 @@ export function contestOf(
   return { status: 'True', reason: 'SizeOwnedElsewhere', message };
 }
 
-/** Autoscalers write under the name of the program that they are a part of. */
+/** Autoscalers write under the name of the program that hosts them. */
 function nameOf(manager: string): string {
   return manager === 'kube-controller-manager' ? 'An autoscaler' : manager;
 }

@@ -31,7 +31,7 @@ export function nextPodOf({ name, start, replicas }: SetFacts): string {
   return podName(name, start + replicas);
 }
 
-/** The member of the last pod, if it has one. Of several with its name, the live one. */
+/** The member of the last pod, if it has one. If several share its name, the live one. */
 export function lastMember({ set, assessments }: ScalingContext): Assessment | undefined {
   const own = assessments.filter(({ target: { podOrdinal } }) => {
     return podOrdinal?.set === set.name && podName(podOrdinal.set, podOrdinal.ordinal) === lastPodOf(set);

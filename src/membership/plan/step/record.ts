@@ -19,7 +19,7 @@ interface Continued {
 /** After a change of `spec.replicas`, a new StatefulSet or a requested reconcile, scaling starts from the current size. */
 export function continueRecord(
   set: SetFacts,
-  { replicas: wanted }: DesiredSize,
+  { replicas: desired }: DesiredSize,
   context: Pick<Context, 'facts' | 'memory' | 'now'>,
 ): Continued {
   const { cluster } = context.facts;
@@ -28,24 +28,26 @@ export function continueRecord(
   const isKnown = scaling?.statefulSet === set.name && scaling.uid === set.uid;
   const known = isKnown ? withRelease(current(scaling, context), set, isRequested) : undefined;
   const at = formatMilliTime(context.now.wall);
-  if (known?.replicas === set.replicas) return ours({ ...known, wanted, finishedAt: known.finishedAt ?? at });
+  if (known?.replicas === set.replicas) return ours({ ...known, wanted: desired, finishedAt: known.finishedAt ?? at });
   if (known?.finishedAt === undefined && known?.from === set.replicas) {
-    if (mayStillApply(known, set, wanted, context)) return ours({ ...known, wanted });
+    if (mayStillApply(known, set, desired, context)) return ours({ ...known, wanted: desired });
     // If the StatefulSet reaches that size later, another client has scaled it.
     const { from: replicas, ...closed } = known;
-    return ours({ ...closed, wanted, replicas, finishedAt: at });
+    return ours({ ...closed, wanted: desired, replicas, finishedAt: at });
   }
-  if (known?.wanted === wanted && set.replicas !== wanted && !isRequested) {
-    // Should the set return to where our step led, then by somebody else's doing.
+  if (known?.wanted === desired && set.replicas !== desired && !isRequested) {
+    // Drop `from`: if the StatefulSet returns to that size, another client has scaled it.
     const { from: _, ...record } = known;
     return { record, isForeign: true };
   }
   const { name: statefulSet, uid, replicas } = set;
-  const found = { statefulSet, uid, wanted, replicas, startedAt: at, finishedAt: at, ...carriedOver(known) };
+  const found = { statefulSet, uid, wanted: desired, replicas, startedAt: at, finishedAt: at, ...carriedOver(known) };
   return ours(withRelease(found, set));
 }
 
-/** Without `stopsAt`, which is worked out anew, and without a learner change that can no longer take effect. */
+/**
+ * The record without `stopsAt`, which is computed again, and without a learner change that can no longer take effect.
+ */
 function current(stored: ScalingRecord, { memory }: Pick<Context, 'memory'>): ScalingRecord {
   const { admission, stopsAt: _, ...record } = stored;
   return admission && memory.learnerChange?.isOver === false ? { ...record, admission } : record;
@@ -65,7 +67,7 @@ function mayStillApply(
   return Math.sign(desired - from) === to - from || startedAt > formatMilliTime(now.wall - stepLifetime);
 }
 
-/** What the next record takes over. */
+/** The fields that the next record inherits. */
 function carriedOver(record: ScalingRecord | undefined): Pick<ScalingRecord, 'removedMembers' | 'released'> {
   const { removedMembers, released } = record ?? {};
   return { ...(removedMembers && { removedMembers }), ...(released && { released }) };
@@ -129,7 +131,7 @@ function revisionThatReadded(scaling: ScalingContext): string | undefined {
   if (deleted && isDeletedByUs && successorOf(deleted)?.suffrage === 'Voter') return set.revision;
   const removal = plannedRemoval(facts, settings);
   const pod = facts.pods.get(lastPodOf(set));
-  // Unless the pod is to go, it is meant to become a member again.
+  // Unless the pod is being scaled away, it is meant to become a member again.
   if (!removal || typeof pod !== 'object' || desired >= set.replicas) return undefined;
   return successorOf(removal) && pod.revision;
 }

@@ -17,7 +17,7 @@ export function renderConditions(findings: Findings, guard: Finding | undefined)
   const ongoing = failing
     ? undefined
     : (overdue(findings.scaling) ?? reconciliation(findings) ?? resizing(findings.scaling));
-  // Of a size that cannot be reached a person has to hear, but the cluster is well.
+  // An unreachable size needs a user's attention, but the cluster is still Ready.
   const isStuck =
     ongoing !== undefined && (ongoing.reason === 'ScalingBlocked' || ongoing.reason === 'ScalingOverruled');
   const [reconciling, stalled] = isStuck
@@ -56,7 +56,7 @@ function resizing(scaling: ScalingPlan | undefined): Finding | undefined {
   return { ...scaling.finding, status: 'True' };
 }
 
-/** `conditions` with one of them set to what was found now; undefined: it does not apply. */
+/** `conditions` with one type set to `finding`, or removed if that is undefined. */
 export function withCondition(
   conditions: readonly Condition[],
   type: ConditionType,

@@ -4,12 +4,12 @@ import type { SetRow } from '../../assess/min-safe-replicas.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 
-/** What a pass found, for the conditions to sum up. */
+/** The results of a reconcile, which the conditions summarise. */
 export interface Findings {
   readonly context: Context;
   readonly assessments: readonly Assessment[];
   readonly absentees: readonly Absentee[];
   readonly setRows: readonly SetRow[];
-  /** Undefined: the spec wants no size. */
+  /** Undefined unless `spec.replicas` is set. */
   readonly scaling: ScalingPlan | undefined;
 }

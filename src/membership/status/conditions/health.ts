@@ -20,8 +20,8 @@ interface Parts {
 }
 
 /**
- * What people see first, `kubectl get raft`: the reason of the first that is not well; while all are, what is going on. A
- * cluster that is stalled is not ready. Whatever it says, it names the voters that are to come back.
+ * The condition that `kubectl get raft` shows. Its reason is that of the first unhealthy condition, or else of the work
+ * in progress. A stalled cluster is not Ready. The message always names the voters that are expected back.
  */
 export function readiness(findings: Findings, parts: Parts): Finding {
   const finding = summary(findings, parts);
@@ -52,7 +52,7 @@ function summary(findings: Findings, { health, sync, stalled, reconciling }: Par
   return { ...health, reason: 'VoterNotLive', message: `${health.message} Losing one more voter will break quorum.` };
 }
 
-/** Voters that are not live although there is a leader, and whose pods are wanted. */
+/** Voters with desired pods that are not live, although there is a leader. */
 function missingVoters({ context, assessments }: Findings): readonly Assessment[] {
   if (!context.state.leader) return [];
   return assessments.filter(
@@ -60,7 +60,7 @@ function missingVoters({ context, assessments }: Findings): readonly Assessment[
   );
 }
 
-/** A leader, and live voters ≥ q(n). */
+/** True if a quorum of live voters follows a leader. */
 export function quorumHealth({ context, assessments }: Findings): Finding {
   const { raft, state } = context;
   if (state.leader) {
@@ -76,7 +76,7 @@ export function quorumHealth({ context, assessments }: Findings): Finding {
   return { status: state.quorumHealthy, reason, message: `${message}${adviceOn(reason, context)}` };
 }
 
-/** What a person can do that the problem itself does not say. */
+/** The remedy, if the problem's own message has none. */
 function adviceOn(reason: Reason, { facts, settings, raft }: Context): string {
   if (reason === 'QuorumLost') return ` ${quorumLostAdvice(facts, settings, raft)}`;
   if (reason === 'AdminUnauthorized' || reason === 'AdminForbidden') return ` ${lockoutAdvice(facts, settings)}`;
@@ -84,10 +84,10 @@ function adviceOn(reason: Reason, { facts, settings, raft }: Context): string {
   return loss === undefined ? '' : ` ${loss}`;
 }
 
-/** Why a wanted pod that is no member will not become one without somebody's help, or has yet to. */
+/** The causes for which a desired pod is still joining, or cannot join without help. */
 const strayReasons: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldData', 'CrashLooping']);
 
-/** No member is gone for good, and every in-range pod that says it is clustered is a member. */
+/** True if no member is dead, and every desired pod that reports being clustered is a member. */
 export function membersSync({ context, assessments, absentees }: Findings): Finding {
   const { state, removalProgress } = context;
   if (!state.leader) return { status: 'Unknown', ...state.problem };
@@ -112,10 +112,10 @@ export function membersSync({ context, assessments, absentees }: Findings): Find
     : { status: 'True', reason: 'InSync', message: 'There are no dead members, and every clustered pod is a member.' };
 }
 
-/** Of whom more is going on than of the others. */
+/** Verdicts, from least to most advanced. */
 const progress: readonly string[] = ['Waiting', 'Removing'];
 
-/** What becomes of those that are to go: of the one that is furthest. */
+/** The next step for the dead member whose removal is most advanced. */
 function nextStep(dead: readonly Assessment[]): string {
   const steps = dead
     .toSorted((a, b) => progress.indexOf(b.refusal.verdict) - progress.indexOf(a.refusal.verdict))
@@ -123,7 +123,7 @@ function nextStep(dead: readonly Assessment[]): string {
   return steps.slice(0, 1).join('');
 }
 
-/** Every set whose highest in-range ordinal exists and is not protected may lose one pod. */
+/** True if every StatefulSet whose highest ordinal is not protected can lose one pod. */
 export function scaleDownSafety({ context: { state, raft }, setRows }: Findings): Finding {
   if (!state.leader) return { status: 'Unknown', ...state.problem };
   const tight = setRows.filter(({ row, mayShrink }) => mayShrink && row.minSafeReplicas >= row.replicas);

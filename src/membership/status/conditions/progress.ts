@@ -17,8 +17,8 @@ import type { Finding } from '../../model/records.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 
 /**
- * A member should go, or cannot be judged, and a clause forbids it. One whose pod is wanted is not meant to go, unless its disk
- * is lost.
+ * True if a check blocks a member that should be removed, or that cannot be assessed. A member with a desired pod
+ * counts only if its disk is lost.
  */
 export function removalBlocked({ context, assessments }: Findings): Finding {
   const [first, ...others] = assessments.filter(
@@ -31,10 +31,10 @@ export function removalBlocked({ context, assessments }: Findings): Finding {
   return { status: 'True', reason, message: `${labelOf(first.target)}: ${message}${more}` };
 }
 
-/** After so long of proven failures the operator says that it does not get on by itself. Milliseconds. */
+/** How long removals may keep failing before the operator reports `Stalled`. Milliseconds. */
 export const stallAfter = 600_000;
 
-/** What does not get on by itself, and that no pod that comes back would cure: a person has to change something. */
+/** A problem that neither time nor a returning pod resolves. A user must change something. */
 export function stall(context: Context): Finding | undefined {
   const { facts, settings, memory, now, traits } = context;
   const conflict = conflictIn(facts, settings);
@@ -59,7 +59,7 @@ export function stall(context: Context): Finding | undefined {
   );
 }
 
-/** A set of whose pods none that answers has the id that its template gives: the template is wrong. */
+/** Reports a wrong template: pods of the StatefulSet respond, but none with the expected ID. */
 function misnamedSet({ settings: { statefulSets }, raft: { views, misnamed } }: Context): string | undefined {
   for (const { set, template } of statefulSets) {
     const stranger = misnamed.find(({ pod }) => ordinalIn(set, pod) !== undefined);
@@ -70,7 +70,7 @@ function misnamedSet({ settings: { statefulSets }, raft: { views, misnamed } }: 
   return undefined;
 }
 
-/** Lost disks are to be noticed, and of one nobody can ever know. The cluster is well, but a person has to hear of it. */
+/** Lost disks should be detected, but one disk can never be read. The cluster is healthy, but a user must know. */
 export function disksUnseen({ facts: { disks } }: Context): Finding | undefined {
   const unseen = [...(disks?.pods.values() ?? [])].find((disk) => 'unknown' in disk && disk.isLasting);
   if (!unseen || !('unknown' in unseen)) return undefined;
@@ -87,7 +87,7 @@ function stalled(reason: StalledReason, message: string): Finding {
   return { status: 'True', reason, message };
 }
 
-/** Something goes on that will end by itself. */
+/** Work in progress that completes without a user. */
 export function reconciliation({ context: { removalProgress, facts }, assessments }: Findings): Finding | undefined {
   const having = (verdict: Verdict) => assessments.filter(({ refusal }) => refusal.verdict === verdict);
   const [first, ...others] = [...having('Removing'), ...having('Waiting')];

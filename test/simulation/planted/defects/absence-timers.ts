@@ -72,8 +72,9 @@ export const sightingDefects: readonly Defect[] = [
       },
       {
         file: kubernetesChecks,
-        find: '/** Out of range and absent for at least `delay`',
-        replace: 'const wallTimes = new Map<string, number>();\n\n/** Out of range and absent for at least `delay`',
+        find: '/**\n * Passes once the pod has been out of range and absent for the removal delay, across at least two observations\n * (`AbsenceTimer`).\n */',
+        replace:
+          'const wallTimes = new Map<string, number>();\n\n/**\n * Passes once the pod has been out of range and absent for the removal delay, across at least two observations\n * (`AbsenceTimer`).\n */',
       },
     ],
     likely: '44b',
