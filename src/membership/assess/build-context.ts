@@ -39,7 +39,7 @@ export function buildContext(
   const staleClaims = rememberClaims(raft, before);
   const state = clusterState(facts, settings, raft, staleClaims);
   const acceptedSets = new Map(
-    settings.statefulSets.map((target) => [target.set, acceptStatefulSet(target, facts, raft, state)]),
+    settings.statefulSets.map((memberSet) => [memberSet.set, acceptStatefulSet(memberSet, facts, raft, state)]),
   );
   const context = { facts, settings, raft, state, acceptedSets, traits, now };
   const removalProgress = removalProgressOf(context, before);

@@ -31,7 +31,7 @@ interface Margin {
  * The smallest `replicas` to which this StatefulSet alone can be scaled in one step. The remaining live voters must be
  * a quorum of all voters, including those about to join. Returns `set.replicas` if no smaller count qualifies.
  */
-export function minSafeReplicas(set: SetFacts, target: MemberSet, margin: Margin, namespace: string): number {
+export function minSafeReplicas(set: SetFacts, memberSet: MemberSet, margin: Margin, namespace: string): number {
   const { voters, live, joining, leaving, rolling, minVoters } = margin;
   const spare = live.size - quorumOf(voters.length + joining) - rolling;
   const isLeaving = leaving === podName(set.name, set.start + set.replicas - 1);
@@ -39,8 +39,8 @@ export function minSafeReplicas(set: SetFacts, target: MemberSet, margin: Margin
   let cut = 0;
   while (safe > 0 && cut <= spare) {
     const ordinal = set.start + safe - 1;
-    const name = memberNameFor(target.template, { set: set.name, ordinal }, namespace);
-    if (voters.includes(name) && target.protectedOrdinals.has(ordinal)) break;
+    const name = memberNameFor(memberSet.template, { set: set.name, ordinal }, namespace);
+    if (voters.includes(name) && memberSet.protectedOrdinals.has(ordinal)) break;
     if (live.has(name)) cut++;
     if (cut > spare || voters.length - cut < minVoters) break;
     safe--;
@@ -71,7 +71,7 @@ export interface MemberNames {
  * then. A desired ordinal without a member counts as joining, whether or not its pod exists.
  */
 export function marginOf(names: MemberNames, facts: Facts, settings: Settings): Margin | undefined {
-  const sets = settings.statefulSets.map((target) => knownSet(target, facts)).filter((set) => set !== undefined);
+  const sets = settings.statefulSets.map((memberSet) => knownSet(memberSet, facts)).filter((set) => set !== undefined);
   const isKnown = settings.statefulSets.every(({ set }) => facts.sets.has(set));
   if (!isKnown || sets.some((set) => isShrinking(set, facts.pods))) return undefined;
   const desired = sets.reduce((sum, { replicas }) => sum + replicas, 0);
@@ -151,26 +151,26 @@ export function setRows(context: Context): readonly SetRow[] {
   const margin = safeMargin(context);
   const live = liveMembers(context);
   const voters = knownMembers(facts, configuration).filter(({ suffrage }) => suffrage === 'Voter');
-  return settings.statefulSets.map((target) => {
-    const set = knownSet(target, facts);
-    const known = acceptedSets.get(target.set);
-    const own = voters.filter(({ name }) => podOrdinalOf(name, settings)?.set === target.set);
-    const size = set ? sizeOf(set) : lastKnownSize(target, context);
+  return settings.statefulSets.map((memberSet) => {
+    const set = knownSet(memberSet, facts);
+    const known = acceptedSets.get(memberSet.set);
+    const own = voters.filter(({ name }) => podOrdinalOf(name, settings)?.set === memberSet.set);
+    const size = set ? sizeOf(set) : lastKnownSize(memberSet, context);
     const { replicas } = size;
     const warning = set && scaleDownWarning(set, context);
     const row = {
-      name: target.set,
+      name: memberSet.set,
       ...(known?.uid !== undefined && { uid: known.uid }),
       ...(known?.confirmedMemberId !== undefined && { confirmedMemberId: known.confirmedMemberId }),
       ...size,
       voters: own.length,
       liveVoters: own.filter(({ id }) => live.has(id)).length,
-      minSafeReplicas: set && margin ? minSafeReplicas(set, target, margin, settings.namespace) : replicas,
+      minSafeReplicas: set && margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : replicas,
       ...(warning !== undefined && { scaleDownWarning: warning }),
     };
     return {
       row,
-      mayShrink: set !== undefined && replicas > 0 && !target.protectedOrdinals.has(set.start + replicas - 1),
+      mayShrink: set !== undefined && replicas > 0 && !memberSet.protectedOrdinals.has(set.start + replicas - 1),
     };
   });
 }

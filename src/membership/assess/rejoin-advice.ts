@@ -200,6 +200,6 @@ export function scaleDownWarning(
 }
 
 export function memberNameOf(set: SetFacts, ordinal: number, { settings }: Pick<TemplateInputs, 'settings'>): string {
-  const target = settings.statefulSets.find((each) => each.set === set.name);
-  return memberNameFor(String(target?.template), { set: set.name, ordinal }, settings.namespace);
+  const memberSet = settings.statefulSets.find((each) => each.set === set.name);
+  return memberNameFor(String(memberSet?.template), { set: set.name, ordinal }, settings.namespace);
 }

@@ -26,7 +26,7 @@ export function podOrdinalsOf(name: string, settings: Settings): readonly PodOrd
   const known = ordinalCache.get(settings, () => new RecentCache(maxCachedNames));
   return known.get(name, () =>
     settings.statefulSets
-      .map((target) => ordinalInSet(target, name, settings.namespace))
+      .map((memberSet) => ordinalInSet(memberSet, name, settings.namespace))
       .filter((podOrdinal) => podOrdinal !== undefined),
   );
 }
@@ -99,7 +99,7 @@ function patternOf(template: string, namespace: string): string {
 export function podInAddress(member: Pick<Member, 'address'>, settings: Settings): string | undefined {
   const label = /^[^.:/[\]]+/.exec(member.address)?.[0] ?? '';
   const set = /^(.+)-(?:0|[1-9]\d*)$/.exec(label)?.[1];
-  return set !== undefined && settings.statefulSets.some((target) => target.set === set) ? label : undefined;
+  return set !== undefined && settings.statefulSets.some((memberSet) => memberSet.set === set) ? label : undefined;
 }
 
 /** What to do about a pod whose member has this name. Every template contains the ordinal, so without it none can fit. */

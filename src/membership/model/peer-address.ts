@@ -45,9 +45,9 @@ function withoutForeign(view: View, { address: home }: Member, settings: Setting
 /** The pod of the spec that an address names. Its domain comes twice, since each StatefulSet may have its own Service. */
 function locate({ address }: Member, { statefulSets, namespace }: Settings) {
   const [, pod = '', set = '', ordinal, service = '', rest] = podAddress.exec(address) ?? [];
-  const target = statefulSets.find((each) => each.set === set);
-  if (!target) return undefined;
-  const name = memberNameFor(target.template, { set, ordinal: Number(ordinal) }, namespace);
+  const memberSet = statefulSets.find((each) => each.set === set);
+  if (!memberSet) return undefined;
+  const name = memberNameFor(memberSet.template, { set, ordinal: Number(ordinal) }, namespace);
   return { pod, name, domains: [service + rest, service.replace(set, '{statefulSet}') + rest] };
 }
 

@@ -17,20 +17,21 @@ export interface AcceptedStatefulSet {
  * template.
  */
 export function acceptStatefulSet(
-  target: MemberSet,
+  memberSet: MemberSet,
   facts: Facts,
   raft: RaftState,
   state: ClusterState,
 ): AcceptedStatefulSet {
-  const { uid, confirmedMemberId } = facts.cluster.status.statefulSets?.find(({ name }) => name === target.set) ?? {};
-  const set = facts.sets.get(target.set);
+  const { uid, confirmedMemberId } =
+    facts.cluster.status.statefulSets?.find(({ name }) => name === memberSet.set) ?? {};
+  const set = facts.sets.get(memberSet.set);
   if (set === undefined || set === 'absent') return { uid, confirmedMemberId };
   const isReplaced = uid !== undefined && uid !== set.uid;
   if (isReplaced && !(state.committed && isFullyLive(set, facts, raft))) return { uid, confirmedMemberId };
   const isConfirmed =
-    (!isReplaced && confirmedMemberId === target.template) ||
+    (!isReplaced && confirmedMemberId === memberSet.template) ||
     raft.views.some(({ pod }) => ownerOf(pod, facts) === set.uid);
-  return { uid: set.uid, confirmedMemberId: isConfirmed ? target.template : undefined };
+  return { uid: set.uid, confirmedMemberId: isConfirmed ? memberSet.template : undefined };
 }
 
 /** The StatefulSet has at least one replica, and each desired pod is a live member. */

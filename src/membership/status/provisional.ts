@@ -34,10 +34,10 @@ export function provisionalStatus(
   const { statefulSets: rows = [], conditions = [] } = status;
   const margin = marginOf(memberNamesIn(facts, unverifiedPods), facts, settings);
   const raised = rows.map((row) => {
-    const target = settings.statefulSets.find(({ set }) => set === row.name);
-    const set = target && knownSet(target, facts);
+    const memberSet = settings.statefulSets.find(({ set }) => set === row.name);
+    const set = memberSet && knownSet(memberSet, facts);
     if (!set) return row;
-    const minSafe = margin ? minSafeReplicas(set, target, margin, settings.namespace) : set.replicas;
+    const minSafe = margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : set.replicas;
     if (minSafe <= row.minSafeReplicas) return row;
     const { start: _start, ...rest } = row;
     return { ...rest, ...sizeOf(set), minSafeReplicas: minSafe };

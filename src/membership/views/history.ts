@@ -47,7 +47,7 @@ export function firstPodNotLive(
 ): string | undefined {
   const names = new Set(configuration.filter(({ id }) => live.has(id)).map(({ name }) => name));
   return statefulSets
-    .map((target) => firstNotLiveIn(target, facts, (name) => names.has(name), namespace))
+    .map((memberSet) => firstNotLiveIn(memberSet, facts, (name) => names.has(name), namespace))
     .find((pod) => pod !== undefined);
 }
 
@@ -94,7 +94,10 @@ export function dataProblem(facts: Facts, settings: Settings, raft: RaftState): 
   const labels = (ids: readonly string[]) => ids.map((id) => labelIn(configuration, id)).join(', ');
   if (comparison.kind === 'different') {
     const difference = `The data of ${labels(comparison.members)} differs from that of ${labels([comparison.reference])}`;
-    return problem('SplitBrain', `${difference}. Do not delete any PVC: either side may hold the only copy (${runbook}).`);
+    return problem(
+      'SplitBrain',
+      `${difference}. Do not delete any PVC: either side may hold the only copy (${runbook}).`,
+    );
   }
   const { voters, required } = openCheck(facts, settings, raft);
   const open = uncompared(voters, comparison);

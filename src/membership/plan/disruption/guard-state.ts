@@ -183,7 +183,7 @@ function adviceOn(other: OtherBudget, needed: number, facts: Facts, settings: Se
     return `Keep it: ${store.name} pods also hold data outside the Raft log, which a budget for quorum does not protect.`;
   const replicas = statefulSets
     .filter(({ set }) => other.pods.some((pod) => ordinalIn(set, pod) !== undefined))
-    .reduce((sum, target) => sum + (knownSet(target, facts)?.replicas ?? 0), 0);
+    .reduce((sum, memberSet) => sum + (knownSet(memberSet, facts)?.replicas ?? 0), 0);
   if (other.expectedPods > Math.max(replicas, other.pods.length))
     return 'It also protects pods of other workloads. Keep it, and exclude the voters from its selector.';
   if (!isReplaced)

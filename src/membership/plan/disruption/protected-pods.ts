@@ -23,7 +23,7 @@ export function protectedPods(
   const nonVoters = settings.store.capabilities.promotesLearners ? [] : podsOfMembers(members, settings);
   const joining = settings.statefulSets
     .filter(({ set }) => known.some((pod) => ordinalIn(set, pod) !== undefined))
-    .flatMap((target) => knownSet(target, facts) ?? [])
+    .flatMap((memberSet) => knownSet(memberSet, facts) ?? [])
     .flatMap(desiredPodsOf)
     .filter((pod) => !nonVoters.includes(pod));
   return [...new Set([...known, ...joining])]
@@ -55,15 +55,15 @@ export function podsOfMembers(members: readonly Member[], settings: Settings): r
  * pods keep running after `--cascade=orphan`.
  */
 export function isScaledAway(pod: string, facts: Facts, { statefulSets }: Settings): boolean {
-  return !statefulSets.some((target) => {
-    const set = knownSet(target, facts);
-    const ordinal = ordinalIn(target.set, pod);
+  return !statefulSets.some((memberSet) => {
+    const set = knownSet(memberSet, facts);
+    const ordinal = ordinalIn(memberSet.set, pod);
     return ordinal !== undefined && (set === undefined || inRange(set, ordinal));
   });
 }
 
 export function isInKnownSet(pod: string, facts: Facts, { statefulSets }: Settings): boolean {
   return statefulSets.some(
-    (target) => ordinalIn(target.set, pod) !== undefined && knownSet(target, facts) !== undefined,
+    (memberSet) => ordinalIn(memberSet.set, pod) !== undefined && knownSet(memberSet, facts) !== undefined,
   );
 }

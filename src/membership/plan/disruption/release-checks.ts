@@ -13,20 +13,30 @@ export interface ReleaseCheck {
   /** Whether there is positive evidence that replacing this pod cannot cost a quorum. */
   readonly applies: (pod: PodFacts, guarded: GuardContext) => boolean;
   /** How long the evidence must last, in milliseconds. */
-  readonly patience: number;
+  readonly minDuration: number;
   /** Completes "Pod arc-0 …". */
   readonly evidence: string;
 }
 
 /** Longer than an election, and than a restarted pod takes to catch up or restore quorum. Milliseconds. */
-const patience = 30_000;
+const minDuration = 30_000;
 
 /** The only ways in which a rollout replaces a protected pod without charging the budget, in order of preference. */
 export const releaseChecks: readonly ReleaseCheck[] = [
-  { name: 'stopped', applies: (pod, { context }) => isStopped(pod, context), patience: 0, evidence: 'is not running' },
-  { name: 'notLive', applies: isNotLive, patience, evidence: 'is not a live voter' },
-  { name: 'outsideQuorum', applies: isOutsideQuorum, patience, evidence: 'does not follow the leader of the quorum' },
-  { name: 'noQuorum', applies: hasNoQuorum, patience, evidence: 'has no leader, and quorum is lost' },
+  {
+    name: 'stopped',
+    applies: (pod, { context }) => isStopped(pod, context),
+    minDuration: 0,
+    evidence: 'is not running',
+  },
+  { name: 'notLive', applies: isNotLive, minDuration, evidence: 'is not a live voter' },
+  {
+    name: 'outsideQuorum',
+    applies: isOutsideQuorum,
+    minDuration,
+    evidence: 'does not follow the leader of the quorum',
+  },
+  { name: 'noQuorum', applies: hasNoQuorum, minDuration, evidence: 'has no leader, and quorum is lost' },
 ];
 
 /** The kubelet reports that no container runs, or not the one that declares the admin port. A stopped sidecar is not enough. */

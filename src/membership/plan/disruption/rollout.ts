@@ -106,12 +106,12 @@ function planRelease(steps: readonly RolloutStep[], guarded: GuardContext): Roll
   if (wait) return { step, ...wait };
   const key = `${step.pod.uid} ${check.name}`;
   const releaseTimer = memory.releaseTimer?.key === key ? memory.releaseTimer : { key, since: now.monotonic };
-  const until = releaseTimer.since + check.patience;
+  const until = releaseTimer.since + check.minDuration;
   const evidence = `Pod ${step.pod.name} ${check.evidence}.`;
   if (now.monotonic < until)
     return {
       step,
-      message: `${evidence} It is replaced if that lasts ${check.patience / 1000}s.`,
+      message: `${evidence} It is replaced if that lasts ${check.minDuration / 1000}s.`,
       until,
       releaseTimer,
     };

@@ -212,8 +212,8 @@ const rolloutDefects = [
   }),
   defect('releases a pod at once without a leader', 'an election is no outage', '52j', {
     file: 'src/membership/plan/disruption/release-checks.ts',
-    find: 'const patience = 30_000;',
-    replace: 'const patience = 0;',
+    find: 'const minDuration = 30_000;',
+    replace: 'const minDuration = 0;',
   }),
   defect(
     'releases a pod that has no PVC',
