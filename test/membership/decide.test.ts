@@ -9,7 +9,7 @@ import type { Action, Confirmed } from '../../src/membership/model/action.ts';
 import type { Executor } from '../../src/controller/execute/executor.ts';
 
 describe('a confirmed action', () => {
-  test('comes from uncached reads only, and the compiler knows', () => {
+  test('comes only from uncached reads, which the types enforce', () => {
     const world = scaledDown().settled();
     const { memory, environment } = world;
     const cached = decide(world.observe(), memory, world.now(), environment).action;
@@ -32,7 +32,7 @@ describe('a confirmed action', () => {
 });
 
 describe('the order of candidates', () => {
-  test('is voters, then nonvoters; sets as in the spec, of each the highest ordinal', () => {
+  test('is voters, then non-voters, by the order of the spec and then by highest ordinal', () => {
     const world = cluster().set('arc').voters(3).set('brc', { replicas: 1 }).voters(1, 'brc');
     for (const id of ['brc-4', 'arc-3', 'arc-10', 'arc-9']) world.member(id);
     world.member('brc-7', 'Nonvoter').member('arc-11', 'Staging').leader('arc-0');
@@ -47,14 +47,14 @@ describe('the order of candidates', () => {
     expect(order).toEqual(['arc-10', 'arc-9', 'arc-3', 'brc-4', 'arc-11', 'brc-7']);
   });
 
-  test('puts whoever failed before at the back', () => {
+  test('puts members with failed removals last', () => {
     const world = scaledDown().settled();
     world.send();
     world.after(20_010).pass();
     expect(world.after(3_600_000).pass().removal?.id).toBe('arc-3');
   });
 
-  test('takes ids without a place in their own order', () => {
+  test('sorts members without an ordinal by ID', () => {
     const ids = ['m', 'x', 'a'];
     const world = cluster().set('arc', { replicas: 5 }).voters(5).spec({ decommission: ids });
     for (const id of ids) world.member(id);
@@ -67,7 +67,7 @@ describe('the order of candidates', () => {
     expect(order).toEqual(['a', 'm', 'x']);
   });
 
-  test('takes decommissioned ids that have no place last', () => {
+  test('puts decommissioned IDs without an ordinal last', () => {
     const world = cluster()
       .set('arc')
       .voters(4)
@@ -82,7 +82,7 @@ describe('the order of candidates', () => {
 describe('an invalid spec', () => {
   const invalid = () => scaledDown().facts({ invalid: 'spec.members: is empty' });
 
-  test('sends nothing, knows nothing, says why, and waits for an event', () => {
+  test('sends nothing, reports Unknown with the cause, and waits for an event', () => {
     const world = scaledDown().settled();
     world.pass();
     const { status, removal, requeueAt } = world.facts({ invalid: 'spec.members: is empty' }).pass();
@@ -115,7 +115,7 @@ describe('an invalid spec', () => {
 });
 
 describe('a suspended RaftCluster', () => {
-  test('is not looked at: the floors rise once, nothing else changes', () => {
+  test('is not polled, and only raises minSafeReplicas once', () => {
     const world = cluster().set('arc').voters(3);
     const before = world.pass().status;
     expect(before.statefulSets?.[0]?.minSafeReplicas).toBe(2);
@@ -129,7 +129,7 @@ describe('a suspended RaftCluster', () => {
     expect(world.scale('arc', 5).pass().status).toEqual(status);
   });
 
-  test('says nothing of being on its way any more, once no removal is in flight', () => {
+  test('drops Reconciling once no removal is in flight', () => {
     const types = (world: Cluster) => world.pass().status.conditions?.map(({ type }) => type);
     const world = scaledDown().settled();
     world.send();
@@ -139,7 +139,7 @@ describe('a suspended RaftCluster', () => {
     expect(types(world)).not.toContain('Reconciling');
   });
 
-  test('that was never looked at shows its sizes', () => {
+  test('that was never reconciled shows its replicas', () => {
     const world = cluster().set('arc').missing('brc').spec({ suspend: true });
     expect(world.pass().status.statefulSets).toEqual([
       { name: 'arc', replicas: 3, voters: 0, liveVoters: 0, minSafeReplicas: 3 },
@@ -147,7 +147,7 @@ describe('a suspended RaftCluster', () => {
     ]);
   });
 
-  test('still proves the end of a removal in flight, and only that', () => {
+  test('only verifies a removal that is in flight', () => {
     const world = scaledDown().settled();
     world.send();
     const { requeueAt, status } = world.spec({ suspend: true }).after(100).pass();
@@ -163,7 +163,7 @@ describe('a suspended RaftCluster', () => {
     expect(ended.status.conditions?.at(-1)).toMatchObject({ type: 'Suspended', status: 'True' });
   });
 
-  test('goes on where it stopped', () => {
+  test('continues where it stopped when resumed', () => {
     const world = scaledDown().settled();
     world.spec({ suspend: true }).pass();
     expect(
@@ -221,7 +221,7 @@ describe('deciding again a moment later', () => {
     fc.boolean(),
   );
 
-  test('changes nothing in status, unless a timer ran out', () => {
+  test('does not change the status unless a timer expired', () => {
     fc.assert(
       fc.property(worlds, fc.nat(200), (given, moment) => {
         const world = worldOf(...given);
@@ -234,7 +234,7 @@ describe('deciding again a moment later', () => {
     );
   });
 
-  test('emits only reasons that are documented, and never an order without a proven leader', () => {
+  test('emits only documented reasons, and no removal without a verified leader', () => {
     fc.assert(
       fc.property(worlds, (given) => {
         const world = worldOf(...given).settled();
@@ -247,7 +247,7 @@ describe('deciding again a moment later', () => {
     );
   });
 
-  test('the order in which the answers arrive changes nothing', () => {
+  test('does not depend on the order of the responses', () => {
     fc.assert(
       fc.property(worlds, fc.array(fc.nat(), { minLength: 30, maxLength: 30 }), (given, order) => {
         const world = worldOf(...given);

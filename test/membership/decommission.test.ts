@@ -4,8 +4,8 @@ import { setsOfInterest } from '../../src/membership/assess/absences.ts';
 import { cluster, scaledDown } from './cluster.ts';
 import { removed } from './checks/row.ts';
 
-describe('an entry of decommission', () => {
-  test('has a foreign dead voter removed after the delay', () => {
+describe('a spec.decommission entry', () => {
+  test('removes an unmanaged dead voter after the delay', () => {
     const world = cluster()
       .set('arc')
       .voters(3)
@@ -18,7 +18,7 @@ describe('an entry of decommission', () => {
     expect(world.notMember('stranger').after(500).pass().status.decommissioned).toEqual(['stranger']);
   });
 
-  test('has a member removed whose id is no pod’s name, and tried again when that fails', () => {
+  test('removes a member whose ID is not a pod name, and retries on failure', () => {
     const id = '10.0.0.7:9100';
     const world = cluster()
       .set('arc')
@@ -32,7 +32,7 @@ describe('an entry of decommission', () => {
     expect(world.memory.failures.get(id)?.count).toBe(1);
   });
 
-  test('begins the delay anew, also for a pod that settled long ago', () => {
+  test('restarts the delay, even for a pod that has long been absent', () => {
     expect(
       scaledDown()
         .settled()
@@ -60,7 +60,7 @@ describe('an entry of decommission', () => {
     expect(world.settled().verdictOn('old-2')).toBe(removed);
   });
 
-  test('takes any UID of a set outside the spec, in range or not decides', () => {
+  test('accepts any UID for a StatefulSet outside the spec, and checks only the range', () => {
     const world = cluster()
       .set('arc')
       .voters(3)
@@ -82,7 +82,7 @@ describe('an entry of decommission', () => {
     ).toBe('Waiting SetNotObserved');
   });
 
-  test('takes the accepted UID only of a set of the spec', () => {
+  test('requires the accepted UID for a StatefulSet of the spec', () => {
     const world = scaledDown().set('brc', { replicas: 1 });
     world.pass();
     world
@@ -112,7 +112,7 @@ describe('an entry of decommission', () => {
     ).toBe('Blocked TargetMissing');
   });
 
-  test('begins anew when that set appears', () => {
+  test('restarts the delay when that StatefulSet appears', () => {
     const world = cluster()
       .set('arc')
       .voters(3)
@@ -122,7 +122,7 @@ describe('an entry of decommission', () => {
     expect(world.foreignSet('old', { replicas: 1 }).event('old', 'added').memory.absenceTimers.size).toBe(0);
   });
 
-  test('is refused for a pod that is wanted [an id by mistake]', () => {
+  test('is refused for a desired pod [a mistaken ID]', () => {
     const world = cluster()
       .set('arc')
       .voters(3)
@@ -133,7 +133,7 @@ describe('an entry of decommission', () => {
     expect(world.status.members?.find(({ id }) => id === 'arc-2')?.message).toContain('does not apply');
   });
 
-  test('is refused for an id that names two pods, one of which may be wanted', () => {
+  test('is refused for an ID that matches two pods, one of which may be desired', () => {
     const world = cluster().set('arc', { memberId: 'n-{ordinal}' }).set('n', { replicas: 0 }).voters(3);
     expect(
       world
@@ -153,7 +153,7 @@ describe('an entry of decommission', () => {
     expect(world.settled().verdictOn('stranger')).toBe('Waiting PodPresent');
   });
 
-  test('does not mind a pod that answers under another id [ids that carry a process number]', () => {
+  test('ignores a pod that responds under another ID [IDs with a process number]', () => {
     const world = cluster()
       .set('arc', { memberId: '{pod}.db' })
       .voters(3)
@@ -179,7 +179,7 @@ describe('an entry of decommission', () => {
     expect(world.status.decommissioned).toEqual([]);
   });
 
-  test('may be put back after it was taken out', () => {
+  test('applies again after it is deleted and added back', () => {
     const world = cluster()
       .set('arc')
       .voters(3)
@@ -196,7 +196,7 @@ describe('an entry of decommission', () => {
     ).toBe(removed);
   });
 
-  test('is not honoured on a configuration that is not proven, nor while its removal is in flight', () => {
+  test('is not honoured on an unverified configuration, or while its removal is in flight', () => {
     const world = cluster()
       .set('arc')
       .voters(3)
@@ -214,13 +214,13 @@ describe('an entry of decommission', () => {
     expect(flying.pass().status.decommissioned).toEqual([]);
   });
 
-  test('that is no member is honoured also while another removal is in flight', () => {
+  test('that matches no member is honoured even while another removal is in flight', () => {
     const world = scaledDown().settled();
     world.send();
     expect(world.spec({ decommission: ['typo'] }).pass().status.decommissioned).toEqual(['typo']);
   });
 
-  test('that was honoured does not stand in the way of the rule itself', () => {
+  test('that was honoured does not block an ordinary removal', () => {
     const world = cluster()
       .set('arc')
       .voters(3)

@@ -21,20 +21,20 @@ function settingsFor(...members: readonly (readonly [statefulSet: string, member
   return settingsOf('db', raftClusterSpec.parse(spec));
 }
 
-test('of one spec the settings are worked out once', () => {
+test('the settings of one spec are computed once', () => {
   const spec = raftClusterSpec.parse({ store: { type: 'Arc' }, members: [{ statefulSet: 'arc' }] });
   expect(settingsOf('db', spec)).toBe(settingsOf('db', spec));
   expect(settingsOf('other', spec)).toMatchObject({ namespace: 'other' });
 });
 
-test('however many ids a store comes up with, each is read anew', () => {
+test('each ID is matched correctly, however many the store reports', () => {
   const settings = settingsFor(['arc', '{pod}']);
   for (let ordinal = 0; ordinal < 2500; ordinal++)
     expect(podOrdinalOf(`arc-${ordinal}`, settings)).toEqual({ set: 'arc', ordinal });
   expect(podOrdinalOf('arc-0', settings)).toEqual({ set: 'arc', ordinal: 0 });
 });
 
-test('however many templates there are, each is read by its own', () => {
+test('each template is matched separately, however many there are', () => {
   for (let index = 0; index <= 10_001; index++)
     expect(podOrdinalOf(`x${index}-1`, settingsFor(['arc', `x${index}-{ordinal}`]))).toEqual({
       set: 'arc',
@@ -42,7 +42,7 @@ test('however many templates there are, each is read by its own', () => {
     });
 });
 
-describe('an id is read back', () => {
+describe('an ID maps back to its ordinal', () => {
   const templates = fc.constantFrom(
     '{pod}',
     '{ordinal}',
@@ -58,7 +58,7 @@ describe('an id is read back', () => {
   );
   const sets = fc.constantFrom('arc', 'arc-1', 'a-b-c', 'x', '0');
 
-  test('from whatever template formed it', () => {
+  test('under any template that formed it', () => {
     fc.assert(
       fc.property(templates, sets, fc.nat(2 ** 31 - 1), (template, set, ordinal) => {
         const id = memberNameFor(template, { set, ordinal }, 'db');
@@ -81,7 +81,7 @@ describe('an id is read back', () => {
     expect(candidateOrdinalsOf('x7', settingsFor(['arc', 'y{ordinal}'], ['brc', 'z{ordinal}']))).toEqual([]);
   });
 
-  test('and in no other way', () => {
+  test('only by an exact match', () => {
     const settings = settingsFor(['arc', '{pod}']);
     for (const id of [
       'arc',
@@ -99,14 +99,14 @@ describe('an id is read back', () => {
     }
   });
 
-  test('as nothing, if two readings of a foreign id differ', () => {
+  test('unless a foreign ID matches in two ways', () => {
     const settings = settingsFor(['arc', '{pod}'], ['brc', '{statefulSet}-a-{ordinal}']);
     expect(candidateOrdinalsOf('x-a-3', settings)).toHaveLength(2);
     expect(podOrdinalOf('x-a-3', settings)).toBeUndefined();
   });
 });
 
-test('the names of pods that must be read: of members by their place, of decommissioned ids by any', () => {
+test('the pods to read are those of members, and any that a decommissioned ID may match', () => {
   const world = scaledDown().spec({ decommission: ['old-3', 'stranger', 'No/Pod'] });
   const members = membersOfInterest(world.observe(), world.settings(), undefined);
   expect(podsOfInterest([...members, asNamed('arc-4'), asNamed('unmanaged')], world.settings())).toEqual(

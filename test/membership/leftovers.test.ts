@@ -8,7 +8,7 @@ function leftover(id = 'arc-4'): Cluster {
   return cluster().set('arc').voters(3).heardFrom(id, 'long ago');
 }
 
-test('what the store kept of a former member is cleaned up once', () => {
+test('the leftover records of a former member are cleaned up once', () => {
   const world = leftover().settled();
   expect(world.pass().removal).toMatchObject({ id: 'arc-4', pod: 'arc-4' });
   expect(world.send().record).toMatchObject({ member: 'arc-4', phase: 'CleaningUp' });
@@ -20,7 +20,7 @@ test('what the store kept of a former member is cleaned up once', () => {
   expect(world.heardFrom('arc-4', 'long ago').settled().pass().removal).toBeUndefined();
 });
 
-test('it does not make MembersInSync False', () => {
+test('a leftover does not make MembersInSync False', () => {
   const world = leftover().settled();
   world.send();
   const { conditions } = world.after(100).pass().status;
@@ -30,7 +30,7 @@ test('it does not make MembersInSync False', () => {
   );
 });
 
-test('a store that never drops it is not asked again', () => {
+test('a cleanup is not repeated if the store keeps the records', () => {
   const world = leftover().settled();
   world.send();
   expect(world.after(22_999).pass().status.removal?.phase).toBe('CleaningUp');
@@ -39,7 +39,7 @@ test('a store that never drops it is not asked again', () => {
   expect(world.settled().pass().removal).toBeUndefined();
 });
 
-test('the pass that ends its clean-up does not begin another', () => {
+test('the reconcile that ends a cleanup does not start another', () => {
   const world = leftover().settled();
   world.send();
   const { status, removal } = world.after(23_000).freshPass();
@@ -47,14 +47,14 @@ test('the pass that ends its clean-up does not begin another', () => {
   expect(removal).toBeUndefined();
 });
 
-test('it ends after its time without a leader, too', () => {
+test('a cleanup expires even without a leader', () => {
   const world = leftover().settled();
   world.send();
   expect(world.leader(undefined).after(100).pass().status.removal?.phase).toBe('CleaningUp');
   expect(world.after(23_000).pass().status.leftovers).toHaveLength(1);
 });
 
-test('minVoters and the budget do not hold it back, all else does', () => {
+test('every check except minVoters and hourlyLimit applies to a cleanup', () => {
   expect(
     leftover()
       .spec({ removal: { minVoters: 3, maxPerHour: 1 } })
@@ -67,17 +67,17 @@ test('minVoters and the budget do not hold it back, all else does', () => {
   expect(leftover().settled().commitsNothing().pass().removal).toBeUndefined();
 });
 
-test('members go first', () => {
+test('members are removed before leftovers', () => {
   expect(leftover('arc-9').member('arc-3').settled().pass().removal?.id).toBe('arc-3');
 });
 
-test('a member again, it may be left over again', () => {
+test('an ID that became a member again can be cleaned up again', () => {
   const world = leftover().settled();
   world.status = { ...world.status, leftovers: [{ id: 'arc-4', cleanedAt: '2026-01-01T00:00:00Z' }] };
   expect(world.member('arc-4').pass().status.leftovers).toEqual([]);
 });
 
-test('nothing is cleaned up where the store leaves nothing behind, or the list of those is full', () => {
+test('nothing is cleaned up if the store leaves no records, or status.leftovers is full', () => {
   const without = leftover();
   without.environment = { ...without.environment, traits: { ...without.environment.traits, leavesRecords: false } };
   expect(without.settled().pass().removal).toBeUndefined();

@@ -25,7 +25,7 @@ function withTwoGhosts(): Cluster {
 const rowOf = (world: Cluster, id: string) => world.status.members?.find((member) => member.id === id);
 
 describe('a member whose id does not name its pod', () => {
-  test('is shown with its id, and with its name where people look first', () => {
+  test('is shown with its ID, and by its name as the leader', () => {
     const world = withGhost().settled();
     expect(world.verdictOn('etcd-3')).toBe(removed);
     expect(rowOf(world, world.id('etcd-3'))).toMatchObject({ name: 'etcd-3', statefulSet: 'etcd', ordinal: 3 });
@@ -35,7 +35,7 @@ describe('a member whose id does not name its pod', () => {
     );
   });
 
-  test('has nothing removed for it while its name is not known, not even by its id [never started]', () => {
+  test('is not removed while its name is unknown, even by its ID [never started]', () => {
     const world = etcd().voters(3);
     world.configuration.push({ id: 'beef', name: '', suffrage: 'Voter', address: '' });
     const id = world.id('beef');
@@ -49,15 +49,15 @@ describe('a member whose id does not name its pod', () => {
     expect(rowOf(world, id)).toMatchObject({ reason: 'StillAlive' });
   });
 
-  test.each(['etcd-0', 'etcd-1'])('counts in the floor by its name: %s leads', (leader) => {
+  test.each(['etcd-0', 'etcd-1'])('counts toward minSafeReplicas by its name: %s leads', (leader) => {
     const world = etcd().set('etcd', { replicas: 5 }).voters(5).leader(leader);
     world.pass();
     expect(world.status.statefulSets).toMatchObject([{ voters: 5, liveVoters: 5, minSafeReplicas: 3 }]);
   });
 });
 
-describe('two members of one name', () => {
-  test('are both removed when their pod is gone and the store hears neither', () => {
+describe('two members with the same name', () => {
+  test('are both removed if their pod is deleted and neither sends heartbeats', () => {
     const world = withTwoGhosts().settled();
     expect([world.verdictOn('etcd-3'), world.verdictOn('again')].toSorted()).toEqual([removed, 'Waiting Queued']);
     const first = world.send().id;
@@ -66,7 +66,7 @@ describe('two members of one name', () => {
     expect(world.freshPass().removal?.id).toBe(first === world.id('again') ? world.id('etcd-3') : world.id('again'));
   });
 
-  test('both stay while the store does not tell whom it hears, until a person says which is gone', () => {
+  test('both stay if the store reports no heartbeats, until one is decommissioned', () => {
     const world = withTwoGhosts().keepsNoRecords().settled();
     expect([world.verdictOn('etcd-3'), world.verdictOn('again')]).toEqual(['Blocked StillAlive', 'Blocked StillAlive']);
     world.spec({ decommission: ['etcd-3'] }).settled();
@@ -75,7 +75,7 @@ describe('two members of one name', () => {
     expect([world.verdictOn('again'), world.verdictOn('etcd-3')]).toEqual([removed, 'Blocked StillAlive']);
   });
 
-  test('one of which runs in a wanted pod: both stay, and people hear which is left over', () => {
+  test('both stay if one runs in a desired pod, and the other is reported as left over', () => {
     const world = withTwoGhosts().set('etcd', { replicas: 4 }).settled();
     world.answers('etcd-3', { memberId: 'again', name: 'etcd-3' });
     expect([world.verdictOn('etcd-3'), world.verdictOn('again')]).toEqual(['Keep InRange', 'Keep InRange']);
@@ -95,7 +95,7 @@ describe('spec.decommission', () => {
   test.each([
     ['its name', () => 'old-7'],
     ['its id', (world: Cluster) => world.id('old-7')],
-  ])('takes %s, and honours it once', (_, entryOf) => {
+  ])('accepts %s, and honours it once', (_, entryOf) => {
     const world = foreign();
     const entry = entryOf(world);
     world.spec({ decommission: [entry] }).settled();
@@ -106,7 +106,7 @@ describe('spec.decommission', () => {
     expect(world.member('old-7').settled().verdictOn('old-7')).toBe('Blocked DecommissionSpent');
   });
 
-  test('heeds a set outside the spec that still wants the pod, also when the id does not tell', () => {
+  test('respects a StatefulSet outside the spec that still desires the pod, even if the ID is opaque', () => {
     const world = foreign().foreignSet('old', { replicas: 8 });
     world.pass();
     world.spec({ decommission: [world.id('old-7')] }).settled();
@@ -114,15 +114,15 @@ describe('spec.decommission', () => {
   });
 });
 
-describe('a member without a vote', () => {
+describe('a non-voter', () => {
   const withLearner = () => etcd().set('etcd', { replicas: 4 }).voters(3).member('etcd-3', 'Nonvoter');
 
-  test('is a member like others, though it does not say what it is called', () => {
+  test('is an ordinary member, although it does not report its name', () => {
     const world = withLearner().answers('etcd-3', { name: '', configuration: [] });
     expect(world.pass().status.absentees ?? []).toEqual([]);
   });
 
-  test('is known by the name that those give it who answer, while another one does not', () => {
+  test('gets its name from the members that respond, while another does not', () => {
     const world = withLearner().answers('etcd-3', { name: '', configuration: [] }).hangs('etcd-1');
     expect(world.pass().status.absentees ?? []).toEqual([]);
     expect(rowOf(world, world.id('etcd-3'))).toMatchObject({ name: 'etcd-3', live: true });
@@ -130,7 +130,7 @@ describe('a member without a vote', () => {
 
   test.each([
     ['is live while it keeps up, though it shows no configuration', 100n, true],
-    ['is not while its log lags behind', 99n, false],
+    ['is not live while its log lags', 99n, false],
   ])('%s', (_, commitIndex, live) => {
     const world = withLearner().answers('etcd-3', { name: '', configuration: [], leaderContact: null, commitIndex });
     world.pass();
@@ -138,7 +138,7 @@ describe('a member without a vote', () => {
   });
 });
 
-test('an answer that is only passed on makes nobody a live voter', () => {
+test('a forwarded response does not make a voter live', () => {
   const world = withGhost().answers('etcd-2', { forwarded: true }).settled();
   expect(world.verdictOn('etcd-3')).toBe('Blocked ViewsDisagree');
   world.notMember('etcd-3').pass();
@@ -148,7 +148,7 @@ test('an answer that is only passed on makes nobody a live voter', () => {
 describe('two etcd members that claim to lead', () => {
   const claim = { role: 'Leader', leaderId: 'etcd-1' } as const;
 
-  test('are an old leader and its successor while no quorum vouches for one of them, however long', () => {
+  test('are a former leader and its successor as long as a quorum confirms only one', () => {
     const world = etcd()
       .voters(3)
       .answers('etcd-1', { ...claim, leaderContact: null });

@@ -12,7 +12,7 @@ function withoutTerms(): Cluster {
   return world;
 }
 
-test('a term that nobody knows is not shown', () => {
+test('an unknown term is not shown', () => {
   const world = withoutTerms().settled();
   expect(world.send().record).not.toHaveProperty('term');
   expect(world.status).toMatchObject({ leader: 'arc-0', liveVoters: 3 });
@@ -23,7 +23,7 @@ test('a term that nobody knows is not shown', () => {
   ]);
 });
 
-test('without terms nobody can say which of two leaders is the newer: nobody is removed', () => {
+test('without terms, two leaders cannot be ordered, so no member is removed', () => {
   const world = withoutTerms().settled();
   world.answers('arc-1', { ...unknown, role: 'Leader', leaderId: 'arc-1', leaderContact: 0 });
   expect(world.verdictOn('arc-4')).toBe('Blocked SplitBrain');

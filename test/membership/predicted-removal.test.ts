@@ -15,32 +15,32 @@ function justGone(world = scaledDown()): Cluster {
   return world.after(300);
 }
 
-test('whoever settles is foreseen for the moment at which it may go', () => {
+test('a removal is predicted for the end of the removal delay', () => {
   expect(foreseenIn(justGone())).toEqual({ id: 'arc-4', in: 59_700 });
 });
 
-test('the store’s silence is part of it, though the settling delay ends before', () => {
+test('the prediction waits for the heartbeat check if the removal delay ends earlier', () => {
   expect(foreseenIn(justGone(scaledDown().spec({ removal: { delay: '10s' } })))).toEqual({ id: 'arc-4', in: 9_995 });
 });
 
-test('nobody is, before the leader has been asked for the answer to compare with', () => {
+test('no removal is predicted before the first heartbeat sample', () => {
   expect(foreseenIn(scaledDown())).toBeUndefined();
 });
 
-test('nobody is whom another clause holds back, or whom the store still hears', () => {
+test('no removal is predicted if another check fails, or the member still sends heartbeats', () => {
   expect(foreseenIn(justGone(scaledDown().spec({ removal: { mode: 'Observe' } })))).toBeUndefined();
   const heard = scaledDown().settled().heardFrom('arc-4', 'just now').heardFrom('arc-3', 'just now');
   expect(foreseenIn(heard)).toBeUndefined();
 });
 
-test('of those who become due in one moment the first by turn is, whoever was seen to be gone first', () => {
+test('members that become due together are predicted in removal order, whichever was absent first', () => {
   const world = cluster().set('arc', { replicas: 3 }).voters(5).pod('arc-4', {});
   world.pass();
   world.after(50).pod('arc-4', 'absent').pass();
   expect(foreseenIn(world.after(300))).toEqual({ id: 'arc-4', in: 59_700 });
 });
 
-test('the next is foreseen while a removal begins, for when that is over', () => {
+test('the next removal is predicted while the previous one starts', () => {
   const world = scaledDown().settled();
   world.send();
   const { predictedRemoval } = world.memory;

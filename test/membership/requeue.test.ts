@@ -14,17 +14,13 @@ function overdue(): Cluster {
   return world.leader(undefined).after(600_000);
 }
 
-describe('the next look', () => {
+describe('the next reconcile', () => {
   test.each([
-    ['is the poll while all is well', () => well(), 60_000],
-    ['is the poll that the spec asks for', () => well().spec({ admin: { pollInterval: '10s' } }), 10_000],
+    ['is at the poll interval while the cluster is healthy', () => well(), 60_000],
+    ['is at the poll interval of the spec', () => well().spec({ admin: { pollInterval: '10s' } }), 10_000],
+    ['is soon after an absence timer starts, to take the first heartbeat sample', () => scaledDown(), 250],
     [
-      'is soon when somebody was just sighted: the store is asked for the first answer to compare with',
-      () => scaledDown(),
-      250,
-    ],
-    [
-      'is the end of the settling delay',
+      'is at the end of the removal delay',
       () => {
         const world = scaledDown();
         world.pass();
@@ -33,7 +29,7 @@ describe('the next look', () => {
       59_700,
     ],
     [
-      'is the end of that delay also for a member that another clause holds back',
+      'is at the end of that delay even if another check fails',
       () => {
         const world = cluster().set('arc', { start: 1 }).voters(4).leader('arc-1');
         world.pass();
@@ -41,9 +37,9 @@ describe('the next look', () => {
       },
       59_700,
     ],
-    ['is soon when something looks wrong', () => well().hangs('arc-1'), 250],
+    ['is soon after a problem appears', () => well().hangs('arc-1'), 250],
     [
-      'is late for what has looked wrong for long',
+      'is late for an old problem',
       () => {
         const world = well().hangs('arc-1');
         world.pass();
@@ -52,7 +48,7 @@ describe('the next look', () => {
       10_000,
     ],
     [
-      'is soon again when that changes: who answers after a silence may be live a moment later',
+      'is soon again when the problem changes: a member that starts to respond may be live a moment later',
       () => {
         const world = well().hangs('arc-1');
         world.pass();
@@ -65,9 +61,13 @@ describe('the next look', () => {
       () => cluster().set('arc', { replicas: 4 }).voters(3).answers('arc-3', {}),
       250,
     ],
-    ['is the poll for a pod that is not clustered', () => cluster().set('arc', { replicas: 4 }).voters(3), 60_000],
     [
-      'is when a store that was heard from is asked again',
+      'is at the poll interval for a pod that is not clustered',
+      () => cluster().set('arc', { replicas: 4 }).voters(3),
+      60_000,
+    ],
+    [
+      'is when a member that sent heartbeats is checked again',
       () => {
         const world = scaledDown().settled().heardFrom('arc-4', 'just now').heardFrom('arc-3', 'just now');
         return world;
@@ -76,7 +76,7 @@ describe('the next look', () => {
     ],
     ['is when the silence of a member will be known', () => scaledDown().settled().leader('arc-1'), 9_995],
     [
-      'is at once for what should be known already, and the answer was asked for too early',
+      'is at once if the last sample was taken slightly too early',
       () => {
         const world = scaledDown().settled().leader('arc-1');
         world.pass();
@@ -85,7 +85,7 @@ describe('the next look', () => {
       1,
     ],
     [
-      'is the end of the backoff',
+      'is at the end of the backoff',
       () => {
         const world = scaledDown().notMember('arc-3').settled();
         world.send();
@@ -95,7 +95,7 @@ describe('the next look', () => {
       20_000,
     ],
     [
-      'is when a removal is verified: a quarter of its age',
+      'is after a quarter of a removal’s age while it is verified',
       () => {
         const world = scaledDown().settled();
         world.send();
@@ -113,7 +113,7 @@ describe('the next look', () => {
       2_000,
     ],
     [
-      'is the end of the removal’s time',
+      'is when the removal request expires',
       () => {
         const world = scaledDown().settled();
         world.send();
@@ -122,7 +122,7 @@ describe('the next look', () => {
       100,
     ],
     [
-      'is paced once its time is up',
+      'is paced after the request has expired',
       () => {
         const world = overdue();
         world.pass();
@@ -131,7 +131,7 @@ describe('the next look', () => {
       15_000,
     ],
     [
-      'is when a lesser claim must have been given up',
+      'is when a stale leadership claim must have ended',
       () =>
         cluster()
           .set('arc', { replicas: 4 })
@@ -143,7 +143,7 @@ describe('the next look', () => {
     expect(inMs(given())).toBe(expected);
   });
 
-  test('is when the budget frees', () => {
+  test('is when the hourly limit allows the next removal', () => {
     const world = scaledDown().settled();
     const startedAt = '2027-01-31T11:01:01.310Z';
     const one = { member: 'x', startedAt, finishedAt: startedAt, result: 'Removed' as const, answer: '', evidence: '' };
@@ -152,7 +152,7 @@ describe('the next look', () => {
     expect(world.after(1_000).pass().removal?.id).toBe('arc-4');
   });
 
-  test('is when failing for ten minutes becomes stalling', () => {
+  test('is when ten minutes of failures become Stalled', () => {
     const world = scaledDown()
       .notMember('arc-3')
       .settled()
@@ -163,7 +163,7 @@ describe('the next look', () => {
     expect(inMs(world)).toBe(10_000);
   });
 
-  test('backs off by a quarter of the trouble’s age, to 15 s', () => {
+  test('backs off by a quarter of the problem’s age, up to 15 s', () => {
     const world = well().hangs('arc-1');
     world.pass();
     expect(inMs(world.after(8_000))).toBe(2_000);
@@ -177,7 +177,7 @@ describe('the next look', () => {
     expect(inMs(world)).toBe(60_000);
   });
 
-  test('is never now: whatever happens, the operator does not spin', () => {
+  test('is always in the future, so the operator never spins', () => {
     const world = scaledDown().answers('arc-1', { role: 'Leader', leaderId: 'arc-1', term: 6n });
     const began = world.monotonic;
     for (let pass = 0; pass < 200; pass++) world.after(inMs(world));

@@ -14,17 +14,17 @@ function interestOf(world: Cluster) {
 }
 
 test.each<[when: string, expected: readonly string[], given: () => Cluster]>([
-  ['at rest', [], onDisks],
-  ['when a member lives in a new pod', ['arc-1'], () => onDisks().pod('arc-1', { uid: 'new' })],
-  ['when one does not answer from its new pod', ['arc-4', 'pv-arc-4'], afterLoss],
-  ['while nobody leads', [], () => afterLoss().leader(undefined)],
-  ['where nobody asked', [], () => afterLoss().spec({ removal: {} })],
+  ['in a steady state', [], onDisks],
+  ['when a member is live in a new pod', ['arc-1'], () => onDisks().pod('arc-1', { uid: 'new' })],
+  ['when a member does not respond from its new pod', ['arc-4', 'pv-arc-4'], afterLoss],
+  ['without a leader', [], () => afterLoss().leader(undefined)],
+  ['when lost disks are not removed', [], () => afterLoss().spec({ removal: {} })],
   ['when a member belongs to no pod', [], () => onDisks().member('stranger')],
-])('%s the disks of %j are looked into', (_, expected, given) => {
+])('%s, the disks of %j are read', (_, expected, given) => {
   expect(interestOf(given())).toEqual(expected);
 });
 
-test('at first those of everybody', () => {
+test('the disks of all members are read at first', () => {
   const world = onDisks();
   world.status = {};
   expect(interestOf(world)).toHaveLength(5);

@@ -89,7 +89,7 @@ describe('a member whose data is at risk', () => {
   test('says why placement is unknown', () =>
     expect(messageOf(placed(withShards(), { kind: 'unknown', cause: 'no key' }))).toContain('is unknown: no key.'));
 
-  test('below the first ordinal is not told to raise the replicas', () => {
+  test('below the first ordinal gets no advice to raise the replicas', () => {
     const world = cluster().set('arc', { start: 1, replicas: 3, protectedOrdinals: [] }).voters(4).leader('arc-1');
     sharded(world, undefined, '2.0', '2.0', '2.0').settled();
     expect(messageOf(world, 'arc-0')).toMatch(/before scaling down again\. To accept/);

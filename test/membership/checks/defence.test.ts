@@ -8,7 +8,7 @@ import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { memberTargets } from '../../../src/membership/state/target.ts';
 
-/** What another clause, the schema or the API server prevents already, and is prevented here all the same. */
+/** What another check, the schema or the API server prevents already, and is prevented here all the same. */
 
 function ghost(world: Cluster): readonly [NonNullable<ReturnType<typeof memberTargets>[number]>, Context] {
   const context = world.context();
@@ -17,12 +17,12 @@ function ghost(world: Cluster): readonly [NonNullable<ReturnType<typeof memberTa
   return [target, context];
 }
 
-test('there is no order without a leader to send it to', () => {
+test('no removal is planned without a leader', () => {
   const world = scaledDown().leader(undefined);
   expect(planRemoval(...ghost(world), 'operator-1')).toBeUndefined();
 });
 
-test('nobody is silent who was not sighted', () => {
+test('noHeartbeat waits if no absence timer has started', () => {
   const [target, context] = ghost(scaledDown());
   const refusal = noHeartbeat(target, { ...context, memory: { ...context.memory, absenceTimers: new Map() } });
   expect(refusal).toMatchObject({ verdict: 'Waiting', reason: 'Settling' });
@@ -46,7 +46,7 @@ test('a removal that was sent at an unreadable time counts as sent now', () => {
   ).toBeUndefined();
 });
 
-test('a pod of which nothing is known cannot be asked', () => {
+test('an unknown pod cannot be queried', () => {
   const world = cluster().set('arc').voters(3);
   world.round = () => [];
   expect(world.pass().status.conditions?.[0]).toMatchObject({

@@ -5,9 +5,9 @@ import type { Cases } from './row.ts';
 
 export const diskRows: Cases<'diskGone' | 'diskNew'> = {
   diskGone: [
-    ['its volume exists no more', removed, () => lostDisk()],
+    ['its volume was deleted', removed, () => lostDisk()],
     [
-      'its volume exists: it was kept, or is on a node that is away',
+      'its volume exists: it was retained, or its node is unreachable',
       'Keep InRange',
       () => {
         const world = lostDisk();
@@ -24,7 +24,7 @@ export const diskRows: Cases<'diskGone' | 'diskNew'> = {
       },
     ],
     [
-      'nobody may look at volumes',
+      'the operator may not read volumes',
       'Keep InRange',
       () => {
         const world = lostDisk();
@@ -37,7 +37,7 @@ export const diskRows: Cases<'diskGone' | 'diskNew'> = {
   diskNew: [
     ['its pod has another volume', removed, () => lostDisk()],
     [
-      'a volume was made anew for its storage',
+      'a volume was recreated on its storage',
       'Keep InRange',
       () => {
         const world = lostDisk();
@@ -46,7 +46,7 @@ export const diskRows: Cases<'diskGone' | 'diskNew'> = {
       },
     ],
     [
-      'its claim is not bound',
+      'its PVC is not bound',
       'Keep InRange',
       () => {
         const world = lostDisk();
@@ -55,7 +55,7 @@ export const diskRows: Cases<'diskGone' | 'diskNew'> = {
       },
     ],
     [
-      'the disk of the pod before it was looked at',
+      'only the previous pod’s disk was read',
       'Keep InRange',
       () => {
         const world = lostDisk();

@@ -32,19 +32,19 @@ export const identityRows: Cases<'notDeleting' | 'identity' | 'soleOwner'> = {
     ],
     ['the id fits no template', 'Unmanaged Unmanaged', () => scaledDown().member('stranger').settled(), 'stranger'],
     [
-      'a common prefix is no match',
+      'a common prefix does not match',
       'Unmanaged Unmanaged',
       () => scaledDown().member('arc-writer-7').settled(),
       'arc-writer-7',
     ],
     [
-      'an ordinal with a leading zero is no match',
+      'an ordinal with a leading zero does not match',
       'Unmanaged Unmanaged',
       () => scaledDown().member('arc-04').settled(),
       'arc-04',
     ],
     [
-      'an ordinal beyond those of Kubernetes is no match',
+      'an ordinal beyond the Kubernetes limit does not match',
       'Unmanaged Unmanaged',
       () => scaledDown().member('arc-4294967296').settled(),
       'arc-4294967296',
@@ -66,7 +66,7 @@ export const identityRows: Cases<'notDeleting' | 'identity' | 'soleOwner'> = {
       () => scaledDown().member('arc-4', 'Voter', 'arc-7.arc:9200').settled(),
     ],
     [
-      'a pod of the set reports the ID otherwise',
+      'a pod of the StatefulSet reports an unexpected ID',
       'Blocked IdentityMismatch',
       () => settled(4).answers('arc-3', { memberId: 'arc-03' }),
     ],
@@ -102,7 +102,7 @@ export const identityRows: Cases<'notDeleting' | 'identity' | 'soleOwner'> = {
       'reader-0',
     ],
     [
-      'an entry of decommission was honoured before',
+      'its spec.decommission entry was already applied',
       'Blocked DecommissionSpent',
       () => {
         const world = scaledDown().spec({ decommission: ['stranger'] });
@@ -114,7 +114,7 @@ export const identityRows: Cases<'notDeleting' | 'identity' | 'soleOwner'> = {
   ],
   soleOwner: [
     [
-      'two older ones name the set',
+      'two older RaftClusters list the StatefulSet',
       'Blocked TargetConflict',
       () => {
         const otherClusters = ['2026-02-01', '2026-01-01', '2026-03-01'].map((day) => ({
@@ -125,11 +125,11 @@ export const identityRows: Cases<'notDeleting' | 'identity' | 'soleOwner'> = {
         return settled().facts({ otherClusters });
       },
     ],
-    ['a younger RaftCluster names the set', removed, () => rival('younger', '2027-01-02T00:00:00Z', 'arc')],
-    ['an older one names other sets', removed, () => rival('older', '2026-01-01T00:00:00Z', 'brc')],
+    ['a newer RaftCluster lists the StatefulSet', removed, () => rival('younger', '2027-01-02T00:00:00Z', 'arc')],
+    ['an older RaftCluster lists other StatefulSets', removed, () => rival('older', '2026-01-01T00:00:00Z', 'brc')],
     ['one of equal age has the larger name', removed, () => rival('brc', '2027-01-01T00:00:00Z', 'arc')],
     [
-      'an older RaftCluster names the set',
+      'an older RaftCluster lists the StatefulSet',
       'Blocked TargetConflict',
       () => rival('older', '2026-01-01T00:00:00Z', 'arc'),
     ],
@@ -139,7 +139,7 @@ export const identityRows: Cases<'notDeleting' | 'identity' | 'soleOwner'> = {
       () => rival('abc', '2027-01-01T00:00:00Z', 'arc'),
     ],
     [
-      'an older one names another set of this cluster',
+      'an older RaftCluster lists another StatefulSet of this cluster',
       'Blocked TargetConflict',
       () =>
         scaledDown()
@@ -148,7 +148,7 @@ export const identityRows: Cases<'notDeleting' | 'identity' | 'soleOwner'> = {
           .facts({ otherClusters: [{ name: 'older', createdAt: '2026-01-01T00:00:00Z', sets: ['reader'] }] }),
     ],
     [
-      'an older one names the set of a decommissioned id',
+      'an older RaftCluster lists the StatefulSet of a decommissioned ID',
       'Blocked TargetConflict',
       () =>
         rival('older', '2026-01-01T00:00:00Z', 'arc')

@@ -12,9 +12,13 @@ export const kubernetesRows: Cases<
       () => cluster().set('arc', { start: 2 }).voters(5).leader('arc-2').settled(),
       'arc-1',
     ],
-    ['the ordinal is wanted, its pod absent', 'Keep InRange', () => settled().scale('arc', 5).pod('arc-4', 'absent')],
     [
-      'the only pod is wanted',
+      'the ordinal is desired, and its pod is absent',
+      'Keep InRange',
+      () => settled().scale('arc', 5).pod('arc-4', 'absent'),
+    ],
+    [
+      'the only pod is desired',
       'Keep InRange',
       () => cluster().set('arc', { replicas: 1 }).voters(2).settled(),
       'arc-0',
@@ -42,7 +46,7 @@ export const kubernetesRows: Cases<
       'arc-0',
     ],
     [
-      'an entry of decommission was honoured before',
+      'its spec.decommission entry was already applied',
       'Blocked DecommissionSpent',
       () => {
         const world = cluster()
@@ -67,7 +71,7 @@ export const kubernetesRows: Cases<
     ['GET is 404', removed, () => settled().pod('arc-4', 'absent')],
     ['the pod exists', 'Waiting PodPresent', () => settled().pod('arc-4').hangs('arc-4')],
     ['the pod is stuck on a lost node', 'Waiting PodTerminating', () => settled().terminating('arc-4').hangs('arc-4')],
-    ['nothing is known of the pod', 'Waiting PodPresent', () => settled().pod('arc-4', 'unknown')],
+    ['the pod was not read', 'Waiting PodPresent', () => settled().pod('arc-4', 'unknown')],
   ],
   notHibernating: [
     [
@@ -104,9 +108,9 @@ export const kubernetesRows: Cases<
     ],
   ],
   delayElapsed: [
-    ['the delay is over to the millisecond', removed, () => settled()],
-    ['a moment is missing', 'Waiting Settling', () => settled().after(-301)],
-    ['it was not sighted before', 'Waiting Settling', () => scaledDown()],
-    ['the pod was there in between', 'Waiting Settling', () => settled().pod('arc-4').pod('arc-4', 'absent')],
+    ['the delay has just elapsed', removed, () => settled()],
+    ['the delay has almost elapsed', 'Waiting Settling', () => settled().after(-301)],
+    ['its absence timer has just started', 'Waiting Settling', () => scaledDown()],
+    ['the pod returned in between', 'Waiting Settling', () => settled().pod('arc-4').pod('arc-4', 'absent')],
   ],
 };

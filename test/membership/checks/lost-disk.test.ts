@@ -9,24 +9,20 @@ import { removed } from './row.ts';
 /** Histories in which a wanted voter looked lost, or was. All of them as etcd tells. */
 const histories: readonly (readonly [what: string, expected: string, given: () => Cluster])[] = [
   ['its volume is gone, and its pod has an empty one', removed, () => lostDisk()],
-  ['it settles first', 'Waiting Settling', () => afterLoss()],
+  ['the removal delay has not elapsed', 'Waiting Settling', () => afterLoss()],
   [
-    'nobody asked for it',
+    'lost disks are not to be removed',
     'Keep InRange',
     () => onDisks().spec({ removal: {} }).pod('arc-4', { uid: 'new' }).hangs('arc-4').settled(),
   ],
+  ['it rejoined empty under its old ID, and is live', 'Keep InRange', () => lostDisk().answers('arc-4', {})],
   [
-    'it was taken in again, empty, under its old id, and is live',
-    'Keep InRange',
-    () => lostDisk().answers('arc-4', {}),
-  ],
-  [
-    'its process lives on beside the new pod, and the leader hears it',
+    'its old process still sends heartbeats beside the new pod',
     'Blocked StillAlive',
     () => lostDisk().heardFrom('arc-4', 'just now'),
   ],
   [
-    'the leader does not tell whom it hears',
+    'the leader does not report heartbeats',
     'Blocked StillAlive',
     () => {
       const world = lostDisk().keepsNoRecords();
@@ -34,7 +30,7 @@ const histories: readonly (readonly [what: string, expected: string, given: () =
     },
   ],
   [
-    'it was never seen alive on any volume',
+    'it was never seen live on any volume',
     'Keep InRange',
     () => {
       const world = lostDisk();
@@ -43,7 +39,7 @@ const histories: readonly (readonly [what: string, expected: string, given: () =
     },
   ],
   [
-    'its new volume was filled from a snapshot, or was in use unseen',
+    'its new volume was restored from a snapshot, or used unobserved',
     'Keep InRange',
     () => {
       const world = afterLoss();
@@ -52,7 +48,7 @@ const histories: readonly (readonly [what: string, expected: string, given: () =
     },
   ],
   [
-    'it has joined as another member, which lives in its new pod',
+    'its new pod has joined as another member',
     removed,
     () => {
       const world = lostDisk().answers('arc-4', { memberId: 'again', name: 'arc-4' });
@@ -61,7 +57,7 @@ const histories: readonly (readonly [what: string, expected: string, given: () =
     },
   ],
   [
-    'its new volume was replaced by one from a snapshot while it settled',
+    'its new volume was replaced by a snapshot during the delay',
     'Keep InRange',
     () => {
       const world = lostDisk();
@@ -70,7 +66,7 @@ const histories: readonly (readonly [what: string, expected: string, given: () =
     },
   ],
   [
-    'another volume has taken the place of its new one: that settles anew',
+    'its new volume was replaced, which restarts the delay',
     'Waiting Settling',
     () => {
       const world = lostDisk();
@@ -79,7 +75,7 @@ const histories: readonly (readonly [what: string, expected: string, given: () =
     },
   ],
   [
-    'its new volume grows old under our eyes',
+    'its new volume ages while the operator watches',
     removed,
     () => {
       const world = lostDisk();
@@ -88,17 +84,17 @@ const histories: readonly (readonly [what: string, expected: string, given: () =
     },
   ],
   [
-    'its new pod is on its way out',
+    'its new pod is terminating',
     'Waiting PodTerminating',
     () => lostDisk().pod('arc-4', { uid: 'new', terminating: true }),
   ],
   ['too few others are live', 'Blocked QuorumGuard', () => lostDisk().terminating('arc-1').terminating('arc-2')],
   [
-    'it is the first pod, which may found a cluster of its own',
+    'it is the first pod, which may start its own cluster',
     'Blocked Protected',
     () => lostDisk().set('arc', { protectedOrdinals: [4] }),
   ],
-  ['a person names it in spec.decommission', 'Keep InRange', () => lostDisk().spec({ decommission: ['arc-4'] })],
+  ['it is listed in spec.decommission', 'Keep InRange', () => lostDisk().spec({ decommission: ['arc-4'] })],
   ['its new pod is gone, too', 'Keep InRange', () => lostDisk().pod('arc-4', 'absent')],
 ];
 
@@ -111,7 +107,7 @@ function lost(): Cluster {
   return provenBy('vouched', lostDisk);
 }
 
-test('what each was last seen alive on is told, and forgotten with the wish', () => {
+test('the status lists each member’s volumes until lost-disk removal is disabled', () => {
   const world = provenBy('vouched', onDisks);
   const { disks = [] } = world.status;
   expect(disks).toHaveLength(5);
@@ -124,7 +120,7 @@ test('what each was last seen alive on is told, and forgotten with the wish', ()
   expect(world.spec({ removal: {} }).pass().status).not.toHaveProperty('disks');
 });
 
-test('while nobody leads, what is known stays', () => {
+test('known disks are kept while there is no leader', () => {
   const world = provenBy('vouched', onDisks);
   const { disks } = world.status;
   expect(world.leader(undefined).pass().status.disks).toEqual(disks);
@@ -132,7 +128,7 @@ test('while nobody leads, what is known stays', () => {
   expect(world.pass().status.disks).toEqual([]);
 });
 
-test('of a member that answers in another pod nothing is known before its disk is', () => {
+test('a member that responds from another pod has no known disk until that is read', () => {
   const world = provenBy('vouched', onDisks).pod('arc-4', { uid: 'new' });
   const diskOf = () => world.status.disks?.find(({ member }) => member === world.id('arc-4'));
   world.disks.pods.set('arc-4', { unknown: 'nobody may look' });
@@ -146,7 +142,7 @@ test('of a member that answers in another pod nothing is known before its disk i
   expect(diskOf()).toMatchObject({ podUid: 'new' });
 });
 
-test('the removal says why it is one of a wanted pod’s member, and no step towards a size', () => {
+test('the removal is recorded as a lost disk, not as a planned step', () => {
   const world = lost();
   const { record, grounds } = world.send();
   expect(record).toMatchObject({ lostDisk: true });
@@ -166,13 +162,13 @@ test('the removal says why it is one of a wanted pod’s member, and no step tow
   expect(status.conditions?.find(({ type }) => type === 'MembersInSync')).toMatchObject({ reason: 'MemberMissing' });
 });
 
-test('one that stays although it was removed is tried again after a pause', () => {
+test('a removal that did not take effect is retried after a backoff', () => {
   const world = lost();
   world.send();
   expect(world.after(20_100).verdictOn('arc-4')).toBe('Waiting RemovalUnconfirmed');
 });
 
-test('people hear of what keeps it, and no step towards a size is taken meanwhile', () => {
+test('a blocked removal is reported, and holds up scaling', () => {
   const world = lost().spec({ replicas: 4 }).heardFrom('arc-4', 'just now');
   const { conditions = [] } = world.pass().status;
   expect(conditions.find(({ type }) => type === 'RemovalBlocked')).toMatchObject({
@@ -185,7 +181,7 @@ test('people hear of what keeps it, and no step towards a size is taken meanwhil
   });
 });
 
-test('an operator that may not look at volumes says so, and the cluster is well', () => {
+test('missing permission to read volumes is reported, and the cluster stays Ready', () => {
   const world = provenBy('vouched', onDisks);
   world.disks.pods.set('arc-1', { unknown: 'install config/rbac-disks', isLasting: true });
   const { conditions = [] } = world.pass().status;

@@ -18,7 +18,7 @@ const messages: readonly (readonly [name: string, expected: string, given: () =>
     () => settled().set('arc', { uid: 'new' }).pod('arc-2', { ownerUid: 'arc-uid' }),
   ],
   [
-    'a member of no set',
+    'a member of no StatefulSet',
     'Member other-0 does not belong to any StatefulSet in spec.members. Add its StatefulSet to spec.members, or its ID to spec.decommission if it is permanently gone.',
     () => settled(5).member('other-0'),
     'other-0',
@@ -39,7 +39,7 @@ const messages: readonly (readonly [name: string, expected: string, given: () =>
     () => settled().facts({ otherClusters: [{ name: 'old', createdAt: '2026-01-01T00:00:00Z', sets: ['arc'] }] }),
   ],
   [
-    'two nodes that lead',
+    'two leaders',
     'More than one node is acting as leader: arc-0 (term 7, 5 voters), arc-1 (term 7, 1 voter). Stop the pods of the wrong cluster. No member is removed until then.',
     () =>
       settled(4).answers('arc-1', {
@@ -54,7 +54,7 @@ const messages: readonly (readonly [name: string, expected: string, given: () =>
     () => settled(4).answers('arc-1', { role: 'Leader', leaderId: 'arc-1', leaderContact: 0, term: 9n }),
   ],
   [
-    'pods that take part in no cluster',
+    'pods that are not clustered',
     'arc-0 claims to be the leader, but only 2 of 5 voters are known to follow it (quorum: 3). arc-2: not clustered: no licence.',
     () => settled().answers('arc-2', { kind: 'notClustered', message: 'no licence' }),
   ],
@@ -80,7 +80,7 @@ test.each(messages)('%s: %s', (_, expected, given, id = 'arc-4') => {
   expect(members.find((member) => member.id === id)?.message).toBe(expected);
 });
 
-test('a set that is being deleted is told as that, not as hibernation', () => {
+test('a StatefulSet that is being deleted is not reported as hibernating', () => {
   const world = cluster().set('arc', { deleting: true }).voters(3).leader(undefined).hangs('arc-0', 'arc-1', 'arc-2');
   const { conditions = [] } = world.pass().status;
   expect(conditions.find(({ type }) => type === 'QuorumHealthy')).toMatchObject({
@@ -90,7 +90,7 @@ test('a set that is being deleted is told as that, not as hibernation', () => {
   });
 });
 
-test('an id that ends in the number of a process asks for a fixed one', () => {
+test('an ID that ends in a process number gets the advice to use a fixed one', () => {
   expect(describeMisnamed('arc-1', 'arc-1-9', '{pod}')).toContain('set the node ID of the store to the pod name');
   expect(describeMisnamed('arc-1', 'arc-9', '{pod}')).not.toContain('node ID');
 });

@@ -4,7 +4,7 @@ import { removalChecks } from '../../../src/membership/checks/removal-checks.ts'
 import { removed } from './row.ts';
 import { rowsOf } from './rows.ts';
 
-/** The table itself, writable: a clause is deleted by taking it out. */
+/** The table itself, writable: a check is deleted by taking it out. */
 const table = removalChecks as unknown as (typeof removalChecks)[number][];
 const whole = [...table];
 
@@ -21,7 +21,7 @@ const doublyGuarded: ReadonlySet<string> = new Set(['outOfRange', 'diskGone', 'd
 const proofs = ['compared', 'vouched'] as const;
 
 describe.each(proofs.flatMap((proof) => removalChecks.map(([name]) => ({ name, proof }))))(
-  'without clause $name, $proof',
+  'without check $name, $proof',
   ({ name, proof }) => {
     const rows = rowsOf(name, proof);
 
@@ -30,11 +30,11 @@ describe.each(proofs.flatMap((proof) => removalChecks.map(([name]) => ({ name, p
       return rows.map(({ given, member }) => given().verdictOn(member));
     };
 
-    test('at least one of its rows comes out otherwise', () => {
+    test('at least one of its rows has another outcome', () => {
       expect(outcomes()).not.toEqual(rows.map(({ expected }) => expected));
     });
 
-    test('somebody who must stay would be removed, unless another wall stands behind it', () => {
+    test('a member that must stay is removed, unless another safeguard prevents it', () => {
       const wrong = outcomes().some((outcome, index) => outcome === removed && rows[index]?.expected !== removed);
       expect(wrong).toBe(!doublyGuarded.has(name));
     });

@@ -34,7 +34,7 @@ function failedBefore(world: Cluster, backoffUntil: number): Cluster {
 export const paceRows: Cases<'backoff' | 'hourlyLimit' | 'nothingInFlight' | 'automatic'> = {
   backoff: [
     [
-      'the backoff has run out',
+      'the backoff has elapsed',
       removed,
       () => {
         const world = cluster().set('arc', { replicas: 4 }).voters(5).settled();
@@ -42,7 +42,7 @@ export const paceRows: Cases<'backoff' | 'hourlyLimit' | 'nothingInFlight' | 'au
       },
     ],
     [
-      'the backoff runs',
+      'the backoff has not elapsed',
       'Waiting RemovalUnconfirmed',
       () => {
         const world = settled(4);
@@ -62,18 +62,18 @@ export const paceRows: Cases<'backoff' | 'hourlyLimit' | 'nothingInFlight' | 'au
     ],
     // `status.removals` remembers the last ones alone, so those without a vote may not crowd out a voter's.
     [
-      'the only one allowed went to a voter, and a member without a vote is next',
+      'a voter used up the limit, and a non-voter is next',
       'Waiting BudgetSpent',
       () => sent(oneAnHour(), 1, '2027-01-31T12:00:00Z'),
       'arc-5',
     ],
     [
-      'eight went to members without a vote, and a voter is next',
+      'eight non-voters were removed, and a voter is next',
       removed,
       () => sent(settled(), 8, '2027-01-31T12:00:00Z', 'Nonvoter'),
     ],
     [
-      'the only one allowed went to a voter, one without a vote followed, and a voter is next',
+      'a voter used up the limit, a non-voter followed, and a voter is next',
       'Waiting BudgetSpent',
       () => {
         const world = sent(oneAnHour(), 1, '2027-01-31T12:00:00Z');
@@ -84,7 +84,7 @@ export const paceRows: Cases<'backoff' | 'hourlyLimit' | 'nothingInFlight' | 'au
       },
     ],
     [
-      'a voter and a member without a vote are gone: the voter does not wait for the other',
+      'a voter and a non-voter are dead, and the voter does not wait',
       removed,
       () => {
         const world = oneAnHour();
@@ -96,7 +96,7 @@ export const paceRows: Cases<'backoff' | 'hourlyLimit' | 'nothingInFlight' | 'au
   ],
   nothingInFlight: [
     [
-      'whatever a predecessor began is over',
+      'any request of an earlier operator process has expired',
       removed,
       () => {
         const world = settled();
@@ -131,7 +131,7 @@ export const paceRows: Cases<'backoff' | 'hourlyLimit' | 'nothingInFlight' | 'au
       },
     ],
     [
-      'a predecessor may still act',
+      'an earlier operator process may still act',
       'Waiting Queued',
       () => {
         const world = settled();

@@ -6,17 +6,17 @@ import { rowsOf } from './rows.ts';
 
 const proofs = ['compared', 'vouched'] as const;
 
-describe.each(proofs.flatMap((proof) => removalChecks.map(([clause]) => ({ clause, proof }))))(
-  'clause $clause, $proof',
-  ({ clause, proof }) => {
-    const own = rowsOf(clause, proof);
+describe.each(proofs.flatMap((proof) => removalChecks.map(([check]) => ({ check, proof }))))(
+  'check $check, $proof',
+  ({ check, proof }) => {
+    const own = rowsOf(check, proof);
 
     test.each(own)('$name: $expected', ({ given, member, expected }) => {
       expect(given().verdictOn(member)).toBe(expected);
     });
 
     test.each(own.filter(({ expected }) => expected === removed))(
-      '$name: on fresh reads it is ordered',
+      '$name: uncached reads lead to a removal',
       ({ given, member }) => {
         const world = given();
         const id = world.id(member);
@@ -29,7 +29,7 @@ describe.each(proofs.flatMap((proof) => removalChecks.map(([clause]) => ({ claus
     );
 
     test.each(own.filter(({ expected }) => expected !== removed))(
-      '$name: on fresh reads it is not ordered',
+      '$name: uncached reads lead to no removal',
       ({ given, member }) => {
         const world = given();
         expect(world.freshPass().removal?.id).not.toBe(world.id(member));

@@ -3,7 +3,7 @@ import type { Proof } from '../proof.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
-export type ClauseName = (typeof removalChecks)[number][0];
+export type CheckName = (typeof removalChecks)[number][0];
 
 /** One state of the world, and what is thought of one member in it; by default of `arc-4`. */
 export type Case = readonly [
@@ -13,7 +13,7 @@ export type Case = readonly [
   member?: string,
 ];
 
-export type Cases<Name extends ClauseName> = Readonly<Record<Name, readonly Case[]>>;
+export type Cases<Name extends CheckName> = Readonly<Record<Name, readonly Case[]>>;
 
 export const removed = 'Removing RemovingVoter, to be removed';
 

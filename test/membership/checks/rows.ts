@@ -7,10 +7,10 @@ import { identityRows } from './identity-rows.ts';
 import { kubernetesRows } from './kubernetes-rows.ts';
 import { paceRows } from './pace-rows.ts';
 import { removed } from './row.ts';
-import type { Case, Cases, ClauseName } from './row.ts';
+import type { Case, Cases, CheckName } from './row.ts';
 import { storeRows } from './store-rows.ts';
 
-const table: Cases<ClauseName> = {
+const table: Cases<CheckName> = {
   ...identityRows,
   ...kubernetesRows,
   ...diskRows,
@@ -23,12 +23,12 @@ const table: Cases<ClauseName> = {
 const listed: ReadonlySet<string> = new Set(removalChecks.map(([name]) => name));
 const strays = Object.keys(table).filter((name) => !listed.has(name));
 if (strays.length > 0)
-  throw new Error(`rows for ${strays.join(', ')}, which clauses.ts does not list: nothing runs them`);
+  throw new Error(`rows for ${strays.join(', ')}, which removal-checks.ts does not list: nothing runs them`);
 
-/** The rows of one clause: some in which it holds, and one for each way in which it fails. */
-export function rowsOf(clause: ClauseName, proof: Proof) {
-  if (!(clause in table)) throw new Error(`clauses.ts lists ${clause}, for which there are no rows`);
-  return table[clause].map(([name, expected, given, member = 'arc-4']: Case) => ({
+/** The rows of one check: some in which it holds, and one for each way in which it fails. */
+export function rowsOf(check: CheckName, proof: Proof) {
+  if (!(check in table)) throw new Error(`removal-checks.ts lists ${check}, for which there are no rows`);
+  return table[check].map(([name, expected, given, member = 'arc-4']: Case) => ({
     name,
     expected: typeof expected === 'string' ? expected : expected[proof],
     given: () => provenBy(proof, given),
@@ -36,8 +36,8 @@ export function rowsOf(clause: ClauseName, proof: Proof) {
   }));
 }
 
-/** Everything that clauses say of a member that stays: `Waiting Settling`; of one clause, or of all. */
-export function refusals(...names: readonly ClauseName[]): ReadonlySet<string> {
+/** Everything that checks say of a member that stays: `Waiting Settling`; of one check, or of all. */
+export function refusals(...names: readonly CheckName[]): ReadonlySet<string> {
   const rows = (names.length > 0 ? names : removalChecks.map(([name]) => name)).flatMap((name) => table[name]);
   const outcomes = rows.flatMap(([, expected]) => (typeof expected === 'string' ? expected : Object.values(expected)));
   return new Set(outcomes.filter((outcome) => outcome !== removed));

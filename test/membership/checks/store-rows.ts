@@ -26,10 +26,10 @@ export const storeRows: Cases<
   'noHeartbeat' | 'leaderAccepts' | 'viewsAgree' | 'quorumKept' | 'notLeader' | 'minVoters'
 > = {
   noHeartbeat: [
-    ['the store never heard from it', removed, () => scaledDown().heardFrom('arc-4', null).settled()],
+    ['the store never received a heartbeat from it', removed, () => scaledDown().heardFrom('arc-4', null).settled()],
     ['the store lost its record', removed, () => settled().heardFrom('arc-4', undefined)],
     [
-      'somebody joined under its id',
+      'another node joined under its ID',
       { compared: 'Blocked StillAlive', vouched: removed },
       () => settled().heardFrom('arc-4', null),
     ],
@@ -40,11 +40,11 @@ export const storeRows: Cases<
       () => unsupported(scaledDown()).answers('arc-0', { recordsError: 'GET /metrics failed: HTTP 503' }),
     ],
     [
-      'a node of another set calls itself so',
+      'a node of another StatefulSet reports its ID',
       'Blocked StillAlive',
       () => settled().set('reader', { replicas: 1 }).answers('reader-0', { memberId: 'arc-4' }),
     ],
-    ['the store heard from it since', 'Blocked StillAlive', () => settled().heardFrom('arc-4', 'just now')],
+    ['the store has received a heartbeat since', 'Blocked StillAlive', () => settled().heardFrom('arc-4', 'just now')],
     [
       'the store got a record of it since',
       'Blocked StillAlive',
@@ -70,7 +70,7 @@ export const storeRows: Cases<
   ],
   leaderAccepts: [
     [
-      'an ex-leader has given up',
+      'a former leader has stepped down',
       removed,
       () => {
         const world = settled().answers('arc-1', { role: 'Leader', leaderId: 'arc-1', term: 6n });
@@ -78,9 +78,9 @@ export const storeRows: Cases<
         return world.answers('arc-1', {});
       },
     ],
-    ['nobody leads', 'Blocked NoLeader', () => settled().leader(undefined)],
-    ['a quorum is lost', 'Blocked QuorumLost', () => settled().leader(undefined).hangs('arc-2')],
-    ['the leader does not answer', 'Blocked AdminUnreachable', () => settled().hangs('arc-0')],
+    ['there is no leader', 'Blocked NoLeader', () => settled().leader(undefined)],
+    ['quorum is lost', 'Blocked QuorumLost', () => settled().leader(undefined).hangs('arc-2')],
+    ['the leader does not respond', 'Blocked AdminUnreachable', () => settled().hangs('arc-0')],
     [
       'the token is wrong',
       'Blocked AdminUnauthorized',
@@ -94,12 +94,12 @@ export const storeRows: Cases<
     ['the token may not remove', 'Blocked AdminForbidden', () => settled().facts({ mayRemove: 'forbidden' })],
     ['the store cannot remove', 'Blocked StoreUnsupported', () => settled().facts({ mayRemove: 'unsupported' })],
     [
-      'the leader cannot be understood',
+      'the leader’s response is invalid',
       'Blocked StoreAnswerInvalid',
       () => settled().answers('arc-0', { kind: 'failed', failure: 'invalid', message: 'not JSON' }),
     ],
     [
-      'too many pods say that they take part in no cluster',
+      'too many pods report that they are not clustered',
       'Blocked NotClustered',
       () => settled().answers('arc-2', { kind: 'notClustered', message: 'no licence' }),
     ],
@@ -108,8 +108,12 @@ export const storeRows: Cases<
       'Blocked LeaderUnmanaged',
       () => settled().member('outsider').leader('outsider'),
     ],
-    ['the leader is being stopped', 'Blocked ViewsDisagree', () => settled(4).terminating('arc-0')],
-    ['the leader names another', 'Blocked ViewsDisagree', () => settled(4).answers('arc-0', { leaderId: 'arc-1' })],
+    ['the leader is terminating', 'Blocked ViewsDisagree', () => settled(4).terminating('arc-0')],
+    [
+      'the leader reports another leader',
+      'Blocked ViewsDisagree',
+      () => settled(4).answers('arc-0', { leaderId: 'arc-1' }),
+    ],
     [
       'the leader is not in its own configuration',
       'Blocked ViewsDisagree',
@@ -119,7 +123,7 @@ export const storeRows: Cases<
         }),
     ],
     [
-      'the pod of the leader was replaced since it was asked',
+      'the leader’s pod was replaced after it was queried',
       'Blocked ViewsDisagree',
       () => {
         const world = settled(4);
@@ -129,14 +133,14 @@ export const storeRows: Cases<
       },
     ],
     ['too few voters follow', 'Blocked ViewsDisagree', () => settled().answers('arc-2', { term: 1n })],
-    ['too few voters answer', 'Blocked AdminUnreachable', () => settled().hangs('arc-2')],
+    ['too few voters respond', 'Blocked AdminUnreachable', () => settled().hangs('arc-2')],
     [
-      'an ex-leader still claims',
+      'a former leader still claims leadership',
       'Blocked ViewsDisagree',
       () => settled(4).answers('arc-1', { role: 'Leader', leaderId: 'arc-1', term: 6n }),
     ],
     [
-      'two lead in one term',
+      'two nodes lead in one term',
       'Blocked SplitBrain',
       () => settled(4).answers('arc-1', { role: 'Leader', leaderId: 'arc-1' }),
     ],
@@ -150,7 +154,7 @@ export const storeRows: Cases<
       },
     ],
     [
-      'a pod that leads reports the ID otherwise',
+      'the leader’s pod reports an unexpected ID',
       'Blocked IdentityMismatch',
       () => {
         const world = cluster().set('arc', { replicas: 4 }).voters(5).set('reader', { replicas: 1 }).settled();
@@ -159,7 +163,7 @@ export const storeRows: Cases<
       },
     ],
     [
-      'the leader leads in an earlier term than was known, and a wanted pod is no live member',
+      'the leader’s term is below the recorded one, and a desired pod is not a live member',
       'Blocked ViewsDisagree',
       () => {
         const world = settled(4).hangs('arc-3');
@@ -168,7 +172,7 @@ export const storeRows: Cases<
       },
     ],
     [
-      'the same, and another set has a pod that nobody wants',
+      'the same, and another StatefulSet has a surplus pod',
       'Blocked ViewsDisagree',
       () => {
         const world = settled().set('reader', { replicas: 0 }).pod('reader-0', {});
@@ -185,7 +189,7 @@ export const storeRows: Cases<
         return world;
       },
     ],
-    ['two clusters answer', 'Blocked SplitBrain', () => settled(4).answers('arc-3', { clusterName: 'another' })],
+    ['two clusters respond', 'Blocked SplitBrain', () => settled(4).answers('arc-3', { clusterName: 'another' })],
   ],
   viewsAgree: [
     [
@@ -218,7 +222,7 @@ export const storeRows: Cases<
       () => settled(4).answers('arc-3', { role: 'Candidate', leaderId: null, term: 99n, lastLogTerm: 99n }),
     ],
     [
-      'a voter without a leader has climbed to a later term, without entries',
+      'a voter without a leader has reached a later term, without entries',
       // A store that does not tell the term of its log may hide entries in it.
       { compared: removed, vouched: 'Blocked ViewsDisagree' },
       () => settled(4).answers('arc-3', { role: 'Candidate', leaderId: null, term: 99n }),
@@ -226,7 +230,7 @@ export const storeRows: Cases<
   ],
   quorumKept: [
     ['exactly a quorum stays', removed, () => settled()],
-    ['one of them is being stopped', 'Blocked QuorumGuard', () => settled().terminating('arc-2')],
+    ['one of the remaining voters is terminating', 'Blocked QuorumGuard', () => settled().terminating('arc-2')],
   ],
   notLeader: [
     [
@@ -255,9 +259,9 @@ export const storeRows: Cases<
     ],
   ],
   minVoters: [
-    ['as many voters stay', removed, () => settled().spec({ removal: { minVoters: 4 } })],
+    ['exactly minVoters would remain', removed, () => settled().spec({ removal: { minVoters: 4 } })],
     [
-      'it is no voter',
+      'it is a non-voter',
       removed,
       () =>
         scaledDown()
@@ -266,6 +270,6 @@ export const storeRows: Cases<
           .settled(),
       'arc-5',
     ],
-    ['one voter too few would stay', 'Blocked MinVoters', () => settled().spec({ removal: { minVoters: 5 } })],
+    ['fewer than minVoters would remain', 'Blocked MinVoters', () => settled().spec({ removal: { minVoters: 5 } })],
   ],
 };

@@ -71,7 +71,7 @@ test.each([
   expect(namesIn([own, [name, address]])).toEqual(['etcd-0', ['etcd-0', name]]),
 );
 
-test('nothing is matched unless the node lists itself at the pod that was asked', () => {
+test('nothing is matched unless the node lists itself at the queried pod', () => {
   const settings = settingsFor(['etcd']);
   const failure = { kind: 'failed', failure: 'timeout', message: '' } as const;
   const fitting = responseOf([['etcd-1', 'etcd-1.etcd']]);
@@ -79,7 +79,7 @@ test('nothing is matched unless the node lists itself at the pod that was asked'
     expect(matchByAddress(result, 'etcd-1', settings)).toBe(result);
 });
 
-test('no address that lacks the domain of the pod that was asked is ever matched', () => {
+test('an address outside the domain of the queried pod is never matched', () => {
   const part = fc.constantFrom('etcd', '-', '1', '.', ':', 'db', 'svc', '2380', '[', '\n');
   const address = fc.string({ unit: part }).map((rest) => `etcd-1${rest}`);
   fc.assert(

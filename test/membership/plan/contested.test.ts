@@ -24,7 +24,7 @@ const warning = (world: Cluster) => {
   return found && `${found.status} ${found.reason}: ${found.message}`;
 };
 
-test('a release that would put back a size without a quorum is warned of, and the cluster stays ready', () => {
+test('a release that would restore a size without quorum causes a warning, and the cluster stays Ready', () => {
   const world = grownFrom(3);
   expect(warning(world)).toBe(
     'True SizeOwnedElsewhere: helm previously scaled StatefulSet arc to 3 replicas and may do so again in one step. That would leave 3 of 7 voters, and quorum needs 4. Install the scale-down guard and set spec.scaleDownGuard to Enforce, or configure that tool with the value of spec.replicas and run: kubectl annotate --overwrite raft/arc -n db raftcluster.dev/requestedAt="$(date +%s)"',
@@ -34,14 +34,14 @@ test('a release that would put back a size without a quorum is warned of, and th
   expect(warning(grownFrom(3, 'kube-controller-manager'))).toMatch(/: An autoscaler previously scaled /);
 });
 
-test('it is not warned of a size that leaves a quorum, nor where the guard refuses it', () => {
+test('there is no warning if that size keeps quorum, or the guard refuses it', () => {
   expect(warning(grownFrom(4))).toBeUndefined();
   const guarded = grownFrom(3);
   expect(warning(guarded.spec({ scaleDownGuard: 'Enforce' }))).toBeUndefined();
   expect(warning(guarded.spec({ scaleDownGuard: 'Warn' }))).toMatch(/^True/);
 });
 
-test('it ends once the tool gives the same size, or writes the set and leaves the size as it is', () => {
+test('the warning ends once the tool sets the same size, or writes the StatefulSet without changing it', () => {
   const later = '2027-01-31T11:30:00Z';
   const same = grownFrom(3);
   expect(warning(same)).toMatch(/^True/);
@@ -54,24 +54,24 @@ test('it ends once the tool gives the same size, or writes the set and leaves th
   expect(without.status.scaling?.released).toBeUndefined();
 });
 
-test('it ends when a person asks for a look, unless the tool still owns the size', () => {
+test('the warning ends on a requested reconcile, unless the tool still owns the size', () => {
   const world = grownFrom(3);
   expect(warning(world.asks('now'))).toBeUndefined();
   expect(warning(world)).toBeUndefined();
   expect(warning(grownFrom(3).event('arc', { release: undefined }))).toMatch(/^True/);
 });
 
-test('a voter elsewhere counts', () => {
+test('a voter in another StatefulSet counts', () => {
   const world = grownFrom(3);
   expect(warning(world.member('x').member('y').member('z'))).toBeUndefined();
 });
 
-test('what is known of a tool is kept with each step', () => {
+test('the record of the tool is kept across steps', () => {
   const world = cluster().set('arc', { statusReplicas: 3, release: helm }).voters(3).spec({ replicas: 4 });
   expect(world.pass().step?.record.released).toEqual({ manager: 'helm', replicas: 3, at: helm.at });
 });
 
-test('once it has cost the quorum, the way back is that of any lost quorum', () => {
+test('if the release breaks quorum, the advice is that for any lost quorum', () => {
   const world = grownFrom(3).scale('arc', 3).event('arc', { statusReplicas: 3 });
   for (const ordinal of [3, 4, 5, 6]) world.pod(`arc-${ordinal}`, 'absent');
   for (const ordinal of [0, 1, 2]) world.answers(`arc-${ordinal}`, { role: 'Follower', leaderId: null });

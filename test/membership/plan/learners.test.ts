@@ -20,7 +20,7 @@ function begin(world: Cluster): Cluster {
   return step ? world.scale('arc', step.to).event('arc', { statusReplicas: step.to }) : world;
 }
 
-test('a pod gets its place, comes, and gets its vote; then the next one does', () => {
+test('each pod in turn is added as a learner, started and promoted', () => {
   const world = adding(5);
   const { learner } = world.pass();
   expect(learner).toMatchObject({
@@ -43,26 +43,26 @@ test('a pod gets its place, comes, and gets its vote; then the next one does', (
   expect(next(world)).toBe('announcement of arc-4');
 });
 
-test('the last one gets its vote, too, before the size is reached', () => {
+test('the last learner is promoted before the size counts as reached', () => {
   const world = starts(place(adding(4, 4).notMember('arc-3'), 'arc-3'), 'arc-3');
   expect(next(world)).toBe('promotion of arc-3');
   expect(said(begin(world).member('arc-3'))).toMatch(/^True SizeReached/);
 });
 
-describe('a leader whose history does not count yet', () => {
+describe('a leader whose history is not trusted yet', () => {
   const older = (world: Cluster): Cluster => {
     world.status = { ...world.status, term: '99' };
     return world;
   };
 
-  test('takes in the pods for want of which it does not', () => {
+  test('adds the pods that it needs in order to be trusted', () => {
     const world = older(adding(3, 3).notMember('arc-2'));
     expect(next(world)).toBe('announcement of arc-2');
     begin(world);
     expect(next(starts(place(older(world), 'arc-2'), 'arc-2'))).toBe('promotion of arc-2');
   });
 
-  test('gets none that was not wanted before, and loses none', () => {
+  test('is neither scaled up nor down', () => {
     expect(next(older(adding(5, 4)).hangs('arc-3'))).toBeUndefined();
     expect(next(older(adding(2, 4)).hangs('arc-3'))).toBeUndefined();
     const stuck = place(older(adding(4, 4).notMember('arc-3')), 'arc-3');
@@ -72,18 +72,18 @@ describe('a leader whose history does not count yet', () => {
   });
 });
 
-describe('nobody gets a vote', () => {
-  test('who does not answer itself', () => {
+describe('a learner is not promoted', () => {
+  test('unless it responds itself', () => {
     expect(next(place(adding(2, 1).scale('arc', 2), 'arc-1', { neverRan: false }))).toBeUndefined();
   });
 
-  test('while one more that fails would cost the quorum', () => {
+  test('while one more failure would break quorum', () => {
     const world = starts(place(adding(4, 4).notMember('arc-3'), 'arc-3'), 'arc-3').hangs('arc-1');
     expect(next(world)).toBeUndefined();
     expect(said(world)).toMatch(/Only 2 of 3 voters are live/);
   });
 
-  test('where others add the members', () => {
+  test('if another tool adds the members', () => {
     expect(next(adding(4).spec({ scaling: {} }))).toBe('3→4');
     const world = adding(4);
     const { holder, traits } = world.environment;
@@ -92,8 +92,8 @@ describe('nobody gets a vote', () => {
   });
 });
 
-describe('what was asked for may still take effect', () => {
-  test('so nothing else is sent until it is seen, or can no more', () => {
+describe('a learner change may still take effect', () => {
+  test('so nothing else is sent until it is observed or expires', () => {
     const world = begin(adding(4));
     expect(next(world)).toBeUndefined();
     expect(said(world)).toMatch(/Waiting for a learner to be added or promoted\.$/);
@@ -101,7 +101,7 @@ describe('what was asked for may still take effect', () => {
     expect(next(world.after(2000))).toBe('announcement of arc-3');
   });
 
-  test('even if the record of it vanishes, and while nobody leads', () => {
+  test('even if its record disappears and there is no leader', () => {
     const world = begin(adding(4));
     world.pass();
     world.status = { ...world.status, scaling: undefined };
@@ -109,7 +109,7 @@ describe('what was asked for may still take effect', () => {
     expect(next(begin(adding(4)).leader(undefined))).toBeUndefined();
   });
 
-  test('a vote is seen by its suffrage', () => {
+  test('and a promotion is observed by the suffrage', () => {
     const world = begin(starts(place(adding(4, 4).notMember('arc-3'), 'arc-3'), 'arc-3'));
     expect(next(world)).toBeUndefined();
     expect(world.status.scaling?.admission).toMatchObject({ pod: 'arc-3', member: world.id('arc-3') });
@@ -130,7 +130,7 @@ describe('a pod that never starts', () => {
     return world;
   };
 
-  test('loses its place after ten minutes, and comes anew', () => {
+  test('has its learner removed after ten minutes, and is recreated', () => {
     const world = stuck();
     expect(next(world.after(599_000))).toBeUndefined();
     expect(next(world.after(2000))).toBe('removal of arc-3');
@@ -153,20 +153,20 @@ describe('a pod that never starts', () => {
     expect(next(world.after(601_000))).toBe('removal of arc-3');
   });
 
-  test('keeps it where the time that others wrote down seems long ago', () => {
+  test('keeps its learner even if another process recorded an old start time', () => {
     const world = stuck();
     const long = '2020-01-01T00:00:00Z';
     world.status = { ...world.status, members: world.status.members?.map((member) => ({ ...member, since: long })) };
     expect(next(world)).toBeUndefined();
   });
 
-  test('keeps it while nobody can tell who is a member', () => {
+  test('keeps its learner while the members are unknown', () => {
     const world = stuck().after(599_000).leader(undefined);
     world.pass();
     expect(next(world.after(2000).leader('arc-0'))).toBe('removal of arc-3');
   });
 
-  test('keeps it while nothing may be removed', () => {
+  test('keeps its learner while removals are not allowed', () => {
     const late = { removal: { mode: 'Observe' } };
     expect(next(stuck().after(601_000).spec(late))).toBeUndefined();
     const startedAt = '2027-01-31T12:00:00Z';
@@ -178,26 +178,26 @@ describe('a pod that never starts', () => {
     expect(said(spent)).toMatch(/1 removals in the last hour/);
   });
 
-  test('but has run keeps it for good: it comes back on its disk', () => {
+  test('keeps a learner that has run before, because it returns on its disk', () => {
     expect(next(change(stuck(), 'arc-3', { neverRan: false }).after(601_000))).toBeUndefined();
   });
 });
 
-test('a pod whose old member was taken out gets a new place, wherever it is, and keeps it until it starts', () => {
+test('a pod at any ordinal whose member was removed gets a new learner, which is kept until it starts', () => {
   const world = adding(3).notMember('arc-1').hangs('arc-1');
   expect(world.pass().learner).toMatchObject({ kind: 'AddLearner', pod: 'arc-1', to: 3 });
   expect(next(place(world, 'arc-1').after(601_000))).toBeUndefined();
   expect(next(starts(world.after(601_000), 'arc-1'))).toBe('promotion of arc-1');
 });
 
-test('a rolling update that waits for a pod without a vote does not keep it from being added and promoted', () => {
+test('a rolling update that waits for a non-voter’s pod does not keep it from being added and promoted', () => {
   const world = adding(4, 4).notMember('arc-3').hangs('arc-3').event('arc', { rolling: 1 });
   expect(world.pass().action?.kind).toBe('AddLearner');
   expect(starts(place(world, 'arc-3'), 'arc-3').pass().action?.kind).toBe('PromoteLearner');
   expect(adding(4, 3).event('arc', { rolling: 1 }).pass().action).toBeUndefined();
 });
 
-test('a pod that somebody else has made gets its place as well', () => {
+test('a pod from another client’s scale-up is also added as a learner', () => {
   const world = adding(4, 4).notMember('arc-3').hangs('arc-3');
   const { learner } = world.pass();
   expect(learner).toMatchObject({ kind: 'AddLearner', pod: 'arc-3', to: 4 });
@@ -205,13 +205,13 @@ test('a pod that somebody else has made gets its place as well', () => {
   expect(next(adding(4, 4).notMember('arc-3').hangs('arc-1'))).toBeUndefined();
 });
 
-test('the first pod of a set has nobody whose address it could have', () => {
+test('the first pod of a StatefulSet has no peer to derive its URL from', () => {
   const world = adding(1).foreignSet('other', { replicas: 3 }).set('more', { replicas: 0 });
   world.spec({ scaling: { addMembers: true, statefulSet: 'more' } });
   expect(said(world)).toMatch(/ScalingBlocked: .*peer URL of more-0 cannot be derived/);
 });
 
-test('a place that is there already is not asked for again, whoever holds it', () => {
+test('an existing learner is not added again', () => {
   expect(next(adding(4).member('arc-3'))).toBeUndefined();
 });
 
@@ -219,7 +219,7 @@ test.each([
   ['another port for one of them', 'http://arc-2.etcd:2390'],
   ['an address', 'http://10.0.0.7:2380'],
   ['none that is known', undefined],
-])('nobody is added where a peer URL does not follow from the others: %s', (_, peerUrl) => {
+])('no learner is added if its peer URL cannot be derived: %s', (_, peerUrl) => {
   const world = adding(4).member('elsewhere');
   world.configuration = world.configuration.map(({ peerUrl: own, ...member }) => {
     const url = member.name === 'arc-2' ? peerUrl : own;

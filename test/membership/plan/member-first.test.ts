@@ -4,8 +4,8 @@ import { decodeRaftCluster } from '../../../src/api/decode.ts';
 import type { Cluster } from '../cluster.ts';
 import { lower, next, said, takeVote, wanting } from './expelling.ts';
 
-describe('the vote of a live member goes before its pod', () => {
-  test('then the set is lowered, and the next pod follows at once', () => {
+describe('a live member is removed before its pod', () => {
+  test('then the StatefulSet is scaled down, and the next step follows at once', () => {
     const world = wanting(3);
     expect(said(world)).toBe(
       'False ScalingDown: Scaling StatefulSet arc from 5 to 3 replicas. Removing member arc-4 before its pod is deleted.',
@@ -19,7 +19,7 @@ describe('the vote of a live member goes before its pod', () => {
     expect(said(world)).toBe('True SizeReached: StatefulSet arc has 3 pods, each a live member.');
   });
 
-  test('while it is under way nobody calls the member gone, and nobody waits for its pod', () => {
+  test('meanwhile the member is not reported as dead, and its pod is not awaited', () => {
     const world = wanting(4);
     world.send();
     world.after(50).pass();
@@ -32,7 +32,7 @@ describe('the vote of a live member goes before its pod', () => {
     expect(world.status.statefulSets).toMatchObject([{ replicas: 5, minSafeReplicas: 3 }]);
   });
 
-  test('a version that knows nothing of it reads the record as that of any removal', () => {
+  test('an older operator reads the record as an ordinary removal', () => {
     const world = wanting(4);
     world.send();
     const { planned, ...known } = world.status.removal ?? {};
@@ -49,7 +49,7 @@ describe('the vote of a live member goes before its pod', () => {
     expect(decodeRaftCluster({ metadata, spec: {}, status }).status).toMatchObject({ removal: known });
   });
 
-  test('who was removed and still answers for a moment tells nothing of the others', () => {
+  test('a removed member that still responds is no evidence about the others', () => {
     const world = wanting(4);
     world.send();
     const { removals: _, ...status } = world.status;
@@ -59,7 +59,7 @@ describe('the vote of a live member goes before its pod', () => {
     expect(world.status.members?.map(({ reason }) => reason)).toEqual(Array(4).fill('InRange'));
   });
 
-  test('of two members with its name the one that lives goes', () => {
+  test('the live one is removed if two members share its name', () => {
     const world = wanting(4).member('older');
     world.configuration = world.configuration.map((member) =>
       member.id === 'older' ? { ...member, name: 'arc-4' } : member,
@@ -67,29 +67,29 @@ describe('the vote of a live member goes before its pod', () => {
     expect(next(world)).toBe('vote of arc-4');
   });
 
-  test('a person who wants the pod back learns what it needs', () => {
+  test('a user who scales back up is shown what the pod needs', () => {
     const world = takeVote(wanting(4).set('arc', { claims: ['data'] }), 'arc-4');
     world.pvcs.set('data-arc-4', { createdAt: 0 });
     expect(said(world.spec({ replicas: 5 }))).toMatch(/Its member was removed .*kubectl delete pvc data-arc-4/);
   });
 
-  test('a rolling update that its pod would hold up does not hold it up', () => {
+  test('a rolling update that waits for its pod does not delay the step', () => {
     const world = takeVote(wanting(4), 'arc-4').event('arc', { rolling: 1 });
     expect(next(world)).toBe('5→4');
   });
 
-  test('the vote of a member that is not live goes after its pod, as ever', () => {
+  test('a member that is not live is removed after its pod', () => {
     expect(next(wanting(4).hangs('arc-4'))).toBe('5→4');
   });
 
-  test('no member without a vote is in its way', () => {
+  test('a non-voter does not block the step', () => {
     expect(next(wanting(2, 2).member('arc-2', 'Nonvoter').set('arc', { replicas: 3, statusReplicas: 3 }))).toBe(
       'vote of arc-2',
     );
   });
 });
 
-describe('it stays', () => {
+describe('the live member is not removed', () => {
   const spent = () => {
     const world = wanting(4, 5).spec({ removal: { maxPerHour: 1 } });
     const at = new Date(world.wall).toISOString();
@@ -120,25 +120,25 @@ describe('it stays', () => {
       /ScalingWaits: .* Too few voters are live to remove arc-2/,
     ],
     [
-      'where the credentials may not remove',
+      'if the credentials may not remove members',
       wanting(4).facts({ mayRemove: 'forbidden' }),
       /ScalingBlocked: .* not allowed to remove members/,
     ],
-    ['where its address is that of another pod', misplaced(), /ScalingBlocked: .* which belongs to pod arc-3/],
+    ['if its address is that of another pod', misplaced(), /ScalingBlocked: .* which belongs to pod arc-3/],
     [
       'while the RaftCluster is being deleted',
       wanting(4).facts({ deleting: true }),
       /ScalingBlocked: .* is being deleted/,
     ],
-    ['while the leader is being stopped', wanting(4).terminating('arc-0'), /ScalingWaits: .* is terminating/],
-    ['once too many went within an hour', spent(), /ScalingWaits: .*maxPerHour is 1/],
-    ['where it is protected', wanting(4).set('arc', { protectedOrdinals: [4] }), /is protected/],
+    ['while the leader is terminating', wanting(4).terminating('arc-0'), /ScalingWaits: .* is terminating/],
+    ['once the hourly limit is reached', spent(), /ScalingWaits: .*maxPerHour is 1/],
+    ['if it is protected', wanting(4).set('arc', { protectedOrdinals: [4] }), /is protected/],
   ])('%s', (_, world, expected) => {
     expect(said(world)).toMatch(expected);
     expect(world.pass().removal).toBeUndefined();
   });
 
-  test('for a while after it stayed', () => {
+  test('during the backoff after a failed removal', () => {
     const world = wanting(4);
     world.pass();
     const failure = { count: 1, firstAt: 0, startedAt: '', backoffUntil: world.now().monotonic + 20_000 };
@@ -148,7 +148,7 @@ describe('it stays', () => {
     expect(next(world.after(20_000))).toBe('vote of arc-4');
   });
 
-  test('once it stayed twice: then the pod goes first', () => {
+  test('after two failed removals, so the pod is deleted first', () => {
     const world = wanting(4);
     const at = new Date(world.wall).toISOString();
     const tried = {

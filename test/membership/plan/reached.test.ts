@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 
 import { said, wanting } from './expelling.ts';
 
-test('a size that was reached stays so while somebody is away, until another one is wanted', () => {
+test('Scaled stays True while a member is down, until spec.replicas changes', () => {
   const world = wanting(3, 3);
   expect(said(world)).toBe('True SizeReached: StatefulSet arc has 3 pods, each a live member.');
   expect(said(world.hangs('arc-1'))).toBe('True SizeReached: StatefulSet arc has 3 pods.');

@@ -29,14 +29,14 @@ function walk(world: Cluster): string | undefined {
   return `${step.from}→${step.to}`;
 }
 
-test('a size is left to others while the spec names none', () => {
+test('the operator does not scale without spec.replicas', () => {
   const world = cluster().set('arc').voters(3);
   const { step, status } = world.pass();
   expect([step, condition(world), status.scaling, status.selector, status.replicas]).toEqual(Array(5).fill(undefined));
 });
 
-describe('on the way down', () => {
-  test('one pod goes, and the next once its vote is gone, after 5 s in place of the settling delay', () => {
+describe('scaling down', () => {
+  test('deletes one pod, removes its member after 5 s instead of the removal delay, then deletes the next', () => {
     const world = wanting(3);
     expect(said(world)).toBe('False ScalingDown: Scaling StatefulSet arc from 5 to 3 replicas. Deleting pod arc-4.');
     expect(walk(world)).toBe('5→4');
@@ -54,7 +54,7 @@ describe('on the way down', () => {
     expect(world.status).toMatchObject({ replicas: 3, selector: 'app=arc' });
   });
 
-  test('whom a person took away settles as ever', () => {
+  test('applies the full delay to a pod that a user scaled away', () => {
     const world = wanting(3, 4);
     world.pass();
     world.scale('arc', 3);
@@ -62,7 +62,7 @@ describe('on the way down', () => {
     expect(world.after(300).verdictOn('arc-3')).toBe('Waiting Settling');
   });
 
-  test('whom our step took settles after all, if somebody had it back meanwhile', () => {
+  test('applies the full delay if the deleted pod returned in between', () => {
     const world = wanting(4);
     walk(world);
     world.pass();
@@ -72,18 +72,18 @@ describe('on the way down', () => {
     expect(world.after(10_100).verdictOn('arc-4')).toBe('Waiting Settling');
   });
 
-  test('a person who wants the pod back is waited for', () => {
+  test('keeps the member if a user scales back up', () => {
     const world = wanting(3);
     walk(world);
     world.spec({ replicas: 5 }).pass();
     expect(world.after(300).verdictOn('arc-4')).toBe('Waiting Settling');
   });
 
-  test('of two voters none is taken: the other could not take its vote', () => {
+  test('stops at two voters, because one could not remove the other', () => {
     expect(said(wanting(1, 2))).toMatch(/^False ScalingBlocked: .* arc-1 is one of two voters/);
   });
 
-  test('nobody goes who may not', () => {
+  test('deletes no pod whose member may not be removed', () => {
     const protects = wanting(3).set('arc', { protectedOrdinals: [4] });
     expect(said(protects)).toMatch(/ScalingBlocked: .* arc-4 is protected/);
     expect(said(wanting(3).spec({ removal: { minVoters: 5 } }))).toMatch(/ScalingBlocked: .*minVoters is 5/);
@@ -91,13 +91,13 @@ describe('on the way down', () => {
     expect(said(wanting(3).spec({ removal: { mode: 'Observe' } }))).toMatch(/ScalingBlocked: .*mode is Observe/);
   });
 
-  test('nobody goes for a RaftCluster that is being deleted', () => {
+  test('deletes no pod while the RaftCluster is being deleted', () => {
     const world = wanting(3).facts({ deleting: true });
     expect(said(world)).toMatch(/ScalingBlocked: .* The RaftCluster is being deleted/);
     expect(world.pass().step).toBeUndefined();
   });
 
-  test('nobody goes whose vote would have to wait for the hourly budget', () => {
+  test('deletes no pod whose removal would wait for the hourly limit', () => {
     const startedAt = '2027-01-31T11:30:00Z';
     const one = { member: 'x', startedAt, finishedAt: startedAt, result: 'Removed' as const, answer: '', evidence: '' };
     const spent = wanting(3).spec({ removal: { maxPerHour: 1 } });
@@ -106,21 +106,21 @@ describe('on the way down', () => {
     expect(spent.pass().requeueAt).toBeLessThanOrEqual(spent.monotonic + 1_800_000);
   });
 
-  test('nobody goes while too few voters are live', () => {
+  test('deletes no pod while too few voters are live', () => {
     expect(said(wanting(3).hangs('arc-1', 'arc-2'))).toMatch(
       /ScalingWaits: .* Too few voters are live to delete pod arc-4/,
     );
     expect(walk(wanting(3).hangs('arc-1'))).toBe('5→4');
   });
 
-  test('a pod that is no member, or has no vote, goes at any time', () => {
+  test('deletes a pod without a voter at any time', () => {
     expect(walk(wanting(3, 4).notMember('arc-3'))).toBe('4→3');
     expect(walk(wanting(1, 2).member('arc-1', 'Nonvoter'))).toBe('2→1');
   });
 });
 
-describe('on the way up', () => {
-  test('each pod is a live member before the next', () => {
+describe('scaling up', () => {
+  test('waits for each pod to be a live member before the next', () => {
     const world = wanting(3, 1);
     expect(walk(world)).toBe('1→2');
     expect(walk(world)).toBeUndefined();
@@ -133,12 +133,12 @@ describe('on the way up', () => {
     expect(said(world.voters(3))).toMatch(/^True SizeReached/);
   });
 
-  test('nobody joins where one more that does not come up would cost the quorum', () => {
+  test('adds no pod whose failure to start would break quorum', () => {
     const world = wanting(4, 3).member('elsewhere').member('other');
     expect(said(world)).toMatch(/Only 3 of 5 voters are live/);
   });
 
-  test('a wanted pod that is gone is waited for', () => {
+  test('waits for a desired pod that is absent', () => {
     expect(said(wanting(4, 3).pod('arc-2', 'absent').hangs('arc-2'))).toMatch(/arc-2 is not a live member yet\.$/);
   });
 });
@@ -152,7 +152,7 @@ describe('no step is taken', () => {
       /./,
     ],
     [
-      'while nobody can know what an operator before this one has sent',
+      'while a request of an earlier operator process may be in flight',
       (world) => {
         world.pass();
         world.memory = { ...world.memory, quietUntil: world.monotonic + 1000 };
@@ -160,7 +160,7 @@ describe('no step is taken', () => {
       },
       /previous operator process/,
     ],
-    ['while a set rolls', (world) => world.event('arc', { rolling: 1 }), /arc is still being updated/],
+    ['during a rolling update', (world) => world.event('arc', { rolling: 1 }), /arc is still being updated/],
     ['while a set shrinks', (world) => world.event('arc', { statusReplicas: 6 }), /arc is still being updated/],
     [
       'before its controller has seen the newest spec',
@@ -211,14 +211,14 @@ describe('no step is taken', () => {
   });
 });
 
-describe('a size that somebody else gives', () => {
+describe('replicas that another client sets', () => {
   const overruled = () => {
     const world = wanting(3, 3);
     world.pass();
     return world.event('arc', { replicas: 5, statusReplicas: 5, generation: 2, observedGeneration: 2 }).voters(5);
   };
 
-  test('is left as it is, and told', () => {
+  test('are reported and not reverted', () => {
     const world = overruled();
     expect(world.pass().step).toBeUndefined();
     expect(condition(world)?.message).toMatch(
@@ -229,14 +229,14 @@ describe('a size that somebody else gives', () => {
     expect(types).toContain('Ready True ScalingOverruled');
   });
 
-  test('is taken for the start once the wish is another, or a person asks', () => {
+  test('become the starting point after spec.replicas changes or a reconcile is requested', () => {
     expect(walk(overruled().spec({ replicas: 4 }))).toBe('5→4');
     const asked = overruled();
     asked.pass();
     expect(walk(asked.asks('now'))).toBe('5→4');
   });
 
-  test('is no such thing where it is the one that is wanted', () => {
+  test('are accepted if they equal spec.replicas', () => {
     const world = wanting(3);
     world.pass();
     world.event('arc', { replicas: 3, statusReplicas: 3, generation: 2, observedGeneration: 2 });
@@ -244,7 +244,7 @@ describe('a size that somebody else gives', () => {
     expect(said(world)).toMatch(/^True SizeReached/);
   });
 
-  test('is told from a step of ours that has not happened yet', () => {
+  test('are distinguished from an operator step that has not been applied yet', () => {
     const world = wanting(3);
     const { step } = world.pass();
     world.status = { ...world.status, ...(step && { scaling: step.record }) };
@@ -252,13 +252,13 @@ describe('a size that somebody else gives', () => {
   });
 });
 
-test('one pod is a size, too, and of a set that does not exist nobody is expected', () => {
+test('one replica is a valid size, and no pods are expected from a missing StatefulSet', () => {
   expect(said(wanting(1, 1))).toBe('True SizeReached: StatefulSet arc has 1 pod, each a live member.');
   const world = cluster().set('arc', { statusReplicas: 3 }).set('reader').voters(3).missing('reader');
   expect(said(world.spec({ replicas: 3, scaling: { statefulSet: 'arc' } }))).toMatch(/^True SizeReached/);
 });
 
-test('a selector that no status can hold keeps nothing else out of it', () => {
+test('a selector that is too long for the status does not block the rest of it', () => {
   expect(
     wanting(3, 3)
       .set('arc', { selector: 'x'.repeat(4097) })
@@ -266,13 +266,13 @@ test('a selector that no status can hold keeps nothing else out of it', () => {
   ).toMatchObject({ selector: '', voters: 3 });
 });
 
-test('nobody knows where a spec that is not valid leads', () => {
+test('Scaled is Unknown for an invalid spec', () => {
   const world = wanting(3);
   world.pass();
   expect(said(world.facts({ invalid: 'spec.replicas: is no size' }))).toMatch(/^Unknown InvalidSpec/);
 });
 
-test('of several sets the spec says which', () => {
+test('the spec selects which of several StatefulSets is scaled', () => {
   const world = cluster()
     .set('writer', { replicas: 3, statusReplicas: 3 })
     .set('reader', { replicas: 3, statusReplicas: 3 });

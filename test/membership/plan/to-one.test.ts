@@ -4,8 +4,8 @@ import type { Cluster } from '../cluster.ts';
 import { lower, next, said, scaled, takeVote, toOne, wanting } from './expelling.ts';
 import { change } from './learner-worlds.ts';
 
-describe('of two voters', () => {
-  test('one goes where a person says that a removed member stays out', () => {
+describe('with two voters', () => {
+  test('one is removed if the spec says that removed members stay out', () => {
     const world = wanting(1, 2, toOne);
     expect(next(world)).toBe('vote of arc-1');
     takeVote(world, 'arc-1');
@@ -13,7 +13,7 @@ describe('of two voters', () => {
     expect(said(lower(world))).toBe('True SizeReached: StatefulSet arc has 1 pod, each a live member.');
   });
 
-  test('none goes where nobody knows that, nor where one came back', () => {
+  test('neither is removed if that is unknown, or a removed member has rejoined', () => {
     expect(said(wanting(1, 2))).toMatch(
       /ScalingBlocked: .* one of two voters\. .* set spec\.scaling\.removedMembersStayOut to true/,
     );
@@ -22,7 +22,7 @@ describe('of two voters', () => {
     );
   });
 
-  test('the guard is told that one can be spared before the set is lowered', () => {
+  test('the lower minSafeReplicas is published before the StatefulSet is scaled down', () => {
     const world = wanting(1, 2, toOne);
     world.send();
     world.notMember('arc-1').hangs('arc-1').after(1000);
@@ -58,7 +58,7 @@ function storeLesson(world: Cluster, comeBack: boolean): void {
 }
 
 describe('a removed member that is listed again', () => {
-  test('makes pods go first and stops at two, whatever the spec says', () => {
+  test('makes the operator delete pods first and stop at two, whatever the spec says', () => {
     const world = readded(takeVote(wanting(1, 3, toOne), 'arc-2'), 'arc-2');
     expect(next(world)).toBe('3→2');
     expect(world.status.scaling).toMatchObject({ removedMembers: { comeBack: true } });

@@ -3,10 +3,10 @@ import { describe, expect, test } from '@jest/globals';
 import type { Cluster } from '../cluster.ts';
 import { next, said, scaled, toOne, wanting } from './expelling.ts';
 
-describe('a leader whose pod goes next', () => {
+describe('a leader whose pod is deleted next', () => {
   const led = (replicas: number, pods: number) => wanting(replicas, pods, toOne).leader(`arc-${pods - 1}`);
 
-  test('hands over to the first pod, and then loses its vote', () => {
+  test('transfers leadership to the first pod, and is then removed', () => {
     const world = led(2, 3);
     expect(next(world)).toBe('arc-2 hands over to arc-0');
     expect(scaled(world)?.message).toMatch(/Transferring leadership away from arc-2/);
@@ -15,7 +15,7 @@ describe('a leader whose pod goes next', () => {
     expect(next(world.leader('arc-0'))).toBe('vote of arc-2');
   });
 
-  test('goes as it is if it does not hand over, but not of two', () => {
+  test('has its pod deleted first if the transfer fails, unless it is one of two voters', () => {
     const stubborn = (world: Cluster) => {
       world.memory = {
         ...world.memory,
@@ -33,7 +33,7 @@ describe('a leader whose pod goes next', () => {
     expect(said(last)).toMatch(/ScalingBlocked: .* transferring leadership failed/);
   });
 
-  test('stays while somebody is missing who may have lost its disk', () => {
+  test('stays while a missing member may have lost its disk', () => {
     expect(said(led(4, 5).hangs('arc-1'))).toMatch(/ScalingWaits: .* arc-1 is not a live member yet/);
   });
 });

@@ -10,8 +10,8 @@ function seven(): Cluster {
   return cluster().set('arc', { replicas: 7 }).voters(7);
 }
 
-describe('a sighting', () => {
-  test('begins when the ordinal is out of range and its pod is 404', () => {
+describe('an absence timer', () => {
+  test('starts when the ordinal is out of range and its pod returns 404', () => {
     const world = seven();
     world.pass();
     expect(since(world, 6)).toBeUndefined();
@@ -21,7 +21,7 @@ describe('a sighting', () => {
     expect(since(world, 6)).toBe(world.now().monotonic);
   });
 
-  test('survives a slow scale-down from 7 to 6, 5, 4 and 3, so that each goes after its own delay', () => {
+  test('survives a slow scale-down from 7 to 3, so that each member is removed after its own delay', () => {
     const world = seven();
     for (const replicas of [6, 5, 4, 3]) {
       world.scale('arc', replicas).pass();
@@ -33,7 +33,7 @@ describe('a sighting', () => {
     expect(world.status).toMatchObject({ voters: 3, faultTolerance: 1 });
   });
 
-  test('keeps its beginning while other ordinals leave', () => {
+  test('keeps its start while other ordinals are scaled away', () => {
     const world = seven().scale('arc', 6);
     world.pass();
     const began = since(world, 6);
@@ -43,7 +43,7 @@ describe('a sighting', () => {
     expect(since(world, 4)).toBe(began === undefined ? undefined : began + 20_000);
   });
 
-  test('ends for what is wanted again, and for nothing else [replicas flapping between 3 and 4, older ghosts 7 and 8]', () => {
+  test('ends only for an ordinal that is desired again [replicas flapping between 3 and 4, older dead members 7 and 8]', () => {
     const world = cluster().set('arc', { replicas: 4 }).voters(4).member('arc-7').member('arc-8');
     for (let pass = 0; pass < 4; pass++) {
       world.scale('arc', 3).pass();
@@ -59,7 +59,7 @@ describe('a sighting', () => {
     expect(world.skip('arc').verdictOn('arc-4')).toBe('Waiting Settling');
   });
 
-  test('goes on over an event that repeats the generation', () => {
+  test('continues after an event that repeats the generation', () => {
     const world = scaledDown().settled();
     expect(world.event('arc', {}).verdictOn('arc-4')).toBe('Removing RemovingVoter, to be removed');
   });
@@ -76,7 +76,7 @@ describe('a sighting', () => {
     expect(world.verdictOn('arc-4')).toBe('Waiting Settling');
   });
 
-  test('ends when the set is being deleted, goes, or appears', () => {
+  test('ends when the StatefulSet is being deleted, disappears or appears', () => {
     const world = scaledDown().settled();
     expect(world.event('arc', { deleting: true }).memory.absenceTimers.size).toBe(0);
     expect(scaledDown().settled().event('arc', 'deleted').memory.absenceTimers.size).toBe(0);
@@ -93,13 +93,13 @@ describe('a sighting', () => {
     expect(world.verdictOn('arc-4')).toBe('Waiting Settling');
   });
 
-  test('ends when nothing is known of the pod any more: absence is never inferred', () => {
+  test('ends when the pod becomes unknown, because absence is never inferred', () => {
     const world = scaledDown().settled().pod('arc-4', 'unknown');
     world.pass();
     expect(since(world, 4)).toBeUndefined();
   });
 
-  test('goes on while no node answers', () => {
+  test('continues while no node responds', () => {
     const world = scaledDown().settled().hangs('arc-0', 'arc-1', 'arc-2');
     const began = since(world, 4);
     world.pass();

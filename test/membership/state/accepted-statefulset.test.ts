@@ -19,7 +19,7 @@ describe('the accepted UID', () => {
     return world;
   }
 
-  test('changes once every in-range pod of the new set is a live member; then its ghosts go', () => {
+  test('changes once every desired pod of the new StatefulSet is a live member, and its dead members are then removed', () => {
     const world = recreated('new');
     expect(row(world)).toMatchObject({ uid: 'new', confirmedMemberId: '{pod}' });
     expect(world.settled().verdictOn('arc-4')).toBe('Removing RemovingVoter, to be removed');
@@ -27,19 +27,19 @@ describe('the accepted UID', () => {
 
   test.each([
     ['the pods are still those of the old set', () => recreated('arc-uid')],
-    ['one pod does not answer', () => recreated('new').hangs('arc-2')],
-    ['one pod is no member', () => recreated('new').notMember('arc-2')],
+    ['one pod does not respond', () => recreated('new').hangs('arc-2')],
+    ['one pod is not a member', () => recreated('new').notMember('arc-2')],
     ['one pod is not there yet', () => recreated('new').pod('arc-2', 'absent')],
-    ['the configuration is not proven', () => recreated('new').commitsNothing()],
+    ['the configuration is not verified', () => recreated('new').commitsNothing()],
     ['there is no leader', () => recreated('new').leader(undefined)],
-    ['the new set wants no pod', () => recreated('new', 0)],
+    ['the new StatefulSet has no replicas', () => recreated('new', 0)],
     ['the set is gone', () => recreated('new').missing('arc')],
     ['the set was not read', () => recreated('new').unread('arc')],
   ])('stays while %s', (_, given) => {
     expect(row(given())).toMatchObject({ uid: 'arc-uid', confirmedMemberId: '{pod}' });
   });
 
-  test('of a set of 10^9 replicas is judged at once', () => {
+  test('of a StatefulSet with 10^9 replicas is evaluated at once', () => {
     expect(row(scaledDown().set('arc', { replicas: 3 }))).toBeDefined();
     const world = recreated('new');
     const all = world.observe();
@@ -58,7 +58,7 @@ describe('the confirmed template', () => {
     expect(row(world.scale('arc', 0))).toMatchObject({ confirmedMemberId: '{pod}' });
   });
 
-  test('must be confirmed anew when the spec changes it', () => {
+  test('must be confirmed again when the spec changes it', () => {
     const world = cluster().set('arc').voters(3);
     world.pass();
     world.set('arc', { memberId: 'x-{ordinal}' }).hangs('arc-0', 'arc-1', 'arc-2');

@@ -27,21 +27,21 @@ function signAfter(...answers: readonly PodView[]) {
 }
 
 test.each([
-  ['the stamp stands still', answer(0, 'a'), answer(10_005, 'a'), 'notSeen'],
-  ['there never was one', answer(0, null), answer(10_005, null), 'notSeen'],
-  ['it was reset: somebody joined under that id', answer(0, 'a'), answer(10_005, null), 'seen'],
+  ['the stamp is unchanged', answer(0, 'a'), answer(10_005, 'a'), 'notSeen'],
+  ['there never was a stamp', answer(0, null), answer(10_005, null), 'notSeen'],
+  ['the stamp was reset by a node that joined under that ID', answer(0, 'a'), answer(10_005, null), 'seen'],
   ['a record without a heartbeat appeared', answer(0, undefined), answer(10_005, null), 'seen'],
   ['the record is gone', answer(0, 'a'), answer(10_005, undefined), 'notSeen'],
-  ['it moved, forwards or backwards: clocks do not matter', answer(0, 'b'), answer(10_005, 'a'), 'seen'],
+  ['the stamp moved, in either direction', answer(0, 'b'), answer(10_005, 'a'), 'seen'],
   ['a record appeared', answer(0, undefined), answer(10_005, 'a'), 'seen'],
-  ['the answers are a millisecond too close', answer(0, 'a'), answer(10_004, 'a'), 'notYetKnown'],
-  ['the older answer is of another term', answer(0, 'a', 6n), answer(10_005, 'a'), 'notYetKnown'],
-  ['the older answer is of before the sighting', answer(-1, 'a'), answer(10_005, 'a'), 'notYetKnown'],
+  ['the samples are a millisecond too close', answer(0, 'a'), answer(10_004, 'a'), 'notYetKnown'],
+  ['the older sample is from another term', answer(0, 'a', 6n), answer(10_005, 'a'), 'notYetKnown'],
+  ['the older sample predates the absence timer', answer(-1, 'a'), answer(10_005, 'a'), 'notYetKnown'],
 ])('%s', (_, older, newer, kind) => {
   expect(signAfter(older, newer)?.kind).toBe(kind);
 });
 
-test('a connection says at once whether somebody is there, whatever other records hold', () => {
+test('a connection is conclusive at once, whatever other records hold', () => {
   const connected = (isConnected: boolean) => {
     const { view, ...rest } = answer(10_005, undefined);
     const records = new Map([['arc-4', { isConnected }]]);
@@ -53,11 +53,11 @@ test('a connection says at once whether somebody is there, whatever other record
 
 test.each([
   ['it has been silent for over 10 s', 20_000, 10_001, false, 0, { kind: 'notSeen' }],
-  ['it was last heard before its pod was deleted', 4_995, 6_000, false, 0, { kind: 'notYetKnown', at: 9_000 }],
+  ['its last heartbeat predates the deletion of its pod', 4_995, 6_000, false, 0, { kind: 'notYetKnown', at: 9_000 }],
   ['the report may be from before that', 9_995, 9_900, false, 0, { kind: 'notYetKnown', at: 11_250 }],
-  ['it was heard since', 4_995, 2_500, false, 0, { kind: 'seen', recheckAt: 10_000 }],
-  ['a new leader has not heard it yet', 59_995, 1_000, true, 0, { kind: 'notYetKnown', at: 69_000 }],
-  ['it is heard, and no pod is known', 4_995, 1_000, false, Infinity, { kind: 'seen', recheckAt: 10_000 }],
+  ['it has sent a heartbeat since', 4_995, 2_500, false, 0, { kind: 'seen', recheckAt: 10_000 }],
+  ['a new leader has received no heartbeat yet', 59_995, 1_000, true, 0, { kind: 'notYetKnown', at: 69_000 }],
+  ['it sends heartbeats, and no pod is known', 4_995, 1_000, false, Infinity, { kind: 'seen', recheckAt: 10_000 }],
 ])('by the age of the last contact: %s', (_, at, silentFor, isPresumed, absentSince, sign) => {
   const { view, ...rest } = answer(at, undefined);
   const leader = { ...rest, view: { ...view, records: new Map([['arc-4', { silentFor, isPresumed }]]) } };
@@ -66,7 +66,7 @@ test.each([
   );
 });
 
-test('a connection over which nothing comes is none, however the store counts it', () => {
+test('a silent connection counts as closed, whatever the store reports', () => {
   const received = (at: number, bytes: string) => {
     const { view, ...rest } = answer(at, undefined);
     return { ...rest, view: { ...view, records: new Map([['arc-4', { isConnected: true, received: bytes }]]) } };
@@ -86,23 +86,23 @@ test('one late heartbeat is forgiven two intervals later', () => {
   expect(signAfter(before, late, answer(30_005, 'c'))?.kind).toBe('seen');
 });
 
-test('the newest answer that is old enough is compared with, not an older one', () => {
+test('the comparison uses the newest sample that is old enough', () => {
   expect(signAfter(answer(0, 'a'), answer(5_000, 'b'), answer(15_005, 'b'))?.kind).toBe('notSeen');
 });
 
-test('it says when it will be known', () => {
+test('an unknown result says when it will be known', () => {
   expect(signAfter(answer(100, 'a'))).toEqual({ kind: 'notYetKnown', at: 10_105 });
   expect(signOfLife('arc-4', answer(100, 'a'), undefined, 0, interval)).toEqual({ kind: 'notYetKnown', at: undefined });
   expect(signOfLife('arc-4', answer(100, 'a'), undefined, 0, null)).toEqual({ kind: 'unsupported' });
 });
 
-test('few answers are kept, however often the leader is asked', () => {
+test('few samples are kept, however often the leader is queried', () => {
   let heard: Heartbeats | undefined;
   for (let at = 0; at < 120_000; at += 20) heard = recordHeartbeats(heard, answer(at, 'a'), interval, 0);
   expect(heard?.samples.length).toBeLessThan(45);
 });
 
-test('the first answer after a sighting is kept, however soon it follows another', () => {
+test('the first sample after an absence timer starts is kept, however soon it follows another', () => {
   const before = recordHeartbeats(undefined, answer(0, 'a'), interval, -Infinity);
   const after = [20, 40].reduce((heard, at) => recordHeartbeats(heard, answer(at, 'a'), interval, 10), before);
   expect(after.samples.map(({ queriedAt }) => queriedAt)).toEqual([0, 20]);
@@ -118,11 +118,11 @@ function untilSuggested(ghost: Cluster): number {
   return ghost.now().monotonic - began;
 }
 
-test('the settling delay is all that a removal waits for: the first answer after the sighting is asked for early', () => {
+test('a removal waits only for the removal delay, because the first sample is taken early', () => {
   expect(untilSuggested(scaledDown().spec({ removal: { delay: '60s' } }))).toBe(60_000);
 });
 
-test('so it is where the store goes on counting a dead member as connected', () => {
+test('the same holds if the store keeps reporting a dead member as connected', () => {
   const ghost = provenBy('vouched', scaledDown).spec({ removal: { delay: '60s' } });
   expect(untilSuggested(ghost.heardFrom('arc-3', '1').heardFrom('arc-4', '1'))).toBe(60_000);
 });

@@ -16,16 +16,16 @@ const world = scaledDown();
 const leader = (at: number, view = {}) => world.reading('arc-0', at, at + 1, view);
 const first = [world.reading('arc-1', 0, 1), world.reading('arc-2', 0, 1)];
 
-test('nobody is asked again before somebody claims to lead', () => {
+test('no pod is queried again before a node claims leadership', () => {
   expect(needs(world, first)).toEqual({ again: [], patience: undefined });
 });
 
-test('the claimed leader is asked again, and so is whoever was asked before its first answer', () => {
+test('the claimed leader is queried again, as is any pod queried before its first response', () => {
   const ahead = leader(0, { commitIndex: 101n, lastLogIndex: 101n });
   expect(needs(world, [...first, ahead])).toEqual({ again: ['arc-0', 'arc-1', 'arc-2'], patience: undefined });
 });
 
-test('one answer of each is enough where the logs have reached what the leader shows as committed', () => {
+test('one response each is enough if the logs have reached the leader’s commit index', () => {
   expect(needs(world, [...first, leader(0)])).toEqual({ again: [], patience: 250 });
 });
 
@@ -34,7 +34,7 @@ test('leader, quorum and commit proof are enough', () => {
   expect(needs(world, [...first, leader(0), ...second])).toEqual({ again: [], patience: 250 });
 });
 
-test('a follower is asked three times at most, a leader twenty times', () => {
+test('a follower is queried at most three times, and a leader twenty times', () => {
   const lagging = [1, 2, 3].map((at) => world.reading('arc-1', at, at, { lastLogIndex: 1n }));
   expect(needs(world, [leader(0), ...lagging]).again).toEqual(['arc-0']);
   const uncommitted = Array.from({ length: 20 }, (_, index) =>
@@ -43,7 +43,7 @@ test('a follower is asked three times at most, a leader twenty times', () => {
   expect(needs(world, [...uncommitted, ...first]).again).toEqual(['arc-1', 'arc-2']);
 });
 
-test('where only a quorum can vouch for an answer, a leader is asked three times at most', () => {
+test('a leader that needs a quorum read is queried at most three times', () => {
   const etcd = provenBy('vouched', scaledDown);
   const alone = [1, 2, 3].map((at) => etcd.reading('arc-0', at, at + 1, { leaderContact: null }));
   expect(needs(etcd, alone.slice(1)).again).toEqual(['arc-0']);
@@ -56,7 +56,7 @@ test('two claims are never enough', () => {
   expect(needs(world, all).patience).toBeUndefined();
 });
 
-test('once no quorum can be anywhere a second more is enough for whoever hangs [a frozen voter hid that for ten]', () => {
+test('once quorum is verified as lost, a hanging pod gets one more second [a frozen voter hid that for ten]', () => {
   const lost = scaledDown().leader(undefined);
   const [one, another] = [lost.reading('arc-0', 0, 1), lost.reading('arc-1', 0, 1)];
   expect(needs(lost, [one])).toEqual({ again: [], patience: 1000 });

@@ -18,14 +18,14 @@ const voters = Array.from({ length: limits.removals - 1 }, (_, index) => finishe
 const nonvoter = finished('reader', { suffrage: 'Nonvoter' });
 const old = finished('old', { startedAt: '2027-01-31T10:00:00Z' });
 
-test('all are kept that there is room for', () => {
+test('all removals are kept while they fit', () => {
   expect(trimRemovals([...voters, old], wall)).toEqual([...voters, old]);
 });
 
 test.each([
-  ['one of long ago', [nonvoter, ...voters.slice(1), old], old],
-  ['one without a vote', [...voters, nonvoter], nonvoter],
-  ['the oldest where all count', [finished('first'), ...voters], finished('first')],
+  ['an old removal', [nonvoter, ...voters.slice(1), old], old],
+  ['a non-voter’s removal', [...voters, nonvoter], nonvoter],
+  ['the oldest removal, if all count,', [finished('first'), ...voters], finished('first')],
 ])('%s makes room for the newest', (_, known, gone) => {
   const newest = finished('newest', { suffrage: 'Nonvoter' });
   const rest = known.filter((removal) => JSON.stringify(removal) !== JSON.stringify(gone));

@@ -60,7 +60,7 @@ describe('a removal', () => {
     expect(rowOf(world, 'arc-3')).toMatchObject({ verdict: 'Waiting', reason: 'Queued' });
   });
 
-  test('of a member without a vote says so, also when it has ended', () => {
+  test('of a non-voter records the suffrage, also once finished', () => {
     const world = sent();
     const { removal } = world.status;
     if (!removal) throw new Error('nothing is recorded');
@@ -69,7 +69,7 @@ describe('a removal', () => {
     expect(world.status.removals).toMatchObject([{ member: 'arc-4', result: 'Removed', suffrage: 'Nonvoter' }]);
   });
 
-  test('is removed when a committed configuration and its quorum lack it: one entry, and the next one’s turn', () => {
+  test('is Removed once a committed configuration and its quorum lack the member, and the next one follows', () => {
     const world = sent().notMember('arc-4').after(500);
     const { status, removal } = world.pass();
     expect(status.removal).toBeUndefined();
@@ -87,12 +87,12 @@ describe('a removal', () => {
     expect(removal?.id).toBe('arc-3');
   });
 
-  test('is removed when that cluster of one has come as far: it is the same, as far as anybody can tell', () => {
+  test('is Removed if a cluster of one has caught up with the record, since it cannot be distinguished', () => {
     const { status } = bootstrapped(sent().notMember('arc-4'), {}).pass();
     expect(status.removals?.[0]?.result).toBe('Removed');
   });
 
-  test('tells what the store answered', () => {
+  test('records the store’s response', () => {
     const world = sent();
     if (world.memory.attempt)
       world.memory = { ...world.memory, attempt: { ...world.memory.attempt, response: 'removed' } };
@@ -119,7 +119,7 @@ describe('a removal', () => {
     expect(status.members?.find(({ id }) => id === 'arc-4')).toMatchObject({ verdict: 'Removing' });
   });
 
-  test('is called unconfirmed, with the disagreement that hides its end, when its time is up', () => {
+  test('is reported as unconfirmed after its timeout, with the disagreement that prevents verification', () => {
     const world = sent().commitsNothing().after(30_000);
     world.pass();
     expect(rowOf(world, 'arc-4')).toMatchObject({
@@ -130,7 +130,7 @@ describe('a removal', () => {
     });
   });
 
-  test('that is proven is held while its request has no answer, and ends as what was proven first', () => {
+  test('that is verified is held until its request has a response, and keeps the first result', () => {
     const world = unanswered().notMember('arc-4');
     expect(world.pass().status).toMatchObject({ removal: { member: 'arc-4' }, removals: [] });
     expect(world.verdictOn('arc-3')).toBe('Waiting Queued');
@@ -140,7 +140,7 @@ describe('a removal', () => {
     ]);
   });
 
-  test('that is proven is no member any more while it is held [a restart: VOTERS was 4, and the message listed five]', () => {
+  test('that is verified no longer lists the member while it is held [after a restart, VOTERS was 4 and the message listed five]', () => {
     const world = unanswered(scaledDown()).notMember('arc-4');
     world.memory = newMemory('cluster-uid', world.now().monotonic, 0);
     const { status } = world.pass();
@@ -156,7 +156,7 @@ describe('a removal', () => {
     expect(rowOf(world, 'arc-4')).toMatchObject({ reason: 'RemovingVoter' });
   });
 
-  test('is not removed when the leader, asked after its time, still lists it: backoff, and the others’ turn', () => {
+  test('is NotRemoved if the leader still lists the member after the request expired, and backs off behind the others', () => {
     const world = sent().after(20_010);
     const { status, removal } = world.pass();
     expect(status.removals?.[0]).toMatchObject({ member: 'arc-4', result: 'NotRemoved' });
@@ -165,13 +165,13 @@ describe('a removal', () => {
     expect(removal?.id).toBe('arc-3');
   });
 
-  test('is not judged by a view that was asked for before its time was up', () => {
+  test('is not decided by a view that was requested before it expired', () => {
     const world = sent().after(20_005);
     expect(world.pass().status.removal?.member).toBe('arc-4');
     expect(rowOf(world, 'arc-4')).toMatchObject({ verdict: 'Removing', reason: 'RemovalUnconfirmed' });
   });
 
-  test('waits for the store where that may act longer than removeTimeout', () => {
+  test('waits longer if the store may act after removeTimeout', () => {
     const world = scaledDown();
     world.environment = { ...world.environment, traits: { ...world.environment.traits, maxRequestLifetime: 60_000 } };
     sent(world).after(59_999);
@@ -203,7 +203,7 @@ describe('a removal', () => {
     expect(world.memory.failures.size).toBe(0);
   });
 
-  test('that failed stalls nothing any more once the member is wanted again', () => {
+  test('that failed no longer stalls the cluster once the member is desired again', () => {
     const world = sent(scaledDown().notMember('arc-3'));
     world.after(20_010).pass();
     expect(world.memory.failures.size).toBe(1);
@@ -214,7 +214,7 @@ describe('a removal', () => {
     expect(conditions.some(({ type }) => type === 'Stalled')).toBe(false);
   });
 
-  test('stays when it can be proven neither way, and nothing else is sent', () => {
+  test('stays open while neither result is verified, and nothing else is sent', () => {
     const world = sent().leader(undefined).after(3_600_000);
     expect(world.pass().removal).toBeUndefined();
     expect(world.status.removal?.member).toBe('arc-4');
@@ -222,14 +222,14 @@ describe('a removal', () => {
     expect(world.leader('arc-1').notMember('arc-4').pass().status.removals?.[0]).toMatchObject({ result: 'Removed' });
   });
 
-  test('ends too when the pod is back in the meantime', () => {
+  test('also ends if the pod has returned meanwhile', () => {
     const world = sent().scale('arc', 5).pod('arc-4').after(20_010);
     world.pass();
     expect(world.status.removals?.[0]).toMatchObject({ result: 'NotRemoved' });
     expect(rowOf(world, 'arc-4')).toMatchObject({ verdict: 'Keep', reason: 'InRange' });
   });
 
-  test('keeps the moment of its send over a status that does not show the record yet', () => {
+  test('keeps its send time while the status does not show the record yet', () => {
     const world = sent();
     const { removal, ...stale } = world.status;
     world.status = stale;
@@ -238,7 +238,7 @@ describe('a removal', () => {
     expect(world.after(20_010).pass().status.removals?.[0]).toMatchObject({ result: 'NotRemoved' });
   });
 
-  test('is one of the last that the status holds', () => {
+  test('displaces an older one when the status is full', () => {
     const world = sent().notMember('arc-4');
     const old = {
       member: 'old',
@@ -254,7 +254,7 @@ describe('a removal', () => {
   });
 });
 
-describe('a record that was found', () => {
+describe('a record from another process', () => {
   test('is given 3 s more before it counts as not removed', () => {
     const world = found();
     world.pass();
@@ -263,7 +263,7 @@ describe('a record that was found', () => {
     expect(world.after(3_000).pass().status.removals?.[0]).toMatchObject({ result: 'NotRemoved' });
   });
 
-  test('that vanishes keeps the cluster quiet for as long', () => {
+  test('blocks other requests for as long even if it disappears', () => {
     const world = found();
     world.pass();
     const { removal: _, ...status } = world.status;
@@ -272,7 +272,7 @@ describe('a record that was found', () => {
     expect(world.after(1).verdictOn('arc-4')).toBe('Removing RemovingVoter, to be removed');
   });
 
-  test('ends once it is proven and its author may act no more: until then nothing else is sent', () => {
+  test('blocks other requests until it is verified and its writer can no longer act', () => {
     const world = found().notMember('arc-4');
     expect(world.pass().status).toMatchObject({ removal: { member: 'arc-4' }, removals: [] });
     expect(world.after(22_999).verdictOn('arc-3')).toBe('Waiting Queued');
@@ -280,7 +280,7 @@ describe('a record that was found', () => {
     expect(world.status.removals?.[0]).toMatchObject({ member: 'arc-4', result: 'Removed' });
   });
 
-  test('of a member that nobody knows any more is verified all the same', () => {
+  test('is verified even if its member is no longer known', () => {
     const world = found();
     world.status = {
       ...world.status,

@@ -24,7 +24,7 @@ test.each([
   ['joining', () => extra().answers('arc-4', {}), ['arc-3 NotClustered', 'arc-4 Joining']],
   ['under another id', () => extra().answers('arc-4', { memberId: 'x' }), ['arc-3 NotClustered', 'arc-4 OtherId']],
   [
-    'a member that calls itself otherwise',
+    'a member that reports another ID',
     () => cluster().set('arc', { replicas: 4 }).voters(4).answers('arc-3', { memberId: 'x' }),
     ['arc-3 OtherId'],
   ],
@@ -33,7 +33,7 @@ test.each([
   expect(absentees(given())).toEqual(expected);
 });
 
-test('they are listed by name', () => {
+test('absentees are sorted by name', () => {
   const world = cluster()
     .set('brc', { replicas: 1 })
     .set('arc', { replicas: 1 })
@@ -44,19 +44,19 @@ test('they are listed by name', () => {
   expect(absentees(world)).toEqual(['arc-0 Unreachable', 'brc-1 NotClustered', 'brc-2 NotClustered']);
 });
 
-test('a pod that was not asked yet is one', () => {
+test('a pod that was not queried yet is an absentee', () => {
   const world = extra();
   world.round = () => world.readings().filter(({ pod }) => pod !== 'arc-4');
   expect(absentees(world)).toEqual(['arc-3 NotClustered', 'arc-4 NotAsked']);
 });
 
-test('while no configuration is known, the members last known are none', () => {
+test('the last known members are not absentees while no configuration is known', () => {
   const world = cluster().set('arc').voters(3);
   world.pass();
   expect(absentees(world.hangs('arc-0', 'arc-1', 'arc-2'))).toEqual([]);
 });
 
-test('of a pod that belongs to a set that is gone or unread nobody knows whether it is wanted', () => {
+test('a pod of a missing or unread StatefulSet is not known to be desired', () => {
   const world = cluster().set('arc').voters(3).set('brc', { replicas: 1 });
   world.pod('brc-0').answers('brc-0', {}).unread('brc');
   expect(world.pass().status.conditions?.find(({ type }) => type === 'MembersInSync')?.status).toBe('True');

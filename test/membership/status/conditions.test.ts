@@ -105,7 +105,7 @@ describe('conditions', () => {
       without('Unknown', 'AdminUnreachable'),
     ],
     [
-      'unknown: nobody but the leader can be asked yet',
+      'unknown: only the leader can be queried yet',
       () => {
         const world = well();
         world.round = () => [world.reading('arc-0', 0, 1), world.reading('arc-0', 4, 5)];
@@ -114,24 +114,24 @@ describe('conditions', () => {
       without('Unknown', 'AdminUnreachable'),
     ],
     [
-      'unknown: what failed is told in whole sentences',
+      'unknown: failures are reported in whole sentences',
       () => well().answers('arc-0', { kind: 'failed', failure: 'tls', message: 'It is not trusted.' }),
       without('Unknown', 'AdminUnreachable'),
     ],
-    ['unknown: it hides the leader', () => well().hangs('arc-0'), without('Unknown', 'AdminUnreachable')],
-    ['unknown: nobody answers', () => well().hangs('arc-0', 'arc-1', 'arc-2'), without('Unknown', 'AdminUnreachable')],
+    ['unknown: a NetworkPolicy hides the leader', () => well().hangs('arc-0'), without('Unknown', 'AdminUnreachable')],
+    ['unknown: no pod responds', () => well().hangs('arc-0', 'arc-1', 'arc-2'), without('Unknown', 'AdminUnreachable')],
     [
-      'unknown: the only answer says nothing of the others',
+      'unknown: the only response says nothing about the others',
       () => well().leader(undefined).hangs('arc-1', 'arc-2'),
       without('Unknown', 'AdminUnreachable'),
     ],
     [
-      'without quorum: exactly so many are gone or leaderless that no quorum can be elsewhere',
+      'without quorum: just enough voters are deleted or leaderless to rule out a quorum elsewhere',
       () => cluster().set('arc', { replicas: 2 }).voters(3).leader(undefined).hangs('arc-1'),
       { ...without('False', 'QuorumLost'), Reconciling: 'True Settling' },
     ],
     [
-      'unknown: one of them less',
+      'unknown: one voter fewer is deleted or leaderless',
       () => cluster().set('arc', { replicas: 4 }).voters(5).leader(undefined).hangs('arc-1', 'arc-2', 'arc-3'),
       { ...without('Unknown', 'AdminUnreachable'), Reconciling: 'True Settling' },
     ],
@@ -207,7 +207,7 @@ describe('conditions', () => {
       { ...healthy, Ready: 'False StoreUnsupported', Stalled: 'True StoreUnsupported' },
     ],
     [
-      'a clustered pod is no member',
+      'a clustered pod is not a member',
       () => cluster().set('arc', { replicas: 4 }).voters(3).answers('arc-3', {}),
       {
         ...healthy,
@@ -216,13 +216,13 @@ describe('conditions', () => {
         ScaleDownSafe: 'True ScaleDownPossible',
       },
     ],
-    ['a pod that is not clustered is no fault', () => cluster().set('arc', { replicas: 6 }).voters(5), healthy],
+    ['a pod that is not clustered is not a fault', () => cluster().set('arc', { replicas: 6 }).voters(5), healthy],
     [
-      'no pod may go',
+      'no pod can be scaled away',
       () => cluster().set('arc', { replicas: 2 }).voters(2),
       { ...healthy, ScaleDownSafe: 'False NoMargin' },
     ],
-    ['a protected pod cannot go anyway', () => cluster().set('arc', { replicas: 1 }).voters(1), healthy],
+    ['a protected pod cannot be scaled away anyway', () => cluster().set('arc', { replicas: 1 }).voters(1), healthy],
   ] as const)('%s', (_, given, expected) => {
     expect(conditions(given())).toEqual(expected);
   });
@@ -238,12 +238,12 @@ describe('conditions', () => {
     });
   });
 
-  test('not stalled by one pod that calls itself otherwise than its neighbours', () => {
+  test('one pod with an unexpected ID does not stall the cluster', () => {
     const world = cluster().set('arc', { replicas: 4 }).voters(4).answers('arc-3', { memberId: 'other' });
     expect(conditions(world)).not.toHaveProperty('Stalled');
   });
 
-  test('a wanted pod whose identity is in doubt blocks no removal', () => {
+  test('a desired pod with an uncertain identity blocks no removal', () => {
     const world = cluster().set('arc', { replicas: 4 }).voters(4).answers('arc-3', { memberId: 'other' });
     expect(conditions(world)).toMatchObject({
       RemovalBlocked: 'False NotBlocked',
@@ -251,14 +251,14 @@ describe('conditions', () => {
     });
   });
 
-  test('the time of a transition moves with the status only', () => {
+  test('lastTransitionTime changes only with the status', () => {
     const world = well();
     world.pass();
     const before = world.status.conditions;
     expect(world.after(60_000).pass().status.conditions).toEqual(before);
   });
 
-  test('a set that may not lose a pod is named with the counts', () => {
+  test('a StatefulSet that cannot be scaled down is named with the voter counts', () => {
     const world = cluster().set('arc', { replicas: 2 }).voters(2);
     world.pass();
     expect(message(world, 'ScaleDownSafe')).toBe(
@@ -266,7 +266,7 @@ describe('conditions', () => {
     );
   });
 
-  test('several that wait or are blocked are named', () => {
+  test('all waiting or blocked members are named', () => {
     const world = scaledDown();
     world.pass();
     expect(message(world, 'Reconciling')).toBe(

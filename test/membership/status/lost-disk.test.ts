@@ -20,7 +20,7 @@ function rowOf(world: Cluster) {
   return status.members?.find(({ ordinal }) => ordinal === 2);
 }
 
-test('a wanted member whose pod ends again and again may have lost its disk: who looks is told how, and what then', () => {
+test('a member whose desired pod crash-loops may have lost its disk, and the status says how to check and recover', () => {
   const world = ending();
   expect(rowOf(world)).toMatchObject({
     verdict: 'Keep',
@@ -47,7 +47,7 @@ test('an unknown start-up is mentioned before the removal', () => {
   );
 });
 
-test('it is said since when that is so, pass after pass', () => {
+test('the start time stays the same across reconciles', () => {
   const world = ending();
   const since = rowOf(world)?.since;
   expect(rowOf(world.after(60_000))?.since).toBe(since);
@@ -70,7 +70,7 @@ const others: readonly (readonly [when: string, world: () => Cluster])[] = [
     () => provenBy('vouched', () => cluster().set('etcd').voters(3)).pod('etcd-2', { crashLooping: true }),
   ],
   ['the others have no quorum without it', () => ending().hangs('etcd-1')],
-  ['the store takes it in again with an empty disk', () => ending('compared')],
+  ['the store readmits it with an empty disk', () => ending('compared')],
   [
     'it never ran, so it has no disk to lose',
     () => {
@@ -83,6 +83,6 @@ const others: readonly (readonly [when: string, world: () => Cluster])[] = [
   ],
 ];
 
-test.each(others)('nothing of it is said when %s', (_, world) => {
+test.each(others)('no lost disk is reported when %s', (_, world) => {
   expect(rowOf(world())).toMatchObject({ reason: 'InRange' });
 });

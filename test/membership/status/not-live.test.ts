@@ -30,7 +30,7 @@ function unasked(world: Cluster): Cluster {
   return world;
 }
 
-test.each(situations)('a wanted member that is not live is named, and why: it %s', (why, given) => {
+test.each(situations)('a desired member that is not live is named with the cause: it %s', (why, given) => {
   const { status } = given(cluster().set('arc', { replicas: 4 }).voters(4)).pass();
   const message = status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
   expect(message).toBe(
@@ -42,7 +42,7 @@ test.each(situations)('a wanted member that is not live is named, and why: it %s
   });
 });
 
-test('a member whose pod answers under another id is named with that', () => {
+test('a member whose pod responds under another ID is reported with that ID', () => {
   const { status } = cluster().set('arc', { replicas: 4 }).voters(4).answers('arc-3', { memberId: 'arc-9' }).pass();
   const message = status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
   expect(message).toContain('Not live: arc-3 has a pod that reports the ID arc-9 (since ');
@@ -54,7 +54,7 @@ test('a member that belongs to no pod is named too', () => {
   expect(message).toContain('Not live: Other:0 has no pod that the operator can query.');
 });
 
-test('nobody is called not live while there is no leader to say so', () => {
+test('no member is listed as not live without a leader', () => {
   const { status } = cluster().set('arc').voters(3).leader(undefined).pass();
   expect(status.members?.map(({ message }) => message)).toEqual(
     Array(3).fill('Pod is desired by StatefulSet arc (ordinals 0 to 2).'),

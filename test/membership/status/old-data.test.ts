@@ -149,7 +149,7 @@ describe('on a fixed peer list', () => {
   test('a pod that predates the last edit of the template is restarted', () =>
     expect(absentee(emptied('new'))).toContain(`To apply the current pod template, run \`${deletePod}\`.`));
 
-  test('nothing is asked of the user that the operator does itself', () => {
+  test('the advice omits steps that the operator takes itself', () => {
     const world = emptied().spec({ replicas: 4, scaling: { addMembers: true } });
     expect(absentee(world)).not.toContain('member add');
     expect(rowMessage(world.member('etcd-3', 'Nonvoter').answers('etcd-3', {}), 'etcd-3')).not.toContain('promote');

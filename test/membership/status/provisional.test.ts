@@ -18,7 +18,7 @@ function raised(world: Cluster, ...doubted: readonly string[]) {
 const floors = (status: ReturnType<typeof raised>) =>
   status?.statefulSets?.map(({ name, replicas, minSafeReplicas }) => `${name} ${minSafeReplicas} of ${replicas}`);
 
-describe('floors that were told', () => {
+describe('published minSafeReplicas values', () => {
   test.each<[string, (world: Cluster) => unknown, readonly string[]]>([
     ['stay while nothing changes', () => {}, []],
     [
@@ -32,11 +32,7 @@ describe('floors that were told', () => {
       ['arc 4 of 4', 'reader 1 of 1'],
     ],
     ['rise when a voter’s pod is gone', (world) => world.pod('arc-1', 'absent'), ['arc 4 of 5', 'reader 0 of 1']],
-    [
-      'rise when a voter’s pod is being stopped',
-      (world) => world.terminating('arc-1'),
-      ['arc 4 of 5', 'reader 0 of 1'],
-    ],
+    ['rise when a voter’s pod is terminating', (world) => world.terminating('arc-1'), ['arc 4 of 5', 'reader 0 of 1']],
     ['rise when a voter’s pod is not known', (world) => world.pod('arc-1', 'unknown'), ['arc 4 of 5', 'reader 0 of 1']],
     ['rise when pods are to join', (world) => world.scale('arc', 7), ['arc 4 of 7', 'reader 0 of 1']],
     ['rise when a set rolls', (world) => world.event('arc', { rolling: 1 }), ['arc 4 of 5', 'reader 0 of 1']],
@@ -53,32 +49,32 @@ describe('floors that were told', () => {
     expect(floors(raised(world)) ?? []).toEqual(expected);
   });
 
-  test('rise for pods of which nobody knows what became of their voter', () => {
+  test('rise for pods whose voters are in an unknown state', () => {
     expect(floors(raised(told(), 'arc-0', 'arc-2'))).toEqual(['arc 5 of 5', 'reader 1 of 1']);
   });
 
-  test('never fall by Kubernetes alone', () => {
+  test('never fall on Kubernetes facts alone', () => {
     const world = told().terminating('arc-1');
     world.pass();
     world.pod('arc-1');
     expect(raised(world)).toBeUndefined();
   });
 
-  test('count only who was live', () => {
+  test('count only members that were live', () => {
     const world = told();
     const members = world.status.members?.map((row) => (row.id === 'arc-1' ? { ...row, live: false } : row));
     world.status = { ...world.status, ...(members && { members }) };
     expect(floors(raised(world))).toEqual(['arc 4 of 5', 'reader 0 of 1']);
   });
 
-  test('are no reason to say anything before there are any', () => {
+  test('are not written before the first status', () => {
     expect(raised(told().terminating('arc-1').pod('arc-0'))).toBeDefined();
     const fresh = told();
     fresh.status = {};
     expect(raised(fresh)).toBeUndefined();
   });
 
-  test('of a set that the spec does not name any more stay', () => {
+  test('stay for a StatefulSet that left the spec', () => {
     const world = told();
     world.status = {
       ...world.status,
@@ -87,7 +83,7 @@ describe('floors that were told', () => {
     expect(raised(world.scale('arc', 4).pod('arc-4'))).toBeUndefined();
   });
 
-  test('do not count a member twice that is shown only until its removal is proven', () => {
+  test('do not count a member that is listed only until its removal is verified', () => {
     const world = told();
     const ghost = {
       id: 'arc-9',
@@ -104,7 +100,7 @@ describe('floors that were told', () => {
   });
 });
 
-test('a floor that rises to the size makes the step down unsafe, and says why; one below it does not', () => {
+test('ScaleDownSafe becomes False only if minSafeReplicas rises to the replicas', () => {
   const safety = (status: ReturnType<typeof raised>) =>
     status?.conditions?.find(({ type }) => type === 'ScaleDownSafe');
   const world = told();
@@ -114,7 +110,7 @@ test('a floor that rises to the size makes the step down unsafe, and says why; o
   expect(safety(raised(world.scale('arc', 4).pod('arc-4')))).toMatchObject({ status: 'False', reason: 'NoMargin' });
 });
 
-test('a reader without a vote that goes leaves no doubt about the voters', () => {
+test('deleting a non-voter’s pod leaves the voters verified', () => {
   const world = cluster().set('arc', { replicas: 3 }).voters(2).member('arc-2', 'Nonvoter');
   world.pass();
   const { liveVoters, members, conditions } = raised(world.pod('arc-2', 'absent')) ?? {};
@@ -123,12 +119,12 @@ test('a reader without a vote that goes leaves no doubt about the voters', () =>
   expect(conditions?.[0]).toMatchObject({ type: 'Ready', status: 'True' });
 });
 
-test('a set that raised its first ordinal is told with it', () => {
+test('a raised first ordinal is published', () => {
   const [row] = raised(told().event('arc', { start: 2 }))?.statefulSets ?? [];
   expect(row).toMatchObject({ start: 2, replicas: 5, minSafeReplicas: 5 });
 });
 
-test('a set that lowered its first ordinal to 0 is told without it', () => {
+test('a first ordinal that is lowered to 0 is omitted', () => {
   const world = told();
   const { statefulSets = [] } = world.status;
   world.status = { ...world.status, statefulSets: statefulSets.map((row) => ({ ...row, start: 2 })) };

@@ -92,9 +92,9 @@ describe('the PVCs of the voters', () => {
   const silent = (world: Cluster) => world.hangs('arc-0', 'arc-1', 'arc-2');
 
   test.each<[string, (world: Cluster) => Cluster, number, number]>([
-    ['at rest', (world) => world, 0, 0],
+    ['in a steady state', (world) => world, 0, 0],
     ['under a new leader', (world) => world.leader('arc-1'), 0, 3],
-    ['when the leader has just gone', silent, 0, 3],
+    ['when the leader has just been lost', silent, 0, 3],
     ['without quorum', (world) => world.scale('arc', 1).leader(undefined), 3, 3],
     ['while a pod crash-loops and none responds', (world) => silent(world).pod('arc-1', { crashLooping: true }), 3, 3],
     ['in hibernation', (world) => world.scale('arc', 0), 0, 0],
@@ -111,12 +111,12 @@ describe('the PVCs of the voters', () => {
 describe('a lost quorum with volumes of unknown age', () => {
   test.each([
     [
-      'no size brings back the pods of a set that does not exist',
+      'scaling cannot restore the pods of a missing StatefulSet',
       () => cluster().set('arc').missing('brc').voters(1).member('brc-0').member('brc-1').leader(undefined),
       undefined,
     ],
     [
-      'nor of one that is being deleted',
+      'scaling cannot restore the pods of a StatefulSet that is being deleted',
       () =>
         cluster()
           .set('arc')
@@ -144,17 +144,17 @@ describe('a lost quorum with volumes of unknown age', () => {
       'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, reader-0. At least 1 of them must come back. … run: kubectl scale statefulset/arc -n db --replicas=2; kubectl scale statefulset/reader -n db --replicas=1',
     ],
     [
-      'no size brings back foreign voters',
+      'scaling cannot restore unmanaged voters',
       () => cluster().set('arc', { replicas: 2 }).voters(2).pod('arc-1', 'absent').member('x').leader(undefined),
       undefined,
     ],
     [
-      'ordinals below start do not come back by size',
+      'scaling cannot restore ordinals below start',
       () => cluster().set('arc', { start: 2, replicas: 1 }).voters(3).leader(undefined),
       'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-0, arc-1. At least 1 of them must come back. … bring back the pods of arc-0, arc-1.',
     ],
     [
-      'pods that are wanted come back by themselves',
+      'desired pods return by themselves',
       () => cluster().set('arc').voters(3).pod('arc-1', 'absent').pod('arc-2', 'absent').leader(undefined),
       'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, arc-2. At least 1 of them must come back. … bring back the pods of arc-1, arc-2.',
     ],

@@ -7,19 +7,15 @@ const ready = (world: Cluster) => world.pass().status.conditions?.find(({ type }
 const of = (voters: number) => cluster().set('arc', { replicas: voters }).voters(voters);
 
 test.each<[string, () => Cluster, string]>([
-  ['of three voters one is missing', () => of(3).pod('arc-1', 'absent'), 'VoterNotLive'],
-  ['of four one is missing', () => of(4).hangs('arc-1'), 'VoterNotLive'],
-  ['of five two are missing', () => of(5).hangs('arc-1', 'arc-2'), 'VoterNotLive'],
-  ['of five one is missing', () => of(5).hangs('arc-1'), 'Healthy'],
+  ['one of three voters is missing', () => of(3).pod('arc-1', 'absent'), 'VoterNotLive'],
+  ['one of four voters is missing', () => of(4).hangs('arc-1'), 'VoterNotLive'],
+  ['two of five voters are missing', () => of(5).hangs('arc-1', 'arc-2'), 'VoterNotLive'],
+  ['one of five voters is missing', () => of(5).hangs('arc-1'), 'Healthy'],
   ['there are only two', () => of(2), 'Healthy'],
   ['there is only one', () => of(1), 'Healthy'],
+  ['a non-voter is missing', () => of(3).member('arc-3', 'Nonvoter').scale('arc', 4).hangs('arc-3'), 'Healthy'],
   [
-    'a reader without a vote is missing',
-    () => of(3).member('arc-3', 'Nonvoter').scale('arc', 4).hangs('arc-3'),
-    'Healthy',
-  ],
-  [
-    'a voter of another StatefulSet cannot be asked',
+    'a voter of another StatefulSet cannot be queried',
     () =>
       of(3)
         .foreignSet('other', { replicas: 1 })
@@ -27,11 +23,11 @@ test.each<[string, () => Cluster, string]>([
         .spec({ decommission: ['other-0'] }),
     'Healthy',
   ],
-])('a RaftCluster is ready, and why, when %s', (_, given, reason) => {
+])('Ready has the right status and reason when %s', (_, given, reason) => {
   expect(ready(given())).toMatchObject({ status: 'True', reason });
 });
 
-test('a missing voter is told with since when, and that stays while it is missing', () => {
+test('a missing voter is reported with a start time that does not change', () => {
   const world = of(3);
   world.pass();
   const message =
@@ -42,7 +38,7 @@ test('a missing voter is told with since when, and that stays while it is missin
   expect(world.status.members?.[1]).toMatchObject({ live: false, since: '2027-01-31T12:05:00Z' });
 });
 
-test('a missing voter is named whatever else goes on', () => {
+test('a missing voter is named whatever else is in progress', () => {
   const missing = /Next check at .*Z\..* Not live: arc-1 does not respond \(since /;
   const world = cluster().set('arc', { replicas: 6 }).voters(7).hangs('arc-1');
   expect(ready(world)).toMatchObject({ status: 'True', reason: 'Settling', message: expect.stringMatching(missing) });

@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster.ts';
 
 const rowOf = (world: Cluster, id: string) => world.pass().status.members?.find((member) => member.id === id);
 
-test('a verdict keeps its beginning, and the end of the delay, while the clocks drift by a moment', () => {
+test('a verdict keeps since and removableAt while the clocks drift slightly', () => {
   const world = scaledDown();
   const before = rowOf(world, 'arc-4');
   expect(before).toMatchObject({ since: '2027-01-31T12:00:00Z', removableAt: '2027-01-31T12:01:00Z' });
@@ -13,20 +13,20 @@ test('a verdict keeps its beginning, and the end of the delay, while the clocks 
   expect(rowOf(world, 'arc-4')).toEqual(before);
 });
 
-test('the end of the delay follows a clock that was set', () => {
+test('removableAt follows a change of the wall clock', () => {
   const world = scaledDown();
   world.pass();
   world.after(10_000).wall += 2_100;
   expect(rowOf(world, 'arc-4')).toMatchObject({ removableAt: '2027-01-31T12:01:02Z' });
 });
 
-test('a verdict begins anew when its reason changes', () => {
+test('since is reset when the reason changes', () => {
   const world = scaledDown();
   world.pass();
   expect(rowOf(world.after(10_000).terminating('arc-4'), 'arc-4')).toMatchObject({ since: '2027-01-31T12:00:10Z' });
 });
 
-test('a member that fails is told how often', () => {
+test('a member’s row counts its failed removals', () => {
   const world = scaledDown().notMember('arc-3').settled();
   world.send();
   expect(rowOf(world.after(20_010), 'arc-4')?.message).toContain('attempted once and did not take effect');
@@ -34,13 +34,13 @@ test('a member that fails is told how often', () => {
   expect(rowOf(world.after(20_010), 'arc-4')?.message).toContain('attempted 2 times and did not take effect');
 });
 
-test('who claims to lead without being able to is told apart from who is not followed', () => {
+test('an incoherent leadership claim is distinguished from a leader without followers', () => {
   const world = scaledDown().answers('arc-0', { leaderId: 'arc-1' });
   const { conditions } = world.pass().status;
   expect(conditions?.find(({ type }) => type === 'QuorumHealthy')?.message).toContain('reports another leader');
 });
 
-test('a pod that is back while its removal is in flight is a warning, not a hope', () => {
+test('a pod that returns while its removal is in flight causes a warning', () => {
   const world = scaledDown().settled();
   world.send();
   expect(rowOf(world, 'arc-4')).toMatchObject({ verdict: 'Removing', reason: 'RemovingVoter' });
@@ -51,7 +51,7 @@ test('a pod that is back while its removal is in flight is a warning, not a hope
   });
 });
 
-test('a removal that cannot be proven says why', () => {
+test('a removal that cannot be verified says why', () => {
   const world = scaledDown().settled();
   world.send();
   expect(rowOf(world.hangs('arc-0').after(20_010), 'arc-4')).toMatchObject({
@@ -62,7 +62,7 @@ test('a removal that cannot be proven says why', () => {
   });
 });
 
-test('a leader that has not come as far as the one that was asked proves nothing', () => {
+test('a leader that is behind the one that received the request verifies nothing', () => {
   const world = cluster().set('arc', { replicas: 4 }).voters(5).settled();
   world.send();
   // Who hangs may be of the cluster that was asked.
@@ -76,7 +76,7 @@ test('a leader that has not come as far as the one that was asked proves nothing
   });
 });
 
-test('a set whose ordinals begin above 0 is told with the first one, also when it cannot be read', () => {
+test('a first ordinal above 0 is published, even while the StatefulSet cannot be read', () => {
   const world = cluster().set('arc', { replicas: 3, start: 2, protectedOrdinals: [] });
   const startOf = () => world.pass().status.statefulSets?.[0]?.start;
   expect(startOf()).toBe(2);
@@ -84,7 +84,7 @@ test('a set whose ordinals begin above 0 is told with the first one, also when i
   expect(startOf.call(world.set('arc', { start: 0 }))).toBeUndefined();
 });
 
-test('a suspended RaftCluster is told with the ordinals of the moment', () => {
+test('a suspended RaftCluster shows the current ordinals', () => {
   const world = cluster().set('arc', { replicas: 3, start: 2, protectedOrdinals: [] });
   world.pass();
   const { statefulSets } = world.spec({ suspend: true }).set('arc', { start: 0 }).pass().status;

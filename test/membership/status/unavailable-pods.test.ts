@@ -17,7 +17,7 @@ const shown = (world: Cluster) => withoutUnavailable(world.observe(), new Set(),
 const reasonsIn = ({ conditions = [] }: RaftClusterStatus) =>
   Object.fromEntries(conditions.map(({ type, reason, message }) => [type, `${reason}: ${message}`]));
 
-test('a status that says little else says who went all the same', () => {
+test('a sparse status still names the members that became unavailable', () => {
   const status = shown(lost(({ leader, members, voters, quorum }) => ({ leader, members, voters, quorum })));
   expect(status).toMatchObject({ liveVoters: 4, faultTolerance: 1, statefulSets: [] });
   expect(reasonsIn(status)['QuorumHealthy']).toMatch(
@@ -25,7 +25,7 @@ test('a status that says little else says who went all the same', () => {
   );
 });
 
-test('what keeps a cluster from being ready stays its reason', () => {
+test('a cluster that is not Ready keeps its reason', () => {
   const notReady = ({ conditions = [], ...status }: RaftClusterStatus): RaftClusterStatus => ({
     ...status,
     conditions: conditions.map((each) => (each.type === 'Ready' ? { ...each, reason: 'DeadVoterPending' } : each)),
@@ -36,7 +36,7 @@ test('what keeps a cluster from being ready stays its reason', () => {
   expect(reasons['QuorumHealthy']).toContain('arc-4 just became unavailable');
 });
 
-test('of a member that belongs to no StatefulSet no pod tells anything', () => {
+test('pods do not affect a member that belongs to no StatefulSet', () => {
   const status = shown(
     lost(({ members = [], ...rest }) => ({
       ...rest,

@@ -43,46 +43,46 @@ const dead = 'DeadVoterPending: Dead members not yet removed: arc-4.';
 
 test.each<[string, () => Cluster, string]>([
   [
-    'the hourly budget',
+    'the hourly limit',
     spent,
     `${dead} Hourly limit reached: 8 voter removals in the last hour (spec.removal.maxPerHour is 8). Next check at 2027-01-31T12:30:00Z.`,
   ],
   [
-    'what a new leader has yet to hear [after a frozen node came back]',
+    'a new leader’s heartbeat samples [after a frozen node came back]',
     thawed,
     `${dead} Pod was deleted. Checking whether the store still receives heartbeats from arc-4. Next check at 2027-01-31T12:01:10Z.`,
   ],
   [
-    'the pause after a removal that did not happen',
+    'the backoff after a failed removal',
     failed,
     `${dead} The removal was attempted once and did not take effect. Retrying after a backoff. Next check at 2027-01-31T12:01:40Z.`,
   ],
   [
-    'the settling delay',
+    'the removal delay',
     () => scaledDown().notMember('arc-3'),
     'Settling: arc-4: Pod was deleted. Waiting 60s (spec.removal.delay) before removing its member. Next check at 2027-01-31T12:01:00Z.',
   ],
-])('who looks sees that a dead voter waits for %s, and until when', (_, given, expected) => {
+])('the status shows that a dead voter waits for %s, and until when', (_, given, expected) => {
   const world = given();
   expect(shown(world)).toBe(expected);
   expect(world.status.members?.find(({ id }) => id === 'arc-4')?.removableAt).toBe(/at (\S+)\.$/.exec(expected)?.[1]);
   expect(shown(world.after(100))).toBe(expected);
 });
 
-test('a wait for what a predecessor may have sent says until when', () => {
+test('a wait for an earlier operator process shows when it ends', () => {
   const world = justCome();
   world.environment = { ...world.environment, traits: { ...world.environment.traits, heartbeatInterval: 1 } };
   world.pass();
   expect(shown(world.after(300))).toMatch(/previous operator process to expire\. Next check at 2027-.*Z\.$/);
 });
 
-test('of several the one of which most is going on is told', () => {
+test('the most advanced of several removals is reported', () => {
   expect(shown(scaledDown().settled())).toBe(
     'DeadVoterPending: Dead members not yet removed: arc-3, arc-4. arc-4: All safety checks passed. This member is removed next.',
   );
 });
 
-test('a dead voter that a clause keeps is told with that', () => {
+test('a blocked dead voter is reported with the failed check', () => {
   const world = cluster()
     .set('arc', { replicas: 3 })
     .voters(4)

@@ -23,7 +23,7 @@ function proven(readings: readonly Reading[]): bigint | undefined {
   return verifyCommit(readings, leader)?.commitIndex;
 }
 
-describe('proven', () => {
+describe('a commit is verified', () => {
   test.each([
     ['by a second read that shows its own log committed', reads([0, 1, 9n, 9n], [2, 3, 9n, 9n]), 9n],
     [
@@ -32,7 +32,7 @@ describe('proven', () => {
       10n,
     ],
     ['whatever the first read says of indexes', reads([0, 1, 1n, 0n], [2, 3, 9n, 9n]), 9n],
-    ['when the answers arrive out of order', reads([2, 3, 9n, 9n], [0, 1, 9n, 9n]), 9n],
+    ['when the responses arrive out of order', reads([2, 3, 9n, 9n], [0, 1, 9n, 9n]), 9n],
     [
       'when something else failed in between',
       [...reads([0, 1, 9n, 9n], [2, 3, 9n, 9n]), world.hangs('arc-0').reading('arc-0', 1, 2)],
@@ -49,9 +49,9 @@ describe('proven', () => {
   });
 });
 
-describe('not proven', () => {
+describe('a commit is not verified', () => {
   test.each([
-    ['by nothing', []],
+    ['without reads', []],
     ['by one read: its indexes may be older than its configuration', reads([0, 1, 9n, 9n])],
     ['while the commit index is behind the log of the second', reads([0, 1, 9n, 9n], [2, 3, 10n, 9n])],
     ['by an index that a read before B showed', reads([0, 1, 9n, 10n], [2, 3, 10n, 9n])],
@@ -63,7 +63,7 @@ describe('not proven', () => {
       reads([0, 1, 9n, 9n], [2, 3, 9n, 9n, { configuration: fewer }], [4, 5, 9n, 9n]),
     ],
     ['across terms', reads([0, 1, 9n, 9n, { term: 6n }], [2, 3, 9n, 9n])],
-    ['when A was no leader yet', reads([0, 1, 9n, 9n, { role: 'Candidate' }], [2, 3, 9n, 9n])],
+    ['when A was not the leader yet', reads([0, 1, 9n, 9n, { role: 'Candidate' }], [2, 3, 9n, 9n])],
     ['by reads of another node', reads([0, 1, 9n, 9n, { memberId: 'arc-1' }], [2, 3, 9n, 9n])],
   ])('%s', (_, readings) => {
     expect(proven(readings)).toBeUndefined();
@@ -80,11 +80,11 @@ describe('by a quorum that holds it', () => {
 
   test.each([
     ['what a quorum of logs has reached is committed', [leader, follower(10n), follower(11n)], 2, 11n],
-    ['whoever lags does not count', [follower(3n), leader, follower(10n), follower(11n)], 3, 10n],
+    ['a lagging voter does not count', [follower(3n), leader, follower(10n), follower(11n)], 3, 10n],
     ['one log is too few', [leader], 2, undefined],
     ['a log that ends in an earlier term proves nothing', [leader, follower(10n, 6n)], 2, undefined],
-    ['nor does one of which nobody knows the end', [leader, { ...follower(10n), lastLogIndex: null }], 2, undefined],
-    ['one voter alone is asked twice', [leader], 1, undefined],
+    ['nor does a log whose end is unknown', [leader, { ...follower(10n), lastLogIndex: null }], 2, undefined],
+    ['a single voter must be queried twice', [leader], 1, undefined],
   ])('%s', (_, live, quorum, index) => {
     expect(verifyReplicated(leader, live, quorum)?.commitIndex).toBe(index);
   });

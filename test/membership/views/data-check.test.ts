@@ -61,7 +61,7 @@ test.each<[DataComparison, RegExp]>([
   expect(isDue(world)).toBe(!expected.test('True Healthy'));
 });
 
-test('no comparison is due at rest, or after an ordinary election', () => {
+test('no comparison is due in a steady state, or after an ordinary election', () => {
   const world = healthy();
   expect([isDue(world), isUneventful(world.status, world.readings())]).toEqual([false, true]);
   world.leader('arc-1');

@@ -16,8 +16,8 @@ function looked(): Cluster {
   return world;
 }
 
-describe('calm', () => {
-  test('is a RaftCluster whose members all live, as its pods do', () => {
+describe('a RaftCluster is steady', () => {
+  test('if all its members are live and its pods are Ready', () => {
     const { status, memory } = looked();
     expect(isSteady({ status, generation: 1 }, memory, pods)).toBe(true);
     const handled = { ...status, lastHandledReconcileAt: 'now' };
@@ -26,25 +26,25 @@ describe('calm', () => {
 
   test.each([
     ['a pod that is not ready', [pod, pod, { ...pod, ready: false }]],
-    ['a pod on its way out', [pod, pod, { ...pod, terminating: true }]],
+    ['a terminating pod', [pod, pod, { ...pod, terminating: true }]],
     ['a pod that is gone', [pod, pod]],
   ])('not with %s', (_, found) => {
     const { status, memory } = looked();
     expect(isSteady({ status, generation: 1 }, memory, found)).toBe(false);
   });
 
-  test('not before the first look', () => {
+  test('not before the first reconcile', () => {
     const { status, memory } = cluster();
     expect(isSteady({ status, generation: 1 }, memory, pods)).toBe(false);
   });
 
-  test('not after another wish, or while somebody asks for a look', () => {
+  test('not after a spec change, or while a reconcile is requested', () => {
     const { status, memory } = looked();
     expect(isSteady({ status, generation: 2 }, memory, pods)).toBe(false);
     expect(isSteady({ status, generation: 1, requestedAt: 'now' }, memory, pods)).toBe(false);
   });
 
-  test('not while somebody is sighted to be gone, is to go, or is being removed', () => {
+  test('not while a member is absent, waiting for removal, or being removed', () => {
     const world = scaledDown();
     world.pass();
     const { memory, status } = looked();
@@ -56,7 +56,7 @@ describe('calm', () => {
     expect(isSteady({ status: { ...status, removal }, generation: 1 }, memory, pods)).toBe(false);
   });
 
-  test('not while something looks wrong', () => {
+  test('not while a problem is being polled', () => {
     const { status, memory } = looked();
     expect(isSteady({ status, generation: 1 }, { ...memory, unsettled: { what: 'arc-2', since: 0 } }, pods)).toBe(
       false,
@@ -67,17 +67,17 @@ describe('calm', () => {
   const reached = { statefulSet: 'arc', uid: 'arc-uid', wanted: 3, replicas: 3, startedAt: at, finishedAt: at };
 
   test.each([
-    ['once the wanted size is reached', true, reached],
-    ['not while that is under way', false, { ...reached, finishedAt: undefined }],
-    ['not while it is far', false, { ...reached, wanted: 4 }],
-    ['not while a new pod is taken in', false, { ...reached, admission: { pod: 'arc-2', startedAt: at } }],
+    ['once the desired size is reached', true, reached],
+    ['not while a step is in progress', false, { ...reached, finishedAt: undefined }],
+    ['not while more steps remain', false, { ...reached, wanted: 4 }],
+    ['not while a learner is being added', false, { ...reached, admission: { pod: 'arc-2', startedAt: at } }],
   ])('%s', (_, expected, scaling) => {
     const { status, memory } = looked();
     expect(isSteady({ status: { ...status, scaling }, generation: 1 }, memory, pods)).toBe(expected);
   });
 });
 
-describe('one answer of the leader', () => {
+describe('a single response from the leader', () => {
   function isProven(change: Partial<View> = {}, calm = true, world = looked()): boolean {
     const { monotonic } = world.now();
     const readings = [world.reading('arc-0', monotonic, monotonic, change)];
@@ -86,7 +86,7 @@ describe('one answer of the leader', () => {
     );
   }
 
-  test('proves the configuration that the last look showed, while all is calm', () => {
+  test('verifies the configuration of the last poll while the cluster is steady', () => {
     expect(isProven()).toBe(true);
     expect(isProven({}, false)).toBe(false);
     expect(isProven({}, true, cluster().set('arc').voters(3))).toBe(false);
@@ -99,13 +99,13 @@ describe('one answer of the leader', () => {
     ['its log is not committed', { lastLogIndex: 1000n }],
     ['it leads in another term', { term: 6n }],
     ['a member is missing', { configuration: [first, second] }],
-    ['a member is another', { configuration: [first, second, { ...third, id: 'other', name: 'other' }] }],
-    ['a member has no vote any more', { configuration: [first, second, { ...third, suffrage: 'Nonvoter' }] }],
+    ['a member was replaced', { configuration: [first, second, { ...third, id: 'other', name: 'other' }] }],
+    ['a voter has become a non-voter', { configuration: [first, second, { ...third, suffrage: 'Nonvoter' }] }],
   ] satisfies [string, Partial<View>][])('does not while %s', (_, change) => {
     expect(isProven(change)).toBe(false);
   });
 
-  test('does not where another pod led in that term, or the store tells none', () => {
+  test('does not if another pod led in that term, or the store reports no term', () => {
     const other = looked();
     other.status = { ...other.status, leaderPodUid: 'other' };
     expect(isProven({}, true, other)).toBe(false);

@@ -35,12 +35,12 @@ test.each([
   expect(dissent(view)).toBe(expected);
 });
 
-test('contact and the age of the answer count together, to the millisecond', () => {
+test('the last contact and the age of the response count together, to the millisecond', () => {
   expect(dissent({ leaderContact: 1_500 }, [read(0, 1)], 500)).toBeUndefined();
   expect(dissent({ leaderContact: 1_500 }, [read(0, 1)], 501)).toBe('noContact');
 });
 
-test('nobody but the leader itself is judged before a read of the leader has ended', () => {
+test('only the leader is evaluated before a read of the leader has ended', () => {
   expect(dissent({}, [read(0, 2)])).toBe('needsNewerRead');
   expect(dissent({}, [read(0, 1, { term: 6n })])).toBe('needsNewerRead');
   expect(dissent({}, [read(0, 1, { role: 'Follower' })])).toBe('needsNewerRead');
@@ -48,7 +48,7 @@ test('nobody but the leader itself is judged before a read of the leader has end
   expect(notLiveReasonOf({ ...read(0, 1), view: leader }, leader, [], world.monotonic)).toBeUndefined();
 });
 
-test('whoever was asked before the leader is live if its log had reached what the leader shows since', () => {
+test('a member queried before the leader is live if its log had reached the leader’s later commit index', () => {
   expect(dissent({}, [read(1, 2)])).toBeUndefined();
   expect(dissent({ lastLogIndex: 99n }, [read(1, 2)])).toBe('needsNewerRead');
   expect(dissent({}, [read(1, 2, { commitIndex: 101n })])).toBe('needsNewerRead');
@@ -61,7 +61,7 @@ test('the log must reach the commit index of the last read that ended before', (
   expect(dissent({ lastLogIndex: 100n }, rising)).toBe('lagging');
 });
 
-test('a dissenter is named, and is no live voter', () => {
+test('a voter that disagrees is named, and is not live', () => {
   const { status } = scaledDown().scale('arc', 4).answers('arc-3', { lastLogIndex: 99n }).pass();
   expect(status.liveVoters).toBe(3);
   expect(status.members?.find(({ id }) => id === 'arc-3')?.live).toBe(false);
@@ -70,25 +70,25 @@ test('a dissenter is named, and is no live voter', () => {
   );
 });
 
-test('a live member that does not vote is live, but no live voter', () => {
+test('a live non-voter does not count as a live voter', () => {
   const { status } = cluster().set('arc', { replicas: 4 }).voters(3).member('arc-3', 'Nonvoter').pass();
   expect(status).toMatchObject({ voters: 3, liveVoters: 3 });
   expect(status.members?.every(({ live }) => live)).toBe(true);
 });
 
-test('whoever shows the leader’s configuration without being in it is no live member', () => {
+test('a node that shows the leader’s configuration without being in it is not a live member', () => {
   const { status } = cluster().set('arc', { replicas: 4 }).voters(3).answers('arc-3', {}).pass();
   expect(status.absentees).toEqual([expect.objectContaining({ pod: 'arc-3', why: 'Joining' })]);
 });
 
-test('an answer is never credited to the successor of the pod that gave it', () => {
+test('a response is never attributed to the pod’s replacement', () => {
   const late = scaledDown();
   const readings = late.readings();
   late.round = () => readings;
   expect(late.pod('arc-2', { uid: 'another' }).pass().status.liveVoters).toBeUndefined();
 });
 
-test('of two reads of one pod the newer counts', () => {
+test('the newer of two reads of one pod counts', () => {
   const later = scaledDown();
   later.round = () => [later.reading('arc-2', 6, 7, { term: 1n }), ...later.readings()];
   expect(later.pass().status.liveVoters).toBeUndefined();

@@ -6,20 +6,17 @@ const orders = [
   { order: 'arc-4, arc-3', pods: ['arc-4', 'arc-3'] },
 ];
 
-test.each(orders)(
-  'names the first pod that is no live member, in whatever order they are known: $order',
-  ({ pods }) => {
-    const world = cluster().set('arc', { replicas: 5 }).voters(5);
-    for (const pod of pods) world.pod(pod).hangs(pod);
-    world.status = { term: '99' };
-    world.pass();
-    const message = world.status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
-    expect(message).toMatch(/but the cluster already reached term 99\. .*, and arc-3 is not\.$/);
-    expect(world.status.term).toBe('99');
-  },
-);
+test.each(orders)('names the first pod that is not a live member, in any order: $order', ({ pods }) => {
+  const world = cluster().set('arc', { replicas: 5 }).voters(5);
+  for (const pod of pods) world.pod(pod).hangs(pod);
+  world.status = { term: '99' };
+  world.pass();
+  const message = world.status.conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
+  expect(message).toMatch(/but the cluster already reached term 99\. .*, and arc-3 is not\.$/);
+  expect(world.status.term).toBe('99');
+});
 
-test('names a wanted pod that does not exist', () => {
+test('names a desired pod that does not exist', () => {
   const world = cluster().set('arc', { replicas: 3 }).voters(2).pod('arc-2', 'absent');
   world.status = { term: '99' };
   world.pass();
@@ -27,7 +24,7 @@ test('names a wanted pod that does not exist', () => {
   expect(message).toMatch(/, and arc-2 is not\.$/);
 });
 
-test('counts once every pod is a live member, whatever became of another set', () => {
+test('accepts the leader once every pod is a live member, whatever became of another StatefulSet', () => {
   const world = cluster().set('arc').voters(3).missing('reader');
   world.status = { term: '99' };
   world.pass();
@@ -35,7 +32,7 @@ test('counts once every pod is a live member, whatever became of another set', (
   expect(world.status.term).not.toBe('99');
 });
 
-test('tells the leader of another history by its pod where the terms are equal', () => {
+test('recognises another history by the leader’s pod if the terms are equal', () => {
   const world = cluster().set('arc', { replicas: 3 }).voters(3);
   world.pass();
   const { term, leaderPodUid } = world.status;
@@ -50,7 +47,7 @@ test('tells the leader of another history by its pod where the terms are equal',
   expect(world.status).toMatchObject({ term, leaderPodUid: 'another' });
 });
 
-test('once it counts, a removal that was asked of the other one ends by it', () => {
+test('an accepted leader verifies a removal that was sent to the previous history', () => {
   const world = scaledDown().settled();
   world.send();
   world.notMember('arc-4');

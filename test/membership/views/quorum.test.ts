@@ -14,7 +14,7 @@ test('a quorum is a majority, and no smaller number is', () => {
   );
 });
 
-test('two quorums always meet', () => {
+test('two quorums always overlap', () => {
   fc.assert(fc.property(voters, (n) => expect(2 * quorumOf(n) - n).toBeGreaterThanOrEqual(1)));
 });
 
@@ -41,6 +41,6 @@ test('removing a live voter of three while another is dead loses the quorum', ()
   expect(faultTolerance(2, 1)).toBe(-1);
 });
 
-test('nobody is a quorum of no voters', () => {
+test('a cluster without voters has no quorum', () => {
   expect(faultTolerance(0, 0)).toBe(-1);
 });

@@ -38,7 +38,7 @@ test('responses too old to show a quorum are reported as slow, not as a disagree
   });
 });
 
-test('a long round of quick responses is not blamed on the store', () => {
+test('a long poll of quick responses is not blamed on the store', () => {
   const world = settled();
   expect(
     slowStore({ readings: [world.reading('arc-0', 0, 5), world.reading('arc-1', 5000, 5005)] }, Infinity),
@@ -50,7 +50,7 @@ test('a pod that does not respond is not slow', () => {
   expect(slowStore({ readings: [world.reading('arc-1', 0, 5000)] }, Infinity)).toBeUndefined();
 });
 
-test('responses that have grown too old by the time they are judged are reported as slow', () => {
+test('responses that are too old by the time they are evaluated are reported as slow', () => {
   const last = settled().reading('arc-0', 0, 1700);
   expect(slowStore({ readings: [last] }, last.respondedAt + 290)).toBeUndefined();
   expect(slowStore({ readings: [last] }, last.respondedAt + 400)?.message).toContain('its members took 2.1s');

@@ -21,7 +21,7 @@ describe('with verified live voters', () => {
     });
   });
 
-  test('a cluster at rest causes no write', () => {
+  test('a steady cluster causes no write', () => {
     const guard = guarded();
     const { status } = guard.world;
     guard.world.after(60_000);
@@ -31,7 +31,7 @@ describe('with verified live voters', () => {
     );
   });
 
-  test('two voters are told why nothing can be evicted, and how to lift the guard', () => {
+  test('with two voters, the message says why nothing can be evicted, and how to lift the guard', () => {
     expect(guarded(2).condition).toContain(`A cluster needs three voters to spare one: scale it up. ${lift}`);
   });
 

@@ -167,7 +167,7 @@ test('a stopped pod is replaced before the guard is active, because a leader may
   expect(guard.budget).toBe('none');
 });
 
-test('the lowest broken pod goes first, because the controller recreates no other before it', () => {
+test('the lowest broken pod is replaced first, because the controller recreates no other before it', () => {
   const guard = after((world) => stop(world, 'arc-3').hangs('arc-1').pod('arc-1', { ready: false }), {}, 5);
   expect(releaseIn(guard)).toBe('arc-1 notLive after 30s');
 });
