@@ -265,7 +265,7 @@ test('the removal delay starts with the watch event, however late the reconcile 
   await world.pass();
   const [cluster] = world.caches.clusters();
   const absenceTimers = cluster && world.memories.getOrCreate(cluster, 0).absenceTimers;
-  expect([...(absenceTimers ?? [])].map(([place, { since }]) => [place, since])).toEqual([['place:arc/4', goneAt]]);
+  expect([...(absenceTimers ?? [])].map(([place, { since }]) => [place, since])).toEqual([['ordinal:arc/4', goneAt]]);
 });
 
 test('a pod that the watch has not delivered yet does not count as deleted', async () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
-const since = (world: Cluster, ordinal: number) => world.memory.absenceTimers.get(`place:arc/${ordinal}`)?.since;
+const since = (world: Cluster, ordinal: number) => world.memory.absenceTimers.get(`ordinal:arc/${ordinal}`)?.since;
 
 /** Seven voters, scaled down one step after another, without leaves. */
 function seven(): Cluster {

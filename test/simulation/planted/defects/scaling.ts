@@ -50,7 +50,7 @@ export const sizes: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/plan/step/record.ts',
-        find: 'if (known?.wanted === wanted && set.replicas !== wanted && !isRequested) {',
+        find: 'if (known?.wanted === desired && set.replicas !== desired && !isRequested) {',
         replace: 'if (false as boolean && known) {',
       },
     ],
