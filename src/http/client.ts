@@ -10,7 +10,7 @@ import { Connector } from './connector.ts';
 import { httpError, toHttpError } from './errors.ts';
 import { Exchange, firstValues, toDispatchOptions } from './exchange.ts';
 
-/** The `HttpClient` of production, on undici. Clients that share a `pool` share its memory budget. */
+/** The production `HttpClient`, built on undici. Clients that share a `pool` share its memory budget. */
 export function createHttpClient(options: HttpClientOptions, pool = new ConnectionPool()): HttpClient {
   return new UndiciClient(options, pool);
 }

@@ -48,7 +48,9 @@ const codesBeforeWrite: Readonly<Record<string, HttpErrorCode>> = {
   EPROTO: 'tls',
 };
 
-/** The codes of an error, then of the errors that it wraps: several addresses of one name fail as an `AggregateError`. */
+/**
+ * The codes of an error and of the errors that it wraps. A name with several addresses fails as an `AggregateError`.
+ */
 function codesOf(thrown: unknown): string[] {
   const code = propertyOf(thrown, 'code');
   const own = typeof code === 'string' ? code : propertyOf(thrown, 'name');
@@ -57,7 +59,7 @@ function codesOf(thrown: unknown): string[] {
   return typeof own === 'string' ? [own, ...wrapped] : wrapped;
 }
 
-/** What Node says of a client certificate or a CA that is no PEM has no code. */
+/** Node.js gives no code to the error for a client certificate or CA that is not PEM. */
 function isUnreadableCertificate(thrown: unknown): boolean {
   return String(propertyOf(thrown, 'message')).startsWith('SSL_CTX_');
 }
@@ -108,7 +110,9 @@ export function httpError(code: HttpErrorCode, request: HttpRequest, cause?: unk
   return new HttpError(code, message, withoutData(cause), isPlainReset ? 'mayRequireTls' : problem);
 }
 
-/** undici's parser error carries the bytes that it could not parse: what a server sent must not reach a log by way of `cause`. */
+/**
+ * undici's parser error carries the unparsed bytes. They come from the server, so they must not be logged as `cause`.
+ */
 function withoutData(cause: unknown): unknown {
   return propertyOf(cause, 'data') === undefined
     ? cause

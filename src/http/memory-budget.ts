@@ -33,8 +33,8 @@ export function bytesForConnections(memoryLimit: number | undefined, raftCluster
 }
 
 /**
- * Decides which idle sockets and TLS sessions are kept. The first to ask keep their place: polls visit pods in a cycle,
- * so evicting the least recently used socket would close each one just before its next use.
+ * Decides which idle sockets and TLS sessions are kept, first come, first served. Polls visit pods in a cycle, so
+ * evicting the least recently used socket would close each one just before its next use.
  */
 export class MemoryBudget {
   readonly #limit: () => number;

@@ -5,8 +5,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 const defaultPorts: Readonly<Record<string, string>> = { 'http:': '80', 'https:': '443' };
 
 /**
- * The proxy that `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` name for a server, by the rules of Go (golang.org/x/net,
- * `httpproxy`), which kubectl and client-go follow; `undefined`: none.
+ * The proxy for `server` from `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, or undefined if there is none. Follows Go's
+ * rules (golang.org/x/net, `httpproxy`), as kubectl and client-go do.
  */
 export function proxyFromEnvironment(server: string, env: Environment): string | undefined {
   const { protocol, hostname, port } = new URL(server);
@@ -20,12 +20,12 @@ export function proxyFromEnvironment(server: string, env: Environment): string |
   return /^[a-z][a-z0-9+.-]*:\/\//i.test(proxy) ? proxy : `http://${proxy}`;
 }
 
-/** Go reads the name in capitals first. */
+/** Go prefers the upper-case name. */
 function read(env: Environment, name: string): string {
   return env[name] || env[name.toLowerCase()] || '';
 }
 
-/** Whether one entry of `NO_PROXY` is about the host: `*`, `10.0.0.0/8`, an address, a domain; the last two with a port. */
+/** Whether a `NO_PROXY` entry matches the host: `*`, a CIDR range, or an address or domain with an optional port. */
 function exempts(rule: string, host: string, port: string): boolean {
   if (rule === '*') return true;
   if (rule.includes('/')) return isWithin(host, rule);
@@ -33,7 +33,7 @@ function exempts(rule: string, host: string, port: string): boolean {
   const name = (bracketed ?? plain ?? '').replace(/^\*\./, '.');
   if (name === '' || (only !== undefined && only !== port)) return false;
   if (isIP(name) !== 0) return isWithin(host, `${name}/${isIP(name) === 4 ? 32 : 128}`);
-  // `arc.example` is for that host and those below it, `.arc.example` only for the latter.
+  // `arc.example` matches that host and its subdomains. `.arc.example` matches only the subdomains.
   return isIP(host) === 0 && (host === name || host.endsWith(name.startsWith('.') ? name : `.${name}`));
 }
 

@@ -1,7 +1,7 @@
 /**
- * Listens to a signal until it is ended, and then lets go of the action. In Node.js a listener that was removed still refers to
- * the next one. So on a signal that lives long, one that has grown old drags all later ones into V8's old generation, with
- * everything that they refer to: of thousands of polls that was every answer.
+ * An abort listener that releases its action on `end`. In Node.js, a removed listener still references the next one. On
+ * a long-lived signal, one listener in V8's old generation therefore promotes all later ones and everything that they
+ * reference, which was every response of thousands of polls.
  */
 export class AbortWatch {
   readonly #signal: AbortSignal | undefined;

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 
-/** When the first certificate in `pem` ends, in wall-clock milliseconds; `undefined`: there is none that can be read. */
+/** The expiry of the first certificate in `pem`, in wall-clock milliseconds. Undefined if it cannot be parsed. */
 export function certificateExpiry(pem: string): number | undefined {
   try {
     return new X509Certificate(pem).validToDate.getTime();

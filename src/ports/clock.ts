@@ -1,6 +1,8 @@
 import { performance } from 'node:perf_hooks';
 
-/** One moment, twice: `monotonic` for decisions, `wall` for the hourly budget and for what people read. Both in milliseconds. */
+/**
+ * One instant on both clocks, in milliseconds: `monotonic` for decisions, `wall` for the hourly limit and for display.
+ */
 export interface Moment {
   readonly monotonic: number;
   readonly wall: number;
@@ -10,7 +12,7 @@ export interface Timer {
   cancel(): void;
 }
 
-/** Time as the code may know it. The simulation supplies its own; nothing outside `ports/` reads a real clock. */
+/** The source of time. The simulation supplies its own, and no code outside `ports/` reads a real clock. */
 export interface Clock {
   now(): Moment;
   /** Runs `action` once, `delay` milliseconds from now, unless cancelled. Never keeps the process alive by itself. */
@@ -26,7 +28,7 @@ export interface Deadline {
   done(): void;
 }
 
-/** What every clock does alike, once it can tell the time and run something later. */
+/** Implements `sleep` and `deadline` on top of `after`. */
 export abstract class TimerClock implements Clock {
   abstract now(): Moment;
 
@@ -64,10 +66,10 @@ export abstract class TimerClock implements Clock {
   }
 }
 
-/** `setTimeout` takes a longer delay for 1 ms. */
+/** `setTimeout` treats a longer delay as 1 ms. */
 const maxTimeout = 2 ** 31 - 1;
 
-/** The clock of this machine. Its monotonic half stands still while the machine is suspended (CLOCK_MONOTONIC). */
+/** The system clock. Its monotonic time stops while the machine is suspended (CLOCK_MONOTONIC). */
 export function createClock(): Clock {
   return new RealClock();
 }
@@ -79,7 +81,7 @@ class RealClock extends TimerClock {
 
   after(delay: number, action: () => void): Timer {
     const due = performance.now() + delay;
-    // Node.js counts in whole milliseconds and may fire early. The action must find its time reached.
+    // Node.js counts whole milliseconds and may fire early. The action must not run before it is due.
     const fire = (): void => {
       const left = due - performance.now();
       if (left > 0) timeout = start(left, fire);

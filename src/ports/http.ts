@@ -1,19 +1,18 @@
 /**
- * HTTP as the code may know it. One client belongs to one TLS configuration; it opens at most
- * `connections` connections an origin (admin APIs: 1), speaks HTTP/1.1 only, follows no redirect and, except for
- * polls, retries nothing.
+ * An HTTP/1.1 client for one TLS configuration. It opens at most `connections` connections per origin (1 for admin
+ * APIs), follows no redirects, and retries only polls.
  */
 export interface HttpClient {
-  /** Sends and reads the whole body. Errors: `HttpError`. Any status is an answer, not an error. */
+  /** Sends a request and reads the whole body. Throws `HttpError`, but never because of the HTTP status. */
   send(request: HttpRequest): Promise<HttpResponse>;
   /**
-   * Sends only over an idle connection that is already open, and only if `mayStillSend` says so; both are checked in
-   * the same turn of the event loop that hands the request to the connection. Otherwise nothing is sent: `notSent`.
+   * Sends only over an open, idle connection, and only if `mayStillSend` returns true. Both are checked in the turn of
+   * the event loop that writes the request. Otherwise it sends nothing and returns `notSent`.
    */
   sendNow(request: HttpRequest, mayStillSend: () => boolean): Promise<HttpResponse | NotSent>;
-  /** Sends and hands over the body piece by piece. The request's deadline ends when the headers are there. */
+  /** Sends a request and streams the body. The timeout applies only until the headers arrive. */
   stream(request: HttpRequest): Promise<HttpStream>;
-  /** Ends all connections; requests under way fail with code `closed`. */
+  /** Closes all connections. Requests in flight fail with code `closed`. */
   close(): Promise<void>;
 }
 
@@ -25,7 +24,7 @@ export interface HttpRequest {
   readonly peer?: string;
   /** Path and query, already encoded. */
   readonly path: string;
-  /** A `host` is also the name that the server's certificate must be for, in place of the client's `serverName`. */
+  /** A `host` header also overrides the client's `serverName` for verifying the server's certificate. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
   /** Milliseconds for the whole exchange, connecting included. */
@@ -37,7 +36,7 @@ export interface HttpRequest {
 
 export interface HttpResponse {
   readonly status: number;
-  /** Names in lower case; of a repeated header the first. */
+  /** Names are in lower case. A repeated header has its first value. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
 }
@@ -53,7 +52,7 @@ export interface HttpStream {
 }
 
 export interface TlsOptions {
-  /** PEM: each certificate in it is trusted, an intermediate one, too; without it the public roots count. */
+  /** PEM. Every certificate in it is trusted, including intermediates. Defaults to the public roots. */
   readonly ca?: string;
   readonly serverName?: string;
   readonly cert?: string;
@@ -63,13 +62,13 @@ export interface TlsOptions {
 
 export interface HttpClientOptions {
   readonly tls?: TlsOptions;
-  /** `http://user:password@proxy:3128`, also `https` and `socks5`: all requests go through it. Without it, none does. */
+  /** The proxy for all requests, such as `http://user:password@proxy:3128` (also `https` and `socks5`). */
   readonly proxy?: string;
-  /** How many connections an origin may have. */
+  /** The maximum number of connections per origin. */
   readonly connections: number;
   /**
-   * Every GET and POST of this client is a read. Its connections are kept from one poll to the next, and a read is sent
-   * again, once, if the server had closed the kept connection.
+   * Declares that every GET and POST is a read. Connections are kept between polls, and a read is retried once if the
+   * server had closed the kept connection.
    */
   readonly forPolls?: boolean;
   /** Milliseconds for a TCP and TLS handshake. */
@@ -78,7 +77,7 @@ export interface HttpClientOptions {
 
 export type CreateHttpClient = (options: HttpClientOptions) => HttpClient;
 
-/** Why no answer arrived. Whether the request had an effect is unknown for every code but `unresolved`, `refused` and `tls`. */
+/** Why no response arrived. The request may have had an effect, except after `unresolved`, `refused` and `tls`. */
 export type HttpErrorCode =
   | 'unresolved'
   | 'refused'
@@ -101,7 +100,9 @@ export type TlsProblem =
   | 'clientCertificateRejected'
   | 'clientCertificateUnreadable';
 
-/** The only error that an `HttpClient` throws. Its message names the origin and what to look at, never a header or a body. */
+/**
+ * The only error that an `HttpClient` throws. Its message names the origin and what to check, never a header or body.
+ */
 export class HttpError extends Error {
   override readonly name = 'HttpError';
   readonly code: HttpErrorCode;

@@ -1,7 +1,7 @@
-/** What a line carries besides its message: flat, and never a token, a header or a body. */
+/** The fields of a log line. They are flat, and never hold a token, a header or a body. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** The log as the code may know it; pino fits as it is. A message says what happened, its fields say to whom. */
+/** A structured logger, which pino implements. The message says what happened, and the fields identify the object. */
 export interface Log {
   debug(fields: LogFields, message: string): void;
   info(fields: LogFields, message: string): void;

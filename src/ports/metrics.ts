@@ -1,7 +1,7 @@
-/** As controller-runtime names a queue: after its controller, twice. */
+/** As in controller-runtime, both labels of a queue are the name of its controller. */
 type Queue = { readonly [label in 'name' | 'controller']: 'raftcluster' };
 
-/** Labels of what is counted or measured, by the metric's name in full. None is a member id: those come without end. */
+/** The labels of each counter and histogram. Member IDs are never labels, because their cardinality is unbounded. */
 interface Labels {
   readonly controller_runtime_reconcile_total: {
     readonly controller: 'raftcluster';
@@ -24,21 +24,21 @@ interface Labels {
 
 type Timed = Extract<keyof Labels, `${string}_seconds`>;
 
-/** What happens, counted and measured, as the code may tell it. What is so at present is read when somebody asks. */
+/** Counters and histograms. Gauges are read at scrape time instead (`Sampled`). */
 export interface Metrics {
   count<N extends Exclude<keyof Labels, Timed>>(name: N, labels: Labels[N]): void;
   /** `duration` in milliseconds of the monotonic clock. */
   time<N extends Timed>(name: N, labels: Labels[N], duration: number): void;
 }
 
-/** For code that runs where nobody collects metrics. */
+/** For code that runs without a metrics endpoint. */
 export const noMetrics: Metrics = { count: () => {}, time: () => {} };
 
-/** One value of what is so at present. */
+/** One value of a gauge. */
 export interface Sample {
   readonly labels: Readonly<Record<string, string>>;
   readonly value: number;
 }
 
-/** What is so at present, by the metric's name in full: read when somebody asks, one metric after the other. */
+/** Gauges by full metric name. They are read at scrape time, one metric after another. */
 export type Sampled = Readonly<Record<string, () => Iterable<Sample>>>;

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 
-/** Randomness as the code may know it: for jitter and for identities, never for secrets. */
+/** The source of randomness for jitter and identities. Never use it for secrets. */
 export interface Random {
   /** A number in [0, 1). */
   fraction(): number;

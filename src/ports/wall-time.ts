@@ -1,16 +1,16 @@
-/** `2027-01-31T12:00:00Z`, the form of Kubernetes' `Time`, from wall-clock milliseconds. */
+/** Formats wall-clock milliseconds as a Kubernetes `Time`: `2027-01-31T12:00:00Z`. */
 export function formatTime(wall: number): string {
   const second = Math.floor(wall / 1000);
   if (second !== last.second) last = { second, text: `${new Date(wall).toISOString().slice(0, 19)}Z` };
   return last.text;
 }
 
-/** A status is dated some twenty times at one moment. */
+/** A cache, because one status formats the same time about twenty times. */
 let last = { second: Number.NaN, text: '' };
 
 /**
- * `2027-01-31T12:00:00.123000Z`, the form of Kubernetes' `MicroTime`, from wall-clock milliseconds and parts of one.
- * The API server answers 400 to fewer than six fractional digits in a Lease or an Event.
+ * Formats fractional wall-clock milliseconds as a Kubernetes `MicroTime`: `2027-01-31T12:00:00.123000Z`. The API server
+ * rejects fewer than six fractional digits in a Lease or an Event with 400.
  */
 export function formatMicroTime(wall: number): string {
   const micros = Math.round(wall * 1000);
@@ -18,12 +18,12 @@ export function formatMicroTime(wall: number): string {
   return `${new Date(Math.floor(micros / 1000)).toISOString().slice(0, -1)}${parts}Z`;
 }
 
-/** `2027-01-31T12:00:00.123Z`, RFC 3339 with milliseconds, for what is timed rather than dated. */
+/** Formats as RFC 3339 with milliseconds, for times that are used to measure durations: `2027-01-31T12:00:00.123Z`. */
 export function formatMilliTime(wall: number): string {
   return new Date(wall).toISOString();
 }
 
-/** Wall-clock milliseconds of a `Time` or `MicroTime`; `undefined` for anything else. */
+/** Parses a `Time` or `MicroTime` into wall-clock milliseconds. Undefined if it is invalid. */
 export function parseTime(text: string): number | undefined {
   const wall = Date.parse(text);
   return Number.isNaN(wall) ? undefined : wall;

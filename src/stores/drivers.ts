@@ -20,5 +20,5 @@ export const drivers: Drivers = {
   Weaviate: createWeaviateDriver(),
 };
 
-/** For the stores that can be recognised in a pod template: whether a container runs one, and how it starts. */
+/** For stores that can be recognised in a pod template: whether a container runs the store, and how it starts. */
 export const containerReaders = [{ runsStore: runsEtcd, startupOf: etcdStartup }] as const;

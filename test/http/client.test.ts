@@ -33,7 +33,7 @@ describe.each([
     client = createHttpClient({ connections: 1, connectTimeout: 1000, ...options });
   });
 
-  test('sends what it is given and answers with status, headers and body', async () => {
+  test('sends the request and returns the status, headers and body', async () => {
     server.answer = (_, response) =>
       response.writeHead(418, { 'X-Kind': 'tea', 'set-cookie': ['a', 'b'] }).end('short');
     const answer = await client.send(
@@ -46,7 +46,7 @@ describe.each([
     expect(server.received[0]?.headers['x-one']).toBe('1');
   });
 
-  test('uses one connection for one request after the other, and for many at once', async () => {
+  test('uses one connection for sequential and for concurrent requests', async () => {
     await client.send(request());
     await Promise.all([client.send(request()), client.send(request()), client.send(request())]);
     expect(server.received).toHaveLength(4);
@@ -59,7 +59,7 @@ describe.each([
     expect(server.received).toHaveLength(1);
   });
 
-  test('writes nothing twice when the connection breaks after the request was written', async () => {
+  test('does not retry when the connection breaks after the request was written', async () => {
     await client.send(request());
     server.answer = (incoming) => incoming.socket.destroy();
     await expect(client.send(request({ method: 'DELETE' }))).rejects.toMatchObject({ code: 'reset' });
@@ -67,12 +67,12 @@ describe.each([
     expect(server.received).toHaveLength(3);
   });
 
-  test('gives up at the deadline, also while the answer is under way', async () => {
+  test('times out while the response is in flight', async () => {
     server.answer = (_, response) => response.writeHead(200).write('half');
     await expect(client.send(request({ timeout: 50 }))).rejects.toMatchObject({ code: 'timeout' });
   });
 
-  test('gives up at the deadline, also while it waits for a busy connection', async () => {
+  test('times out while waiting for a busy connection', async () => {
     server.answer = () => {};
     const first = client.send(request({ timeout: 5_000 })).catch(() => {});
     await expect(client.send(request({ timeout: 50 }))).rejects.toMatchObject({ code: 'timeout' });
@@ -95,7 +95,7 @@ describe.each([
     await expect(client.send(request({ path: '/more' }))).rejects.toMatchObject({ code: 'tooLarge' });
   });
 
-  test('fails with closed when it is closed, under way or afterwards', async () => {
+  test('fails with closed for requests in flight and after close', async () => {
     server.answer = () => void client.close();
     await expect(client.send(request())).rejects.toMatchObject({ code: 'closed' });
     await expect(client.send(request())).rejects.toMatchObject({ code: 'closed' });
@@ -115,7 +115,7 @@ describe.each([
     await expect(client.send(request({ origin }))).rejects.toMatchObject({ code: 'unresolved' });
   });
 
-  test('fails with protocol, and quotes nothing, when the peer speaks something else', async () => {
+  test('fails with protocol, without quoting the response, if the peer does not speak HTTP', async () => {
     const peer = await listen((socket) => socket.once('data', () => socket.end('SSH-2.0-secret\r\n')));
     const error: unknown = await client.send(request({ origin: peer.origin })).catch((thrown: unknown) => thrown);
     peer.server.close();
@@ -160,7 +160,7 @@ test('trusts a server by the given CA and no other', async () => {
   await secure.stop();
 });
 
-test('trusts a server by an intermediate CA whose own issuer it does not know', async () => {
+test('trusts a server through an intermediate CA whose issuer is unknown', async () => {
   const root = selfSigned({ commonName: 'root' });
   const intermediate = certificate({ commonName: 'intermediate', issuer: root });
   const secure = await HttpServer.start(certificate({ issuer: intermediate }));
@@ -171,7 +171,7 @@ test('trusts a server by an intermediate CA whose own issuer it does not know', 
   await secure.stop();
 });
 
-test('streams a body piece by piece, beyond the deadline, until its end', async () => {
+test('streams a body to its end, beyond the deadline', async () => {
   const opened = Promise.withResolvers<ServerResponse>();
   server.answer = (_, response) => {
     response.write('one');

@@ -91,7 +91,7 @@ describe.each(['TLSv1.3', 'TLSv1.2'] as const)('%s with a client certificate', (
     expect([kept.connections, other.connections]).toEqual([1, 3]);
   });
 
-  test('a closed connection frees its place, and a smaller budget closes a kept one', async () => {
+  test('a closed connection frees its budget, and a smaller budget closes a kept one', async () => {
     limit = room.forOneSocket;
     const [first, second, gone, next] = [clientWith(), clientWith(), await serve(), await serve()];
     await poll(first, gone);

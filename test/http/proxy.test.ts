@@ -31,7 +31,7 @@ function request(given: Partial<HttpRequest> = {}): HttpRequest {
   return { method: 'GET', origin: server.origin, path: '/', timeout: 60_000, maxBytes: 1000, ...given };
 }
 
-test('reaches a server with TLS by a tunnel, one for many requests, and shows the proxy its credentials', async () => {
+test('reaches a TLS server through one reused tunnel, and authenticates to the proxy', async () => {
   expect((await client.send(request())).status).toBe(200);
   expect((await client.send(request())).status).toBe(200);
   expect(proxy.asked).toEqual([`CONNECT ${new URL(server.origin).host} me:canary`]);
@@ -46,14 +46,14 @@ test('streams through the tunnel', async () => {
   expect(Buffer.concat(pieces).toString()).toBe('one');
 });
 
-test('hands the proxy a plain request, as Go does', async () => {
+test('sends a plain HTTP request directly to the proxy, as Go does', async () => {
   const plain = await HttpServer.start();
   expect((await client.send(request({ origin: plain.origin }))).status).toBe(200);
   expect(proxy.asked).toEqual([`GET ${plain.origin}/ me:canary`]);
   await plain.stop();
 });
 
-test.each([403, 407, undefined])('names the proxy, and not its password, when that answers %s', async (answer) => {
+test.each([403, 407, undefined])('names the proxy, but not its password, when it responds with %s', async (answer) => {
   proxy.answer = answer;
   const impatient = through(`http://me:canary@${proxy.address}`, answer === undefined ? 200 : undefined);
   const error: unknown = await impatient.send(request()).catch((thrown: unknown) => thrown);
@@ -63,7 +63,7 @@ test.each([403, 407, undefined])('names the proxy, and not its password, when th
   await impatient.close();
 });
 
-test('fails when the proxy is not there', async () => {
+test('fails when the proxy is unreachable', async () => {
   await proxy.stop();
   await expect(client.send(request())).rejects.toMatchObject({ code: 'refused' });
   proxy = await TestProxy.start();

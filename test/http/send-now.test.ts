@@ -34,7 +34,7 @@ describe.each(['http', 'https'])('over %s', (scheme) => {
     expect(server.connections).toBe(1);
   });
 
-  test('opens no connection: without one, nothing is sent and the gate is not asked', async () => {
+  test('sends nothing and does not call the gate without an open connection', async () => {
     let asked = 0;
     expect(await client.sendNow(request(), () => (asked += 1) > 0)).toEqual({ notSent: 'noOpenConnection' });
     expect({ asked, connections: server.connections }).toEqual({ asked: 0, connections: 0 });
@@ -70,7 +70,7 @@ describe.each(['http', 'https'])('over %s', (scheme) => {
     expect(reached()).toEqual(['/warm', '/warm']);
   });
 
-  test('sends nothing when the gate says no, and keeps the connection', async () => {
+  test('sends nothing when the gate returns false, and keeps the connection', async () => {
     await warm();
     expect(await client.sendNow(request(), () => false)).toEqual({ notSent: 'tooLate' });
     await warm();
@@ -85,14 +85,14 @@ describe.each(['http', 'https'])('over %s', (scheme) => {
     expect(reached()).toEqual(['/warm', '/warm']);
   });
 
-  test('reports what happened after it was written as an error: the outcome is unknown', async () => {
+  test('throws for a failure after the write, because the outcome is unknown', async () => {
     await warm();
     server.answer = (incoming) => incoming.socket.destroy();
     await expect(client.sendNow(request(), () => true)).rejects.toMatchObject({ code: 'reset' });
     expect(reached()).toEqual(['/warm', '/now']);
   });
 
-  test('asks the gate once, after the turn of the call, so that a stall before the write counts', async () => {
+  test('calls the gate once, just before the write, so that an earlier stall counts', async () => {
     await warm();
     let stalled = false;
     let asked = 0;
@@ -106,30 +106,33 @@ describe.each(['http', 'https'])('over %s', (scheme) => {
   });
 });
 
-test('is refused to a client with several connections an origin', async () => {
+test('throws for a client with several connections per origin', async () => {
   const pool = createHttpClient({ connections: 2, connectTimeout: 1000 });
   await expect(pool.sendNow(request({ origin: 'http://127.0.0.1:1' }), () => true)).rejects.toThrow(TypeError);
   await pool.close();
 });
 
-test.each(['http', 'https'])('writes to the %s connection in the turn in which the gate says yes', async (scheme) => {
-  const tls = scheme === 'https' ? selfSigned() : undefined;
-  const arrived = new Int32Array(new SharedArrayBuffer(4));
-  const worker = new Worker(serverInWorker, { eval: true, workerData: { arrived, tls } });
-  const port = await new Promise<unknown>((resolve) => worker.once('message', resolve));
-  const own = createHttpClient({ connections: 1, connectTimeout: 1000, tls: { insecureSkipVerify: true } });
-  const origin = `${scheme}://127.0.0.1:${String(port)}`;
-  await own.send(request({ origin, method: 'GET', path: '/warm' }));
-  let seen = '';
-  await own.sendNow(request({ origin }), () => {
-    // Runs when the gate's turn is over but before the event loop goes on, and holds it up until the server has it.
-    queueMicrotask(() => (seen = Atomics.wait(arrived, 0, 0, 4_000)));
-    return true;
-  });
-  await own.close();
-  await worker.terminate();
-  expect(['ok', 'not-equal']).toContain(seen);
-});
+test.each(['http', 'https'])(
+  'writes to the %s connection in the turn in which the gate returns true',
+  async (scheme) => {
+    const tls = scheme === 'https' ? selfSigned() : undefined;
+    const arrived = new Int32Array(new SharedArrayBuffer(4));
+    const worker = new Worker(serverInWorker, { eval: true, workerData: { arrived, tls } });
+    const port = await new Promise<unknown>((resolve) => worker.once('message', resolve));
+    const own = createHttpClient({ connections: 1, connectTimeout: 1000, tls: { insecureSkipVerify: true } });
+    const origin = `${scheme}://127.0.0.1:${String(port)}`;
+    await own.send(request({ origin, method: 'GET', path: '/warm' }));
+    let seen = '';
+    await own.sendNow(request({ origin }), () => {
+      // Runs when the gate's turn is over but before the event loop goes on, and holds it up until the server has it.
+      queueMicrotask(() => (seen = Atomics.wait(arrived, 0, 0, 4_000)));
+      return true;
+    });
+    await own.close();
+    await worker.terminate();
+    expect(['ok', 'not-equal']).toContain(seen);
+  },
+);
 
 function brokenGate(): boolean {
   throw new Error('the gate is broken');

@@ -36,18 +36,18 @@ const to = ({ origin }: HttpServer, more: Partial<HttpRequest> = {}): HttpReques
   ...more,
 });
 
-test('an intermediate authority is trusted by itself, as Go does', async () => {
+test('trusts an intermediate CA without its issuer, as Go does', async () => {
   const answer = await clientWith({ ca: intermediate.cert }).send(to(await serve(server)));
   expect(answer.status).toBe(200);
 });
 
-test('an authority is not trusted because another one of its name is', async () => {
+test('does not trust another CA with the same name', async () => {
   const namesake = certificate({ commonName: 'intermediate', issuer: root });
   const sent = clientWith({ ca: namesake.cert }).send(to(await serve(server)));
   await expect(sent).rejects.toMatchObject({ code: 'tls' });
 });
 
-test('the client’s certificate is shown to a server that wants one', async () => {
+test('presents the client certificate to a server that requires one', async () => {
   const started = await serve(server, root.cert);
   started.answer = ({ socket }, response) => response.end((socket as TLSSocket).getPeerCertificate().subject.CN);
   const { key, cert } = certificate({ commonName: 'operator', issuer: root });
@@ -56,17 +56,17 @@ test('the client’s certificate is shown to a server that wants one', async () 
 });
 
 test.each([
-  ['a certificate that is none', selfSigned().cert.slice(0, 100), selfSigned().key],
-  ['a key that is none', selfSigned().cert, 'no PEM'],
+  ['an invalid certificate', selfSigned().cert.slice(0, 100), selfSigned().key],
+  ['an invalid key', selfSigned().cert, 'no PEM'],
   ['a key that does not belong to its certificate', selfSigned().cert, selfSigned().key],
-])('%s is an error of TLS, and nothing is sent', async (_, cert, key) => {
+])('%s is a TLS error, and nothing is sent', async (_, cert, key) => {
   const started = await serve(server);
   const sent = clientWith({ ca: intermediate.cert, cert, key }).send(to(started));
   await expect(sent).rejects.toMatchObject({ code: 'tls' });
   expect(started.received).toEqual([]);
 });
 
-test('a host header names whom the server’s certificate must be for, on a connection of its own', async () => {
+test('a host header sets the name that the server certificate must match, on a separate connection', async () => {
   const started = await serve(certificate({ name: 'etcd-1.etcd.svc', issuer: root }));
   const client = clientWith({ ca: root.cert });
   const under = (host: string) => client.send(to(started, { headers: { host } }));

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 
 import { AbortWatch } from '../../src/ports/abort-watch.ts';
 
-test('acts when the signal aborts, unless it has ended, and leaves no listener behind', () => {
+test('runs the action on abort unless it has ended, and removes its listener', () => {
   const stop = new AbortController();
   const acted: string[] = [];
   const [ended, kept] = ['ended', 'kept'].map((name) => new AbortWatch(stop.signal, () => void acted.push(name)));

@@ -3,7 +3,7 @@ import { createClock } from '../../src/ports/clock.ts';
 
 const clock = createClock();
 
-test('never acts early', async () => {
+test('never fires early', async () => {
   for (let round = 0; round < 20; round += 1) {
     const start = clock.now().monotonic;
     await clock.sleep(1.7);
@@ -11,14 +11,14 @@ test('never acts early', async () => {
   }
 });
 
-test('does not act after it was cancelled', async () => {
+test('does not fire after it was cancelled', async () => {
   let acted = false;
   clock.after(1, () => (acted = true)).cancel();
   await clock.sleep(5);
   expect(acted).toBe(false);
 });
 
-test('a timer does not wait for a later one that was set before it, nor is one lost that an action sets', async () => {
+test('an earlier timer does not wait for a later one, and a timer set by an action fires', async () => {
   const order: string[] = [];
   const late = clock.after(3_600_000, () => order.push('late'));
   await new Promise<void>((resolve) => {
@@ -31,7 +31,7 @@ test('a timer does not wait for a later one that was set before it, nor is one l
   expect(order).toEqual(['early']);
 });
 
-test('does not take a delay beyond the range of setTimeout for none', async () => {
+test('does not fire immediately for a delay beyond the range of setTimeout', async () => {
   let acted = false;
   const timer = clock.after(2 ** 31, () => (acted = true));
   await clock.sleep(5);
@@ -39,7 +39,7 @@ test('does not take a delay beyond the range of setTimeout for none', async () =
   expect(acted).toBe(false);
 });
 
-test('wakes a sleeper with the reason of its signal, before and during the sleep', async () => {
+test('rejects sleep with the signal’s reason, before and during the sleep', async () => {
   const controller = new AbortController();
   const sleeping = clock.sleep(60_000, controller.signal);
   controller.abort(new Error('enough'));
@@ -59,7 +59,7 @@ test('aborts a deadline with a TimeoutError, or with the reason of its parent', 
   child.done();
 });
 
-test('leaves a deadline alone that is done', async () => {
+test('does not abort a deadline after done', async () => {
   const parent = new AbortController();
   const deadline = clock.deadline(1, parent.signal);
   deadline.done();

@@ -7,24 +7,24 @@ import { requestTo } from '../common/request.ts';
 import { classifyRead, decodeOutcome, describeResponse, lacksRoute, unpublishedRetention } from './read.ts';
 
 const clusterPath = '/api/v1/cluster';
-/** Before 26.06.2 Arc does not know the limit, and writes out all files: tens of megabytes in a large store. */
+/** Before 26.06.2, Arc ignores the limit and lists all files, which is tens of megabytes in a large store. */
 const oneFilePath = `${clusterPath}/files?limit=1`;
-/** A node of 64 members answers with some 40 kB. */
+/** The response for 64 members is about 40 kB. */
 const maxViewBytes = 1_048_576;
-/** A refusal has some 100 bytes; a proxy's page a few thousand. */
+/** Arc's errors are about 100 bytes, and a proxy's error page is a few thousand. */
 const maxErrorBytes = 65_536;
 
-/** Arc (Basekick-Labs/arc) from v26.05.1 on, the first release with `DELETE /api/v1/cluster/nodes/:id`. */
+/** Supports Arc (Basekick-Labs/arc) from v26.05.1, the first release with `DELETE /api/v1/cluster/nodes/:id`. */
 export function createArcDriver(): StoreDriver {
   return createDriver('Arc', {
     traits: {
       data: { kind: 'files', retention: unpublishedRetention },
-      // Arc's health_check_interval as it ships. `/cluster/health` shows another one, which would cost every read a second
-      // request; a cluster that beats more slowly may seem silent, and the quorum never counts whom it removes.
+      // Arc's default health_check_interval. Reading the actual one from `/cluster/health` would add a request to every
+      // read. With a longer interval a member may seem silent, but the quorum check never counts the target.
       heartbeatInterval: 5_000,
       // Two bounded waits of 5 s for Raft's queues, then the commit.
       maxRequestLifetime: 15_000,
-      // The replicated node table, and each node's registry that it feeds.
+      // A removed member may remain in the replicated node table, and in each node's registry, which that table feeds.
       leavesRecords: true,
     },
     read: async (node) =>
@@ -40,7 +40,7 @@ async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   try {
     return classifyPermission(await node.http.send(request(node, 'GET', oneFilePath, maxErrorBytes)), node.token);
   } catch (error) {
-    // Too large for a refusal: it is the list of files, which only an admin gets.
+    // A response too large for an error is the file list, which only an admin can read.
     if (error instanceof HttpError && error.code === 'tooLarge') return { kind: 'allowed' };
     throw error;
   }
@@ -52,20 +52,19 @@ function request(node: AdminNode, method: 'GET' | 'DELETE', path: string, maxByt
 }
 
 /**
- * Arc does not decode path parameters: an id that arrives encoded is another id, answered with success, and even a
- * node's own slips through so. Names of Kubernetes objects are of these characters and of this length.
+ * Arc does not decode path parameters. It treats an encoded ID as a different ID and reports success, even for the
+ * node's own ID. Names of Kubernetes objects fit these characters and this length.
  */
 function isPathSafe(memberId: string): boolean {
   return /^[A-Za-z0-9._~-]{1,253}$/.test(memberId) && memberId !== '.' && memberId !== '..';
 }
 
 /**
- * What the answer to a DELETE of `memberId` means (removal rule §4). Only an answer that Arc is known to give without
- * having done anything counts as one; all others, an unexpected success among them, are an unknown outcome.
+ * Classifies the response to a DELETE of `memberId`. A response counts as a refusal only if Arc is known to send it
+ * before changing anything. Any other, including an unexpected success, is an unknown outcome.
  *
- * Before 27.01 Arc answers an id that it does not have with the same success as one that it removed, and success too where
- * Raft refused and only the registry was cleaned. So `removed` says no more than that Arc saw no objection; whether the
- * member is gone is read, never answered.
+ * Before 27.01, Arc also reports success for an unknown ID, and when Raft refused and only the registry was cleaned. So
+ * `removed` only means that Arc did not object. Only a later read shows that the member is gone.
  */
 export function classifyRemoval(response: HttpResponse, memberId: string, token?: string): RemovalResponse {
   const { success, enabled, error, node_id } = decodeOutcome(response.body);
@@ -85,7 +84,7 @@ export function classifyRemoval(response: HttpResponse, memberId: string, token?
     case 400:
       return isError && isValidationError(error) ? { kind: 'rejected', message } : { kind: 'unknown', message };
     case 500:
-      // Equal: "…: failed to apply command: node is not the leader" is a removal that may still be committed.
+      // Exact match: after "…: failed to apply command: node is not the leader" the removal may still commit.
       return isError && error === 'not the leader' ? { kind: 'notLeader' } : { kind: 'unknown', message };
     default:
       if (response.status < 200 || response.status >= 300) return { kind: 'unknown', message };
@@ -96,12 +95,12 @@ export function classifyRemoval(response: HttpResponse, memberId: string, token?
   }
 }
 
-/** Its checks before anything is done: an id beyond 256 bytes, or its own (that text goes on with a dash beyond ASCII). */
+/** Arc first rejects an ID over 256 bytes, and its own ID (that message continues with a non-ASCII dash). */
 function isValidationError(error: string): boolean {
   return error === 'invalid node ID' || error.startsWith('cannot remove self from cluster');
 }
 
-/** What an answer to `GET /api/v1/cluster/files` says: apart from the DELETE, the one route that wants permission `admin`. */
+/** Classifies the response to `GET /api/v1/cluster/files`, the only route besides the DELETE that needs `admin`. */
 export function classifyPermission(response: HttpResponse, token?: string): RemovalPermission {
   switch (response.status) {
     case 200:

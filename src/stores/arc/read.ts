@@ -12,7 +12,7 @@ import {
 } from '../common/decode.ts';
 import { describeError, describeStatus, excerpt, failed, InvalidResponse } from '../common/errors.ts';
 
-/** What an answer to `GET /api/v1/cluster` says. */
+/** Classifies the response to `GET /api/v1/cluster`. */
 export function classifyRead(response: HttpResponse, token?: string): ReadResult {
   if (response.status === 200) return readCluster(response.body, token);
   const message = describeResponse(response, token);
@@ -39,7 +39,7 @@ function readCluster(body: Uint8Array, token?: string): ReadResult {
   try {
     const response = decodeCluster(body);
     if (!response.enabled) return { kind: 'notClustered', message: excerpt(response.reason, token) || 'not clustered' };
-    // A coordinator without a Raft data folder has a registry but no configuration; it answers every DELETE with success.
+    // Without a Raft data folder, a coordinator has a registry but no configuration, and every DELETE succeeds.
     if (!response.raft.enabled) return { kind: 'notClustered', message: 'clustering is enabled, but Raft is not' };
     return { kind: 'view', view: toView(response, response.raft) };
   } catch (error) {
@@ -47,7 +47,7 @@ function readCluster(body: Uint8Array, token?: string): ReadResult {
   }
 }
 
-/** What an Arc node with Raft says of itself and the cluster. Throws `InvalidResponse` where it contradicts itself. */
+/** Throws `InvalidResponse` if the response contradicts itself. */
 function toView(response: ClusteredResponse, raft: RaftStatus): View {
   const { stats } = raft;
   const configuration = parseConfiguration(stats.latest_configuration);
@@ -75,8 +75,8 @@ function toView(response: ClusteredResponse, raft: RaftStatus): View {
 }
 
 /**
- * Arc asks Raft for each of these at a moment of its own, the term between them. Where they differ, leadership changed
- * meanwhile, and a node could seem to lead in a term in which it does not.
+ * Arc reads these fields from Raft one at a time, and the term in between. If they disagree, leadership changed
+ * meanwhile, and the node could appear to lead in the wrong term.
  */
 function roleOf({ state, is_leader, stats }: RaftStatus): RaftRole {
   const leads = state === 'Leader';
@@ -86,8 +86,8 @@ function roleOf({ state, is_leader, stats }: RaftStatus): RaftRole {
 }
 
 /**
- * `num_peers` counts the other voters, 0 when the node itself is none, of the very configuration that was printed
- * (hashicorp/raft v1.6.0, Stats): an id made to read like two voters does not add up.
+ * `num_peers` counts the other voters in the printed configuration, or is 0 on a non-voter (hashicorp/raft v1.6.0,
+ * Stats). This detects an ID that is crafted to parse as two voters.
  */
 function checkPeers(configuration: readonly Member[], self: string, peers: bigint): void {
   const voters = configuration.filter(({ suffrage }) => suffrage === 'Voter');
@@ -106,7 +106,7 @@ function checkMembership(configuration: readonly Member[], { membership }: RaftS
   if (!equal) throw new InvalidResponse('raft: membership.servers contradicts stats.latest_configuration');
 }
 
-/** The node's own registry: not consensus, but the only sign of life. */
+/** Reads the node's local registry. It is not replicated state, but it is the only sign of life. */
 function recordsOf({ nodes }: ClusteredResponse): ReadonlyMap<string, MemberRecord> {
   const records = new Map<string, MemberRecord>();
   for (const { id, last_heartbeat } of nodes) records.set(id, { lastHeard: last_heartbeat });
@@ -118,16 +118,16 @@ const maxMembers = 64;
 const configurationField = 'raft.stats.latest_configuration';
 
 /**
- * One server as Go's `%+v` prints it. Nothing in that text is quoted, so a name with a space or a brace in it could
- * read as another server: it is refused, and so are invisible characters and U+FFFD, by which Go's JSON replaces bytes
- * that are no text. Without them the text can be read in one way only, and in linear time.
+ * One server as Go's `%+v` prints it. Nothing is quoted, so a name with a space or a brace could parse as another
+ * server. Those are rejected, as are control characters and U+FFFD, which Go's JSON substitutes for invalid UTF-8. The
+ * rest parses unambiguously and in linear time.
  */
 const serverPattern = /\{Suffrage:(\w{1,16}) ID:([^\s{}\p{C}\uFFFD]{1,256}) Address:([^\s{}\p{C}\uFFFD]{1,512})\}/uy;
 
 /**
- * The members in `raft.stats.latest_configuration`, the one place where generation A of Arc shows them, e.g.
- * `[{Suffrage:Voter ID:arc-writer-0 Address:10.0.0.7:9200} {…}]`. `[]`: the node has no configuration. All of the text
- * must be understood, else `InvalidResponse`: half of a configuration would be another quorum.
+ * Parses `raft.stats.latest_configuration`, the only member list in generation A of Arc. For example `[{Suffrage:Voter
+ * ID:arc-writer-0 Address:10.0.0.7:9200} {…}]`, or `[]` without a configuration. Throws `InvalidResponse` unless all of
+ * the text parses, because a partial configuration has a different quorum.
  */
 export function parseConfiguration(text: string): readonly Member[] {
   const cached = configurationCache.get(text);
@@ -138,7 +138,7 @@ export function parseConfiguration(text: string): readonly Member[] {
   return members;
 }
 
-/** All nodes of a cluster show the same text, most often for months. */
+/** All nodes of a cluster report the same text, usually for months. */
 const configurationCache = new Map<string, readonly Member[]>();
 const maxCachedConfigurations = 200;
 
@@ -199,14 +199,14 @@ export function mayHoldUnpublished(
 
 const before2027 = /^v?(20)?2[0-6]\./;
 
-/** An answer in words for a message: its status and what the server gave as its reason, without `token`. */
+/** Describes an error response, with `token` redacted. */
 export function describeResponse(response: HttpResponse, token?: string): string {
   return describeStatus(response.status, reasonOf(response), token);
 }
 
 /**
- * Whether a 404 or 405 is Fiber's own, so that this server really lacks the route: `Cannot GET /path` or `Method Not
- * Allowed`, in Arc's JSON or in Fiber's plain text. A proxy's page of the same status says nothing about the store.
+ * Whether a 404 or 405 comes from Fiber, so that Arc really lacks the route: `Cannot GET /path` or `Method Not
+ * Allowed`, as JSON or plain text. A proxy's page with the same status says nothing about the store.
  */
 export function lacksRoute(response: HttpResponse, method: string): boolean {
   const reason = reasonOf(response);
@@ -217,7 +217,7 @@ function reasonOf({ body }: HttpResponse): string {
   return decodeOutcome(body).error ?? new TextDecoder().decode(body);
 }
 
-/** Go's `time.Time`; the zero time says that there was none. Kept as text: the store's clock is its own. */
+/** Go's `time.Time`. The zero time means no heartbeat. Kept as text, because the store has its own clock. */
 const heartbeatSchema = z
   .string()
   .max(40)
@@ -242,7 +242,7 @@ const raftStatsSchema = z.object({
   latest_configuration: z.string().max(65_536),
 });
 
-/** Generation B, known from Arc's source only. `servers` is missing where the block holds an `error`. */
+/** Generation B, known only from Arc's source. `servers` is missing if the block holds an `error`. */
 const membershipSchema = z.object({
   servers: z
     .array(z.object({ id: z.string(), suffrage: z.string() }))
@@ -269,7 +269,7 @@ const clusteredSchema = z.object({
   raft: z.discriminatedUnion('enabled', [z.object({ enabled: z.literal(false) }), raftSchema]),
 });
 
-/** Clustering off, no licence for it, or the coordinator did not start: HTTP 200 all the same. */
+/** Sent with HTTP 200 if clustering is disabled or unlicensed, or the coordinator did not start. */
 const standaloneSchema = z.object({ enabled: z.literal(false), reason: z.string().catch('') });
 
 const clusterSchema = z.compile(z.discriminatedUnion('enabled', [clusteredSchema, standaloneSchema]));
@@ -290,7 +290,7 @@ function decodeCluster(body: Uint8Array): ClusterResponse {
   return decodeResponse(clusterSchema, body);
 }
 
-/** `DELETE /api/v1/cluster/nodes/:id` with any status, and every refusal. Empty where the body is nothing of the kind. */
+/** Decodes a response to the DELETE, or any error response. Empty if the body is neither. */
 export function decodeOutcome(body: Uint8Array): Outcome {
   try {
     return decodeResponse(outcomeSchema, body);

@@ -4,8 +4,8 @@ import type { Member } from '../../membership/model/evidence.ts';
 import { InvalidResponse } from './errors.ts';
 
 /**
- * The parts of a store's answer that `schema` names; what else it holds is ignored, but for a key that appears twice: Go
- * writes none, so the whole answer is not the store's. Throws `InvalidResponse`.
+ * Decodes the fields of a JSON response that `schema` names, and ignores the rest. A duplicate key anywhere invalidates
+ * the response, because Go never writes one. Throws `InvalidResponse`.
  */
 export function decodeResponse<Schema extends z.ZodType>(schema: Schema, body: Uint8Array): z.output<Schema> {
   const result = schema.safeParse(parseJson(body));
@@ -18,25 +18,25 @@ function parseJson(body: Uint8Array): unknown {
   try {
     return parseStrictJson(body);
   } catch {
-    // The cause quotes the body.
+    // Drop the cause, because it quotes the body.
     throw new InvalidResponse('the response is not valid UTF-8 JSON, or has a duplicate key');
   }
 }
 
-/** An id or a name: nothing that a terminal would act on or that is no text (U+FFFD). May hold spaces. */
+/** An ID or a name, without control characters or U+FFFD (invalid UTF-8). Spaces are allowed. */
 export const printableText = z
   .string()
   .max(256)
   .regex(/^[^\p{C}\uFFFD]*$/u, 'contains unprintable characters');
 
-/** Go's uint64 as decimal text. A JSON number is refused: beyond 2^53 it would be another one. */
+/** Go's uint64 as a decimal string. A JSON number is rejected, because it loses precision above 2^53. */
 export const uint64 = z
   .string()
   .regex(/^(0|[1-9]\d{0,19})$/, 'is not a decimal number')
   .transform(BigInt)
   .refine((value) => value < 2n ** 64n, 'exceeds 64 bits');
 
-/** A store's version, without a leading `v`. It is only informative, so one that cannot be shown is left out. */
+/** A store's version, without a leading `v`. It is only informative, so an unprintable one is dropped. */
 export const versionSchema = printableText
   .max(64)
   .transform((text) => text.replace(/^v(?=\d)/, '') || undefined)
@@ -44,8 +44,8 @@ export const versionSchema = printableText
   .catch(undefined);
 
 /**
- * What hashicorp/raft lets into no configuration (`checkConfiguration`) says that `field` was misread, or is not the
- * store's. Throws `InvalidResponse`.
+ * Throws `InvalidResponse` for a configuration that hashicorp/raft never accepts (`checkConfiguration`). Such a `field`
+ * was misparsed, or did not come from the store.
  */
 export function checkMembers(members: readonly Member[], field: string): void {
   const fail = (problem: string): never => {
@@ -57,8 +57,8 @@ export function checkMembers(members: readonly Member[], field: string): void {
 }
 
 /**
- * Milliseconds since a node has heard from its leader, as hashicorp/raft prints it: a Go duration, `never` since it
- * started; only a leader prints `0`, a follower that has just heard `0s` (v1.6.0 and v1.7.2, Stats). Throws
+ * Parses hashicorp/raft's last contact with the leader into milliseconds. Returns null for `never` (no contact since
+ * the node started). Only a leader prints `0`, while a follower prints `0s` (v1.6.0 and v1.7.2, Stats). Throws an
  * `InvalidResponse` that names `field`.
  */
 export function parseLastContact(text: string, field: string): number | null {
@@ -68,7 +68,10 @@ export function parseLastContact(text: string, field: string): number | null {
   return contact;
 }
 
-/** Of a host, a DNS name with or without a port: the pod that it names. An IP address has none. None is longer: a status could not hold what is. */
+/**
+ * The first label of a DNS name with an optional port, which is the pod name. Empty for an IP address, and for a label
+ * over 63 characters, which the status could not hold.
+ */
 export function firstLabel(host: string): string {
   return /^(?!\d+\.\d+\.\d+\.\d+(?::|$))[^.:[\]]{1,63}(?=[.:]|$)/.exec(host)?.[0] ?? '';
 }
@@ -77,7 +80,7 @@ const maxDurationLength = 64;
 /** `time.Duration` counts nanoseconds in 63 bits. */
 const maxDuration = 2 ** 63;
 
-/** Nanoseconds a unit. Go prints the micro sign (U+00B5); it reads the Greek letter (U+03BC) and `us` as well. */
+/** Nanoseconds per unit. Go prints the micro sign (U+00B5), and also parses the Greek letter (U+03BC) and `us`. */
 const durationUnits: Readonly<Record<string, number>> = {
   ns: 1,
   us: 1e3,
@@ -92,8 +95,8 @@ const durationUnits: Readonly<Record<string, number>> = {
 const durationPart = /(\d+\.?\d*|\.\d+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/y;
 
 /**
- * A duration as Go's `time.ParseDuration` reads it (`169.586µs`, `1h2m3.5s`, `0`), in milliseconds. Signs are
- * refused: nothing that a store measures lies in the future. `undefined`: it is none.
+ * Parses a duration like Go's `time.ParseDuration` (`169.586µs`, `1h2m3.5s`, `0`) into milliseconds. Undefined if it is
+ * invalid. Signs are rejected, because stores only report elapsed time.
  */
 export function parseGoDuration(text: string): number | undefined {
   if (text === '0') return 0;
@@ -112,8 +115,8 @@ export function parseGoDuration(text: string): number | undefined {
 }
 
 /**
- * Reads `body` as JSON (RFC 8259) that says one thing only. Throws `SyntaxError` or `TypeError` for what is not UTF-8, not
- * JSON, or names a key of one object twice: parsers differ in which value they take, and no store writes such a thing.
+ * Parses JSON (RFC 8259). Throws `SyntaxError` or `TypeError` for invalid UTF-8, invalid JSON or a duplicate key.
+ * Parsers disagree on the value of a duplicate key, and no store writes one.
  */
 export function parseStrictJson(body: Uint8Array): unknown {
   const text = utf8.decode(body);
@@ -125,7 +128,7 @@ export function parseStrictJson(body: Uint8Array): unknown {
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 const [colon, quote, backslash] = [0x3a, 0x22, 0x5c];
 
-/** In JSON, outside of its strings, a colon follows a key and nothing else does. In UTF-8 no other character has these bytes. */
+/** Outside strings, JSON has exactly one colon per key. No other UTF-8 character contains these bytes. */
 function countKeysInText(body: Uint8Array): number {
   let keys = 0;
   for (let at = 0; at < body.length; at++) {
@@ -135,14 +138,14 @@ function countKeysInText(body: Uint8Array): number {
   return keys;
 }
 
-/** Where the string ends that begins at `start`: at the first quote that no backslash escapes. */
+/** The index of the unescaped quote that closes the string at `start`. */
 function endOfString(body: Uint8Array, start: number): number {
   let at = start + 1;
   while (at < body.length && body[at] !== quote) at += body[at] === backslash ? 2 : 1;
   return at;
 }
 
-/** `JSON.parse` keeps of each key one. Without recursion: how deep an answer is nested is not ours to say. */
+/** `JSON.parse` keeps one of each duplicate key. Iterative, because the server controls the nesting depth. */
 function countParsedKeys(value: unknown): number {
   let keys = 0;
   const found = [value];
@@ -152,7 +155,7 @@ function countParsedKeys(value: unknown): number {
   for (const each of found) {
     if (Array.isArray(each)) each.forEach(find);
     else if (isObject(each)) {
-      // What JSON.parse makes inherits nothing that would be counted; a list of the keys would be made for each object.
+      // Parsed objects inherit no enumerable keys, and `Object.keys` would allocate an array for each object.
       for (const key in each) {
         keys++;
         find(each[key]);

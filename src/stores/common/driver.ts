@@ -6,33 +6,34 @@ import type { HttpClient, HttpRequest, HttpResponse } from '../../ports/http.ts'
 import { classifyReadError, describeError, failed } from './errors.ts';
 
 /**
- * One store's admin API. A driver reads and removes; it never judges: who leads, who lives and what is committed is
- * decided in `membership/` from views. It keeps no state, so that one driver serves every RaftCluster of its store.
+ * One store's admin API. A driver only reports: `membership/` derives leadership, liveness and commitment from its
+ * views. It is stateless, so one driver serves every RaftCluster of its store type.
  */
 export interface StoreDriver {
   readonly traits: StoreTraits;
   /**
-   * Asks one node for its view. `withLiveness`: somebody may have to be removed, so that a sign of life is worth a request more.
-   * Never throws: what goes wrong is a `ReadResult`.
+   * Reads one node's view. Set `withLiveness` when a removal may be needed: it spends an extra request on signs of
+   * life. Never throws.
    */
   read(node: AdminNode, withLiveness?: boolean): Promise<ReadResult>;
   /**
-   * Reads which members hold shards, from the leader's admin API and its REST API for clients. Never throws. Only for a store
-   * whose `traits.data` is `shards`; without it, removals that could destroy data need a user's consent.
+   * Reads which members hold shards, from the leader's admin API and client REST API. Never throws. Applies only if
+   * `traits.data` is `shards`. Without it, removals that could destroy data need the user's consent.
    */
   readonly readPlacement?: (leader: AdminNode, restApi: AdminNode) => Promise<DataPlacement>;
-  /** Compares the data of each of `others` with that of `reference`. Costly. Never throws. Absent: the store has no way to. */
+  /** Compares the data of `others` with that of `reference`. Expensive. Never throws. Absent if unsupported. */
   readonly compareData?: (reference: AdminNode, others: readonly AdminNode[]) => Promise<readonly DataMatch[]>;
-  /** Asks, without effect, whether the credentials would be allowed to remove. Never throws. */
+  /** Checks without side effects whether the credentials may remove members. Never throws. */
   mayRemove(node: AdminNode): Promise<RemovalPermission>;
   /**
-   * Hands the removal of `memberId` to `node`, once, over a connection that is already open, if `mayStillSend` agrees in
-   * the same turn. Never throws. An id that this store's API cannot carry unchanged is `rejected` unsent.
+   * Sends the removal of `memberId` at most once, over an open connection, and only if `mayStillSend` returns true in
+   * the same turn of the event loop. Never throws. An ID that the API cannot carry unchanged is `rejected` without a
+   * request.
    */
   remove(node: AdminNode, memberId: string, mayStillSend: () => boolean): Promise<RemovalResponse>;
   /**
-   * Asks `node`, which leads, to hand the leadership to the voter `memberId`, in the same way. Whether it did only a look
-   * tells. Never throws. Absent: this store moves it in no way that can be asked for.
+   * Requests that the leader `node` transfer leadership to the voter `memberId`. Sent once, like `remove`. Only a later
+   * read shows whether leadership moved. Never throws. Absent if the store has no API for it.
    */
   readonly transferLeadership?: (
     node: AdminNode,
@@ -40,8 +41,8 @@ export interface StoreDriver {
     mayStillSend: () => boolean,
   ) => Promise<TransferResult>;
   /**
-   * Asks `node`, which leads, to give a newcomer its place without a vote, or its vote, in the same way. Absent: members of
-   * this store come by themselves (`StoreTraits.addsLearners`).
+   * Requests that the leader `node` add or promote a learner. Sent once, like `remove`. Absent if the store's members
+   * join by themselves (`StoreTraits.addsLearners`).
    */
   readonly changeLearner?: (
     node: AdminNode,
@@ -54,10 +55,10 @@ export interface StoreDriver {
 
 export type DataMatch = { readonly kind: 'same' | 'different' } | Extract<DataComparison, { kind: 'failed' }>;
 
-/** By the peer URL that it will have, or by its id. */
+/** Adds a learner with this peer URL, or promotes the learner with this ID. */
 export type LearnerChange = { readonly peerUrl: string } | { readonly member: string };
 
-/** `refused`: nothing of it can take effect later. */
+/** `refused` means that the request can never take effect. */
 export interface LearnerChangeResult {
   readonly kind: 'done' | 'refused' | 'unknown' | 'notSent';
   readonly message: string;
@@ -68,7 +69,7 @@ export interface TransferResult {
   readonly message: string;
 }
 
-/** One pod's admin endpoint and how to speak to it. */
+/** One pod's admin endpoint, with its clients and credentials. */
 export interface AdminNode {
   readonly http: HttpClient;
   /** An idle second connection to the pod, on which a read may send one of its requests in parallel. */
@@ -80,11 +81,11 @@ export interface AdminNode {
   readonly token?: string;
   /** Called with the new TTL, in milliseconds, when a read has renewed `token`. */
   readonly onRenewal?: (ttl: number) => void;
-  /** A user's, for a store that gives tokens itself; then `token` is not used. */
+  /** For a store that authenticates with a username and password. Takes precedence over `token`. */
   readonly session?: Session;
-  /** Milliseconds for a read or a removal. */
+  /** Timeout of a read or a removal, in milliseconds. */
   readonly timeout: number;
-  /** Gives the request up early; whether it had an effect is unknown then. */
+  /** Cancels the request, which leaves its outcome unknown. */
   readonly signal?: AbortSignal;
 }
 
@@ -97,7 +98,7 @@ export type RemovalPermission =
 export interface LoginApi {
   /** Whether the node claims to be the one that issues tokens. Sends no credentials. */
   readonly isActive: (node: AdminNode) => Promise<boolean>;
-  /** Logs in at this node, which is told not to forward the request. */
+  /** Logs in at this node, with request forwarding disabled. */
   readonly logIn: (node: AdminNode, request: LoginRequest) => Promise<LoginResult>;
   /** Revokes `node.token`. If that fails, the token expires by itself. */
   readonly revoke: (node: AdminNode) => Promise<void>;
@@ -116,25 +117,26 @@ export type Failure = Extract<ReadResult, { kind: 'failed' }>;
 /** `ttl` is in milliseconds. */
 export type LoginResult = { readonly kind: 'loggedIn'; readonly token: string; readonly ttl: number } | Failure;
 
-/** A user's name and password, and the token that one node gave for them (etcd). */
+/** A username and password, and the token that one node issued for them (etcd). */
 export interface Session {
   readonly username: string;
   readonly password: string;
-  /** The last one, though it may have ended; `undefined`: there is none, or none is needed. */
+  /** The latest token, which may have expired. Undefined if there is none or none is needed. */
   readonly token: string | undefined;
-  /** Whether it is time to ask for another one, so that none ends while it is used. */
+  /** True if the token should be replaced now, so that it does not expire while in use. */
   readonly needsRefresh: boolean;
-  /** Takes note of what the node gave. */
   setToken(token: string | undefined): void;
   /** Keeps the current token for a while, because the node could not issue a new one. */
   postponeRefresh(): void;
-  /** Takes the last token that any other node of the cluster gave, for one that gives none but knows those of the others. */
+  /** Uses the latest token of any other node, for a node that issues no tokens but accepts those of its peers. */
   borrowToken(): void;
 }
 
-/** What a pod template shows of a container's process. References to variables with literal values are expanded. */
+/**
+ * A container's command and environment in a pod template. References to variables with literal values are expanded.
+ */
 export interface ContainerSpec {
-  /** `command` followed by `args`. Empty: the image's entry point runs. */
+  /** `command` followed by `args`. Empty if the image's entry point runs. */
   readonly argv: readonly string[];
   /** A variable whose value comes from elsewhere has the value `$(NAME)`. */
   readonly env: ReadonlyMap<string, string>;
@@ -142,13 +144,13 @@ export interface ContainerSpec {
   readonly hasEnvFrom: boolean;
 }
 
-/** What differs between stores. Unlike a driver's, `read` and `mayRemove` may throw. */
+/** The store-specific part of a driver. Here `read` and `mayRemove` may throw. */
 interface AdminApi extends Omit<StoreDriver, 'traits' | 'remove'> {
-  /** What the store's row in `api/stores.ts` does not say. */
+  /** The traits that are not in the store's row in `api/stores.ts`. */
   readonly traits: Omit<StoreDriver['traits'], keyof StoreCapabilities | 'removalRight' | 'data'> & {
     readonly data?: DataLocation;
   };
-  /** The request that removes a member; `undefined` if the API cannot carry this ID unchanged. */
+  /** Builds the request that removes a member. Undefined if the API cannot carry this ID unchanged. */
   readonly removal: (node: AdminNode, memberId: string) => HttpRequest | undefined;
   readonly classifyRemoval: (response: HttpResponse, memberId: string, node: AdminNode) => RemovalResponse;
 }

@@ -3,14 +3,14 @@ import { HttpError } from '../../ports/http.ts';
 import type { HttpErrorCode, HttpResponse, TlsProblem } from '../../ports/http.ts';
 
 /**
- * An answer that is not what Arc writes. Its message names the field and what is wrong with it, never what the field
- * held: an answer is foreign text. It does not leave this folder.
+ * A response that the store would not write. The message names the field and the problem, but never the value, which is
+ * untrusted. Drivers catch it.
  */
 export class InvalidResponse extends Error {
   override readonly name = 'InvalidResponse';
 }
 
-/** Thrown within a driver for any answer but a success. */
+/** A response with an unexpected HTTP status. Drivers catch it. */
 export class StatusError extends Error {
   override readonly name = 'StatusError';
   readonly response: HttpResponse;
@@ -22,17 +22,17 @@ export class StatusError extends Error {
 }
 
 /**
- * Why there is no answer to go by, for a message. Only errors whose text is known to hold nothing foreign show it; others
- * are named by their class, as their text may hold a header.
+ * Describes a failed request. Only errors that never contain untrusted text show their message. Others show their
+ * class, because their message may contain a header.
  */
 export function describeError(error: unknown): string {
   if (error instanceof HttpError || error instanceof InvalidResponse) return error.message;
   return `request failed: ${error instanceof Error ? error.name : typeof error}`;
 }
 
-/** An answer in words for a message: its status and what the server gave as its `reason`, without `secrets`. */
+/** Describes an error response by its status and the server's `reason`, with `secrets` redacted. */
 export function describeStatus(status: number, reason: string, ...secrets: readonly (string | undefined)[]): string {
-  // Without its full stop, since a sentence may follow.
+  // Drop the final full stop, because a sentence may follow.
   const text = excerpt(reason, ...secrets).replace(/(?<!\.)\.$/, '');
   return text === '' ? `HTTP ${status}` : `HTTP ${status}: ${text}`;
 }
@@ -41,7 +41,7 @@ export function failed(failure: ReadFailure, message: string): ReadResult & { re
   return { kind: 'failed', failure, message };
 }
 
-/** Why no answer came, or none that can be read. */
+/** Classifies a read that got no response, or an unreadable one. */
 export function classifyReadError(error: unknown): ReadResult & { readonly kind: 'failed' } {
   if (error instanceof InvalidResponse) return failed('invalid', error.message);
   if (!(error instanceof HttpError)) return failed('unreachable', describeError(error));
@@ -82,11 +82,11 @@ const maxExcerptLength = 100;
 const maxEscapeDepth = 2;
 
 /**
- * The beginning of a store's text, fit for a message: one line of at most 100 printable ASCII characters, without `secrets`
- * as they are, in Base64, or escaped for JSON, HTML or a URL.
+ * Shortens a store's text for a message, to one line of at most 100 printable ASCII characters. Redacts `secrets`,
+ * whether they are literal, in Base64, or escaped for JSON, HTML or a URL.
  */
 export function excerpt(text: string, ...secrets: readonly (string | undefined)[]): string {
-  // The longest first: one may be a part of another. Before the cut: half of a token would not be found any more.
+  // Mask the longest first, because one may contain another. Mask before truncating, or half a token would remain.
   const forms = secrets.flatMap((secret = '') => formsOf(secret)).toSorted((a, b) => b.length - a.length);
   const redacted = mask(printable(maskEscaped(text, forms, maxEscapeDepth)), forms);
   return redacted.length <= maxExcerptLength ? redacted : `${redacted.slice(0, maxExcerptLength - 3)}...`;

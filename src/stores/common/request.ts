@@ -25,7 +25,7 @@ export function requestTo(
   };
 }
 
-/** The same with HTTP Basic authentication. */
+/** A request with HTTP Basic authentication, if the node has a session. */
 export function basicAuthRequest(
   node: AdminNode,
   method: RequestParts['method'],
@@ -40,8 +40,8 @@ export function basicAuthRequest(
 export type Records = Pick<View, 'records' | 'recordsError'>;
 
 /**
- * Reads the signs of life that a store serves at `path`. Only a 404 shows that it offers none. Any other failure leaves the
- * rest of the view usable, and is reported so that it cannot pass for silence. Never throws.
+ * Reads the signs of life that a store serves at `path`. Only a 404 means that it has none. Any other failure leaves
+ * the rest of the view usable, and is reported so that it is not mistaken for silent members. Never throws.
  */
 export async function readRecordsAt(
   path: string,

@@ -6,14 +6,14 @@ import type { AdminNode, Session } from '../common/driver.ts';
 import { describeStatus, StatusError } from '../common/errors.ts';
 import { requestTo } from '../common/request.ts';
 
-/** The body of the answer to `call`. Throws `StatusError`, or `HttpError` where none came. */
+/** Sends `call` and returns the response body. Throws `StatusError`, or `HttpError` if there is no response. */
 export async function query(node: AdminNode, call: Call): Promise<Uint8Array> {
   const response = await sendAuthenticated(node, call);
   if (response.status !== 200) throw new StatusError(response);
   return response.body;
 }
 
-/** A token ends without use, with a restart of the member and with any change of the user: then another one is asked for. */
+/** Authenticates again if the token is invalid. It expires when idle, on a restart, and when the user is changed. */
 async function sendAuthenticated(node: AdminNode, call: Call): Promise<HttpResponse> {
   const { http, session, token } = node;
   if (session === undefined) return http.send(toRequest(node, call, token));
@@ -27,13 +27,13 @@ async function sendAuthenticated(node: AdminNode, call: Call): Promise<HttpRespo
 
 const expiredTokenErrors: ReadonlySet<string> = new Set([
   'etcdserver: invalid auth token',
-  // There was none, since etcd had no users when it was asked for one.
+  // No token was sent, because authentication was disabled at the last attempt to get one.
   'etcdserver: user name is empty',
 ]);
 
 /**
- * Gets a token from this member. That takes a quorum: without one the old token, which lasts while it is used, has to do.
- * Throws `StatusError` or `HttpError` where there is none, or the password is wrong.
+ * Gets a token from this member, which needs a quorum. Without one it keeps the old token, which stays valid while in
+ * use. Throws `StatusError` or `HttpError` if there is no old token or the password is wrong.
  */
 async function authenticate(node: AdminNode, session: Session): Promise<void> {
   const { http, timeout } = node;
@@ -52,19 +52,19 @@ async function authenticate(node: AdminNode, session: Session): Promise<void> {
   }
 }
 
-/** A method of etcd's gRPC API, as its gateway offers it: JSON over HTTP on the client port. */
+/** A call to etcd's gRPC API through its gateway, as JSON over HTTP on the client port. */
 export interface Call {
   readonly path: string;
   readonly body: Readonly<Record<string, unknown>>;
-  /** Milliseconds after which etcd itself gives up; without it a member that has lost its quorum lets wait for 7 s or ever. */
+  /** Server-side timeout in milliseconds. Without it, a member that lost quorum blocks for 7 s or indefinitely. */
   readonly deadline?: number;
-  /** Refused at once by a member that knows no leader. */
+  /** If true, a member without a leader rejects the call immediately. */
   readonly requireLeader?: boolean;
 }
 
 export function toRequest(node: AdminNode, call: Call, token: string | undefined): HttpRequest {
   const headers = {
-    // Without it etcd may take the common name in its own certificate, with which the gateway calls it, for the user.
+    // Without this header, etcd may use the common name of the gateway's certificate (its own) as the user.
     accept: 'application/json',
     ...(token !== undefined && { authorization: token }),
     ...(call.deadline !== undefined && { 'grpc-timeout': `${Math.ceil(call.deadline)}m` }),
@@ -73,21 +73,21 @@ export function toRequest(node: AdminNode, call: Call, token: string | undefined
   return requestTo(node, { method: 'POST', path: call.path, headers, json: call.body });
 }
 
-/** What a refusal means, whatever was asked for. */
+/** The category of an error response, for any call. */
 export type ErrorKind =
   | 'unauthorized'
   | 'forbidden'
   /** There is no JSON API at this port. */
   | 'noGateway'
-  /** The gateway cannot speak to the etcd that it belongs to. */
+  /** The gateway cannot connect to its own etcd. */
   | 'brokenGateway'
-  /** A member without a leader or a quorum, or one that is about to end. */
+  /** The member has no leader or no quorum, or is shutting down. */
   | 'unavailable'
   | 'timeout'
   | 'invalidArgument'
   | 'other';
 
-/** The text by which etcd refuses, or what was answered instead. */
+/** etcd's error message, or the raw body if it is not an etcd error. */
 export function reasonOf({ body }: HttpResponse): string {
   return decodeError(body)?.message ?? new TextDecoder().decode(body);
 }
@@ -120,12 +120,12 @@ const kindByMessage: Readonly<Record<string, ErrorKind>> = {
   'etcdserver: user name is empty': 'unauthorized',
   'etcdserver: authentication failed, invalid user ID or password': 'unauthorized',
   'etcdserver: user name not found': 'unauthorized',
-  // With 3.5 some have no code of their own.
+  // In 3.5, some of these have no specific gRPC code.
   'etcdserver: invalid auth token': 'unauthorized',
   'etcdserver: permission denied': 'forbidden',
 };
 
-/** Not by etcd's API: by the HTTP server before it, by another program, or by a proxy. */
+/** Classifies an error from etcd's HTTP server, a proxy or another program. */
 function nonGrpcKindOf(response: HttpResponse): ErrorKind {
   const reason = reasonOf(response);
   if (response.status === 400 && reason.startsWith('CommonName of client')) return 'unauthorized';
@@ -134,7 +134,7 @@ function nonGrpcKindOf(response: HttpResponse): ErrorKind {
   return response.status === 504 ? 'timeout' : 'other';
 }
 
-/** A refusal in words, with its cure where one is known, and without anything that a Secret holds. */
+/** Describes an error response, with its remedy if one is known, and with credentials redacted. */
 export function describeResponse(response: HttpResponse, { token, session }: AdminNode): string {
   const secrets = [token, session?.username, session?.password, session?.token];
   const refusal = describeStatus(response.status, reasonOf(response), ...secrets);
@@ -152,7 +152,7 @@ const brokenGateway =
   'The JSON gateway of etcd cannot connect to etcd. Add the clientAuth usage to the server certificate, which the ' +
   'gateway uses as its client certificate';
 
-/** What a person can do about it, by how the reason begins. */
+/** Remedies by the prefix of the error message. */
 const remedies: readonly (readonly [string, string])[] = [
   ['etcdserver: user name is empty', 'Authentication is enabled in etcd: set spec.admin.passwordSecretRef'],
   ['etcdserver: authentication failed', 'Check the password in the Secret, and the username (spec.admin.username)'],
@@ -165,10 +165,10 @@ const remedies: readonly (readonly [string, string])[] = [
   ['etcd received your request, but the Host', 'Add the pod addresses to --host-whitelist, or use HTTPS'],
 ];
 
-// The parts of etcd's answers that are used, as protobuf's JSON has them: 64-bit numbers as decimal text, and no field that
-// is zero, false or empty.
+// The response fields that are used. Protobuf's JSON writes 64-bit numbers as decimal strings, and omits fields that
+// are zero, false or empty.
 
-/** As `etcdctl member list` shows it. */
+/** A member or cluster ID, converted to hexadecimal as in `etcdctl member list`. */
 const idSchema = uint64.refine((value) => value > 0n, 'is zero').transform((value) => value.toString(16));
 
 const headerSchema = z.object({ cluster_id: idSchema, member_id: idSchema, raft_term: uint64.default(0n) });
@@ -187,11 +187,11 @@ export type EtcdMember = z.output<typeof memberSchema>;
 const statusSchema = z.object({
   header: headerSchema,
   version: printableText,
-  /** Absent: it knows none. */
+  /** Absent if the member knows no leader. */
   leader: idSchema.optional(),
-  /** Of the newest entry that it has applied. */
+  /** The term of the last applied entry. */
   raftTerm: uint64.default(0n),
-  /** Of the newest entry that it knows to be committed. */
+  /** The index of the last entry that the member knows to be committed. */
   raftIndex: uint64.default(0n),
   isLearner: z.boolean().default(false),
   /** Includes every active alarm, as protobuf's text format: `memberID:7 alarm:NOSPACE`. */
@@ -202,7 +202,7 @@ export type StatusResponse = z.output<typeof statusSchema>;
 const membersSchema = z.object({ header: headerSchema, members: z.array(memberSchema).min(1).max(64) });
 export type MemberListResponse = z.output<typeof membersSchema>;
 
-/** A token goes into a header as it is. */
+/** The token is sent verbatim in a header. */
 const tokenSchema = z.object({
   token: z
     .string()
@@ -210,7 +210,7 @@ const tokenSchema = z.object({
     .regex(/^[\x21-\x7e]+$/, 'is not a valid token'),
 });
 
-/** 3.5 passes some reasons on as its inner parts word them. */
+/** 3.5 returns some errors with the prefix of its internal auth package. */
 const reasonSchema = z.string().transform((text) => text.replace(/^auth: /, 'etcdserver: '));
 
 const errorSchema = z.object({ code: z.int(), message: reasonSchema });
@@ -219,7 +219,7 @@ export function decodeStatus(body: Uint8Array): StatusResponse {
   return decodeResponse(statusSchema, body);
 }
 
-/** What the list of members and a removal answer. */
+/** Decodes the response to a member list or a removal. */
 export function decodeMembers(body: Uint8Array): MemberListResponse {
   return decodeResponse(membersSchema, body);
 }
@@ -228,7 +228,7 @@ function decodeToken(body: Uint8Array): string {
   return decodeResponse(tokenSchema, body).token;
 }
 
-/** gRPC's code and text; `undefined`: the body is nothing of the kind, so it was not etcd's API that refused. */
+/** Decodes a gRPC error. Undefined if the body is not one, so the error did not come from etcd's API. */
 export function decodeError(body: Uint8Array): z.output<typeof errorSchema> | undefined {
   try {
     return decodeResponse(errorSchema, body);

@@ -19,13 +19,13 @@ import { decodeError, decodeMembers, describeResponse, errorKindOf, query, reaso
 import type { Call } from './client.ts';
 import { classifyFailure, readView } from './read.ts';
 
-/** etcd from 3.5 on, by the JSON gateway on its client port. */
+/** Supports etcd from 3.5, through the JSON gateway on its client port. */
 export function createEtcdDriver(): StoreDriver {
   return createDriver('Etcd', {
     traits: {
-      // Its sign of life is a connection, not a stamp.
+      // The sign of life is a connection, not a timestamp.
       heartbeatInterval: null,
-      // What a leader has proposed it commits within moments, or it loses its quorum, and then no read is confirmed.
+      // A leader either commits a proposal promptly or loses its quorum, and then no read is confirmed.
       maxRequestLifetime: 15_000,
       leavesRecords: false,
       ...advice,
@@ -48,7 +48,7 @@ async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> 
   }
 }
 
-/** The hash of a revision that is far in the future: only root may ask for it, and it is refused before anything is read. */
+/** Only root may request a hash. etcd rejects a future revision before it reads any data. */
 const rootOnlyCall = { path: '/v3/maintenance/hashkv', body: { revision: String(2n ** 63n - 1n) } };
 
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
@@ -63,13 +63,13 @@ async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
 
 function removal(node: AdminNode, memberId: string): HttpRequest | undefined {
   const ID = decimalOf(memberId);
-  // etcd answers "not found" to a field that it does not know, as to a member that is gone.
+  // Take care with the field name: etcd ignores an unknown field and responds "member not found".
   return ID === undefined
     ? ID
     : changeRequest(node, { path: '/v3/cluster/member/remove', body: { ID }, requireLeader: true });
 }
 
-/** It answers once the other leads. */
+/** etcd responds once the target has become the leader. */
 async function transferLeadership(
   node: AdminNode,
   memberId: string,
@@ -88,8 +88,9 @@ async function transferLeadership(
 }
 
 /**
- * A learner does not count before it is promoted. etcd promotes one that had the log a moment ago, alive or not [one of a
- * single voter was dead for 7 s, and the quorum was gone]: who asks has to know that it lives.
+ * A learner does not count towards quorum until it is promoted. etcd promotes a recently caught-up learner even if it
+ * is dead, so the caller must verify that it is live. Promoting one that had been dead for 7 s cost a single-voter
+ * cluster its quorum.
  */
 async function changeLearner(
   node: AdminNode,
@@ -107,12 +108,12 @@ async function changeLearner(
   return 'why' in outcome ? { kind: 'notSent', message: outcome.why } : outcome;
 }
 
-/** An id as the gateway takes it; undefined: it is none. */
+/** Converts a hexadecimal member ID to the gateway's decimal form. Undefined if the ID is invalid. */
 function decimalOf(memberId: string): string | undefined {
   return /^[1-9a-f][0-9a-f]{0,15}$/.test(memberId) ? BigInt(`0x${memberId}`).toString() : undefined;
 }
 
-/** With the token of the last read: signing in again would use up the fence. */
+/** Reuses the token of the last read, because authenticating again would use up the fence. */
 function changeRequest(node: AdminNode, call: Call): HttpRequest {
   return toRequest(node, { ...call, deadline: node.timeout }, node.session ? node.session.token : node.token);
 }
@@ -130,9 +131,9 @@ export const advice = {
 } satisfies Partial<StoreTraits>;
 
 /**
- * What the answer to a removal of `memberId` means. Only a refusal that etcd is known to give before it proposes anything
- * counts as one. All others are an unknown outcome: `server stopped` comes after a removal that was done, and what was
- * proposed without a quorum takes effect when the members return.
+ * Classifies the response to a removal of `memberId`. An error counts as a refusal only if etcd is known to return it
+ * before proposing anything. Any other is an unknown outcome: `server stopped` can follow a completed removal, and a
+ * proposal made without quorum takes effect when the members return.
  */
 export function classifyRemoval(response: HttpResponse, memberId: string, node: AdminNode): RemovalResponse {
   if (response.status === 200) return classifySuccess(response, memberId);
@@ -147,7 +148,7 @@ export function classifyRemoval(response: HttpResponse, memberId: string, node: 
       return { kind };
     case 'noGateway':
       return { kind: 'unsupported' };
-    // The id is no number to it: a defect of ours.
+    // etcd could not parse the ID, which is a bug in the operator.
     case 'invalidArgument':
       return { kind: 'rejected', message };
     case 'brokenGateway':
@@ -159,16 +160,16 @@ export function classifyRemoval(response: HttpResponse, memberId: string, node: 
 }
 
 const removalErrors: Readonly<Record<string, 'absent' | 'notLeader' | 'rejected'>> = {
-  // It says the same to a request whose field is misspelt: that ours is not shows in every removal that succeeds.
+  // A misspelt request field gets this error too. Every successful removal shows that ours is spelt correctly.
   'etcdserver: member not found': 'absent',
   'etcdserver: no leader': 'notLeader',
   'etcdserver: rpc not supported for learner': 'notLeader',
-  // Its own guards, before anything is proposed: the member is connected, and without it too few others would be.
+  // etcd's checks before proposing: the member is connected, and too few connected members would remain without it.
   'etcdserver: unhealthy cluster': 'rejected',
   'etcdserver: re-configuration failed due to not enough started members': 'rejected',
 };
 
-/** It shows the members that remain. */
+/** A successful response lists the remaining members. */
 function classifySuccess({ body }: HttpResponse, memberId: string): RemovalResponse {
   try {
     const { members } = decodeMembers(body);
@@ -179,7 +180,7 @@ function classifySuccess({ body }: HttpResponse, memberId: string): RemovalRespo
   }
 }
 
-/** What the answer to a learner that is added or promoted means: only what etcd refuses before it proposes anything is over. */
+/** The outcome of a failed add or promote is known only if etcd rejected it before proposing anything. */
 function classifyLearnerChange(response: HttpResponse, node: AdminNode): LearnerChangeResult {
   if (response.status === 200) return { kind: 'done', message: '200' };
   const message = describeResponse(response, node);
@@ -200,13 +201,10 @@ const learnerRejections: ReadonlySet<string> = new Set([
 
 const rejectingKinds: ReadonlySet<string> = new Set(['unauthorized', 'forbidden', 'noGateway', 'invalidArgument']);
 
-/**
- * What the answer to a question that only root may ask means: for the hash of a revision that is far in the future, which
- * is refused before anything is read.
- */
+/** Classifies the error response to `rootOnlyCall`. */
 function classifyPermission(response: HttpResponse, node: AdminNode): RemovalPermission {
   if (reasonOf(response) === 'etcdserver: mvcc: required revision is a future revision') return { kind: 'allowed' };
-  // Before 3.5.29 and 3.6.10, etcd with users still lets anybody read, so this is the only sign of missing credentials.
+  // Before 3.5.29 and 3.6.10, etcd allows anonymous reads, so this is the only sign of missing credentials.
   if (reasonOf(response) === 'etcdserver: user name is empty' && node.session === undefined)
     return { kind: 'forbidden' };
   const kind = errorKindOf(response);

@@ -8,26 +8,26 @@ import type { Records } from '../common/request.ts';
 import { decodeMembers, decodeStatus, describeResponse, errorKindOf, query } from './client.ts';
 import type { ErrorKind, EtcdMember, MemberListResponse, StatusResponse } from './client.ts';
 
-/** An election may come between two answers, and seldom another one. */
+/** An election may happen between two responses, but rarely twice in a row. */
 const maxAttempts = 3;
-/** Some 200 kB, more with many clients. */
+/** Metrics are about 200 kB, or more with many clients. */
 const maxMetricsBytes = 8_388_608;
 
 /**
- * Asks one member for its status, then for the list of members: by a linearizable read, which proves a quorum, or without
- * one as the member itself knows it. Throws `StatusError`, `UnsupportedVersion`, `InvalidAnswer` or `HttpError`.
+ * Reads one member's status, then the member list. The list is read linearizably, which proves a quorum. Without quorum
+ * it comes from the member's local state. Throws `StatusError`, `UnsupportedVersion`, `InvalidResponse` or `HttpError`.
  */
 export async function readView(node: AdminNode, withLiveness: boolean): Promise<View> {
   for (let attempt = 1; ; attempt++) {
     const status = decodeStatus(await query(node, { path: '/v3/maintenance/status', body: {} }));
     checkVersion(status);
-    // It refuses to list the members.
+    // A learner refuses to list the members.
     if (status.isLearner) return toView({ status, members: [], isConfirmed: false });
     const { response, isLinearizable } = await listMembers(node, status);
     checkResponder(status, response);
     const isStable = isSameTerm(status, response);
     if (!isStable && attempt < maxAttempts) continue;
-    // Only what the leader hears counts, and metrics are large.
+    // Only the leader's connections count, and metrics are large.
     const needsMetrics = withLiveness && status.leader === status.header.member_id;
     const view = toView({ status, members: response.members, isConfirmed: isLinearizable && isStable });
     return needsMetrics ? { ...view, ...(await readRecords(node, response)) } : view;
@@ -38,7 +38,7 @@ class UnsupportedVersion extends Error {
   override readonly name = 'UnsupportedVersion';
 }
 
-/** 3.4 takes no notice of `linearizable`: it would seem to have proven what it has not. */
+/** 3.4 ignores `linearizable`, so its reads would falsely appear to prove a quorum. */
 function checkVersion({ version }: StatusResponse): void {
   const [, major, minor] = /^(\d{1,4})\.(\d{1,4})\./.exec(version) ?? [];
   const isOld = Number(major) < 3 || (Number(major) === 3 && Number(minor) < 5);
@@ -73,15 +73,14 @@ function readRecords(node: AdminNode, { header, members }: MemberListResponse): 
   return readRecordsAt(path, response, (body) => readPeers(new TextDecoder().decode(body), header.member_id, ids));
 }
 
-/** What one member answered. */
 interface ViewInput {
   readonly status: StatusResponse;
   readonly members: readonly EtcdMember[];
-  /** The list came by way of a linearizable read, in the term of the status (`isSameTerm`). */
+  /** True if the list came from a linearizable read in the same term as the status (`isSameTerm`). */
   readonly isConfirmed: boolean;
 }
 
-/** What an etcd member says of itself and the cluster. Throws `InvalidResponse` where it contradicts itself. */
+/** Throws `InvalidResponse` if the member list has a duplicate ID. */
 function toView({ status, members, isConfirmed }: ViewInput): View {
   const { header, leader = null, raftTerm, raftIndex, version, errors } = status;
   const configuration = members.map(toMember);
@@ -93,7 +92,7 @@ function toView({ status, members, isConfirmed }: ViewInput): View {
     clusterName: header.cluster_id,
     version: version.slice(0, 64),
     ...(errors.length > 0 && describeAlarms(errors)),
-    // It does not tell a candidate from a follower that knows no leader.
+    // etcd does not distinguish a candidate from a follower without a leader.
     role: leader === header.member_id ? 'Leader' : 'Follower',
     leaderId: leader,
     term: raftTerm,
@@ -108,7 +107,7 @@ function toView({ status, members, isConfirmed }: ViewInput): View {
   };
 }
 
-/** Another member answers where something balances the load between them. */
+/** Detects a load balancer, which sends the two requests to different members. */
 function checkResponder({ header }: StatusResponse, response: MemberListResponse): void {
   const { cluster_id, member_id } = response.header;
   if (header.member_id !== member_id || header.cluster_id !== cluster_id)
@@ -118,9 +117,9 @@ function checkResponder({ header }: StatusResponse, response: MemberListResponse
 }
 
 /**
- * Whether the leader that the status named led as well when the list was confirmed. The term that etcd shows is that of the
- * newest entry that it has applied, and a leader confirms a read only after an entry of its own term is committed, which the
- * member asked applies before it answers: a new leader shows as a new term.
+ * Whether the leader in the status was still the leader when the list was confirmed. etcd reports the term of the last
+ * applied entry. A leader confirms a read only after committing an entry of its own term, and the queried member
+ * applies that entry before it responds. So a new leader always shows as a new term.
  */
 function isSameTerm({ raftTerm, header }: StatusResponse, response: MemberListResponse): boolean {
   return header.raft_term === raftTerm && raftTerm === response.header.raft_term;
@@ -130,7 +129,7 @@ function toMember({ ID, name, peerURLs, clientURLs, isLearner }: EtcdMember): Me
   const hosts = [...peerURLs, ...clientURLs].map((url) => URL.parse(url)?.host ?? '');
   return {
     id: ID,
-    // One that was added and has yet to start has no name, but the peer URL that whoever added it gave.
+    // A member that was added but never started has no name, only the peer URL that it was added with.
     name: name === '' ? (hosts.map(firstLabel).find((label) => label !== '') ?? '') : name,
     suffrage: isLearner ? 'Nonvoter' : 'Voter',
     ...(name === '' && { neverRan: true }),
@@ -139,11 +138,11 @@ function toMember({ ID, name, peerURLs, clientURLs, isLearner }: EtcdMember): Me
   };
 }
 
-/** Why there is no view: what a read threw. */
+/** Classifies an error that `readView` threw. */
 export function classifyFailure(error: unknown, node: AdminNode): ReadResult {
   if (error instanceof StatusError)
     return failed(failureByKind[errorKindOf(error.response)], describeResponse(error.response, node));
-  // What gRPC alone answers to HTTP/1.1 is none.
+  // A gRPC-only port does not send a valid HTTP/1.1 response.
   if (error instanceof HttpError && error.code === 'protocol')
     return failed(
       'invalid',
@@ -164,11 +163,12 @@ const failureByKind: Readonly<Record<ErrorKind, ReadFailure>> = {
 };
 
 /**
- * Whether the member `self` is connected to each of the others in `ids`, by its own metrics: the only sign of life that
- * etcd gives. A gauge appears with the first connection, so whoever has none was never connected to this process. Where a
- * snapshot was applied while connections were open, it may count one of them for ever (`applySnapshot` stops the peers, and
- * not each of them says that it was active): so the bytes that came from the others are told, too. Nothing where `text` holds
- * the metrics of another program, such as a proxy. Throws `InvalidResponse` if it holds none at all.
+ * Parses from the metrics of `self` whether it is connected to each peer in `ids`. This is etcd's only sign of life. A
+ * gauge appears with the first connection, so a peer without one never connected to this process. A gauge can stay up
+ * indefinitely if a snapshot was applied while connections were open (`applySnapshot` stops the peers, and not all of
+ * them report that they were active), so the received bytes are returned too.
+ *
+ * Empty if `text` holds the metrics of another program, such as a proxy. Throws `InvalidResponse` if it holds none.
  */
 function readPeers(text: string, self: string, ids: readonly string[]): ReadonlyMap<string, MemberRecord> {
   if (!samplePattern.test(text)) throw new InvalidResponse('the response holds no metrics');
@@ -180,7 +180,7 @@ function readPeers(text: string, self: string, ids: readonly string[]): Readonly
   const bytes = new Map([...text.matchAll(receivedBytesPattern)].map(([, from, amount]) => [from, amount]));
   const recordOf = (id: string): MemberRecord => {
     if (!connected.has(id)) return { isConnected: false };
-    // Whoever has sent nothing yet has no counter.
+    // A peer that has sent nothing yet has no counter.
     return { isConnected: true, ...(bytes.size > 0 && { received: bytes.get(id) ?? '0' }) };
   };
   return new Map(ids.filter((id) => id !== self).map((id) => [id, recordOf(id)]));

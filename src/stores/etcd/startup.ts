@@ -2,8 +2,8 @@ import type { Startup } from '../../membership/model/observation.ts';
 import type { ContainerSpec } from '../common/driver.ts';
 
 /**
- * How a container starts etcd, judged by its command and environment. Undefined: it does not run etcd, or the answer depends
- * on something that the pod template does not show, such as a script file, a configuration file or a ConfigMap.
+ * Infers from a container's command and environment how it starts etcd. Undefined if it does not run etcd, or if that
+ * depends on something outside the pod template, such as a script file, a configuration file or a ConfigMap.
  */
 export function etcdStartup(container: ContainerSpec): Startup | undefined {
   if (!runsEtcd(container)) return undefined;
@@ -18,7 +18,7 @@ export function etcdStartup(container: ContainerSpec): Startup | undefined {
     if (state === 'existing') return { kind: 'joinsFixedPeers', ...(peers && { peers }) };
     return state === undefined || state === 'new' ? { kind: 'bootstraps' } : undefined;
   }
-  // From its version 11, Bitnami's chart sets no state: the image's script decides, and replaces a removed member's data.
+  // From version 11, Bitnami's chart sets no state. The image's script decides, and replaces a removed member's data.
   if (state === undefined && container.env.has(bitnamiMarker))
     return { kind: list === undefined ? 'bootstraps' : 'repairsItself' };
   // A script that mentions both states chooses at run time.

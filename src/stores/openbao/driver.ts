@@ -7,7 +7,7 @@ import { classifyReadFailure, withClusterName } from '../vault-api/read.ts';
 import { login, removalApi } from '../vault-api/driver.ts';
 import { readView } from './read.ts';
 
-/** OpenBao from 2.5 on, whose standbys answer for themselves. */
+/** Supports OpenBao from 2.5, where standbys serve reads themselves. */
 export function createOpenBaoDriver(): StoreDriver {
   return createDriver('OpenBao', { ...removalApi, read, login });
 }
@@ -22,7 +22,7 @@ async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> 
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
     const { response } = error;
-    // A standby redirects what only the active node can answer, including any request with a token that it does not know.
+    // A standby redirects requests that only the active node can serve, including any with an unknown token.
     const result =
       response.status === 307
         ? failed('unauthorized', `${describeResponse(response, node)}. ${redirectAdvice}`)

@@ -18,10 +18,10 @@ import {
 } from '../vault-api/read.ts';
 
 /**
- * Asks one node for itself. OpenBao tells neither a term nor since when a node has heard from its leader, so each is asked to
- * write: its token is renewed, which adds an entry to the log. A leader whose write succeeds has a quorum, and all that it
- * showed before is committed; a standby whose log grows has heard from a leader since it was asked.
- * Throws `Refused`, `InvalidAnswer` or `HttpError`.
+ * Reads one node's own view. OpenBao reports neither a term nor the last leader contact, so the driver writes through
+ * each node: renewing the token appends a log entry. If the leader's write succeeds, it has a quorum and its earlier
+ * responses are committed. If a standby's log grows, it has heard from a leader since the read began. Throws
+ * `StatusError`, `InvalidResponse` or `HttpError`.
  */
 export async function readView(node: AdminNode, cluster: Health, withLiveness: boolean): Promise<View> {
   const { parsed, nodeId } = await query(node, { path: 'sys/storage/raft/configuration' }, configurationSchema);
@@ -45,12 +45,11 @@ export async function readView(node: AdminNode, cluster: Health, withLiveness: b
   });
 }
 
-/** The policy may leave the autopilot state out. An expired token or a proxy does not show that. */
+/** The token's policy may omit the autopilot state. A 403 for an expired token, or from a proxy, is a real failure. */
 function isDeniedByPolicy(refusal: HttpResponse): boolean {
   return refusal.status === 403 && apiErrorOf(refusal) !== undefined && !isUnknownToken(refusal);
 }
 
-/** What one node answered. */
 interface ViewInput {
   readonly clusterId: string;
   readonly version: string | undefined;
@@ -58,12 +57,12 @@ interface ViewInput {
   readonly memberId: string;
   readonly leaderId: string | null;
   readonly indexes: Indexes;
-  /** It was asked to write after all that it shows, and its log has grown by that. */
+  /** True if a write after all the other reads made the node's log grow. */
   readonly hasWritten: boolean;
   readonly records: ReadonlyMap<string, MemberRecord>;
 }
 
-/** What an OpenBao node says of itself and the cluster. Throws `InvalidAnswer` where it contradicts itself. */
+/** Throws `InvalidResponse` if the member list is invalid. */
 function toView(input: ViewInput): View {
   const { clusterId, version, servers, memberId, leaderId, indexes, hasWritten, records } = input;
   const members = toMembers(servers);
@@ -73,13 +72,13 @@ function toView(input: ViewInput): View {
     name: members.find(({ id }) => id === memberId)?.name ?? memberId,
     clusterName: clusterId,
     ...(version !== undefined && { version }),
-    // It does not tell a candidate from a standby that knows no leader.
+    // OpenBao does not distinguish a candidate from a standby without a leader.
     role: isLeader ? 'Leader' : 'Follower',
     leaderId,
-    // It tells none.
+    // OpenBao reports no term.
     term: 0n,
     lastLogTerm: null,
-    // What a leader has in its log it may have alone: only a write shows what is committed.
+    // The leader's last entries may be unreplicated. Only a write shows what is committed.
     lastLogIndex: isLeader ? null : indexes.raft_committed_index,
     commitIndex: indexes.raft_applied_index,
     configuration: members,
@@ -93,13 +92,13 @@ function toView(input: ViewInput): View {
 /** `GET /v1/sys/config/state/sanitized` */
 const settingsSchema = z.object({ data: z.object({ cluster_addr: printableText }) });
 
-/** What a configuration file may hold where the environment sets the real address. */
+/** Hosts that a configuration file may hold when the environment sets the real address. */
 const placeholders: ReadonlySet<string> = new Set(['0.0.0.0', '[::]', '127.0.0.1', '[::1]', 'localhost']);
 
 /**
- * The member that answered, unless it names itself (`enable_response_header_raft_node_id`): the one with its cluster address.
- * A reload (SIGHUP) drops an address that came from the environment, as it does in the Helm chart; then the member is the only
- * one at the pod that was asked. Throws `Refused`, `InvalidResponse` or `HttpError`.
+ * Identifies a node that does not send its ID (`enable_response_header_raft_node_id`) by its cluster address. A reload
+ * (SIGHUP) drops an address that came from the environment, as in the Helm chart. The fallback is the only member that
+ * matches the queried pod. Throws `StatusError`, `InvalidResponse` or `HttpError`.
  */
 async function findOwnId(node: AdminNode, servers: readonly RaftServer[]): Promise<string> {
   const { parsed } = await query(node, { path: 'sys/config/state/sanitized' }, settingsSchema);

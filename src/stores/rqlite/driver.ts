@@ -18,18 +18,21 @@ import {
 } from './read.ts';
 
 const statusPath = '/status?key=store';
-/** Members without a vote too. It waits for the slowest, so that a frozen one would use up the time that facts are fresh. */
+/**
+ * Includes non-voters. rqlite waits for the slowest member, so without the timeout a frozen one would make the
+ * observation stale.
+ */
 const reachabilityPath = '/nodes?nonvoters&ver=2&timeout=200ms';
-/** `redirect`: a node that does not lead says so. Else it passes the removal on, and an old leader does even later. */
+/** With `redirect`, a follower refuses. Without it the node forwards the removal, and an old leader may do so late. */
 const removalPath = '/remove?redirect';
 
-/** rqlite from 8.0 on. */
+/** Supports rqlite from 8.0. */
 export function createRqliteDriver(): StoreDriver {
   return createDriver('Rqlite', {
     traits: {
-      // Its sign of life is a connection, not a stamp.
+      // The sign of life is a connection, not a timestamp.
       heartbeatInterval: null,
-      // A leader gives up within its lease, half a second, or commits. One that is frozen meanwhile may do so later.
+      // A leader commits or gives up within its lease of 0.5 s. One that is frozen meanwhile may commit later.
       maxRequestLifetime: 15_000,
       leavesRecords: false,
     },
@@ -50,7 +53,7 @@ async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> 
   const store = decodeStore(response.body);
   if (store === undefined) return failed('unreachable', 'rqlite is still starting');
   const view = toView(store);
-  // Only whom the leader reaches counts.
+  // Only the leader's connections count.
   const records = withLiveness && view.role === 'Leader' ? await readRecords(node, view, parallel) : {};
   const reported = versionSchema.parse(response.headers['x-rqlite-version']);
   return { kind: 'view', view: { ...view, ...(reported !== undefined && { version: reported }), ...records } };
@@ -61,22 +64,22 @@ function readRecords(node: AdminNode, { memberId }: View, sent: Promise<HttpResp
   return readRecordsAt('/nodes', response, (body) => toRecords(decodeReachability(body), memberId));
 }
 
-/** Whoever may remove learns that GET is the wrong method; all others are refused before that. */
+/** A GET returns 405 to a user with the remove permission, and 401 to all others. */
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   const response = await node.http.send(basicAuthRequest(node, 'GET', '/remove'));
   if (isFromRqlite(response) && response.status === 405) return { kind: 'allowed' };
   if (response.status !== 401) return { kind: 'unknown', message: describeResponse(response, node) };
-  // A wrong password is refused in the same way: whether this one is good shows where less is wanted.
+  // A wrong password also gets 401. An endpoint that needs less privilege distinguishes the two.
   const { status } = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
   return { kind: status === 200 ? 'forbidden' : 'unauthorized' };
 }
 
 /**
- * What the answer to a removal means that the node was told not to pass on. Only a refusal that rqlite is known to give
- * before it appends anything counts as one; all others are an unknown outcome: `leadership lost while committing log`
- * comes from a removal that takes effect when the voters return.
+ * Classifies the response to a removal sent with forwarding disabled. An error counts as a refusal only if rqlite is
+ * known to return it before appending to the log. Any other is an unknown outcome: after `leadership lost while
+ * committing log`, the removal takes effect when the voters return.
  *
- * rqlite answers an id that it does not have with the same empty success as one that it removed.
+ * rqlite returns the same empty success for an unknown ID as for a removed one.
  */
 export function classifyRemoval(response: HttpResponse, node: AdminNode): RemovalResponse {
   const message = describeResponse(response, node);
@@ -85,7 +88,7 @@ export function classifyRemoval(response: HttpResponse, node: AdminNode): Remova
   switch (response.status) {
     case 200:
       return response.body.length === 0 ? { kind: 'removed' } : unknown;
-    // To the leader.
+    // A redirect to the leader.
     case 301:
       return { kind: 'notLeader' };
     case 400:
@@ -106,10 +109,10 @@ export function classifyRemoval(response: HttpResponse, node: AdminNode): Remova
 function classifyReason(reason: string, message: string): RemovalResponse | undefined {
   switch (reason) {
     case 'leader not found':
-    // It has just started.
+    // The node has just started.
     case 'store not open':
       return { kind: 'notLeader' };
-    // Raft's own check of what would be left.
+    // Raft's own check of the remaining configuration.
     case 'need at least one voter in configuration: {[]}':
       return { kind: 'rejected', message };
     default:

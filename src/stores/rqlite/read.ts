@@ -6,7 +6,7 @@ import { checkMembers, decodeResponse, parseLastContact, printableText } from '.
 import type { AdminNode } from '../common/driver.ts';
 import { describeStatus, failed, InvalidResponse } from '../common/errors.ts';
 
-/** Why an answer other than 200 to `GET /status` is no view. */
+/** Classifies a response to `GET /status` whose status is not 200. */
 export function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResult {
   const message = describeResponse(response, node);
   switch (response.status) {
@@ -27,21 +27,21 @@ export function classifyReadFailure(response: HttpResponse, node: AdminNode): Re
   }
 }
 
-/** rqlite refuses a wrong password and a missing permission alike. */
+/** rqlite returns 401 for both a wrong password and a missing permission. */
 function remedyFor({ session }: AdminNode): string {
   if (!session) return 'Authentication is enabled in rqlite: set spec.admin.username and spec.admin.passwordSecretRef';
   return 'Check that the rqlite user has the password in the Secret and the status permission';
 }
 
-/** What an rqlite node says of itself and the cluster. Throws `InvalidResponse` where it contradicts itself. */
+/** Throws `InvalidResponse` if the response contradicts itself. */
 export function toView({ node_id, leader, nodes, raft }: StoreStatus): View {
   const configuration = nodes.map(toMember);
-  // A node that has yet to join lists nobody.
+  // A node that has not joined yet lists no members.
   if (configuration.length > 0) checkMembers(configuration, 'nodes');
   return {
     memberId: node_id,
     name: node_id,
-    // No answer of rqlite tells one cluster from another.
+    // rqlite reports no cluster identity.
     clusterName: '',
     role: roleOf(raft),
     leaderId: leader.node_id === '' ? null : leader.node_id,
@@ -58,8 +58,9 @@ export function toView({ node_id, leader, nodes, raft }: StoreStatus): View {
 }
 
 /**
- * Whom the node that was asked, `self`, reaches at this moment. The others are left out: it tries an address, and the name
- * of a pod that is gone leads nowhere, whatever its process does. So rqlite can tell that a member lives, never that none does.
+ * The members that the queried node, `self`, can reach now. Unreachable ones are omitted, because rqlite dials an
+ * address, and a deleted pod's name does not resolve even if its process still runs. So rqlite can show that a member
+ * is live, but never that it is dead.
  */
 export function toRecords({ nodes }: Reachability, self: string): ReadonlyMap<string, MemberRecord> {
   const reached = nodes.filter(({ id, reachable }) => reachable && id !== self);
@@ -70,32 +71,31 @@ function toMember({ id, addr, suffrage }: StoreStatus['nodes'][number]): Member 
   return { id, name: id, suffrage, address: addr };
 }
 
-/** Raft is asked for its state first and for the last contact last: where they differ, leadership changed meanwhile. */
+/** Raft's state is read first and the last contact last. If they disagree, leadership changed in between. */
 function roleOf({ state, last_contact }: StoreStatus['raft']): RaftRole {
   if ((state === 'Leader') !== (last_contact === 0))
     throw new InvalidResponse('raft: state and last_contact disagree on the role');
   return state;
 }
 
-/** rqlite marks each of its answers, most of which are empty. What a proxy before it answers says nothing of the store. */
+/**
+ * rqlite sets this header on every response, and most have no body. A proxy's response says nothing about the store.
+ */
 export function isFromRqlite({ headers }: HttpResponse): boolean {
   return headers['x-rqlite-version'] !== undefined;
 }
 
-/** The text by which it refuses, without the line break after it. */
 export function reasonOf({ body }: HttpResponse): string {
   return new TextDecoder().decode(body).trim();
 }
 
-/** A refusal in words, without anything that a Secret holds. */
+/** Describes an error response, with credentials redacted. */
 export function describeResponse(response: HttpResponse, { session }: AdminNode): string {
   const pair = session && `${session.username}:${session.password}`;
   return describeStatus(response.status, reasonOf(response), session?.username, session?.password, pair);
 }
 
-// The parts of rqlite's answers that are used.
-
-/** An index or a term, which rqlite writes as a JSON number. One beyond 2^53 is refused: it would be another one. */
+/** An index or a term, which rqlite writes as a JSON number. Values above 2^53 lose precision and are rejected. */
 const indexSchema = z.int().min(0).transform(BigInt);
 
 const memberSchema = z.object({
@@ -114,7 +114,7 @@ const raftSchema = z.object({
   last_log_term: indexSchema,
   last_log_index: indexSchema,
   commit_index: indexSchema,
-  /** The number 0 on a leader only; else `never` or a Go duration. */
+  /** The number 0 on the leader. Otherwise `never` or a Go duration. */
   last_contact: z.union([z.literal(0), z.string().max(64)]),
 });
 
@@ -126,7 +126,7 @@ const openStoreSchema = z.object({
 });
 type StoreStatus = z.output<typeof openStoreSchema>;
 
-/** While a node starts it says this and nothing else; of an open store `open` is an empty object. */
+/** The whole response of a starting node. Once the store is open, `open` is an empty object. */
 const closedStoreSchema = z.strictObject({ open: z.literal(false) });
 
 const reachabilitySchema = z.union([
@@ -139,7 +139,7 @@ const reachabilitySchema = z.union([
 ]);
 type Reachability = z.output<typeof reachabilitySchema>;
 
-/** `GET /status?key=store` with status 200; `undefined`: the node is starting. Throws `InvalidResponse`. */
+/** Decodes a 200 response to `GET /status?key=store`. Undefined if the node is starting. Throws `InvalidResponse`. */
 export function decodeStore(body: Uint8Array): StoreStatus | undefined {
   try {
     return decodeResponse(openStoreSchema, body);

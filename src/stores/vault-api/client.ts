@@ -10,11 +10,11 @@ interface Call {
   readonly method?: 'GET' | 'POST';
   readonly path: string;
   readonly body?: Readonly<Record<string, unknown>>;
-  /** The active node may answer it. Else whoever would have to ask that says 307. */
+  /** If true, a standby may forward the call to the active node. Otherwise it returns 307 instead. */
   readonly mayBeForwarded?: boolean;
   /** Sent without the token, so that it adds nothing to the audit log. */
   readonly isPublic?: boolean;
-  /** Milliseconds; default: the node's. */
+  /** In milliseconds. Defaults to the node's timeout. */
   readonly timeout?: number;
 }
 
@@ -27,7 +27,10 @@ export function toRequest(node: AdminNode, call: Call): HttpRequest {
   return requestTo(node, { method, path: `/v1/${path}`, headers, json: body, timeout });
 }
 
-/** The answer, and as which member the node answered if it tells. Throws `StatusError`, `InvalidAnswer` or `HttpError`. */
+/**
+ * Sends `call` and returns the parsed body, with the node's ID if the response has that header. Throws `StatusError`,
+ * `InvalidResponse` or `HttpError`.
+ */
 export async function query<Schema extends z.ZodType>(
   node: AdminNode,
   call: Call,
@@ -42,7 +45,7 @@ export async function query<Schema extends z.ZodType>(
   return { parsed: decodeResponse(schema, body), nodeId: headers['x-vault-raft-node-id'], status };
 }
 
-/** The server's reason for refusing; `undefined` if the response is not one of its errors. */
+/** The server's error message. Undefined if the response is not an API error. */
 export function apiErrorOf({ body }: HttpResponse): string | undefined {
   try {
     const { errors } = decodeResponse(errorSchema, body);
@@ -53,7 +56,7 @@ export function apiErrorOf({ body }: HttpResponse): string | undefined {
   }
 }
 
-/** A refusal in words, without the token. */
+/** Describes an error response, with the token redacted. */
 export function describeResponse(response: HttpResponse, { token }: AdminNode): string {
   return describeStatus(response.status, apiErrorOf(response) ?? new TextDecoder().decode(response.body), token);
 }
@@ -66,12 +69,12 @@ export function isUnknownToken({ status, body }: HttpResponse): boolean {
   return status === 403 && /"permission denied"|\* invalid token/.test(new TextDecoder().decode(body));
 }
 
-/** The auth method refuses to renew the token, for example because its role was deleted. The status is 500 all the same. */
+/** The auth method refuses to renew the token, for example because its role was deleted. The status is still 500. */
 export function isRenewalDenied(response: HttpResponse): boolean {
   return response.status === 500 && apiErrorOf(response)?.startsWith('failed to renew entry') === true;
 }
 
-/** Only the health of a node says so for certain: the error of another request may have been forwarded. */
+/** Only a health response is conclusive, because the error of any other request may have been forwarded. */
 export function isSealed(response: HttpResponse): boolean {
   try {
     return decodeResponse(sealedHealthSchema, response.body).sealed;
@@ -80,27 +83,27 @@ export function isSealed(response: HttpResponse): boolean {
   }
 }
 
-/** The error of a node that is not active and knows no node that is. */
+/** The error of a standby that knows no active node. */
 export const noActiveNode = 'local node not active but active cluster node not found';
 
 // The parts of the responses that Vault and OpenBao have in common.
 
-/** An index, written as a JSON number. One beyond 2^53 is refused: it would be another one. */
+/** An index, written as a JSON number. Values above 2^53 lose precision and are rejected. */
 const indexSchema = z.int().min(0).transform(BigInt);
 
 const serverSchema = z.object({
   node_id: printableText.min(1),
   address: printableText.min(1),
-  /** Of the node that the one that was asked takes for the leader. */
+  /** True for the node that the queried node considers the leader. */
   leader: z.boolean(),
   voter: z.boolean(),
 });
 
-/** `GET /v1/sys/health`, of a node that is unsealed. */
+/** `GET /v1/sys/health` on an unsealed node. */
 export const healthSchema = z.object({ cluster_id: printableText.min(1), version: versionSchema });
 export type Health = z.output<typeof healthSchema>;
 
-/** `GET /v1/sys/health`, of a node that is sealed. */
+/** `GET /v1/sys/health` on a sealed node. */
 const sealedHealthSchema = z.object({ sealed: z.literal(true) });
 
 /** `GET /v1/sys/storage/raft/configuration` */
@@ -109,7 +112,7 @@ export const configurationSchema = z.object({
 });
 export type RaftServer = z.output<typeof serverSchema>;
 
-/** `GET /v1/sys/leader`. What it calls committed is the end of its log, committed or not. */
+/** `GET /v1/sys/leader`. Despite its name, `raft_committed_index` is the end of the log, committed or not. */
 export const indexesSchema = z.object({ raft_committed_index: indexSchema, raft_applied_index: indexSchema });
 export type Indexes = z.output<typeof indexesSchema>;
 

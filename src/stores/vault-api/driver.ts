@@ -21,7 +21,7 @@ const removalPath = 'sys/storage/raft/remove-peer';
 /** Everything but `read` for `createDriver`: Vault and OpenBao remove members in the same way. */
 export const removalApi = {
   traits: {
-    // The sign of life is an age, not a stamp.
+    // The sign of life is an age, not a timestamp.
     heartbeatInterval: null,
     // A leader commits or gives up within its lease of 2.5 s. One that is frozen meanwhile may commit later.
     maxRequestLifetime: 15_000,
@@ -51,15 +51,15 @@ async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
 }
 
 /**
- * What the answer to a removal means that the node was told not to pass on. Only a refusal that the server is known to give
- * before it appends anything counts as one; all others are an unknown outcome: `leadership lost while committing log`
- * comes from a removal that takes effect when the voters return.
+ * Classifies the response to a removal sent with forwarding disabled. An error counts as a refusal only if the server
+ * is known to return it before appending to the log. Any other is an unknown outcome: after `leadership lost while
+ * committing log`, the removal takes effect when the voters return.
  *
- * The same success is given for an id that the node does not list, and for one whose removal is not committed yet.
+ * The server also reports success for an unknown ID, and for one whose removal is not committed yet.
  */
 export function classifyRemoval(response: HttpResponse, node: AdminNode): RemovalResponse {
   if (response.status === 204) return { kind: 'removed' };
-  // To the active node.
+  // A redirect to the active node.
   if (response.status === 307) return { kind: 'notLeader' };
   const message = describeResponse(response, node);
   const reason = apiErrorOf(response);
@@ -85,7 +85,7 @@ function classifyReason(reason: string, message: string): RemovalResponse | unde
   switch (reason) {
     case noActiveNode:
       return { kind: 'notLeader' };
-    // Raft's own check of what would be left.
+    // Raft's own check of the remaining configuration.
     case 'need at least one voter in configuration: {[]}':
       return { kind: 'rejected', message };
     default:
@@ -129,7 +129,7 @@ function classifyLoginFailure(response: HttpResponse, { mountPath, role, jwt, id
   const reason = apiErrorOf(response);
   const message = `Login at auth/${mountPath} failed with ${describeStatus(response.status, reason ?? '', jwt)}`;
   if (![400, 403, 404].includes(response.status)) return failed('unreachable', message);
-  // All that the server says of a missing mount, and of a TokenReview that failed.
+  // The server gives no more detail for a missing mount or a failed TokenReview.
   const advice =
     reason === 'permission denied' || response.status === 404
       ? 'Check that the auth method is enabled at that path, and that it can review tokens with the API server'

@@ -19,7 +19,7 @@ import {
 } from './client.ts';
 import type { Indexes, RaftServer } from './client.ts';
 
-/** Why a refused read gives no view, for the responses that mean the same in both stores. `store` is the name for messages. */
+/** Classifies the error responses that mean the same in Vault and OpenBao. `store` is the name for messages. */
 export function classifyReadFailure(response: HttpResponse, node: AdminNode, store: string): ReadResult {
   const message = describeResponse(response, node);
   const isApiError = apiErrorOf(response) !== undefined;
@@ -61,7 +61,7 @@ export function withClusterName(result: ReadResult, clusterName: string | undefi
   return isRejected && clusterName !== undefined ? { ...result, clusterName } : result;
 }
 
-/** Both charts default to random node IDs, so the address names the pod. Throws `InvalidAnswer`. */
+/** Both charts default to random node IDs, so the address names the pod. Throws `InvalidResponse`. */
 export function toMembers(servers: readonly RaftServer[]): readonly Member[] {
   const members = servers.map(({ node_id, address, voter }): Member => ({
     id: node_id,
@@ -122,10 +122,10 @@ export function hasGrown(before: Indexes, after: Indexes): boolean {
 }
 
 /**
- * When the active node last heard from each other member: 0 to 5 s ago if it is well. `healthy` would not do, because a
- * member that lags is unhealthy but alive. The map is empty if autopilot is disabled (404), or after a refusal that
- * `isTolerated`. Any other failure throws (`StatusError`, `InvalidAnswer` or `HttpError`), so that a transient error cannot hide a
- * running member.
+ * Reads when the active node last heard from each other member: 0 to 5 s ago for a live one. `healthy` is no
+ * substitute, because a lagging member is unhealthy but live. Empty if autopilot is disabled (404) or the error
+ * `isTolerated`. Any other failure throws (`StatusError`, `InvalidResponse` or `HttpError`), so that a transient error
+ * cannot hide a running member.
  */
 export async function readRecords(
   node: AdminNode,

@@ -40,7 +40,7 @@ async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> 
 }
 
 function classifyFailure(response: HttpResponse, node: AdminNode): ReadResult {
-  // After 474 a standby keeps naming its last leader, dead or not. 307 is what it says when forwarding fails.
+  // With 474, a standby keeps naming its last leader even if that is dead. It returns 307 when forwarding fails.
   if (response.status === 474 || response.status === 307 || apiErrorOf(response) === noActiveNode)
     return failed('leaderless', 'The standby has no connection to an active node');
   switch (response.status) {

@@ -46,7 +46,7 @@ export async function readActive(node: AdminNode, withLiveness: boolean): Promis
     configuration: members,
     leaderContact: confirmed ? 0 : null,
     confirmed,
-    // A missing permission fails the read, because removing a running standby seals it for good.
+    // A missing permission fails the read, because removing a running standby seals it permanently.
     records: withLiveness ? await readRecords(node, id, ids) : new Map(),
   };
 }
@@ -56,9 +56,9 @@ async function readLeadership(node: AdminNode): Promise<z.output<typeof leadersh
 }
 
 /**
- * Reads a standby. Its health and its forwarded responses stay good when only its Raft connection is cut, so its own indexes
- * are the only evidence: its log must grow after a write sent through it. Forwarded responses only tell which member it is and
- * which node it forwards to. `nodeId` is the ID in the header of its own response, if Vault is configured to send it.
+ * Reads a standby. Its health and forwarded responses stay good when only its Raft connection is cut, so its own
+ * indexes are the only evidence: its log must grow after a write sent through it. Forwarded responses only identify the
+ * standby and the node it forwards to. `nodeId` is the ID in its response header, if Vault is configured to send it.
  */
 export async function readStandby(
   node: AdminNode,
@@ -91,7 +91,7 @@ export async function readStandby(
 const unlistedStandby =
   'The active node does not list this standby. If it is a member, set enable_response_header_raft_node_id = true in Vault';
 
-/** `GET /v1/sys/ha-status`: what each node told the active node about itself. */
+/** `GET /v1/sys/ha-status`: what each node reported about itself to the active node. */
 const haStatusSchema = z.object({
   nodes: z
     .array(z.object({ hostname: printableText, api_address: printableText, cluster_address: printableText }))
@@ -99,8 +99,9 @@ const haStatusSchema = z.object({
 });
 
 /**
- * The member of a standby that does not name itself: the one that advertises the pod's address. If pods share an `api_addr`
- * or advertise DNS names, the hostname decides. Undefined: none matches. Throws `InvalidResponse` if several do.
+ * Identifies a standby that does not send its ID, as the member that advertises the pod's address. If pods share an
+ * `api_addr` or advertise DNS names, the hostname decides. Undefined if none matches. Throws `InvalidResponse` if
+ * several do.
  */
 async function findStandby(node: AdminNode, members: readonly Member[]): Promise<Member | undefined> {
   const { parsed } = await query(node, { path: 'sys/ha-status', mayBeForwarded: true }, haStatusSchema);

@@ -11,14 +11,14 @@ const statisticsPath = '/nodes/statistics';
 const statusPath = '/nodes/status';
 const removalPath = '/v1/cluster/remove';
 
-/** Weaviate with Raft, by the port on which its nodes speak to each other. */
+/** Supports Weaviate with Raft, through its internal cluster port. */
 export function createWeaviateDriver(): StoreDriver {
   return createDriver('Weaviate', {
     traits: {
-      // It gives no sign of life.
+      // Weaviate reports no sign of life.
       heartbeatInterval: null,
-      // A leader gives up within its lease, 2.5 s, or commits. One that lost its office passes the removal on at once, or
-      // waits for a successor that has died: when that is back it does not lead, and refuses.
+      // A leader commits or gives up within its lease of 2.5 s. A deposed leader forwards the removal immediately, or
+      // waits for a dead successor, which refuses when it returns because it no longer leads.
       maxRequestLifetime: 15_000,
       leavesRecords: false,
       data: { kind: 'shards', removalEffect },
@@ -60,15 +60,15 @@ async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
     : { kind: 'unknown', message: describeResponse(response, node) };
 }
 
-/** What Weaviate puts before any reason why a member stays. */
+/** The prefix of every error for a failed removal. */
 const failurePrefix = 'node failed to leave cluster: ';
 
 /**
- * What the answer to a removal means. Only a refusal that Weaviate is known to give before it appends anything counts as
- * one; all others are an unknown outcome: `leadership lost while committing log` comes from a removal that takes effect when
- * the voters return, and a node that does not lead passes the removal on, once and again.
+ * Classifies the response to a removal. An error counts as a refusal only if Weaviate is known to return it before
+ * appending to the log. Any other is an unknown outcome: after `leadership lost while committing log`, the removal
+ * takes effect when the voters return, and a follower forwards the removal with retries.
  *
- * Weaviate answers an id that it does not have with the same empty success as one that it removed.
+ * Weaviate returns the same empty success for an unknown ID as for a removed one.
  */
 export function classifyRemoval(response: HttpResponse, node: AdminNode): RemovalResponse {
   const message = describeResponse(response, node);
@@ -89,10 +89,9 @@ export function classifyRemoval(response: HttpResponse, node: AdminNode): Remova
   }
 }
 
-/** Its checks of what it was sent. */
 const validationErrors = /^(request body is empty|node parameter is empty|invalid character .*)$/;
 
-/** While Weaviate reports to Sentry, its port has no way to remove members. */
+/** With Sentry enabled, the cluster port has no removal endpoint. */
 function lacksRoute(response: HttpResponse): boolean {
   return response.status === 404 && reasonOf(response) === '404 page not found';
 }
@@ -101,7 +100,7 @@ function classifyReason(reason: string, message: string): RemovalResponse | unde
   switch (reason) {
     case `${failurePrefix}leader not found`:
       return { kind: 'notLeader' };
-    // Raft's own check of what would be left.
+    // Raft's own check of the remaining configuration.
     case `${failurePrefix}need at least one voter in configuration: {[]}`:
       return { kind: 'rejected', message };
     default:

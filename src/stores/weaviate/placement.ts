@@ -8,7 +8,7 @@ import { basicAuthRequest, requestTo } from '../common/request.ts';
 
 const schemaPath = '/v1/schema';
 const shardsPath = '/v1/replication/sharding-state?collection=';
-/** A tenant takes some 80 bytes of a sharding state, so this covers about 200,000 of them. */
+/** A tenant takes about 80 bytes of a sharding state, so this covers about 200,000 tenants. */
 const maxResponseBytes = 16_777_216;
 
 const appliedLogSchema = z.object({

@@ -28,15 +28,15 @@ function remedyFor({ session }: AdminNode): string {
     : 'Weaviate’s cluster API requires authentication. Set spec.admin.passwordSecretRef, and spec.admin.username if the Secret has no username key';
 }
 
-/** What a Weaviate node says of itself and the cluster. Throws `InvalidResponse` where it contradicts itself. */
+/** Throws `InvalidResponse` if the response contradicts itself. */
 export function toView({ name, leaderId, raft }: StartedStatistics): View {
   const configuration = raft.latestConfiguration.map(toMember);
-  // A node that has yet to join lists nobody.
+  // A node that has not joined yet lists no members.
   if (configuration.length > 0) checkMembers(configuration, 'raft.latestConfiguration');
   return {
     memberId: name,
     name,
-    // No answer of Weaviate tells one cluster from another.
+    // Weaviate reports no cluster identity.
     clusterName: '',
     role: roleOf(raft),
     leaderId: leaderId === '' ? null : leaderId,
@@ -48,7 +48,7 @@ export function toView({ name, leaderId, raft }: StartedStatistics): View {
     leaderContact: parseLastContact(raft.lastContact, 'raft.lastContact'),
     confirmed: false,
     forwarded: false,
-    // It shows nobody whom it hears: the public API asks every member anew, and fails when one is dead.
+    // Weaviate does not report peer contact. Its public API queries every member each time, and fails if one is dead.
     records: new Map(),
   };
 }
@@ -59,25 +59,24 @@ function toMember({ id, address, suffrage }: StartedStatistics['raft']['latestCo
   return { id, name: id, suffrage: suffrages[suffrage], address };
 }
 
-/** Raft is asked for its state first and for the last contact last: where they differ, leadership changed meanwhile. */
+/** Raft's state is read first and the last contact last. If they disagree, leadership changed in between. */
 function roleOf({ state, lastContact }: StartedStatistics['raft']): RaftRole {
   if ((state === 'Leader') !== (lastContact === '0'))
     throw new InvalidResponse('raft: state and lastContact disagree on the role');
   return state;
 }
 
-/** The text by which Weaviate refuses, without the line break after it. */
 export function reasonOf({ body }: HttpResponse): string {
   return new TextDecoder().decode(body).trim();
 }
 
-/** A refusal in words, without anything that a Secret holds: the chart makes the user's name up, too. */
+/**
+ * Describes an error response, with credentials redacted. The username is secret too, because the chart generates it.
+ */
 export function describeResponse(response: HttpResponse, { session }: AdminNode): string {
   const pair = session && `${session.username}:${session.password}`;
   return describeStatus(response.status, reasonOf(response), session?.username, session?.password, pair);
 }
-
-// The parts of Weaviate's answers that are used.
 
 const memberSchema = z.object({
   id: printableText.min(1),
@@ -93,7 +92,7 @@ const raftSchema = z.object({
   lastLogIndex: uint64,
   commitIndex: uint64,
   lastContact: z.string().max(64),
-  /** `null`: it could not be read. */
+  /** Null if Weaviate could not read it. */
   latestConfiguration: z
     .array(memberSchema)
     .max(64)
@@ -111,7 +110,7 @@ const statisticsSchema = z.object({
 type Statistics = z.output<typeof statisticsSchema>;
 type StartedStatistics = Statistics & { readonly raft: z.output<typeof raftSchema> };
 
-/** `GET /nodes/statistics` with status 200; `undefined`: the node is starting. Throws `InvalidAnswer`. */
+/** Decodes a 200 response to `GET /nodes/statistics`. Undefined if the node is starting. Throws `InvalidResponse`. */
 export function decodeStatistics(body: Uint8Array): StartedStatistics | undefined {
   const statistics = decodeResponse(statisticsSchema, body);
   return statistics.raft && { ...statistics, raft: statistics.raft };
@@ -119,7 +118,7 @@ export function decodeStatistics(body: Uint8Array): StartedStatistics | undefine
 
 const nodeStatusSchema = z.object({ version: printableText.min(1).max(64) });
 
-/** The version in a 200 response to `GET /nodes/status`. Throws `InvalidAnswer`. */
+/** The version in a 200 response to `GET /nodes/status`. Throws `InvalidResponse`. */
 export function decodeVersion(body: Uint8Array): string {
   return decodeResponse(nodeStatusSchema, body).version;
 }

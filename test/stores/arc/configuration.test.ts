@@ -7,7 +7,7 @@ import { configurationText } from './cluster-body.ts';
 const voter = (id: string, address = `${id}:9200`) => ({ suffrage: 'Voter', id, name: id, address });
 const many = (count: number) => Array.from({ length: count }, (_, index) => voter(`arc-${index}`));
 
-test('reads ids, suffrages and addresses in their order', () => {
+test('parses IDs, suffrages and addresses in order', () => {
   const text =
     '[{Suffrage:Voter ID:arc-writer-0 Address:arc-writer-0.arc.svc:9200} {Suffrage:Nonvoter ID:arc-reader-0 Address:[::1]:9200} {Suffrage:Staging ID:n Address:h:1}]';
   expect(parseConfiguration(text)).toEqual([
@@ -17,11 +17,11 @@ test('reads ids, suffrages and addresses in their order', () => {
   ]);
 });
 
-test('takes [] for no configuration', () => expect(parseConfiguration('[]')).toEqual([]));
+test('parses [] as an empty configuration', () => expect(parseConfiguration('[]')).toEqual([]));
 
-test('takes 64 members', () => expect(parseConfiguration(configurationText(many(64)))).toHaveLength(64));
+test('accepts 64 members', () => expect(parseConfiguration(configurationText(many(64)))).toHaveLength(64));
 
-describe('refuses', () => {
+describe('rejects', () => {
   const one = '{Suffrage:Voter ID:a Address:h:1}';
   test.each([
     ['nothing', ''],
@@ -66,7 +66,7 @@ describe('refuses', () => {
   ])('%s', (_, text) => expect(() => parseConfiguration(text)).toThrow(InvalidResponse));
 });
 
-test('names no part of the text in its error', () => {
+test('does not quote the text in its error', () => {
   expect(() => parseConfiguration('[{Suffrage:Voter ID:secret secret Address:h:1}]')).toThrow(
     expect.objectContaining({ message: expect.not.stringContaining('secret') }),
   );
@@ -87,7 +87,7 @@ describe('properties', () => {
     .uniqueArray(member, { maxLength: 64, comparator: (a, b) => a.id === b.id || a.address === b.address })
     .filter((members) => members.length === 0 || members.some(({ suffrage }) => suffrage === 'Voter'));
 
-  test('any configuration survives being printed', () => {
+  test('any printed configuration parses back', () => {
     fc.assert(
       fc.property(configuration, (members) => {
         const named = members.map((each) => ({ ...each, name: each.id }));
@@ -117,11 +117,11 @@ describe('properties', () => {
     fc.array(piece, { maxLength: 40 }).map((pieces) => pieces.join('')),
   );
 
-  test('no text yields a member that is not in it, or another error', () => {
+  test('any text yields only members that it contains, or throws InvalidResponse', () => {
     fc.assert(fc.property(text, expectOnlyWhatIsWritten), { numRuns: 10_000 });
   });
 
-  test('no mutilated configuration yields a member that is not in it, or another error', () => {
+  test('a corrupted configuration yields only members that it contains, or throws InvalidResponse', () => {
     const mutilated = fc.tuple(configuration, fc.nat(), fc.nat(9), fc.string({ unit: 'binary', maxLength: 4 }));
     fc.assert(
       fc.property(mutilated, ([members, position, length, inserted]) => {
@@ -143,7 +143,7 @@ function expectOnlyWhatIsWritten(given: string): void {
   }
 }
 
-test('however many clusters there are, each is read by its own text', () => {
+test('the cache returns each cluster’s own configuration, for any number of clusters', () => {
   const text = (cluster: number): string => `[{Suffrage:Voter ID:arc-${cluster}-0 Address:arc-${cluster}-0:9200}]`;
   for (let cluster = 0; cluster <= 250; cluster++)
     expect(parseConfiguration(text(cluster))).toMatchObject([{ id: `arc-${cluster}-0` }]);

@@ -20,7 +20,7 @@ function nodeThat(answer: HttpResponse | NotSent | Error, given: Partial<AdminNo
   return { http, node };
 }
 
-test('is registered under its store type, with the times that a removal rests on', () =>
+test('is registered under its store type, with the timings that removals depend on', () =>
   expect(drivers.Arc.traits).toMatchObject({
     data: { kind: 'files', retention: 86_400_000 },
     heartbeatInterval: 5_000,
@@ -31,7 +31,7 @@ test('is registered under its store type, with the times that a removal rests on
   }));
 
 describe('read', () => {
-  test('asks the pod itself for its view, with the token', async () => {
+  test('queries the pod for its view, with the token', async () => {
     const { http, node } = nodeThat(answered(200, clusterBody()));
     expect(await driver.read(node)).toMatchObject({ kind: 'view', view: { memberId: 'arc-writer-0' } });
     expect(http.sent).toEqual([
@@ -53,14 +53,14 @@ describe('read', () => {
     expect(http.sent[0]?.headers).toEqual({});
   });
 
-  test('can be given up', async () => {
+  test('can be cancelled', async () => {
     const { signal } = new AbortController();
     const { http, node } = nodeThat(answered(200, clusterBody()), { signal });
     await driver.read(node);
     expect(http.sent).toMatchObject([{ signal }]);
   });
 
-  test('tells what no HTTP client may throw without its text', async () => {
+  test('reports an unexpected client error without its message', async () => {
     const { node } = nodeThat(new TypeError(`invalid header Bearer ${token}`));
     expect(await driver.read(node)).toEqual({
       kind: 'failed',
@@ -71,19 +71,19 @@ describe('read', () => {
 });
 
 describe('mayRemove', () => {
-  test('asks for a little of what only an admin may read', async () => {
+  test('requests one entry of an admin-only list', async () => {
     const { http, node } = nodeThat(answered(403, { success: false, error: 'Permission denied: admin required' }));
     expect(await driver.mayRemove(node)).toEqual({ kind: 'forbidden' });
     expect(http.sent).toMatchObject([{ method: 'GET', path: '/api/v1/cluster/files?limit=1' }]);
   });
 
-  test('takes a response too large for a refusal as the list of files', async () =>
+  test('treats a response too large for an error as the file list', async () =>
     expect(await driver.mayRemove(nodeThat(new HttpError('tooLarge', 'why')).node)).toEqual({ kind: 'allowed' }));
 });
 
 describe('remove', () => {
   test.each(['arc-reader-3', 'a', 'a.b_c~d', 'ARC-Reader-3', '...', 'x'.repeat(253)])(
-    'sends one DELETE for %s as it is',
+    'sends one DELETE with %s unchanged',
     async (id) => {
       const { http, node } = nodeThat(removed(id));
       expect(await driver.remove(node, id, always)).toEqual({ kind: 'removed' });
@@ -108,7 +108,7 @@ describe('remove', () => {
     expect(http.sent).toEqual([]);
   });
 
-  test('asks the caller at the last moment', async () => {
+  test('checks mayStillSend just before sending', async () => {
     const { http, node } = nodeThat(removed('a'));
     expect(await driver.remove(node, 'a', () => false)).toEqual({ kind: 'notSent', why: 'tooLate' });
     expect(http.sent).toEqual([]);
@@ -119,7 +119,7 @@ describe('remove', () => {
     expect(await driver.remove(node, 'a', always)).toEqual({ kind: 'notSent', why: 'noOpenConnection' });
   });
 
-  test('does not try again', async () => {
+  test('does not retry', async () => {
     const { http, node } = nodeThat(new Error('reset'));
     expect(await driver.remove(node, 'a', always)).toMatchObject({ kind: 'unknown' });
     expect(http.sent).toHaveLength(1);

@@ -8,7 +8,7 @@ import { clusterBody, followerBody, zeroTime } from './cluster-body.ts';
 const read = (body: unknown) => classifyRead(answered(200, body));
 const invalid = (message: unknown = expect.any(String)) => ({ kind: 'failed', failure: 'invalid', message });
 
-describe('a node that takes part in no cluster', () => {
+describe('a node that is not clustered', () => {
   test.each([
     [
       'generation A',
@@ -21,7 +21,7 @@ describe('a node that takes part in no cluster', () => {
       'Clustering not enabled in configuration (cluster.enabled=false)',
     ],
     ['without a reason', { enabled: false }, 'not clustered'],
-    ['with a reason that is no text', { enabled: false, reason: 7 }, 'not clustered'],
+    ['with a reason that is not a string', { enabled: false, reason: 7 }, 'not clustered'],
     [
       'a coordinator without Raft',
       { ...clusterBody(), raft: { enabled: false } },
@@ -43,22 +43,22 @@ describe('a body that Arc does not write is invalid', () => {
     ['JSON and more', `${whole} x`],
     ['JSON twice', whole + whole],
     ['a key twice', '{"enabled":true,"enabled":false}'],
-    ['a key twice where nobody looks', whole.replace('"strategy"', '"x":1,"x":1,"strategy"')],
+    ['a duplicate key in an unused field', whole.replace('"strategy"', '"x":1,"x":1,"strategy"')],
     ['a second configuration', whole.replace('"latest_configuration"', '"latest_configuration":"[]",$&')],
-    ['invalid UTF-8 where nobody looks', new TextEncoder().encode(`${whole.slice(0, -1)},"x":"~"}`).map(brokenTilde)],
+    ['invalid UTF-8 in an unused field', new TextEncoder().encode(`${whole.slice(0, -1)},"x":"~"}`).map(brokenTilde)],
     ['UTF-16', new Uint8Array(Buffer.from(whole, 'utf16le'))],
     ['enabled as text', whole.replace('"enabled":true', '"enabled":"true"')],
     ['no raft', { ...clusterBody(), raft: undefined }],
     ['no nodes', { ...clusterBody(), nodes: undefined }],
     ['null nodes', { ...clusterBody(), nodes: null }],
     ['a node without an id', clusterBody({ registry: [['', zeroTime]] })],
-    ['a heartbeat that is no time', clusterBody({ registry: [['a', 'yesterday']] })],
+    ['a heartbeat that is not a time', clusterBody({ registry: [['a', 'yesterday']] })],
     ['a heartbeat as a number', clusterBody({ registry: [['a', 0]] })],
     ['1,025 nodes', clusterBody({ registry: Array.from({ length: 1_025 }, (_, index) => [`n${index}`, zeroTime]) })],
     ['no own id', clusterBody({ self: '', registry: [], stats: { num_peers: '0' } })],
     ['a name of 257 characters', clusterBody({ clusterName: 'x'.repeat(257) })],
     ['a name that was not UTF-8 for Go', clusterBody({ clusterName: 'a\ufffd' })],
-    ['a name that a terminal acts on', clusterBody({ clusterName: '\u001b[2J' })],
+    ['a name with terminal control characters', clusterBody({ clusterName: '\u001b[2J' })],
     ['null as leader', clusterBody({ leader: null })],
     ['an unknown state', clusterBody({ state: 'Unknown' })],
     ['a term as a number', clusterBody({ stats: { term: 2 } })],
@@ -82,7 +82,7 @@ describe('a body that Arc does not write is invalid', () => {
     ['stats that are text', whole.replace('"stats":{', '"stats":"x","was":{')],
   ])('%s', (_, body) => expect(read(body)).toEqual(invalid()));
 
-  test('the message names the field and shows nothing of it', () => {
+  test('the message names the field but not its value', () => {
     const result = read(
       clusterBody({
         registry: [
@@ -95,7 +95,7 @@ describe('a body that Arc does not write is invalid', () => {
   });
 });
 
-describe('a refusal', () => {
+describe('an error response', () => {
   const html = '<html><body>404 page not found</body></html>';
   test.each<[string, number, unknown, string, RegExp]>([
     [
@@ -114,7 +114,7 @@ describe('a refusal', () => {
       /403/,
     ],
     ['no such route', 404, { error: 'Cannot GET /api/v1/cluster' }, 'unsupported', /cluster API/],
-    ['no such route, as Fiber says it', 404, 'Cannot GET /api/v1/cluster', 'unsupported', /cluster API/],
+    ['no such route, in Fiber’s plain text', 404, 'Cannot GET /api/v1/cluster', 'unsupported', /cluster API/],
     ['no such method', 405, { error: 'Method Not Allowed' }, 'unsupported', /405/],
     ['another server’s 404', 404, html, 'invalid', /port/],
     ['another server’s 405', 405, html, 'invalid', /port/],
@@ -144,7 +144,7 @@ describe('a refusal', () => {
 });
 
 describe('properties', () => {
-  test('any bytes and any JSON give a result, and no view', () => {
+  test('arbitrary bytes and JSON yield a failed read', () => {
     const body = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
     fc.assert(
       fc.property(fc.integer({ min: 100, max: 599 }), body, (status, each) => {
@@ -154,7 +154,7 @@ describe('properties', () => {
     );
   });
 
-  test('a view with anything in one place gives a result', () => {
+  test('a response with an arbitrary value in one field never throws', () => {
     const membership = { servers: [{ id: 'arc-writer-0', suffrage: 'voter' }] };
     fc.assert(
       fc.property(fc.nat(50), fc.jsonValue(), (at, value) => {

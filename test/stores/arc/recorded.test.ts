@@ -7,7 +7,7 @@ import { readRecordings } from './fixtures/recordings.ts';
 
 const recordings = [...readRecordings().values()];
 
-test('of all views that Arc was seen to give, only the one that an id with a space breaks is not understood', () => {
+test('every recorded Arc view parses, except the one with a space in an ID', () => {
   const views = recordings.filter(({ request, status, body }) => {
     const isClustered = (body as { readonly enabled?: boolean }).enabled === true;
     return request.method === 'GET' && request.path === '/api/v1/cluster' && status === 200 && isClustered;
@@ -17,7 +17,7 @@ test('of all views that Arc was seen to give, only the one that an id with a spa
   expect(unclear.map(({ name }) => name)).toEqual(['get-cluster__leader__id-with-space-in-config']);
 });
 
-test('a removal that failed inside Arc, and may commit later, never counts as over', () => {
+test('a removal that failed inside Arc but may still commit is an unknown outcome', () => {
   const failures = recordings.filter(({ status, body }) => status === 500 && !isOf('not the leader', body));
   const kinds = failures.map(({ status, body }) => classifyRemoval(answered(status, body), 'arc-reader-0').kind);
   expect(kinds.length).toBeGreaterThan(10);

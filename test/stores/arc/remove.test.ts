@@ -14,7 +14,7 @@ const html = '<html><body>404 Not Found</body></html>';
 
 type Row = [situation: string, status: number, body: unknown, kind: RemovalResponse['kind']];
 
-describe('what Arc answers', () => {
+describe('Arc’s responses', () => {
   test.each<Row>([
     ['removed', 200, removed, 'removed'],
     ['there was no such id', 200, removed, 'removed'],
@@ -26,19 +26,19 @@ describe('what Arc answers', () => {
     ['not the leader', 500, refused('not the leader'), 'notLeader'],
     ['leadership lost while it committed', 500, refused(`${state}: leadership lost while committing log`), 'unknown'],
     ['leadership lost before', 500, refused(`${state}: node is not the leader`), 'unknown'],
-    ['no place in the queue', 500, refused(`${state}: timed out enqueuing operation`), 'unknown'],
+    ['the queue is full', 500, refused(`${state}: timed out enqueuing operation`), 'unknown'],
     ['Raft shuts down', 500, refused(`${state}: raft is already shutdown`), 'unknown'],
     ['no token', 401, refused('Authentication required'), 'unauthorized'],
     ['a wrong token', 401, refused('Invalid or expired token'), 'unauthorized'],
     ['a token without admin', 403, refused('Permission denied: admin required'), 'forbidden'],
     ['no such member [27.01]', 404, { error: 'node arc-reader-3 is not a member of the cluster' }, 'absent'],
     ['no such route', 404, { error: 'Cannot DELETE /api/v1/cluster/nodes/arc-reader-3' }, 'unsupported'],
-    ['no such route, as Fiber says it', 404, 'Cannot DELETE /api/v1/cluster/nodes/arc-reader-3', 'unsupported'],
+    ['no such route, in Fiber’s plain text', 404, 'Cannot DELETE /api/v1/cluster/nodes/arc-reader-3', 'unsupported'],
     ['no such method, or no id in the path', 405, { error: 'Method Not Allowed' }, 'unsupported'],
   ])('%s', (_, status, body, kind) => expect(classifyRemoval(answered(status, body), id)).toMatchObject({ kind }));
 });
 
-describe('what only looks like it is an unknown outcome', () => {
+describe('similar responses are an unknown outcome', () => {
   test.each<Row>([
     ['success for another id', 200, { ...removed, node_id: 'arc-reader-2' }, 'unknown'],
     ['success for the id in other case', 200, { ...removed, node_id: 'ARC-READER-3' }, 'unknown'],
@@ -57,18 +57,18 @@ describe('what only looks like it is an unknown outcome', () => {
     ['a page for 200', 200, '<html>login</html>', 'unknown'],
     ['truncated JSON', 200, '{"success":true,"node_id":"arc-reader-3"', 'unknown'],
     ['invalid UTF-8', 200, new Uint8Array([0x7b, 0xff, 0x7d]), 'unknown'],
-    ['a leader’s words in longer text', 500, refused('proxy: not the leader'), 'unknown'],
-    ['a leader’s words in other case', 500, refused('Not the leader'), 'unknown'],
-    ['a leader’s words with another status', 503, refused('not the leader'), 'unknown'],
-    ['a leader’s words as plain text', 500, 'not the leader', 'unknown'],
-    ['a leader’s words with success', 500, { success: true, error: 'not the leader' }, 'unknown'],
+    ['the not-leader error inside longer text', 500, refused('proxy: not the leader'), 'unknown'],
+    ['the not-leader error in another case', 500, refused('Not the leader'), 'unknown'],
+    ['the not-leader error with another status', 503, refused('not the leader'), 'unknown'],
+    ['the not-leader error as plain text', 500, 'not the leader', 'unknown'],
+    ['the not-leader error with success', 500, { success: true, error: 'not the leader' }, 'unknown'],
     ['another 400', 400, refused('bad request'), 'unknown'],
     ['a 400 without a body', 400, '', 'unknown'],
     ['a refusal with another status', 500, refused('invalid node ID'), 'unknown'],
     ['a refusal with success', 400, { success: true, error: 'invalid node ID' }, 'unknown'],
     ['a proxy’s 404', 404, html, 'unknown'],
     ['an empty 404', 404, '', 'unknown'],
-    ['another member is none', 404, { error: 'node arc-9 is not a member of the cluster' }, 'unknown'],
+    ['not-a-member for another ID', 404, { error: 'node arc-9 is not a member of the cluster' }, 'unknown'],
     ['a 404 for another method', 404, { error: 'Cannot GET /api/v1/cluster' }, 'unknown'],
     ['a proxy’s 405', 405, html, 'unknown'],
     ['a redirect', 307, '', 'unknown'],
@@ -84,7 +84,7 @@ describe('what only looks like it is an unknown outcome', () => {
   ])('%s', (_, status, body, kind) => expect(classifyRemoval(answered(status, body), id)).toMatchObject({ kind }));
 });
 
-test('a success by any 2xx is provisional success', () => {
+test('success with any 2xx status is a provisional success', () => {
   expect(classifyRemoval(answered(202, removed), id)).toEqual({ kind: 'removed' });
 });
 
@@ -93,12 +93,12 @@ test.each([
   ['the id', 200, '{"success":true,"node_id":"arc-reader-2","node_id":"arc-reader-3"}'],
   ['the reason', 500, '{"success":false,"error":"leadership lost","error":"not the leader"}'],
   ['enabled', 200, '{"enabled":true,"enabled":false}'],
-  ['a field that nobody reads', 200, '{"success":true,"node_id":"arc-reader-3","x":1,"x":2}'],
-])('what names %s twice says nothing', (_, status, body) =>
+  ['an unused field', 200, '{"success":true,"node_id":"arc-reader-3","x":1,"x":2}'],
+])('a response with %s twice is an unknown outcome', (_, status, body) =>
   expect(classifyRemoval(answered(status, body), id)).toMatchObject({ kind: 'unknown' }),
 );
 
-test('says what the store said, in one short line', () => {
+test('reports the store’s error in one short line', () => {
   expect(classifyRemoval(answered(400, refused(selfRefusal)), id)).toEqual({
     kind: 'rejected',
     message: 'HTTP 400: cannot remove self from cluster use graceful shutdown instead',
@@ -123,7 +123,7 @@ describe('properties', () => {
   );
   const body = fc.oneof({ weight: 4, arbitrary: words }, fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
 
-  test('nothing throws, and nothing but the store’s whole sentence is more than unknown', () => {
+  test('never throws, and the outcome is unknown unless the store’s exact message matches', () => {
     fc.assert(
       fc.property(status, body, (code, each) => {
         const answer = answered(code, each);

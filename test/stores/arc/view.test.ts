@@ -74,12 +74,12 @@ describe('a view', () => {
       { term: 0n, configuration: [] },
     ],
     [
-      'a removed node that runs on',
+      'a removed node that keeps running',
       { self: 'arc-reader-9', leader: '', stats: { num_peers: '0' } },
       { memberId: 'arc-reader-9', configuration: members },
     ],
     [
-      'a leader that names nobody yet',
+      'a leader that names no leader yet',
       { self: 'arc-writer-0', state: 'Leader', leader: '' },
       { role: 'Leader', leaderId: null },
     ],
@@ -103,14 +103,14 @@ describe('a body that contradicts itself is invalid', () => {
   test.each<[string, object, RegExp]>([
     ['a leader by state alone', clusterBody({ isLeader: false }), /role/],
     ['a leader by is_leader alone', followerBody({ isLeader: true }), /role/],
-    ['a leader that lost while it answered', clusterBody({ stats: { state: 'Follower' } }), /role/],
+    ['a leader that lost leadership while responding', clusterBody({ stats: { state: 'Follower' } }), /role/],
     ['a leader that lost in the last moment', clusterBody({ stats: { last_contact: '1.2s' } }), /role/],
-    ['a follower that won while it answered', followerBody({ stats: { state: 'Leader' } }), /role/],
+    ['a follower that won the election while responding', followerBody({ stats: { state: 'Leader' } }), /role/],
     ['a follower that won in the last moment', followerBody({ stats: { last_contact: '0' } }), /role/],
     ['a follower that became a candidate', followerBody({ stats: { state: 'Candidate' } }), /role/],
     ['more voters than peers', clusterBody({ stats: { num_peers: '1' } }), /num_peers/],
     ['fewer voters than peers', clusterBody({ stats: { num_peers: '3' } }), /num_peers/],
-    ['peers of a node that is no member', clusterBody({ self: 'x', stats: { num_peers: '3' } }), /num_peers/],
+    ['peers of a node that is not a member', clusterBody({ self: 'x', stats: { num_peers: '3' } }), /num_peers/],
     [
       'one node twice in the registry',
       clusterBody({
@@ -123,7 +123,7 @@ describe('a body that contradicts itself is invalid', () => {
     ],
   ])('%s', (_, body, message) => expect(read(body)).toEqual(invalid(expect.stringMatching(message))));
 
-  test('an id made to read like two voters', () => {
+  test('an ID crafted to parse as two voters', () => {
     const forged = { ...threeVoters[1], suffrage: 'Voter', id: 'a Address:h:1} {Suffrage:Voter ID:b', address: 'h:2' };
     const stats = { num_peers: '1', latest_configuration: configurationText([...threeVoters.slice(0, 1), forged]) };
     expect(read(clusterBody({ stats }))).toEqual(invalid(expect.stringContaining('num_peers')));
@@ -139,19 +139,19 @@ describe('the membership block of generation B (known from Arc’s source only)'
     ['an error of its own', { error: 'raft: no configuration', view: 'local' }],
     ['null', null],
     ['null servers', { servers: null }],
-  ])('%s: the configuration stands', (_, membership) =>
+  ])('%s: the configuration is accepted', (_, membership) =>
     expect(read(clusterBody({ membership }))).toMatchObject({ kind: 'view' }),
   );
 
   test.each<[string, unknown]>([
-    ['a server less', { servers: servers.slice(1) }],
+    ['a missing server', { servers: servers.slice(1) }],
     ['no server', { servers: [] }],
-    ['a server more', { servers: [...servers, { id: 'x', suffrage: 'nonvoter' }] }],
+    ['an extra server', { servers: [...servers, { id: 'x', suffrage: 'nonvoter' }] }],
     ['a server twice', { servers: [servers[0], servers[0], servers[1]] }],
     ['another id', { servers: [{ id: 'x', suffrage: 'voter' }, ...servers.slice(1)] }],
     ['another suffrage', { servers: [{ id: 'arc-writer-0', suffrage: 'nonvoter' }, ...servers.slice(1)] }],
     ['an unknown suffrage', { servers: servers.map(({ id }) => ({ id, suffrage: 'unknown' })) }],
-    ['servers that are no list', { servers: {} }],
+    ['servers that are not a list', { servers: {} }],
     ['text', 'voter'],
   ])('%s: invalid', (_, membership) => expect(read(clusterBody({ membership }))).toEqual(invalid()));
 });

@@ -36,7 +36,7 @@ function arcThat(onDelete: RequestListener): Server {
 }
 
 describe('read', () => {
-  test('of a whole answer is a view', async () => {
+  test('of a complete response returns a view', async () => {
     const node = await nodeAt(arcThat(() => {}));
     expect(await driver.read(node)).toMatchObject({ kind: 'view', view: { memberId: 'arc-writer-0', term: 2n } });
   });
@@ -88,14 +88,14 @@ describe('read', () => {
     ['invalid UTF-8', Buffer.from(whole.replace('round_robin', 'round\u00e9robin'), 'latin1')],
     ['a number where text was', whole.replace('"term":"2"', '"term":2')],
     ['text where a number might be', whole.replace('"is_leader":true', '"is_leader":"true"')],
-    ['compressed JSON, which was not asked for', gzipSync(whole)],
+    ['compressed JSON that was not requested', gzipSync(whole)],
   ];
   test.each(bodies)('of %s fails', async (_, body) => {
     const node = await nodeAt(createServer((__, response) => void response.end(body)));
     expect(await driver.read(node)).toMatchObject({ kind: 'failed', failure: 'invalid' });
   });
 
-  test('of a view that comes byte by byte, but in time, is a view', async () => {
+  test('of a response that arrives byte by byte within the timeout returns a view', async () => {
     const node = await nodeAt(
       createServer((_, response) => {
         const left = whole.split('');
@@ -106,7 +106,7 @@ describe('read', () => {
     expect(await driver.read(node)).toMatchObject({ kind: 'view' });
   });
 
-  test('can be given up, and the next one does not wait behind it', async () => {
+  test('can be cancelled without blocking the next one', async () => {
     let hanging = true;
     const arrived = Promise.withResolvers<void>();
     const node = await nodeAt(
@@ -129,18 +129,18 @@ describe('read', () => {
     expect(await driver.read(node)).toMatchObject({ kind: 'failed', ...expected });
   });
 
-  test('of what is no HTTP fails', async () => {
+  test('of a response that is not HTTP fails', async () => {
     const node = await nodeAt(createTcpServer((socket) => void socket.resume().end('SSH-2.0-OpenSSH_9.6\r\n')));
     expect(await driver.read(node)).toMatchObject({ kind: 'failed' });
   });
 
-  test('of a port where nobody listens fails', async () => {
+  test('of a closed port fails', async () => {
     const node = await nodeAt(createServer());
     await cleanups.shift()?.();
     expect(await driver.read(node)).toMatchObject({ kind: 'failed', failure: 'unreachable' });
   });
 
-  test('follows no redirect: the token goes nowhere else', async () => {
+  test('follows no redirect, so the token is not sent elsewhere', async () => {
     const elsewhere: string[] = [];
     const other = await nodeAt(
       createServer((request, response) => {
@@ -167,7 +167,7 @@ describe('mayRemove', () => {
 });
 
 describe('remove', () => {
-  test('goes over the connection that the read before it opened', async () => {
+  test('uses the connection that the preceding read opened', async () => {
     const ports = new Set<number | undefined>();
     const server = arcThat(confirm).on('request', (request) => ports.add(request.socket.remotePort));
     const node = await nodeAt(server);
@@ -195,7 +195,7 @@ describe('remove', () => {
     expect(asked).toBe(0);
   });
 
-  test('sends nothing when the caller, asked at the last moment, says no', async () => {
+  test('sends nothing if mayStillSend returns false', async () => {
     let asked = 0;
     const node = await nodeAt(arcThat(() => void asked++));
     await driver.read(node);
@@ -230,7 +230,7 @@ describe('remove', () => {
     ['a success that drips', dripping],
     ['a redirect', (request, response) => void response.writeHead(307, { location: request.url }).end()],
   ];
-  test('is unknown when the caller gives it up', async () => {
+  test('has an unknown outcome if the caller cancels it', async () => {
     const giveUp = new AbortController();
     const node = await nodeAt(arcThat(() => giveUp.abort()));
     await driver.read(node);

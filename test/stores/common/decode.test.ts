@@ -15,7 +15,7 @@ test.each([
   ['-0.5e7'],
 ])('reads %s as JSON.parse does', (text) => expect(parse(text)).toEqual(JSON.parse(text)));
 
-describe('refuses', () => {
+describe('rejects', () => {
   test.each([
     ['a key twice', '{"a":1,"a":1}'],
     ['a key twice, once escaped', '{"a":1,"\\u0061":1}'],
@@ -42,14 +42,14 @@ describe('refuses', () => {
   ])('%s', (_, bytes) => expect(() => parseStrictJson(new Uint8Array(bytes))).toThrow());
 });
 
-test('is not felled by depth, width or length', () => {
+test('handles very deep, wide and long JSON', () => {
   const deep = '{"a":['.repeat(80_000) + ']}'.repeat(80_000);
   const wide = JSON.stringify(Array.from({ length: 100_000 }, (_, index) => ({ a: `:${index}` })));
   const long = JSON.stringify({ ['"'.repeat(250_000)]: '\\'.repeat(250_000) });
   for (const text of [deep, wide, long]) expect(typeof parse(text)).toBe('object');
 });
 
-test('whatever is printed with its keys once is read back', () => {
+test('parses any JSON without duplicate keys', () => {
   fc.assert(
     fc.property(fc.json(), (text) => {
       expect(parse(text)).toEqual(JSON.parse(text));
@@ -111,7 +111,7 @@ test.each(
     ],
     ['00', '1ms2', 'Infinitys', '2562048h', `${'9'.repeat(40)}h`, '1s'.repeat(33), '__proto__', '1constructor'],
   ].flat(),
-)('refuses %j', (text) => expect(parseGoDuration(text)).toBeUndefined());
+)('rejects %j', (text) => expect(parseGoDuration(text)).toBeUndefined());
 
 describe('properties', () => {
   test('reads back what Go prints, to the nanosecond', () => {
@@ -127,7 +127,7 @@ describe('properties', () => {
     );
   });
 
-  test('any text is a duration in Go’s range or refused', () => {
+  test('any text is a duration in Go’s range or is rejected', () => {
     const pieces = fc.array(fc.constantFrom('0', '1', '99', '.', 'ns', 'µs', 'us', 'ms', 's', 'm', 'h', '-', ' '));
     const text = fc.oneof(
       fc.string(),

@@ -71,7 +71,7 @@ describe.each(storeTypes)('the driver for %s', (type) => {
   });
 });
 
-test('a response to a removal that is too large, or a thrown value that is no error, is an unknown outcome', async () => {
+test('an oversized removal response, or a thrown value that is not an Error, is an unknown outcome', async () => {
   const { node } = nodeThat(new HttpError('tooLarge', 'why'));
   expect(await drivers.Arc.remove(node, id, always)).toEqual({ kind: 'unknown', message: 'why' });
   expect(describeError('Bearer canary')).not.toContain('canary');

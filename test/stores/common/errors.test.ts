@@ -5,7 +5,7 @@ import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpErrorCode } from '../../../src/ports/http.ts';
 import { classifyReadError, excerpt } from '../../../src/stores/common/errors.ts';
 
-describe('no answer', () => {
+describe('no response', () => {
   test.each<[HttpErrorCode, string]>([
     ['unresolved', 'unreachable'],
     ['refused', 'unreachable'],
@@ -19,7 +19,7 @@ describe('no answer', () => {
     expect(classifyReadError(new HttpError(code, 'why'))).toEqual({ kind: 'failed', failure, message: 'why' }),
   );
 
-  test('a connection that broke may be a service mesh’s doing', () => {
+  test('a reset connection mentions a service mesh as a possible cause', () => {
     const told = classifyReadError(new HttpError('reset', 'The connection broke'));
     expect(told).toMatchObject({
       failure: 'unreachable',
@@ -27,7 +27,7 @@ describe('no answer', () => {
     });
   });
 
-  test.each([new TypeError('Bearer secret'), 'Bearer secret', undefined])('%p is no reason to tell', (error) =>
+  test.each([new TypeError('Bearer secret'), 'Bearer secret', undefined])('%p is not quoted in the message', (error) =>
     expect(JSON.stringify(classifyReadError(error))).not.toContain('secret'),
   );
 });
@@ -35,13 +35,13 @@ describe('no answer', () => {
 test.each([
   ['leaves a short line alone', 'not the leader', 'not the leader'],
   ['makes one line', ' <html>\r\n\t<body>\n', '<html> <body>'],
-  ['drops what a terminal acts on', 'a\u001b[31mb\u0000c', 'a [31mb c'],
-  ['drops what is not ASCII', 'cluster \u2014 use', 'cluster use'],
+  ['drops terminal control characters', 'a\u001b[31mb\u0000c', 'a [31mb c'],
+  ['drops non-ASCII characters', 'cluster \u2014 use', 'cluster use'],
   ['cuts at 100 characters', 'x'.repeat(101), `${'x'.repeat(97)}...`],
   ['does not cut 100 characters', 'x'.repeat(100), 'x'.repeat(100)],
 ])('%s', (_, text, expected) => expect(excerpt(text)).toBe(expected));
 
-test('takes the secret out wherever it stands, before the cut', () => {
+test('redacts the secret at any position, before truncating', () => {
   const secret = 's3cret-0123456789';
   const filler = 'x'.repeat(92);
   expect(excerpt(`${secret} ${filler}${secret}${secret}`, secret)).toBe(`*** ${filler}*...`);
@@ -61,7 +61,7 @@ test('is short, printable and without the secret, whatever the text', () => {
   );
 });
 
-test('a secret is not shown in any form in which servers repeat what they were given', () => {
+test('redacts a secret in every encoding that servers echo', () => {
   const secret = 'canary/with+odd=characters&more?';
   const forms = [
     secret,
@@ -74,11 +74,11 @@ test('a secret is not shown in any form in which servers repeat what they were g
   for (const form of forms) expect(excerpt(`no: "${form}"`, secret)).toBe('no: "***"');
 });
 
-test('a secret is found even where the server changed the blanks in it', () => {
+test('redacts a secret even if the server changed its whitespace', () => {
   expect(excerpt('no: one\ttwo', 'one  two')).toBe('no: ***');
 });
 
-test('of several secrets none is shown, though one begins with another', () => {
+test('redacts all secrets, even if one is a prefix of another', () => {
   expect(excerpt('no: secret-and-more, secret', 'secret', undefined, 'secret-and-more')).toBe('no: ***, ***');
 });
 

@@ -54,7 +54,7 @@ const given = (token: string) => answered(200, { header: {}, token });
 const mayRemove = async (etcd: PlayedEtcd, session: Session) => driver.mayRemove(nodeOf(etcd, { session }));
 
 describe('a user with a password', () => {
-  test('gets a token first, and uses it from then on', async () => {
+  test('gets a token first, and reuses it', async () => {
     const etcd = etcdWith(given('new.1'), 'new.1');
     const session = new PlainSession();
     expect(await mayRemove(etcd, session)).toEqual({ kind: 'allowed' });
@@ -63,18 +63,18 @@ describe('a user with a password', () => {
     expect(JSON.parse(etcd.sent[0]?.body ?? '')).toEqual({ name: 'root', password: 'canary-password' });
   });
 
-  test('gets another one when the first has ended', async () => {
+  test('gets a new token when the first has expired', async () => {
     const session = new PlainSession('old.1');
     expect(await mayRemove(etcdWith(given('new.1'), 'new.1'), session)).toEqual({ kind: 'allowed' });
     expect(session.token).toBe('new.1');
   });
 
-  test('gets one when etcd has users all of a sudden', async () => {
+  test('gets a token when authentication is enabled later', async () => {
     const session = new PlainSession(undefined, false);
     expect(await mayRemove(etcdWith(given('new.1'), 'new.1'), session)).toEqual({ kind: 'allowed' });
   });
 
-  test('needs none where etcd has no users', async () => {
+  test('needs no token if authentication is disabled', async () => {
     const off = answered(400, { code: 9, message: 'etcdserver: authentication is not enabled' });
     expect(await mayRemove(etcdWith(off, undefined), new PlainSession())).toEqual({ kind: 'allowed' });
   });
@@ -82,7 +82,7 @@ describe('a user with a password', () => {
   test.each([
     ['no leader', noLeader],
     ['silence', new HttpError('timeout', 'late')],
-  ])('keeps the token that is to be renewed while there is %s', async (_, answer) => {
+  ])('keeps a token that is due for renewal while there is %s', async (_, answer) => {
     const session = new PlainSession('old.1', true);
     expect(await mayRemove(etcdWith(answer, 'old.1'), session)).toEqual({ kind: 'allowed' });
   });
@@ -95,10 +95,10 @@ describe('a user with a password', () => {
     expect(etcd.paths.filter((path) => path === signIn)).toHaveLength(1);
   });
 
-  test('uses another member’s token with a learner, which gives none', async () =>
+  test('uses another member’s token with a learner, which issues none', async () =>
     expect(await mayRemove(etcdWith(learner, 'of-another'), new PlainSession())).toEqual({ kind: 'allowed' }));
 
-  test('is told when the password is wrong, though the old token still holds', async () => {
+  test('reports a wrong password even while the old token is valid', async () => {
     const wrong = recordingOf('15-auth, authenticate_bad').answer;
     const session = new PlainSession('old.1', true);
     expect(await driver.read(nodeOf(etcdWith(wrong, 'old.1'), { session }))).toMatchObject({
@@ -108,13 +108,13 @@ describe('a user with a password', () => {
     });
   });
 
-  test('is asked no more than twice when no token is ever good', async () => {
+  test('authenticates at most twice if every token is rejected', async () => {
     const etcd = etcdWith(given('new.1'), 'another');
     expect(await mayRemove(etcd, new PlainSession('old.1'))).toEqual({ kind: 'unauthorized' });
     expect(etcd.paths).toHaveLength(3);
   });
 
-  test('is never shown, nor is the password or the token, whatever etcd repeats', async () => {
+  test('never shows the username, password or token, even if etcd echoes them', async () => {
     const session = new PlainSession('canary-token');
     for (const status of [200, 400, 401, 403, 404, 500, 503]) {
       const etcd = new PlayedEtcd((_, __, { body, headers }) =>
@@ -131,7 +131,7 @@ describe('a user with a password', () => {
   });
 });
 
-test('a token of its own is sent as it is', async () => {
+test('a static token is sent unchanged', async () => {
   const etcd = etcdWith(noLeader, 'a.jwt.token');
   expect(await driver.mayRemove(nodeOf(etcd, { token: 'a.jwt.token' }))).toEqual({ kind: 'allowed' });
 });
@@ -149,6 +149,6 @@ test.each([
   ['auth: permission denied', 'forbidden'],
   ['auth: invalid auth token', 'unauthorized'],
   ['auth: user name is empty', 'forbidden'],
-])('3.5 words it otherwise: "%s" is %s', async (message, kind) =>
+])('3.5 uses another prefix: "%s" is %s', async (message, kind) =>
   expect(await driver.mayRemove(nodeOf(new PlayedEtcd(() => answered(500, { code: 2, message }))))).toEqual({ kind }),
 );

@@ -16,7 +16,7 @@ const answer = (status: number, body: object) => ({
   body: new TextEncoder().encode(JSON.stringify(body)),
 });
 
-test('a newcomer is added without a vote, and promoted by its id in decimal, each once', async () => {
+test('adds a learner and promotes it by its decimal ID, with one request each', async () => {
   const etcd = new PlayedEtcd(() => answer(200, { header: {} }));
   expect(await changeLearner?.(nodeOf(etcd), { peerUrl }, always)).toMatchObject({ kind: 'done' });
   expect(await changeLearner?.(nodeOf(etcd), { member: '1f' }, always)).toMatchObject({ kind: 'done' });
@@ -40,7 +40,7 @@ test.each([
   });
 });
 
-test('silence is no answer, and nothing is sent too late, nor for what is no id', async () => {
+test('a timeout is an unknown outcome, and nothing is sent after the fence or for an invalid ID', async () => {
   const silent = new PlayedEtcd(() => new HttpError('timeout', 'late'));
   expect(await changeLearner?.(nodeOf(silent), { peerUrl }, always)).toEqual({ kind: 'unknown', message: 'late' });
   const etcd = new PlayedEtcd(() => new Error('asked'));

@@ -20,7 +20,7 @@ test.each([
   expect(errorKindOf(answered(500, { code, message }))).toBe(meaning);
 });
 
-test('a gateway that cannot speak to etcd leaves open what became of a removal', () => {
+test('a gateway that cannot reach etcd leaves the outcome of a removal unknown', () => {
   const answer = answered(503, { code: 14, message: 'connection error: desc = "write: broken pipe"' });
   expect(classifyRemoval(answer, '1f', nodeOf())).toMatchObject({ kind: 'unknown' });
 });
@@ -31,11 +31,11 @@ test.each([
   [418, 'a teapot', 'unknown'],
   [502, '<html>Bad Gateway</html>', 'unknown'],
   [504, 'upstream request timeout', 'unknown'],
-])('%d with "%s", which is no answer of etcd’s API, makes a removal %s', (status, page, kind) => {
+])('%d with "%s", which is not from etcd’s API, makes a removal %s', (status, page, kind) => {
   expect(classifyRemoval(answered(status, page), '1f', nodeOf())).toMatchObject({ kind });
 });
 
-test('a port that speaks no HTTP/1.1 is told with the flag that may have moved it', async () => {
+test('the message for a port without HTTP/1.1 names the flag that may have moved the gateway', async () => {
   const etcd = new PlayedEtcd(() => new HttpError('protocol', 'it does not speak HTTP'));
   expect(await driver.read(nodeOf(etcd))).toEqual({
     kind: 'failed',
@@ -44,17 +44,17 @@ test('a port that speaks no HTTP/1.1 is told with the flag that may have moved i
   });
 });
 
-test('whether the credentials may remove stays open while nobody answers', async () => {
+test('the removal permission is unknown while etcd does not respond', async () => {
   const etcd = new PlayedEtcd(() => new HttpError('timeout', 'late'));
   expect(await driver.mayRemove(nodeOf(etcd))).toEqual({ kind: 'unknown', message: 'late' });
 });
 
-test('without credentials, an etcd that lets anybody read but has users forbids removals', async () => {
+test('without credentials, removals are forbidden if etcd has users but allows anonymous reads', async () => {
   const etcd = new PlayedEtcd(() => answered(500, { code: 2, message: 'auth: user name is empty' }));
   expect(await driver.mayRemove(nodeOf(etcd))).toEqual({ kind: 'forbidden' });
 });
 
-test('a learner among the members has no vote, and what is asked is given up with the round', async () => {
+test('a learner is listed as a non-voter, and requests are cancelled with the poll', async () => {
   const header = { cluster_id: '4096', member_id: '1', raft_term: '7' };
   const members = [
     { ID: '1', name: 'etcd-0', peerURLs: [], clientURLs: [] },

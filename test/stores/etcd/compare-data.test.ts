@@ -50,7 +50,7 @@ test.each<[string, readonly HttpResponse[], HttpResponse, object]>([
 test.each([
   [-1, '50'],
   [50, '0'],
-])('with compaction at %i, a member catches up and is then asked for revision %s', async (at, revision) => {
+])('with compaction at %i, a member catches up and is then queried for revision %s', async (at, revision) => {
   const member = new Member(hash(7, 50, at));
   await compareData(nodeOf(new Member(hash(7, 50, at))), [nodeOf(member)]);
   expect(member.asked).toEqual(['barrier', revision]);

@@ -77,13 +77,13 @@ describe('a view', () => {
       view: { role: 'Leader', leaderId: '1', confirmed: true },
     }));
 
-  test('shows ids as etcdctl does, beyond what a JavaScript number holds', async () => {
+  test('shows IDs like etcdctl, even above 2^53', async () => {
     const id = '18359538833031025901';
     const play = follower({ members: [...three, member(id)] });
     expect(await read(play)).toMatchObject({ view: { configuration: { 3: { id: 'feca2f4baecdd4ed' } } } });
   });
 
-  test('without a leader is not confirmed, and nobody is asked for a quorum', async () => {
+  test('without a leader is not confirmed, and no linearizable read is sent', async () => {
     const etcd = new PlayedEtcd(follower({ status: { leader: undefined, errors: ['etcdserver: no leader'] } }));
     expect(await driver.read(nodeOf(etcd))).toMatchObject({
       view: { role: 'Follower', leaderId: null, confirmed: false, leaderContact: null, configuration: { length: 3 } },
@@ -95,7 +95,7 @@ describe('a view', () => {
     ['no leader any more', noLeader],
     ['no quorum', answered(504, { code: 4, message: 'context deadline exceeded' })],
     ['no quorum, of itself', answered(503, { code: 14, message: 'etcdserver: request timed out' })],
-  ])('of a member with %s is its own, and not confirmed', async (_, linearizable) =>
+  ])('of a member with %s is local and not confirmed', async (_, linearizable) =>
     expect(await read(follower({ linearizable }))).toMatchObject({
       view: { leaderId: '2', confirmed: false, configuration: { length: 3 } },
     }),
@@ -114,7 +114,7 @@ describe('a view', () => {
   test('is not confirmed when the term never agrees', async () =>
     expect(await read(follower({ status: { raftTerm: '6' } }))).toMatchObject({ view: { confirmed: false } }));
 
-  test('of a learner has no list, which it refuses to give', async () => {
+  test('of a learner has no member list, because learners refuse to serve it', async () => {
     const etcd = new PlayedEtcd(follower({ status: { isLearner: true } }));
     expect(await driver.read(nodeOf(etcd))).toMatchObject({ view: { name: '', configuration: [], confirmed: false } });
     expect(etcd.paths).toEqual([status]);
@@ -136,12 +136,16 @@ describe('the name of a member', () => {
   };
   test.each([
     ['its own', { name: 'data-etcd-0' }, 'data-etcd-0'],
-    ['where it never started, the first label of its peer URL', { name: undefined, clientURLs: undefined }, 'etcd-1'],
+    ['the first label of its peer URL if it never started', { name: undefined, clientURLs: undefined }, 'etcd-1'],
     ['not an address', { name: '', peerURLs: ['http://10.0.0.7:2380'], clientURLs: ['http://[fd00::7]:2379'] }, ''],
-    ['of its client URL where its peer URL is an address', { name: '', peerURLs: ['http://10.0.0.7'] }, 'etcd-1'],
-    ['nothing longer than a label', { name: '', peerURLs: [`http://${'a'.repeat(64)}.x`], clientURLs: [] }, ''],
-    ['nothing without URLs', { name: '', peerURLs: [], clientURLs: [] }, ''],
-    ['nothing of what is no URL', { name: '', peerURLs: ['etcd 0'], clientURLs: [] }, ''],
+    [
+      'the first label of its client URL if its peer URL is an address',
+      { name: '', peerURLs: ['http://10.0.0.7'] },
+      'etcd-1',
+    ],
+    ['empty if longer than a DNS label', { name: '', peerURLs: [`http://${'a'.repeat(64)}.x`], clientURLs: [] }, ''],
+    ['empty without URLs', { name: '', peerURLs: [], clientURLs: [] }, ''],
+    ['empty for an invalid URL', { name: '', peerURLs: ['etcd 0'], clientURLs: [] }, ''],
   ])('is %s', async (_, given, name) => expect(await nameOf(given)).toBe(name));
 });
 
@@ -156,7 +160,7 @@ describe('a sign of life', () => {
     return answered(200, path === status ? { ...healthy, header: own, leader: ids[0] } : { header: own, members });
   };
 
-  test('is whether the member that is asked closely is connected to the others', async () =>
+  test('is whether the queried member is connected to the others', async () =>
     expect(await read(leader, true)).toMatchObject({
       view: {
         records: new Map([
@@ -166,7 +170,7 @@ describe('a sign of life', () => {
       },
     }));
 
-  test('is also how much has come from whoever counts as connected', async () => {
+  test('includes the bytes received from connected members', async () => {
     const from = (id: string) => `etcd_network_peer_received_bytes_total{From="${id}"} 1.384e+06`;
     const received = async (...senders: readonly string[]) => {
       const text = [...senders.map(from), ...metrics].join('\n');
@@ -183,13 +187,13 @@ describe('a sign of life', () => {
     expect(await received('0')).toEqual([{ isConnected: true, received: '0' }, gone]);
   });
 
-  test('costs nothing when nobody wants it', async () => {
+  test('costs no request without withLiveness', async () => {
     const etcd = new PlayedEtcd(leader);
     await driver.read(nodeOf(etcd));
     expect(etcd.paths).toEqual([status, list]);
   });
 
-  test('is asked of the leader alone', async () => {
+  test('is read only from the leader', async () => {
     const following: Play = (path, asked, request) =>
       path === status ? answered(200, { ...healthy, header: own, leader: ids[1] }) : leader(path, asked, request);
     const etcd = new PlayedEtcd(following);
@@ -208,12 +212,12 @@ describe('a sign of life', () => {
   });
 
   test.each([
-    ['a refusal', answered(403, ''), 'HTTP 403'],
+    ['an error response', answered(403, ''), 'HTTP 403'],
     ['a server error', answered(503, ''), 'HTTP 503'],
     ['an empty response', answered(200, ''), 'the response holds no metrics'],
     ['an error page', answered(200, '<html>Try again later</html>'), 'the response holds no metrics'],
     ['a timeout', new HttpError('timeout', 'late'), 'late'],
-  ])('is unknown after %s, and the view stands', async (_, answer, cause) => {
+  ])('is unknown after %s, and the view is kept', async (_, answer, cause) => {
     const play: Play = (path, asked, request) => (path === '/metrics' ? answer : leader(path, asked, request));
     const recordsError = `GET /metrics failed: ${cause}`;
     expect(await read(play, true)).toMatchObject({ view: { confirmed: true, records: new Map(), recordsError } });
@@ -224,10 +228,10 @@ describe('no view', () => {
   const empty = answered(400, { code: 3, message: 'etcdserver: user name is empty' });
   const broken = { code: 14, message: 'connection error: desc = "transport: write tcp: broken pipe"' };
   test.each<[string, HttpResponse | Error, string, RegExp]>([
-    ['a user is wanted', empty, 'unauthorized', /set spec\.admin\.passwordSecretRef$/],
-    ['the gateway is off', answered(404, '404 page not found\n'), 'unsupported', /--enable-grpc-gateway/],
+    ['authentication is required', empty, 'unauthorized', /set spec\.admin\.passwordSecretRef$/],
+    ['the gateway is disabled', answered(404, '404 page not found\n'), 'unsupported', /--enable-grpc-gateway/],
     ['the server certificate lacks clientAuth', answered(503, broken), 'tls', /the clientAuth usage/],
-    ['a proxy finds nobody', answered(503, '<html>no healthy upstream'), 'unreachable', /^HTTP 503: <html>/],
+    ['a proxy has no upstream', answered(503, '<html>no healthy upstream'), 'unreachable', /^HTTP 503: <html>/],
     ['it hangs', new HttpError('timeout', 'no answer in time'), 'timeout', /^no answer in time$/],
     ['it is another program', answered(200, '<html>'), 'invalid', /not valid UTF-8 JSON/],
     [
@@ -246,8 +250,8 @@ describe('no view', () => {
     ['an id that is a number', { members: [{ ...member('1'), ID: 1 }] }, /members\.0\.ID/],
     ['an id beyond 64 bits', { members: [member('18446744073709551616')] }, /exceeds 64 bits/],
     ['no members', { members: [] }, /members/],
-    ['the answers of two members', { status: { header: { ...header, member_id: '2' } } }, /several members respond/],
-    ['the answers of two clusters', { status: { header: { ...header, cluster_id: '2' } } }, /load-balancing proxy/],
+    ['responses from two members', { status: { header: { ...header, member_id: '2' } } }, /several members respond/],
+    ['responses from two clusters', { status: { header: { ...header, cluster_id: '2' } } }, /load-balancing proxy/],
   ])('of %s', async (_, given, message) =>
     expect(await read(follower(given))).toEqual({
       kind: 'failed',
@@ -260,7 +264,7 @@ describe('no view', () => {
 describe('properties', () => {
   const anything = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
 
-  test('any bytes and any JSON give a result, and no view', async () =>
+  test('arbitrary bytes and JSON yield a failed read', async () =>
     fc.assert(
       fc.asyncProperty(fc.integer({ min: 100, max: 599 }), anything, async (code, body) => {
         expect(await read(() => answered(code, body))).toMatchObject({ kind: 'failed' });
@@ -268,7 +272,7 @@ describe('properties', () => {
       { numRuns: 500, seed: 1 },
     ));
 
-  test('metrics of any kind leave the view as it is', async () => {
+  test('arbitrary metrics do not change the view', async () => {
     const line = fc.constantFrom('etcd_server_has_leader 1', 'etcd_network_active_peers{Local="1",Remote="2"} 1');
     const text = fc.array(fc.oneof(line, fc.string())).map((lines) => lines.join('\n'));
     await fc.assert(
@@ -284,7 +288,7 @@ describe('properties', () => {
     );
   });
 
-  test('a view with anything in one place gives a result', async () =>
+  test('a response with an arbitrary value in one field never throws', async () =>
     fc.assert(
       fc.asyncProperty(fc.nat(40), fc.jsonValue(), async (at, value) => {
         let place = 0;

@@ -12,7 +12,7 @@ import { recordingOf, recordings } from './recordings.ts';
 const driver = createEtcdDriver();
 const removed = new PlayedEtcd(() => recordingOf('08-remove-dead-via-leader').answer);
 
-test('a member is removed by the one field that etcd heeds, in decimal, by a member that has a leader', async () => {
+test('a removal sends the decimal ID in the field that etcd reads, and requires a leader', async () => {
   expect(await driver.remove(nodeOf(removed, { token: 'some' }), '47311010a5f2ef1d', () => true)).toEqual({
     kind: 'removed',
   });
@@ -36,7 +36,7 @@ test('a member is removed by the one field that etcd heeds, in decimal, by a mem
 });
 
 test.each(['', '0', '01', 'etcd-3', '0x1f', '1F', '11111111111111111', '1f '])(
-  '"%s" is no id of etcd: nothing is sent',
+  'sends nothing for the invalid ID "%s"',
   async (id) => {
     const etcd = new PlayedEtcd(() => new Error('asked'));
     expect(await driver.remove(nodeOf(etcd), id, () => true)).toMatchObject({ kind: 'rejected' });
@@ -44,13 +44,13 @@ test.each(['', '0', '01', 'etcd-3', '0x1f', '1F', '11111111111111111', '1f '])(
   },
 );
 
-test('nothing is sent too late', async () => {
+test('sends nothing after the fence has closed', async () => {
   const etcd = new PlayedEtcd(() => new Error('asked'));
   expect(await driver.remove(nodeOf(etcd), '1f', () => false)).toEqual({ kind: 'notSent', why: 'tooLate' });
   expect(etcd.sent).toEqual([]);
 });
 
-test('no answer is an unknown outcome, and nothing is sent again', async () => {
+test('a missing response is an unknown outcome, and is not retried', async () => {
   const etcd = new PlayedEtcd(() => new HttpError('timeout', 'late'));
   expect(await driver.remove(nodeOf(etcd), '1f', () => true)).toEqual({ kind: 'unknown', message: 'late' });
   expect(etcd.sent).toHaveLength(1);
@@ -90,7 +90,7 @@ const recorded: readonly [string, RemovalResponse['kind']][] = [
 ];
 const removals = recordings.filter(({ path }) => path === '/v3/cluster/member/remove');
 
-describe('what etcd answered', () => {
+describe('etcd’s recorded responses', () => {
   test.each(removals.map((each) => [each.version, each.name, each] as const))('%s: %s', (version, name, recording) => {
     const { ID } = recording.asked;
     const id = typeof ID === 'string' && /^\d+$/.test(ID) ? BigInt(ID).toString(16) : '1';
@@ -104,7 +104,7 @@ describe('what etcd answered', () => {
     expect(recorded.filter(([start]) => !removals.some(({ name }) => name.startsWith(start)))).toEqual([]));
 });
 
-describe('what only looks like it is an unknown outcome', () => {
+describe('similar responses are an unknown outcome', () => {
   const members = [{ ID: '31', name: 'etcd-0' }];
   const header = { cluster_id: '1', member_id: '31' };
   test.each<[string, number, unknown]>([
@@ -116,7 +116,7 @@ describe('what only looks like it is an unknown outcome', () => {
     ['a page for 200', 200, '<html>login</html>'],
     ['a 404 of a proxy', 404, '<html>404 Not Found</html>'],
     ['a 404 for something else', 404, { code: 5, message: 'etcdserver: requested lease not found' }],
-    ['the words in longer text', 404, { code: 5, message: 'proxy: etcdserver: member not found' }],
+    ['the message inside longer text', 404, { code: 5, message: 'proxy: etcdserver: member not found' }],
     ['server stopped', 503, { code: 14, message: 'etcdserver: server stopped' }],
     ['a timeout', 503, { code: 14, message: 'etcdserver: request timed out' }],
     ['a change of leader', 503, { code: 14, message: 'etcdserver: leader changed' }],
@@ -128,10 +128,10 @@ describe('what only looks like it is an unknown outcome', () => {
   );
 });
 
-test('that there is no gateway is told', () =>
+test('a missing gateway is reported as unsupported', () =>
   expect(classifyRemoval(answered(404, '404 page not found\n'), 'ff', node)).toEqual({ kind: 'unsupported' }));
 
-test('any bytes and any JSON are no removal', () => {
+test('arbitrary bytes and JSON never count as a removal', () => {
   const body = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
   fc.assert(
     fc.property(fc.integer({ min: 100, max: 599 }), body, (status, each) => {

@@ -15,13 +15,13 @@ const answer = (status: number, body: object) => ({
   body: new TextEncoder().encode(JSON.stringify(body)),
 });
 
-test('the leader is asked once, for a voter by its id in decimal', async () => {
+test('sends one request to the leader, with the target’s decimal ID', async () => {
   const etcd = new PlayedEtcd(() => answer(200, { header: {} }));
   expect(await transferLeadership?.(nodeOf(etcd), '1f', always)).toMatchObject({ kind: 'done' });
   expect(etcd.sent).toMatchObject([{ path: '/v3/maintenance/transfer-leadership', body: '{"targetID":"31"}' }]);
 });
 
-test('whoever does not lead says so, and silence is no success', async () => {
+test('fails on a follower, and on a timeout', async () => {
   const refused = new PlayedEtcd(() => answer(400, { code: 9, message: 'etcdserver: not leader' }));
   expect(await transferLeadership?.(nodeOf(refused), '1f', always)).toMatchObject({
     kind: 'failed',
@@ -31,7 +31,7 @@ test('whoever does not lead says so, and silence is no success', async () => {
   expect(await transferLeadership?.(nodeOf(silent), '1f', always)).toEqual({ kind: 'failed', message: 'late' });
 });
 
-test('nothing is sent too late, nor for what is no id', async () => {
+test('sends nothing after the fence has closed, or for an invalid ID', async () => {
   const etcd = new PlayedEtcd(() => new Error('asked'));
   expect(await transferLeadership?.(nodeOf(etcd), '1f', () => false)).toMatchObject({ kind: 'notSent' });
   expect(await transferLeadership?.(nodeOf(etcd), 'etcd-3', always)).toMatchObject({ kind: 'failed' });

@@ -41,7 +41,7 @@ describe('a view', () => {
       },
     }));
 
-  test('of a standby whose log grows by what it has the leader write', async () => {
+  test('of a standby whose log grows after a forwarded write', async () => {
     const node = nodeOf({ ...standby, 'sys/leader 2': at(37), 'sys/leader': at(38, 37) });
     expect(await driver.read(node)).toMatchObject({
       view: { role: 'Follower', leaderContact: 0, confirmed: false, lastLogIndex: 38n, commitIndex: 37n },
@@ -51,14 +51,14 @@ describe('a view', () => {
     expect(forwarded.map(({ path, timeout }) => [path, timeout])).toEqual([[`/v1/${renewal}`, 1_000]]);
   });
 
-  test('of a leader shows no quorum while nothing else may write for it', async () => {
+  test('of a leader is based on a write that may not be forwarded', async () => {
     const node = nodeOf();
     await driver.read(node);
     expect(node.http.sent.every(({ headers }) => headers?.['x-vault-no-request-forwarding'] === 'true')).toBe(true);
   });
 
   const apart: readonly [string, Script, object][] = [
-    ['a standby whose log stands still', { ...standby, 'sys/leader': at(37) }, { leaderContact: null }],
+    ['a standby whose log does not grow', { ...standby, 'sys/leader': at(37) }, { leaderContact: null }],
     ['a node that knows no leader', { [raft]: ledBy(undefined) }, { leaderId: null, leaderContact: null }],
     [
       'a leader without a quorum',
@@ -70,7 +70,7 @@ describe('a view', () => {
   ];
   test.each(apart)('of %s', async (_, script, view) => expect(await read(script)).toMatchObject({ view }));
 
-  test('as recorded: a node that names itself, of members that are known by address', async () => {
+  test('as recorded: a node that sends its ID, with members named by address', async () => {
     const script = {
       [raft]: answerOf('01-configuration, standbyNoForwarding', raft),
       'sys/health': answerOf('02-probes-healthy, standby', 'sys/health'),
@@ -91,17 +91,17 @@ describe('a view', () => {
   });
 
   test.each([
-    ['a removed active node, which goes on saying that it is active', '14-remove-active-via-standby, oldActive'],
+    ['a removed active node that still claims to be active', '14-remove-active-via-standby, oldActive'],
     ['a removed node on its old data', '10-removed-restarts-old-data, after60s'],
-    ['a removed standby that lives', '12-remove-live-standby-healthy, removedNode'],
-  ])('as recorded: %s follows nobody, or is no member', async (_, name) => {
+    ['a removed standby that still runs', '12-remove-live-standby-healthy, removedNode'],
+  ])('as recorded: %s has no leader, or is not a member', async (_, name) => {
     const result = await read({ [raft]: answerOf(name, raft), 'sys/health': answerOf(name, 'sys/health') });
     const view = result.kind === 'view' ? result.view : undefined;
     expect(view).toMatchObject({ role: 'Follower', leaderId: null, leaderContact: null });
   });
 });
 
-describe('a node that does not name itself', () => {
+describe('a node that does not send its ID', () => {
   const sanitized = 'sys/config/state/sanitized';
   const idOf = async (cluster_addr: string, addresses: readonly string[], pod = 'openbao-1') => {
     const servers = addresses.map((address, n) => ({ node_id: `id${n}`, address, leader: n === 0, voter: true }));
@@ -117,7 +117,7 @@ describe('a node that does not name itself', () => {
     ['https://openbao-2.openbao-internal:443', 'openbao-2.openbao-internal:443'],
     ['https://openbao-2.openbao-internal', 'openbao-2.openbao-internal'],
     ['https://[fd00::7]:8201', '[fd00::7]:8201'],
-  ])('is the member with its cluster address %s, whichever pod was asked', async (own, address) =>
+  ])('is the member with its cluster address %s, whichever pod was queried', async (own, address) =>
     expect(await idOf(own, [...chart.slice(0, 2), address])).toBe('id2'),
   );
 
@@ -130,11 +130,11 @@ describe('a node that does not name itself', () => {
     expect(await idOf(own, ['10.0.0.5:8201', '10.0.0.70:8201', '10.0.0.7:8201'])).toBe('id2');
   });
 
-  test('is the member named after its pod if no address tells', async () =>
+  test('is the member named after its pod if no address matches', async () =>
     expect(await idOf('', ['a.example:8201', 'b.example:8201'], 'id1')).toBe('id1'));
 
   test.each([
-    ['its cluster address is no member’s', 'https://openbao-4.openbao-internal:8201', chart],
+    ['its cluster address matches no member', 'https://openbao-4.openbao-internal:8201', chart],
     ['no member is at its pod', '', ['openbao-10.openbao-internal:8201']],
     ['two members may be at its pod', '', [...chart, 'openbao-1.elsewhere:8201']],
   ])('is not guessed if %s', async (_, own, addresses) =>
@@ -160,7 +160,7 @@ describe('a sign of life', () => {
     ]);
   });
 
-  test('is not whether a member is well: one that lags lives, and what cannot be read proves nothing', async () => {
+  test('ignores health: a lagging member is live, and an unreadable duration proves nothing', async () => {
     const lagging = { healthy: false, last_contact: '4.2s' };
     const servers = { 'openbao-1': lagging, 'openbao-2': { last_contact: 'long ago' } };
     expect(await closely({ [path]: answered(200, { data: { servers } }) })).toEqual([
@@ -212,7 +212,7 @@ describe('no view', () => {
       /disable_standby_reads is off\. For Vault, set spec\.store\.type to Vault$/,
     ],
     [
-      'its policy is too small',
+      'its policy lacks a path',
       { [raft]: answerOf('30b-auth-without-forwarding, active withoutPermission', raft) },
       'forbidden',
       /permission denied\. Add the paths/,
@@ -224,7 +224,7 @@ describe('no view', () => {
       /invalid lease ID. Use a renewable token/,
     ],
     [
-      'it wants TLS',
+      'it requires TLS',
       { 'sys/health': answerOf('31-https, plainHttp', raft) },
       'invalid',
       /HTTPS server\. Check spec\.admin\.scheme$/,
@@ -242,9 +242,9 @@ describe('no view', () => {
       'sealed',
       /^OpenBao is sealed/,
     ],
-    ['a proxy gets no sense out of it', { 'sys/health': answered(502, '') }, 'unreachable', /^HTTP 502$/],
-    ['a proxy waited for too long', { 'sys/health': answered(504, '') }, 'unreachable', /^HTTP 504$/],
-    ['the port is another’s', { 'sys/health': answered(404, '') }, 'invalid', /check spec\.admin\.port$/],
+    ['a proxy gets an invalid response', { 'sys/health': answered(502, '') }, 'unreachable', /^HTTP 502$/],
+    ['a proxy times out', { 'sys/health': answered(504, '') }, 'unreachable', /^HTTP 504$/],
+    ['the port belongs to another program', { 'sys/health': answered(404, '') }, 'invalid', /check spec\.admin\.port$/],
     ['it hangs', { 'sys/health': new HttpError('timeout', 'late') }, 'timeout', /^late$/],
     [
       'a write fails for no reason of its own',
@@ -267,13 +267,13 @@ describe('no view', () => {
   test('when OpenBao is not initialized', async () =>
     expect(await read({ 'sys/health': answered(501, '') })).toMatchObject({ kind: 'notClustered' }));
 
-  test('when no header carries the token, which is not sent', async () => {
+  test('when the token is not a valid header value, and it is not sent', async () => {
     const node = nodeOf({}, { token: 'to\nken' });
     expect(await driver.read(node)).toMatchObject({ failure: 'unauthorized' });
     expect(node.http.sent).toEqual([]);
   });
 
-  test('and no token that the answer repeats', async () =>
+  test('and a token that the response echoes is redacted', async () =>
     expect(await read({ 'sys/health': answered(418, 'a token is token') })).toMatchObject({
       message: expect.stringMatching(/^HTTP 418: a \*\*\* is \*\*\*\./),
     }));
@@ -284,7 +284,7 @@ function twice(): HttpResponse {
   return listing([server, { ...server, address: 'openbao-1:8201' }]);
 }
 
-test('any bytes and any JSON give a result, and no view', async () => {
+test('arbitrary bytes and JSON yield a failed read', async () => {
   const anything = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 100, max: 599 }), anything, async (status, body) => {

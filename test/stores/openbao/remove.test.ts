@@ -37,7 +37,7 @@ const recorded: readonly [string, RemovalResponse['kind']][] = [
 ];
 const removals = recordings.filter(({ path }) => path === `/v1/${removal}`);
 
-describe('what OpenBao answered', () => {
+describe('OpenBao’s recorded responses', () => {
   test.each(removals.map((each) => [each.name, each] as const))('%s', (name, { status, answer }) => {
     const kind = status === 204 ? 'removed' : recorded.find(([start]) => name.startsWith(start))?.[1];
     expect(classifyRemoval(answer, node)).toMatchObject({ kind });
@@ -50,12 +50,12 @@ describe('what OpenBao answered', () => {
   });
 });
 
-test('a 404 of its own says that there is nothing to remove with', () => {
+test('a 404 from OpenBao means that removal is unsupported', () => {
   expect(classifyRemoval(answered(404, { errors: ['no handler'] }), node)).toEqual({ kind: 'unsupported' });
   expect(classifyRemoval(answered(404, 'not here'), node)).toMatchObject({ kind: 'unknown' });
 });
 
-test('a refusal that is not OpenBao’s, or that is unknown, is an unknown outcome', () => {
+test('an error that is unknown or not from OpenBao is an unknown outcome', () => {
   const body = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.constant({ errors: ['not leader'] }));
   fc.assert(
     fc.property(fc.constantFrom(200, 202, 500, 502, 503), body, (status, each) => {
@@ -65,7 +65,7 @@ test('a refusal that is not OpenBao’s, or that is unknown, is an unknown outco
   );
 });
 
-test('a member is removed by the node that is asked, or by nobody', async () => {
+test('a removal is never forwarded', async () => {
   const asked = nodeOf({ [removal]: answered(204, '') });
   expect(await driver.remove(asked, 'openbao-3', () => true)).toEqual({ kind: 'removed' });
   expect(asked.http.sent).toMatchObject([
@@ -78,13 +78,13 @@ test('a member is removed by the node that is asked, or by nobody', async () => 
   ]);
 });
 
-test.each(['', 'openbao-\ud800'])('%j is no id of OpenBao: nothing is sent', async (id) => {
+test.each(['', 'openbao-\ud800'])('sends nothing for the invalid ID %j', async (id) => {
   const asked = nodeOf();
   expect(await driver.remove(asked, id, () => true)).toMatchObject({ kind: 'rejected' });
   expect(asked.http.sent).toEqual([]);
 });
 
-test('nothing is sent too late, nor with a token that no header carries', async () => {
+test('sends nothing after the fence has closed, or with a token that is not a valid header value', async () => {
   const [late, broken] = [nodeOf(), nodeOf({}, { token: 'to\nken' })];
   expect(await driver.remove(late, 'openbao-3', () => false)).toEqual({ kind: 'notSent', why: 'tooLate' });
   expect(await driver.remove(broken, 'openbao-3', () => true)).toEqual({ kind: 'unauthorized' });
@@ -92,7 +92,7 @@ test('nothing is sent too late, nor with a token that no header carries', async 
   expect([...late.http.sent, ...broken.http.sent]).toEqual([]);
 });
 
-test('no answer is an unknown outcome, and nothing is sent again', async () => {
+test('a missing response is an unknown outcome, and is not retried', async () => {
   const asked = nodeOf({ [removal]: new HttpError('timeout', 'late') });
   expect(await driver.remove(asked, 'openbao-3', () => true)).toEqual({ kind: 'unknown', message: 'late' });
   expect(asked.http.sent).toHaveLength(1);
@@ -113,7 +113,7 @@ test.each([
   expect(asked.http.sent).toMatchObject([{ signal, body: `{"paths":["${removal}"]}` }]);
 });
 
-test('a store without tokens is asked without one', async () => {
+test('sends no token header without a token', async () => {
   const { token: _, ...open } = nodeOf({ [question]: answered(200, { capabilities: ['root'] }) });
   expect(await driver.mayRemove(open)).toEqual({ kind: 'allowed' });
   expect(open.http.sent[0]?.headers).not.toHaveProperty('x-vault-token');

@@ -19,7 +19,7 @@ async function readingOf(ordinal: number, time: number, script: Script): Promise
   return { pod, podUid, queriedAt: time, respondedAt: time + 1, result };
 }
 
-test('without terms and contacts the rule still finds a leader, its quorum, and the proof', async () => {
+test('the leader, quorum and commit proof are derived without terms and contact times', async () => {
   const readings = [
     await readingOf(0, 0, {}),
     await readingOf(1, 2, { ...standby, 'sys/leader 1': at(38), 'sys/leader': at(39) }),

@@ -9,7 +9,7 @@ import { recordings } from './recordings.ts';
 
 const driver = createRqliteDriver();
 
-test('a member is removed by the one field that rqlite takes, by a node that passes nothing on', async () => {
+test('a removal sends the ID in the field that rqlite reads, with forwarding disabled', async () => {
   const node = nodeOf(() => own(200), { session });
   expect(await driver.remove(node, 'rqlite-3', () => true)).toEqual({ kind: 'removed' });
   expect(node.http.sent).toEqual([
@@ -25,25 +25,25 @@ test('a member is removed by the one field that rqlite takes, by a node that pas
   ]);
 });
 
-test.each(['', 'rqlite-\ud800'])('%j is no id of rqlite: nothing is sent', async (id) => {
+test.each(['', 'rqlite-\ud800'])('sends nothing for the invalid ID %j', async (id) => {
   const node = nodeOf();
   expect(await driver.remove(node, id, () => true)).toMatchObject({ kind: 'rejected' });
   expect(node.http.sent).toEqual([]);
 });
 
-test('nothing is sent too late', async () => {
+test('sends nothing after the fence has closed', async () => {
   const node = nodeOf();
   expect(await driver.remove(node, 'rqlite-3', () => false)).toEqual({ kind: 'notSent', why: 'tooLate' });
   expect(node.http.sent).toEqual([]);
 });
 
-test('no answer is an unknown outcome, and nothing is sent again', async () => {
+test('a missing response is an unknown outcome, and is not retried', async () => {
   const node = nodeOf(() => new HttpError('timeout', 'late'));
   expect(await driver.remove(node, 'rqlite-3', () => true)).toEqual({ kind: 'unknown', message: 'late' });
   expect(node.http.sent).toHaveLength(1);
 });
 
-test('what is asked is given up with the round', async () => {
+test('requests are cancelled with the poll', async () => {
   const { signal } = new AbortController();
   const node = nodeOf(() => own(405), { signal });
   await driver.mayRemove(node);
@@ -72,8 +72,8 @@ test.each(users)('whether the recorded user "%s" may remove: %s', async (user, k
 });
 
 test.each([
-  ['nobody answers', new HttpError('timeout', 'late'), 'late'],
-  ['a proxy does', answered(405, 'no'), 'HTTP 405: no'],
-])('it stays open while %s', async (_, answer, message) =>
+  ['rqlite does not respond', new HttpError('timeout', 'late'), 'late'],
+  ['a proxy responds', answered(405, 'no'), 'HTTP 405: no'],
+])('the removal permission is unknown if %s', async (_, answer, message) =>
   expect(await driver.mayRemove(nodeOf(() => answer))).toEqual({ kind: 'unknown', message }),
 );

@@ -98,12 +98,12 @@ describe('a view', () => {
     expect(await read(recordingOf(name).answer)).toMatchObject({ kind: 'view', view }),
   );
 
-  test('each recorded status but that of a closed store is one of those', () => {
+  test('those cover every recorded status except that of a closed store', () => {
     const open = recordings.filter(({ path, status, body }) => path === statusPath && status === 200 && isOpen(body));
     expect(open.map(({ name }) => name).toSorted()).toEqual(seen.map(([name]) => name).toSorted());
   });
 
-  test('of a node that has yet to join lists nobody', async () =>
+  test('of a node that has not joined yet lists no members', async () =>
     expect(await read(own(200, { ...store, nodes: [] }))).toMatchObject({ view: { configuration: [] } }));
 });
 
@@ -119,7 +119,7 @@ describe('a sign of life', () => {
     return { result: await driver.read(node, true), paths: node.http.paths };
   };
 
-  test('is that the leader reaches a member; that it does not says nothing', async () => {
+  test('is that the leader reaches a member, while an unreachable one proves nothing', async () => {
     const { result, paths } = await closely(leader, reachable.answer);
     expect(reachable.body).toMatchObject({ nodes: { length: 5, 4: { id: 'rqlite-4', reachable: false } } });
     const reached = ['rqlite-1', 'rqlite-2', 'rqlite-3'].map((id) => [id, { isConnected: true }] as const);
@@ -140,10 +140,10 @@ describe('a sign of life', () => {
     expect(await driver.read(node, true)).toMatchObject({ view: { role: 'Follower' } });
   });
 
-  test('is asked of the leader alone', async () =>
+  test('is read only from the leader', async () =>
     expect((await closely(store, reachable.answer)).paths).toEqual([statusPath]));
 
-  test('costs nothing when nobody wants it', async () => {
+  test('costs no request without withLiveness', async () => {
     const node = nodeOf(() => own(200, leader));
     await driver.read(node);
     expect(node.http.paths).toEqual([statusPath]);
@@ -158,10 +158,10 @@ describe('a sign of life', () => {
     expect((await closely(leader, answered(404, ''))).result).not.toHaveProperty('view.recordsError'));
 
   test.each([
-    ['a refusal', own(503, 'store nodes: store not open')],
+    ['an error response', own(503, 'store nodes: store not open')],
     ['an unreadable response', own(200, '<html>')],
     ['silence', new HttpError('timeout', 'late')],
-  ])('is unknown by %s, and the view stands', async (_, answer) =>
+  ])('is unknown after %s, and the view is kept', async (_, answer) =>
     expect((await closely(leader, answer)).result).toMatchObject({
       view: { role: 'Leader', records: new Map(), recordsError: expect.stringMatching(/^GET \/nodes failed: /) },
     }),
@@ -174,17 +174,22 @@ describe('no view', () => {
   const plain = recordingOf('31-https, plainHttpToHttpsPort').answer;
   test.each<[string, HttpResponse | Error, string, RegExp]>([
     ['it is starting', closed, 'unreachable', /^rqlite is still starting/],
-    ['a user is wanted', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef$/],
-    ['it wants TLS', plain, 'invalid', /server\. Set spec\.admin\.scheme to HTTPS$/],
+    ['authentication is required', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef$/],
+    ['it requires TLS', plain, 'invalid', /server\. Set spec\.admin\.scheme to HTTPS$/],
     ['it refuses for another reason', own(400, 'no'), 'invalid', /^HTTP 400: no$/],
-    ['it is about to end', own(500, 'store stats: raft is already shutdown\n'), 'unreachable', /raft is already/],
+    ['it is shutting down', own(500, 'store stats: raft is already shutdown\n'), 'unreachable', /raft is already/],
     ['another program fails', answered(500, 'oops'), 'invalid', /^HTTP 500: oops$/],
-    ['a proxy finds nobody', answered(503, '<html>no healthy upstream'), 'unreachable', /a proxy in front of rqlite$/],
-    ['a proxy gets no sense out of it', answered(502, ''), 'unreachable', /^HTTP 502\. /],
-    ['a proxy waited for too long', answered(504, ''), 'unreachable', /^HTTP 504\. /],
-    ['the port is another’s', answered(404, 'not here'), 'invalid', /check spec\.admin\.port$/],
+    [
+      'a proxy has no upstream',
+      answered(503, '<html>no healthy upstream'),
+      'unreachable',
+      /a proxy in front of rqlite$/,
+    ],
+    ['a proxy gets an invalid response', answered(502, ''), 'unreachable', /^HTTP 502\. /],
+    ['a proxy times out', answered(504, ''), 'unreachable', /^HTTP 504\. /],
+    ['the port belongs to another program', answered(404, 'not here'), 'invalid', /check spec\.admin\.port$/],
     ['it hangs', new HttpError('timeout', 'no answer in time'), 'timeout', /^no answer in time$/],
-    ['it wants a client certificate', new HttpError('tls', 'certificate required'), 'tls', /^certificate required$/],
+    ['it requires a client certificate', new HttpError('tls', 'certificate required'), 'tls', /^certificate required$/],
     ['it is another program', answered(200, '<html>'), 'invalid', /not valid UTF-8 JSON/],
   ])('when %s', async (_, answer, failure, message) =>
     expect(await read(answer)).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
@@ -196,7 +201,7 @@ describe('no view', () => {
       message: expect.stringMatching(/^HTTP 401\. Check that the rqlite user has .* the status permission$/),
     }));
 
-  test('and no secret that the answer repeats', async () => {
+  test('and secrets that the response echoes are redacted', async () => {
     const pair = Buffer.from('operator:pass word').toString('base64');
     const result = await read(own(400, `Basic ${pair}, pass word`), { session });
     expect(result).toMatchObject({ message: 'HTTP 400: Basic ***, ***' });
@@ -207,13 +212,13 @@ describe('no view', () => {
     ['an address twice', { nodes: [nodes[0], { ...nodes[1], addr: nodes[0]?.addr }] }, /an address twice/],
     ['no voter', { nodes: [nodes[2]] }, /nodes has no voter/],
     ['an unknown suffrage', { nodes: [{ ...nodes[0], suffrage: 'witness' }] }, /suffrage/],
-    ['no name of its own', { node_id: '' }, /node_id/],
-    ['a leader that hears from a leader', { raft: { ...raft, state: 'Leader' } }, /disagree on the role/],
-    ['a follower that hears from nobody but itself', { raft: { ...raft, last_contact: 0 } }, /disagree on the role/],
-    ['a contact that is no duration', { raft: { ...raft, last_contact: 'soon' } }, /not a Go duration/],
+    ['no node ID', { node_id: '' }, /node_id/],
+    ['a leader with a follower’s last contact', { raft: { ...raft, state: 'Leader' } }, /disagree on the role/],
+    ['a follower with a leader’s last contact', { raft: { ...raft, last_contact: 0 } }, /disagree on the role/],
+    ['a contact that is not a duration', { raft: { ...raft, last_contact: 'soon' } }, /not a Go duration/],
     ['a term as text', { raft: { ...raft, term: '7' } }, /raft\.term/],
-    ['an index beyond what JSON carries', { raft: { ...raft, commit_index: 2 ** 53 } }, /raft\.commit_index/],
-    ['a store that is closed, and more', { open: false, node_id: 1 }, /node_id/],
+    ['an index above 2^53', { raft: { ...raft, commit_index: 2 ** 53 } }, /raft\.commit_index/],
+    ['a closed store with other fields', { open: false, node_id: 1 }, /node_id/],
   ])('of %s', async (_, given, message) =>
     expect(await read(own(200, { ...store, ...given }))).toEqual({
       kind: 'failed',
@@ -224,7 +229,7 @@ describe('no view', () => {
 });
 
 describe('properties', () => {
-  test('any bytes and any JSON give a result, and no view', async () => {
+  test('arbitrary bytes and JSON yield a failed read', async () => {
     const anything = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 100, max: 599 }), anything, async (code, body) => {
@@ -234,7 +239,7 @@ describe('properties', () => {
     );
   });
 
-  test('a view with anything in one place gives a result', async () =>
+  test('a response with an arbitrary value in one field never throws', async () =>
     fc.assert(
       fc.asyncProperty(fc.nat(40), fc.jsonValue(), async (at, value) => {
         let place = 0;
@@ -244,7 +249,7 @@ describe('properties', () => {
       { numRuns: 500, seed: 1 },
     ));
 
-  test('whom the leader does not say that it reaches has no record', async () => {
+  test('only members that the leader reports as reachable have a record', async () => {
     const entry = fc.record({ id: fc.constantFrom('rqlite-0', 'rqlite-1', 'rqlite-2'), reachable: fc.jsonValue() });
     await fc.assert(
       fc.asyncProperty(fc.array(entry), async (entries) => {

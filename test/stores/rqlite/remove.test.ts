@@ -62,7 +62,7 @@ const recorded: readonly [string, RemovalResponse['kind']][] = [
 ];
 const removals = recordings.filter(({ method, path }) => method === 'DELETE' && path.startsWith('/remove'));
 
-describe('what rqlite answered', () => {
+describe('rqlite’s recorded responses', () => {
   test.each(removals.map((each) => [each.name, each] as const))('%s', (name, { answer }) => {
     const kind = recorded.find(([start]) => name.startsWith(start))?.[1];
     expect(classifyRemoval(answer, node)).toMatchObject({ kind });
@@ -74,28 +74,28 @@ describe('what rqlite answered', () => {
   });
 });
 
-describe('what only looks like it is an unknown outcome', () => {
+describe('similar responses are an unknown outcome', () => {
   test.each([
-    ['an empty success of somebody else', answered(200, '')],
+    ['an empty success from another server', answered(200, '')],
     ['a success with a page', own(200, '<html>login</html>')],
     ['a redirect of a proxy', answered(301, '')],
     ['a 400 of a proxy', answered(400, '')],
     ['a 401 of a proxy', answered(401, '')],
     ['a 404 of a proxy', answered(404, '')],
-    ['the words of a proxy', answered(503, 'leader not found\n')],
-    ['the words in longer text', own(500, 'leader address: leader not found\n')],
-    ['a removal that was passed on to nobody', own(500, 'not leader\n')],
+    ['the same message from a proxy', answered(503, 'leader not found\n')],
+    ['the message inside longer text', own(500, 'leader address: leader not found\n')],
+    ['a removal that could not be forwarded', own(500, 'not leader\n')],
     ['a transfer of leadership', own(500, 'leadership transfer in progress\n')],
     ['an empty 204', own(204)],
     ['another redirect', own(307)],
   ])('%s', (_, answer) => expect(classifyRemoval(answer, node)).toMatchObject({ kind: 'unknown' }));
 });
 
-test.each([404, 405])('%d says that there is nothing to remove with', (status) =>
+test.each([404, 405])('%d means that removal is unsupported', (status) =>
   expect(classifyRemoval(own(status), node)).toEqual({ kind: 'unsupported' }),
 );
 
-test('whatever rqlite has not marked is no removal', () => {
+test('a response without rqlite’s header never counts as a removal', () => {
   const body = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
   fc.assert(
     fc.property(fc.integer({ min: 100, max: 599 }), body, (status, each) => {
@@ -105,7 +105,7 @@ test('whatever rqlite has not marked is no removal', () => {
   );
 });
 
-test('a body of any kind is no success, nor a server error that nothing came of', () => {
+test('an arbitrary body makes both a 200 and a server error an unknown outcome', () => {
   const body = fc.oneof(fc.uint8Array({ minLength: 1 }), fc.string({ minLength: 1 }), fc.json());
   fc.assert(
     fc.property(fc.constantFrom(200, 500, 503), body, (status, each) => {

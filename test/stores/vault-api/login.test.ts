@@ -44,7 +44,7 @@ test.each(storeTypes)('the driver of %s has a login if the table of stores says 
 describe.each(stores.Vault.versions.recordings)('Vault %s', (version) => {
   const recorded = recordedBy(version);
 
-  test('only the active node says that it is, and is asked without a token', async () => {
+  test('isActive is true only for the active node, and sends no token', async () => {
     const node = nodeWith(recorded('active health'));
     expect(await login.isActive(node)).toBe(true);
     expect(JSON.stringify(node.http.sent)).not.toContain('old-token');
@@ -136,7 +136,7 @@ test.each([
   ['an error', answered(403, { errors: [`bad JWT ${jwt}`] })],
   ['a page of a proxy', answered(502, `<p>${jwt}</p>`)],
   [
-    'a token that is no header value',
+    'a token that is not a valid header value',
     answered(200, { auth: { client_token: `${jwt}\n`, lease_duration: 1, renewable: true } }),
   ],
   ['a response without a token', answered(200, { auth: jwt })],

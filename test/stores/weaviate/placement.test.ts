@@ -50,7 +50,7 @@ test.each([[[]], [null]])('finds no shards without collections: %j', async (clas
   }),
 );
 
-test('sends the API key to the REST API only, and asks for consistent reads', async () => {
+test('sends the API key to the REST API only, and requests consistent reads', async () => {
   const { leader, restApi } = await read({}, 'key');
   expect(leader.http.sent).toMatchObject([{ headers: { authorization: expect.stringMatching(/^Basic /) } }]);
   expect(restApi.http.sent.map(({ headers }) => headers)).toEqual(

@@ -72,17 +72,17 @@ describe('a view', () => {
     expect(await read(recordingOf(name).answer)).toMatchObject({ kind: 'view', view }),
   );
 
-  test('each recorded one is one of those', () => {
+  test('those cover every recording', () => {
     const views = recordings.filter((each) => each.path === path && each.status === 200);
     expect(views.map(({ name }) => name).toSorted()).toEqual(seen.map(([name]) => name).toSorted());
   });
 
-  test.each([[[]], [null]])('of a node that has yet to join lists nobody: %j', async (latestConfiguration) => {
+  test.each([[[]], [null]])('of a node that has not joined yet lists no members: %j', async (latestConfiguration) => {
     const alone = { ...statistics, raft: { ...raft, latestConfiguration } };
     expect(await read(answered(200, alone))).toMatchObject({ view: { configuration: [] } });
   });
 
-  test('is asked of each node itself, with the password', async () => {
+  test('is read from each node directly, with the password', async () => {
     const node = nodeOf(() => answered(200, statistics), { session });
     await driver.read(node, true);
     expect(node.http.sent).toMatchObject([
@@ -108,12 +108,12 @@ describe('no view', () => {
   const { raft: _, ...starting } = statistics;
   test.each<[string, HttpResponse | Error, string, RegExp]>([
     ['it is starting', answered(200, starting), 'unreachable', /^Weaviate is starting/],
-    ['a user is wanted', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef/],
+    ['authentication is required', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef/],
     ['it fails', answered(500, 'oops'), 'unreachable', /^HTTP 500: oops$/],
-    ['a proxy finds nobody', answered(503, 'no healthy upstream'), 'unreachable', /^HTTP 503: no healthy/],
-    ['a proxy gets no sense out of it', answered(502, ''), 'unreachable', /^HTTP 502$/],
-    ['a proxy waited for too long', answered(504, ''), 'unreachable', /^HTTP 504$/],
-    ['it is the port of its users', answered(404, { code: 404 }), 'invalid', /CLUSTER_DATA_BIND_PORT$/],
+    ['a proxy has no upstream', answered(503, 'no healthy upstream'), 'unreachable', /^HTTP 503: no healthy/],
+    ['a proxy gets an invalid response', answered(502, ''), 'unreachable', /^HTTP 502$/],
+    ['a proxy times out', answered(504, ''), 'unreachable', /^HTTP 504$/],
+    ['it is the client port', answered(404, { code: 404 }), 'invalid', /CLUSTER_DATA_BIND_PORT$/],
     ['it hangs', new HttpError('timeout', 'no answer in time'), 'timeout', /^no answer in time$/],
     ['it is another program', answered(200, '<html>'), 'invalid', /not valid UTF-8 JSON/],
   ])('when %s', async (_what, answer, failure, message) =>
@@ -136,9 +136,9 @@ describe('no view', () => {
     ['no voter', { latestConfiguration: [members[1]] }, /has no voter/],
     ['an unknown suffrage', { latestConfiguration: [{ ...members[0], suffrage: 3 }] }, /suffrage/],
     ['a suffrage in words', { latestConfiguration: [{ ...members[0], suffrage: 'Voter' }] }, /suffrage/],
-    ['a leader that hears from a leader', { state: 'Leader' }, /disagree on the role/],
-    ['a follower that hears from nobody but itself', { lastContact: '0' }, /disagree on the role/],
-    ['a contact that is no duration', { lastContact: 'soon' }, /raft\.lastContact is not a Go duration/],
+    ['a leader with a follower’s last contact', { state: 'Leader' }, /disagree on the role/],
+    ['a follower with a leader’s last contact', { lastContact: '0' }, /disagree on the role/],
+    ['a contact that is not a duration', { lastContact: 'soon' }, /raft\.lastContact is not a Go duration/],
     ['a term as a number', { term: 7 }, /raft\.term/],
     ['an index beyond 64 bits', { commitIndex: String(2n ** 64n) }, /raft\.commitIndex/],
   ])('of %s', async (_what, given, message) =>
@@ -149,7 +149,7 @@ describe('no view', () => {
     }),
   );
 
-  test('of any bytes and any JSON', async () => {
+  test('of arbitrary bytes and JSON', async () => {
     const anything = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 100, max: 599 }), anything, async (code, body) => {

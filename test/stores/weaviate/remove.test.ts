@@ -35,7 +35,7 @@ const recorded: readonly [string, RemovalResponse['kind']][] = [
 ];
 const removals = recordings.filter((each) => each.path === path);
 
-describe('what Weaviate answered', () => {
+describe('Weaviate’s recorded responses', () => {
   test.each(removals.map((each) => [each.name, each] as const))('%s', (name, { answer }) => {
     const kind = recorded.find(([start]) => name.startsWith(start))?.[1];
     expect(classifyRemoval(answer, node)).toMatchObject({ kind });
@@ -48,13 +48,13 @@ describe('what Weaviate answered', () => {
 });
 
 test.each<[string, number, unknown, RemovalResponse['kind']]>([
-  ['with its cluster API’s password, should it ask for one', 401, '', 'unauthorized'],
+  ['whose cluster API requires a password', 401, '', 'unauthorized'],
   ['that reports to Sentry', 404, '404 page not found\n', 'unsupported'],
   ['behind a proxy that knows no such page', 404, '<html>', 'unknown'],
   ['behind a proxy that refuses', 400, '', 'unknown'],
-  ['behind one that answers for it', 200, '<html>login</html>', 'unknown'],
+  ['behind a proxy that responds in its place', 200, '<html>login</html>', 'unknown'],
   [
-    'whose words are part of longer ones',
+    'whose message is part of a longer one',
     500,
     'node failed to leave cluster: rpc error: leader not found\n',
     'unknown',
@@ -63,7 +63,7 @@ test.each<[string, number, unknown, RemovalResponse['kind']]>([
   expect(classifyRemoval(answered(status, body), node)).toMatchObject({ kind }),
 );
 
-test('an answer of any other kind is an unknown outcome', () => {
+test('any other response is an unknown outcome', () => {
   const body = fc.oneof(fc.uint8Array({ minLength: 1 }), fc.string({ minLength: 1 }), fc.json());
   fc.assert(
     fc.property(fc.constantFrom(200, 202, 301, 400, 404, 500, 502, 503), body, (status, each) => {
@@ -73,25 +73,25 @@ test('an answer of any other kind is an unknown outcome', () => {
   );
 });
 
-test('a member is removed by the one field that Weaviate takes', async () => {
+test('a removal sends the ID in the field that Weaviate reads', async () => {
   const asked = nodeOf(() => answered(200, ''), { session });
   expect(await driver.remove(asked, 'weaviate-3', () => true)).toEqual({ kind: 'removed' });
   expect(asked.http.sent).toMatchObject([{ method: 'POST', path, body: '{"node":"weaviate-3"}' }]);
 });
 
-test.each(['', 'weaviate-\ud800'])('%j is no id of Weaviate: nothing is sent', async (id) => {
+test.each(['', 'weaviate-\ud800'])('sends nothing for the invalid ID %j', async (id) => {
   const asked = nodeOf();
   expect(await driver.remove(asked, id, () => true)).toMatchObject({ kind: 'rejected' });
   expect(asked.http.sent).toEqual([]);
 });
 
-test('nothing is sent too late', async () => {
+test('sends nothing after the fence has closed', async () => {
   const late = nodeOf();
   expect(await driver.remove(late, 'weaviate-3', () => false)).toEqual({ kind: 'notSent', why: 'tooLate' });
   expect(late.http.sent).toEqual([]);
 });
 
-test('no answer is an unknown outcome, and nothing is sent again', async () => {
+test('a missing response is an unknown outcome, and is not retried', async () => {
   const asked = nodeOf(() => new HttpError('timeout', 'late'));
   expect(await driver.remove(asked, 'weaviate-3', () => true)).toEqual({ kind: 'unknown', message: 'late' });
   expect(asked.http.sent).toHaveLength(1);
@@ -104,14 +104,14 @@ test.each([
   ['unknown', answered(400, 'Bad Request')],
   ['unknown', answered(200, '')],
   ['unknown', new HttpError('timeout', 'late')],
-])('whether it can remove members is asked by a removal of nobody: %s', async (kind, answer) => {
+])('mayRemove sends a removal without a body: %s', async (kind, answer) => {
   const asked = nodeOf(() => answer);
   expect(await driver.mayRemove(asked)).toMatchObject({ kind });
   expect(asked.http.sent).toMatchObject([{ method: 'GET', path }]);
   expect(asked.http.sent[0]).not.toHaveProperty('body');
 });
 
-test('where it cannot, the cure is named', () => {
+test('the remedy is named if removal is unsupported', () => {
   const { lacksRemoval } = driver.traits;
   expect(cannotRemoveMessages.unsupported(driver.traits)).toBe(lacksRemoval);
   expect(lacksRemoval).toMatch(/Unset SENTRY_ENABLED/);

@@ -61,17 +61,17 @@ function rowNamed(name: string): Row {
 
 const unknownId = rowNamed('unknown id that never existed');
 
-test('a row holds for a server that keeps to it', async () => {
+test('a row passes for a conforming server', async () => {
   const url = await leaderThat(() => undefined);
   await expect(judgeRow(unknownId, siteOf(url))).resolves.toBeUndefined();
 });
 
-test('a row fails when the answer has another text', async () => {
+test('a row fails when the response has a different text', async () => {
   const url = await leaderThat((method) => (method === 'DELETE' ? { success: true, message: 'done' } : undefined));
   await expect(judgeRow(unknownId, siteOf(url))).resolves.toContain('expected "node removed from cluster"');
 });
 
-test('a row fails when the answer has one key more', async () => {
+test('a row fails when the response has an extra key', async () => {
   const url = await leaderThat((method, path) =>
     method === 'DELETE'
       ? { success: true, message: 'node removed from cluster', node_id: path.split('/').at(-1), version: 2 }
@@ -80,14 +80,14 @@ test('a row fails when the answer has one key more', async () => {
   await expect(judgeRow(unknownId, siteOf(url))).resolves.toContain('Unrecognized key: "version"');
 });
 
-test('a row fails when the status is another one', async () => {
+test('a row fails when the status differs', async () => {
   const url = await leaderThat(() => undefined);
   await expect(judgeRow(rowNamed('the id of the leader that answers'), siteOf(url))).resolves.toContain(
     'wanted 400, got 200',
   );
 });
 
-test('a row fails when a store changes that must not', async () => {
+test('a row fails when state changes that must not change', async () => {
   let asked = 0;
   const url = await leaderThat((method, path) =>
     method === 'GET' && path.endsWith('/nodes') ? { nodes: [{ id: `node-${(asked += 1)}` }] } : undefined,
@@ -95,13 +95,13 @@ test('a row fails when a store changes that must not', async () => {
   await expect(judgeRow(unknownId, siteOf(url))).resolves.toContain('the stores changed from');
 });
 
-test('a row fails when nobody answers', async () => {
+test('a row fails when the server does not respond', async () => {
   const url = await leaderThat(() => undefined);
   server?.close();
   await expect(judgeRow(rowNamed('there is no rate limit'), siteOf(url))).resolves.toContain('wanted 200, got none');
 });
 
-test('what a cluster lacks, and what nobody allowed, is not run', async () => {
+test('rows that the cluster does not support, or that were not allowed, are skipped', async () => {
   const url = await leaderThat(() => undefined);
   const site = await discover([url], undefined, undefined);
   const rows = [rowNamed('no token: 401 for a GET'), rowNamed('a follower:'), rowNamed('routes are case-insensitive')];

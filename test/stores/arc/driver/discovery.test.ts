@@ -20,9 +20,9 @@ const away = new HttpError('refused', 'nothing listens there');
 const removed = { servers: withoutThree, log: 91 };
 const ghostGone = { servers: survivors, log: 91, committed: 90 };
 
-describe('one odd node among four does not keep the ghost from being removed by the leader that three follow', () => {
+describe('with one abnormal node of four, the leader that three follow still removes the dead voter', () => {
   test.each<[string, Answers]>([
-    ['none is odd', {}],
+    ['no abnormal node', {}],
     ['a follower whose log lags', { 'arc-3': node(3, { log: 80 }) }],
     ['a follower that does not show the newest configuration yet', { 'arc-3': node(3, { servers: survivors }) }],
     ['a follower that shows a removal that is not committed', { 'arc-3': node(3, ghostGone) }],
@@ -30,7 +30,7 @@ describe('one odd node among four does not keep the ghost from being removed by 
     ['a follower that knows no leader', { 'arc-3': node(3, { leader: '' }) }],
     ['a candidate whose term climbs', { 'arc-3': node(3, { state: 'Candidate', leader: '', term: 19 }) }],
     [
-      'a removed node that runs on, quietly',
+      'a removed node that keeps running quietly',
       {
         'arc-0': leader(0, removed),
         'arc-1': node(1, removed),
@@ -55,11 +55,11 @@ describe('one odd node among four does not keep the ghost from being removed by 
     ['a pod that hangs', { 'arc-3': hangs }],
     ['a pod that cannot be reached', { 'arc-3': away }],
     ['a pod whose certificate is wrong', { 'arc-3': new HttpError('tls', 'TLS failed') }],
-    ['a pod that takes part in no cluster', { 'arc-3': { enabled: false, mode: 'standalone', reason: '' } }],
-    ['a pod whose answer is cut short', { 'arc-3': JSON.stringify(node(3)).slice(0, -1) }],
-    ['a pod whose answer writes a key twice', { 'arc-3': twice(node(3)) }],
-    ['a pod whose answer is no UTF-8', { 'arc-3': new Uint8Array([0x7b, 0xff, 0x7d]) }],
-    ['a pod whose answer is not to be read', { 'arc-3': node(3, { stats: { commit_index: 90 } }) }],
+    ['a pod that is not clustered', { 'arc-3': { enabled: false, mode: 'standalone', reason: '' } }],
+    ['a pod with a truncated response', { 'arc-3': JSON.stringify(node(3)).slice(0, -1) }],
+    ['a pod with a duplicate key in its response', { 'arc-3': twice(node(3)) }],
+    ['a pod whose response is not UTF-8', { 'arc-3': new Uint8Array([0x7b, 0xff, 0x7d]) }],
+    ['a pod with an unreadable response', { 'arc-3': node(3, { stats: { commit_index: 90 } }) }],
   ])('%s', async (_, answers) =>
     expect(conclusion(await fourPods(answers))).toEqual({ found: 'arc-0 Healthy', removal: 'arc-4 by arc-0' }),
   );
@@ -69,7 +69,7 @@ describe('a new leader is found beside the old one', () => {
   const reign = { leader: 'arc-1', term: 8 };
   const others = { 'arc-1': leader(1, reign), 'arc-2': node(2, reign), 'arc-3': node(3, reign) };
 
-  test('that gave up, with a removal that was never committed', async () => {
+  test('that stepped down with an uncommitted removal', async () => {
     const deposed = node(0, { ...ghostGone, leader: '', contact: '35.301857ms' });
     const world = await fourPods({ 'arc-0': deposed, ...others }, 'arc-1');
     expect(conclusion(world)).toEqual({ found: 'arc-1 Healthy', removal: 'arc-4 by arc-1' });
@@ -81,13 +81,13 @@ describe('a new leader is found beside the old one', () => {
     expect(conclusion(world)).toEqual({ found: 'arc-1 Healthy', removal: 'arc-4 by arc-1' });
   });
 
-  test('that still claims: nothing is done, and in a second it is a second cluster', async () => {
+  test('that still claims to lead: no action is taken, and a second later it counts as a second cluster', async () => {
     const world = await fourPods({ 'arc-0': leader(0, ghostGone), ...others }, 'arc-1');
     expect(conclusion(world)).toEqual({ found: '- SplitBrain', removal: 'none' });
   });
 });
 
-describe('nothing is removed where', () => {
+describe('nothing is removed when', () => {
   const first = { leader: 'arc-0' };
   test.each<[string, Answers, string]>([
     ['two followers lag', { 'arc-2': node(2, { log: 80 }), 'arc-3': node(3, { log: 80 }) }, '- ViewsDisagree'],
@@ -102,7 +102,7 @@ describe('nothing is removed where', () => {
       'arc-0 Healthy',
     ],
     [
-      'only a deposed leader answers',
+      'only a deposed leader responds',
       { ...silent(1, 2, 3), 'arc-0': node(0, { ...ghostGone, leader: '' }) },
       '- AdminUnreachable',
     ],
@@ -113,8 +113,8 @@ describe('nothing is removed where', () => {
       '- SplitBrain',
     ],
     ['a node names another cluster', { 'arc-3': node(3, { clusterName: 'other' }) }, '- SplitBrain'],
-    ['the leader names nobody', { 'arc-0': leader(0, { leader: '' }) }, '- ViewsDisagree'],
-    ['the leader names another', { 'arc-0': leader(0, { leader: 'arc-1' }) }, '- ViewsDisagree'],
+    ['the leader names no leader', { 'arc-0': leader(0, { leader: '' }) }, '- ViewsDisagree'],
+    ['the leader names another leader', { 'arc-0': leader(0, { leader: 'arc-1' }) }, '- ViewsDisagree'],
     ['the leader has an empty configuration', { 'arc-0': leader(0, { servers: [] }) }, '- ViewsDisagree'],
     [
       'the leader is not in its own configuration',
@@ -122,8 +122,8 @@ describe('nothing is removed where', () => {
       '- ViewsDisagree',
     ],
     ['all name a leader that is in no pod', all({ leader: 'arc-9' }), '- AdminUnreachable'],
-    ['all name a leader of no set', all({ leader: 'elsewhere' }), '- LeaderUnmanaged'],
-    ['nobody names a leader', all({ leader: '' }), '- NoLeader'],
+    ['all name a leader outside the StatefulSets', all({ leader: 'elsewhere' }), '- LeaderUnmanaged'],
+    ['no node names a leader', all({ leader: '' }), '- NoLeader'],
     [
       'all have an empty configuration',
       all({ servers: [], leader: '', term: 0, contact: 'never' }),
@@ -131,11 +131,15 @@ describe('nothing is removed where', () => {
     ],
     ['the leader hangs', { 'arc-0': hangs }, '- AdminUnreachable'],
     ['two followers cannot be reached', { 'arc-2': away, 'arc-3': hangs }, '- AdminUnreachable'],
-    ['the leader’s answer writes a key twice', { 'arc-0': twice(leader(0)) }, '- StoreAnswerInvalid'],
-    ['the leader’s answer is cut short', { 'arc-0': JSON.stringify(leader(0)).slice(0, 900) }, '- StoreAnswerInvalid'],
+    ['the leader’s response has a duplicate key', { 'arc-0': twice(leader(0)) }, '- StoreAnswerInvalid'],
+    [
+      'the leader’s response is truncated',
+      { 'arc-0': JSON.stringify(leader(0)).slice(0, 900) },
+      '- StoreAnswerInvalid',
+    ],
     ['the leader’s term is a number', { 'arc-0': leader(0, { stats: { term: 7 } }) }, '- StoreAnswerInvalid'],
     [
-      'the leader changed while it answered',
+      'leadership changed during the leader’s response',
       { 'arc-0': leader(0, { stats: { state: 'Follower' } }) },
       '- StoreAnswerInvalid',
     ],
@@ -149,7 +153,11 @@ describe('nothing is removed where', () => {
       allShowing([...fiveVoters.slice(0, 4), server('4 b')]),
       '- StoreAnswerInvalid',
     ],
-    ['a follower follows somebody else', { 'arc-3': node(3, { ...first, leader: 'arc-2', term: 6 }) }, 'arc-0 Healthy'],
+    [
+      'a follower follows another leader',
+      { 'arc-3': node(3, { ...first, leader: 'arc-2', term: 6 }) },
+      'arc-0 Healthy',
+    ],
   ])('%s', async (_, answers, found) =>
     expect(conclusion(await fourPods(answers))).toEqual({ found, removal: 'none' }),
   );
@@ -170,13 +178,13 @@ describe('generation B (known from Arc’s source only)', () => {
     expect(world.status).toMatchObject({ voters: 3, liveVoters: 3 });
   });
 
-  test('a leader whose two lists of members differ is not believed', async () => {
+  test('a leader whose two member lists differ is not trusted', async () => {
     const contradicting = leader(0, { servers, membership: membership(servers.slice(0, 4)) });
     const world = await fourPods({ 'arc-0': contradicting, ...others });
     expect(conclusion(world)).toEqual({ found: '- StoreAnswerInvalid', removal: 'none' });
   });
 
-  test('a node that is not clustered says so with success false', async () => {
+  test('a node that is not clustered responds with success false', async () => {
     const standalone = { success: false, enabled: false, mode: 'standalone', reason: 'Clustering not enabled' };
     const world = await fourPods({ 'arc-0': leader(0, given), ...others, 'arc-3': standalone });
     expect(conclusion(world)).toEqual({ found: 'arc-0 Healthy', removal: 'arc-4 by arc-0' });

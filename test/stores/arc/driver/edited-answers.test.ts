@@ -40,32 +40,32 @@ const anything = fc.oneof(
   encoded(fc.string({ unit: 'binary' })),
 );
 
-test('every body that is edited here is one that the driver takes', () => {
+test('the driver accepts every body before it is edited', () => {
   expect(bodies.map((body) => classifyRead(answered(200, body)).kind).join()).toBe(
     'view,view,view,view,view,notClustered',
   );
 });
 
-describe('an answer to GET /api/v1/cluster yields no member that is not in it and throws InvalidAnswer alone', () => {
+describe('a response to GET /api/v1/cluster yields only members that it contains, and only InvalidResponse is thrown', () => {
   test('of any bytes', () => fc.assert(fc.property(anything, isFaithful), runs));
   test('with values edited', () => fc.assert(fc.property(encoded(edited(cluster)), isFaithful), runs));
   test('with bytes spliced', () => fc.assert(fc.property(spliced(cluster), isFaithful), runs));
 });
 
-test('an answer to GET /api/v1/cluster that writes any key twice is invalid', () => {
+test('a response to GET /api/v1/cluster with any duplicate key is invalid', () => {
   fc.assert(
     fc.property(cluster, keyTwice, (body, twice) => classifyRead(answered(200, twice(body))).kind === 'failed'),
     runs,
   );
 });
 
-describe('an answer to DELETE is read as nothing that it does not say, and nothing throws', () => {
+describe('a response to DELETE yields only an outcome that it states, and never throws', () => {
   test('of any bytes', () => fc.assert(fc.property(anything, isOutcome), runs));
   test('with values edited', () => fc.assert(fc.property(status, encoded(edited(outcome)), isToTheLetter), runs));
   test('with bytes spliced', () => fc.assert(fc.property(status, spliced(outcome), isToTheLetter), runs));
 });
 
-test('an answer to DELETE that writes any key twice is an unknown outcome', () => {
+test('a response to DELETE with any duplicate key is an unknown outcome', () => {
   fc.assert(
     fc.property(fc.constantFrom(200, 400, 404, 405, 500), outcome, keyTwice, (code, body, twice) => {
       return classifyRemoval(answered(code, twice(body)), id).kind === 'unknown';

@@ -37,11 +37,11 @@ function nodeAt(origin: string, tls: TlsOptions): AdminNode {
   return { http, origin, token, timeout: 5_000 };
 }
 
-describe('a pod is believed and given the token', () => {
+describe('a pod is trusted and receives the token', () => {
   test.each<[string, CertificateOptions, TlsOptions]>([
-    ['when the CA of the spec vouches for its address', {}, {}],
-    ['when the CA of the spec vouches for the server name of the spec', { name }, { serverName: name }],
-    ['when the certificate is for all names of a domain', { name: '*.db.svc' }, { serverName: name }],
+    ['when the spec’s CA signed a certificate for its address', {}, {}],
+    ['when the spec’s CA signed a certificate for the spec’s server name', { name }, { serverName: name }],
+    ['when it has a wildcard certificate', { name: '*.db.svc' }, { serverName: name }],
   ])('%s', async (_, certificate, tls) => {
     const own = selfSigned(certificate);
     const { server, asked } = await arcWith(own);
@@ -53,14 +53,14 @@ describe('a pod is believed and given the token', () => {
   });
 });
 
-describe('a pod is neither believed nor sent anything, the token least of all', () => {
+describe('a pod is not trusted and receives no request or token', () => {
   const own = selfSigned({ name });
   const forAddress = selfSigned();
   const ended = selfSigned({ name, until: '230101' });
   test.each<[string, { key: string; cert: string }, TlsOptions]>([
     ['without a CA', own, { serverName: name }],
     ['with another CA', own, { ca: selfSigned({ name }).cert, serverName: name }],
-    ['with a CA that is none', own, { ca: 'no PEM', serverName: name }],
+    ['with an invalid CA', own, { ca: 'no PEM', serverName: name }],
     ['when its certificate is for a name and none was given', own, { ca: own.cert }],
     ['when its certificate is for another name', own, { ca: own.cert, serverName: 'other.db.svc' }],
     [
@@ -68,7 +68,7 @@ describe('a pod is neither believed nor sent anything, the token least of all', 
       forAddress,
       { ca: forAddress.cert, serverName: name },
     ],
-    ['when its certificate has ended', ended, { ca: ended.cert, serverName: name }],
+    ['when its certificate has expired', ended, { ca: ended.cert, serverName: name }],
   ])('%s', async (_, certificate, tls) => {
     const { server } = await arcWith(certificate);
     const node = nodeAt(server.origin, tls);

@@ -21,7 +21,7 @@ import { withoutRaft } from './controlled/without-raft.ts';
 /** Scenes that any healthy cluster is: everything is found out by asking. */
 export const asked: readonly Scene<Site>[] = [
   {
-    name: 'three voters and a reader, all well',
+    name: 'three healthy voters and a reader',
     cluster: { ids: ['arc-writer-0', 'arc-writer-1', 'arc-writer-2', 'arc-reader-0'], authenticates: true },
     independent: true,
     hasNews: true,

@@ -19,13 +19,13 @@ const withStats = (stats: Readonly<Record<string, z.ZodType>>) => withRaft({ sta
 export const overviewRows: readonly Row[] = [
   {
     section: '1.2',
-    name: 'clustered: the leader answers with exactly these keys',
+    name: 'clustered: the leader responds with exactly these keys',
     request: atLeader('GET', CLUSTER),
     answer: clustered,
   },
   {
     section: '1.2',
-    name: 'clustered: a follower answers with the same keys',
+    name: 'clustered: a follower responds with the same keys',
     needs: ['token', 'followers'],
     request: atFollower('GET', CLUSTER),
     answer: clustered,
@@ -112,7 +112,7 @@ export const overviewRows: readonly Row[] = [
   },
   {
     section: '1.2',
-    name: 'raft.membership is the local view, and says whose',
+    name: 'raft.membership is the local view, and names its node',
     from: 'B',
     needs: ['token', 'followers'],
     request: atFollower('GET', CLUSTER),
@@ -126,7 +126,7 @@ export const overviewRows: readonly Row[] = [
   },
   {
     section: '2',
-    name: 'the leader is the one node that says so, and that a majority names with the same term',
+    name: 'the leader is the only node that claims to lead and that a majority names in the same term',
     request: atLeader('GET', CLUSTER),
     answer: withRaft({ is_leader: z.literal(true), state: z.literal('Leader') }),
     also: async (site, { answer }) => {

@@ -80,7 +80,7 @@ export const reads: readonly Row[] = [
   },
   {
     section: '1.3',
-    name: 'GET /cluster/nodes/:id of nobody: 404',
+    name: 'GET /cluster/nodes/:id for an unknown ID: 404',
     request: atFirst('GET', `${NODES}/${NOBODY}`),
     answer: { status: 404, body: failed('Node not found') },
   },
@@ -92,7 +92,7 @@ export const reads: readonly Row[] = [
   },
   {
     section: '1.3',
-    name: 'GET /cluster/local: the real id of the node that answers',
+    name: 'GET /cluster/local: the real ID of the responding node',
     request: atFirst('GET', `${CLUSTER}/local`),
     answer: ({ generation, ids: [id = ''] }) => ({
       status: 200,

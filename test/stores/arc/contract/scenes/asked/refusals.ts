@@ -11,7 +11,7 @@ const encoded = (id: string): string => id.replaceAll('-', '%2D');
 /** How the id of a live node may be written so that it is the id of nobody. */
 const others = [
   ['routes are case-insensitive, ids are not', (id: string) => id.toUpperCase()],
-  ['the encoded id of a live node is the id of nobody', encoded],
+  ['the encoded ID of a live node is an unknown ID', encoded],
 ] as const;
 
 /** Whatever the id is. */
@@ -53,7 +53,7 @@ export const refusals: readonly Row[] = [
   },
   {
     section: '1.4',
-    name: 'the length is looked at before the leadership',
+    name: 'the ID length is checked before leadership',
     needs: ['token', 'followers'],
     request: atFollower('DELETE', `${NODES}/x${LONGEST}`),
     answer: tooLong,
@@ -75,7 +75,7 @@ export const refusals: readonly Row[] = [
   },
   {
     section: '1.4',
-    name: 'the id of the leader that answers: 400',
+    name: 'the responding leader’s own ID: 400',
     request: async (site) => {
       const to = await site.leader();
       return { to, method: 'DELETE', path: `${NODES}/${to}` };
@@ -85,7 +85,7 @@ export const refusals: readonly Row[] = [
   },
   {
     section: '1.4',
-    name: 'the own id is looked at before the leadership',
+    name: 'the node’s own ID is checked before leadership',
     needs: ['token', 'followers'],
     request: async (site) => {
       const to = await site.follower();
@@ -144,7 +144,7 @@ export const refusals: readonly Row[] = [
   })),
   {
     section: '9',
-    name: 'the encoded id of the leader slips past the self check, as the id of nobody',
+    name: 'the leader’s encoded ID bypasses the self check, as an unknown ID',
     needs: ['token', 'removal'],
     request: async (site) => {
       const to = await site.leader();

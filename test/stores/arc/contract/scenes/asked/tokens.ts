@@ -85,7 +85,7 @@ export const tokens: readonly Row[] = [
   },
   {
     section: '1.1',
-    name: 'the token is looked at before the route: 401 for a route that does not exist',
+    name: 'the token is checked before the route: 401 for a route that does not exist',
     needs: closed,
     request: atFirst('GET', '/api/v1/clusterx', { as: 'nobody' }),
     answer: unauthenticated,
@@ -107,7 +107,7 @@ export const tokens: readonly Row[] = [
   },
   {
     section: '1.1',
-    name: 'the permission is looked at before the id: 403 for the own id, too',
+    name: 'the permission is checked before the ID: 403 for the node’s own ID too',
     needs: ['token', 'reader'],
     request: async (site) => {
       const to = await site.leader();
@@ -125,13 +125,13 @@ export const tokens: readonly Row[] = [
   },
   {
     section: '1.1',
-    name: '/cluster/files answers admin',
+    name: '/cluster/files responds to an admin',
     request: atFirst('GET', `${CLUSTER}/files`),
     answer: { status: 200, body: z.strictObject({ files: z.array(z.unknown()), total: z.int() }) },
   },
   {
     section: '1.1',
-    name: '/cluster/files?limit=1 answers admin with one file, or, before 26.06.2, with all',
+    name: '/cluster/files?limit=1 returns one file to an admin, or all files before 26.06.2',
     request: atFirst('GET', `${CLUSTER}/files?limit=1`),
     answer: { status: 200, body: page },
   },

@@ -32,7 +32,7 @@ export const comebacks: readonly Scene[] = [
     rows: [
       {
         section: '1.4',
-        name: 'removed: a live voter goes like a dead one',
+        name: 'removed: a live voter is removed like a dead one',
         given: async (cluster) => {
           await restart(cluster, [GONE], [NO_SEEDS]);
           await cluster.settle(THREE);
@@ -161,7 +161,7 @@ export const comebacks: readonly Scene[] = [
     rows: [
       {
         section: '5',
-        name: 'writer-0 with an empty disk that is still listed, and a seed answers: the cluster takes it back',
+        name: 'writer-0 has an empty disk and is still listed, and a seed responds: it rejoins',
         given: async (cluster) => {
           await cluster.crash(FIRST);
           cluster.node(FIRST).forget();
@@ -174,7 +174,7 @@ export const comebacks: readonly Scene[] = [
       },
       {
         section: '5',
-        name: 'writer-0 with an empty disk that is not listed, and no seed answers: a second cluster',
+        name: 'writer-0 has an empty disk and is not listed, and no seed responds: a second cluster',
         given: async (cluster) => {
           const to = await cluster.leader([SECOND, GONE]);
           equal('DELETE', (await cluster.ask({ to, method: 'DELETE', path: `${NODES}/${FIRST}` })).status, 200);
@@ -194,7 +194,7 @@ export const comebacks: readonly Scene[] = [
       },
       {
         section: '5',
-        name: 'writer-0 with an empty disk that is not listed, and a seed answers: the cluster takes it in',
+        name: 'writer-0 has an empty disk and is not listed, and a seed responds: it joins',
         given: async (cluster) => {
           await cluster.crash(FIRST);
           cluster.node(FIRST).forget();

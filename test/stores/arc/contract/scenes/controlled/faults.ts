@@ -59,7 +59,7 @@ export const faultsScene: Scene = {
     },
     {
       section: '1.4',
-      name: 'a removal that nobody answers is a removal all the same',
+      name: 'a removal takes effect even without a response',
       given: (cluster) => cluster.faults(LEADER, { delete: 'reset-after-success' }),
       request: atLeader('DELETE', `${NODES}/${FOURTH}`),
       answer: { status: 'none', body: z.string() },

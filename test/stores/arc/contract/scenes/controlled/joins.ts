@@ -23,7 +23,7 @@ const SPACED = 'arc-writer-5';
 
 /** §3, and §1.2 about nodes that are no members. */
 export const joinsScene: Scene = {
-  name: 'three voters as the chart makes them, and nodes that want to join',
+  name: 'three voters configured like the chart, and joining nodes',
   cluster: { ids: THREE },
   rows: [
     {

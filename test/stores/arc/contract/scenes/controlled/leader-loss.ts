@@ -17,7 +17,7 @@ export const leaderLoss: readonly Scene[] = [
     rows: [
       {
         section: '1.2',
-        name: 'leader_id survives the leader until the heartbeat timeout; then nobody, or the next',
+        name: 'leader_id names the dead leader until the heartbeat timeout, then is empty or names the successor',
         given: (cluster) => cluster.crash(OLD),
         request: atNode(SECOND)('GET', CLUSTER),
         answer: clustered,
@@ -33,7 +33,7 @@ export const leaderLoss: readonly Scene[] = [
       },
       {
         section: '9',
-        name: 'leader dies: a new one is elected, the ghost stays a voter',
+        name: 'leader dies: a new one is elected, and the dead one stays a voter',
         given: (cluster) => cluster.leader(SURVIVORS),
         request: atNode(SECOND)('GET', CLUSTER),
         answer: clustered,
@@ -41,7 +41,7 @@ export const leaderLoss: readonly Scene[] = [
       },
       {
         section: '9',
-        name: 'leader dies: DELETE of the ghost works',
+        name: 'leader dies: DELETE of the dead voter works',
         request: async (cluster) => ({
           to: await cluster.leader(SURVIVORS),
           method: 'DELETE',
@@ -58,7 +58,7 @@ export const leaderLoss: readonly Scene[] = [
     rows: [
       {
         section: '1.2',
-        name: 'an old leader that wakes claims to lead, if at all, with its old term; then it follows',
+        name: 'a thawed old leader claims to lead only in its old term, then follows',
         given: freezeUntilReplaced,
         request: atNode(OLD)('GET', CLUSTER),
         answer: clustered,

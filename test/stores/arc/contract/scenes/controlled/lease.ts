@@ -191,7 +191,7 @@ export const leases: readonly Scene[] = [
       },
       {
         section: '9',
-        name: 'the wedge: no leader while the dead one stays away',
+        name: 'the wedge: no leader while the dead one stays down',
         request: atLeader('GET', CLUSTER),
         answer: clustered,
         also: (cluster) => nobodyIsElected(cluster, [LEADER, OTHER]),

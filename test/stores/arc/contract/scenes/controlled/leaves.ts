@@ -50,7 +50,7 @@ const oneByOne: Scene = {
     },
     {
       section: '4',
-      name: 'the ghost of a leader that left can be removed',
+      name: 'a leader that left stays listed and can be removed',
       request: async (cluster) => ({ to: await cluster.leader(REST), method: 'DELETE', path: `${NODES}/${OLD}` }),
       answer: removed(OLD),
       stores: () => ({ observers: REST, configuration: REST, table: 4, registry: REST }),
@@ -70,7 +70,7 @@ const oneByOne: Scene = {
     },
     {
       section: '1.3',
-      name: 'GET /ready: 503 with a reason once it is told to stop, while everything else goes on',
+      name: 'GET /ready: 503 with a reason during shutdown, while other routes still work',
       given: async (cluster) => {
         await cluster.crash(FOURTH);
         await cluster.node(FOURTH).start(['--leave-delay=10s']);
@@ -114,7 +114,7 @@ const stranded: Scene = {
   rows: [
     {
       section: '5',
-      name: 'writer.replicas=1: a writer that leaves while a reader leads does not find back',
+      name: 'writer.replicas=1: a writer that leaves while a reader leads cannot rejoin',
       given: async (cluster) => {
         if ((await cluster.leader()) === OLD) await cluster.node(OLD).control('POST', '/step-down', {});
         await cluster.leader(READERS);

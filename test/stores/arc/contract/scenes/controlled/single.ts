@@ -24,7 +24,7 @@ export const singles: readonly Scene[] = [
       },
       {
         section: '9',
-        name: 'the last voter removes nobody, with success',
+        name: 'the last voter reports success for an unknown ID',
         request: atFirst('DELETE', `${NODES}/${NOBODY}`),
         answer: noMember(NOBODY),
         stores: 'unchanged',

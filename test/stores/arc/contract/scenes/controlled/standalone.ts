@@ -35,13 +35,13 @@ export const standaloneScene: Scene = {
     },
     ...['/nodes', `/nodes/${NOBODY}`, '/local', '/health'].map((path): Row => ({
       section: '1.3',
-      name: `not clustered: GET /cluster${path} answers enabled:false with 200`,
+      name: `not clustered: GET /cluster${path} returns enabled:false with 200`,
       request: atFirst('GET', `${CLUSTER}${path}`),
       answer: standalone,
     })),
     {
       section: '1.3',
-      name: 'not clustered: the pod is ready all the same',
+      name: 'not clustered: the pod is still ready',
       request: atFirst('GET', '/ready'),
       answer: { status: 200, body: ready },
     },
@@ -53,7 +53,7 @@ export const standaloneScene: Scene = {
     },
     {
       section: '1.4',
-      name: 'whether it is clustered is looked at before the length of the id',
+      name: 'clustering is checked before the ID length',
       request: atFirst('DELETE', `${NODES}/${TOO_LONG}`),
       answer: standalone,
     },

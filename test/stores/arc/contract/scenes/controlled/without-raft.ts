@@ -23,7 +23,7 @@ export const withoutRaft: readonly Scene[] = [
       },
       {
         section: '1.4',
-        name: 'raft disabled but clustered: success, whoever asks whom',
+        name: 'raft disabled but clustered: removing any other ID succeeds',
         request: atFirst('DELETE', `${NODES}/${NOBODY}`),
         answer: removed(NOBODY),
       },
@@ -51,7 +51,7 @@ export const withoutRaft: readonly Scene[] = [
       },
       {
         section: '1.4',
-        name: 'raft shut down: 500 "not the leader", since the leadership is looked at first',
+        name: 'raft shut down: 500 "not the leader", because leadership is checked first',
         request: atNode(HALTED)('DELETE', `${NODES}/${LEADER}`),
         answer: notTheLeader,
       },
