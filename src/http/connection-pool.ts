@@ -13,7 +13,7 @@ import { MemoryBudget } from './memory-budget.ts';
  * The connections to pods: per address, one for polls and one for actions. undici's `Agent` does not fit, because it
  * keys by origin alone, has no memory bound, and scans all origins whenever a socket closes.
  */
-export class ConnectionPool implements ConnectionOwner {
+export class ConnectionPool {
   readonly budget: MemoryBudget;
   readonly clock: Clock;
   readonly #polls = new Map<string, Connection>();
@@ -46,6 +46,7 @@ export class ConnectionPool implements ConnectionOwner {
       if (connection.connector === connector) connection.close();
   }
 
+  /** Called when the connection has no request, socket or session left. */
   forget(connection: Connection): void {
     const connections = this.#byOrigin(connection.connector);
     if (connections.get(connection.origin) === connection) connections.delete(connection.origin);
@@ -71,20 +72,13 @@ const lifetimes = {
 /** Shared, because a stack trace for every closed socket is a measurable part of a poll. */
 const closed = new errors.ClientDestroyedError();
 
-interface ConnectionOwner {
-  readonly clock: Clock;
-  readonly budget: MemoryBudget;
-  /** Called when the connection has no request, socket or session left. */
-  forget(connection: Connection): void;
-}
-
 /** The connection to one pod: at most one socket at a time, and the TLS session that resumes it. */
 export class Connection {
   readonly origin: string;
   readonly connector: Connector;
   readonly #peer: string | undefined;
   readonly #host: string | undefined;
-  readonly #owner: ConnectionOwner;
+  readonly #pool: ConnectionPool;
   #client: Client | undefined;
   #socket: Socket | undefined;
   #session: Buffer | undefined;
@@ -94,12 +88,12 @@ export class Connection {
   #isRetired = false;
   #timer: Timer | undefined;
 
-  constructor(connector: Connector, { origin, peer, headers }: HttpRequest, owner: ConnectionOwner) {
+  constructor(connector: Connector, { origin, peer, headers }: HttpRequest, pool: ConnectionPool) {
     this.origin = origin;
     this.connector = connector;
     this.#peer = peer;
     this.#host = headers?.['host'];
-    this.#owner = owner;
+    this.#pool = pool;
   }
 
   /** The open socket, if there is one. */
@@ -131,7 +125,7 @@ export class Connection {
   release(): void {
     if (--this.#requests > 0) return;
     if (this.#isRetired || !this.socket) return this.#disconnect();
-    const { budget, clock } = this.#owner;
+    const { budget, clock } = this.#pool;
     if (this.#isKept) budget.releaseSocket(this.origin);
     this.#isKept = budget.reserveSocket(this.origin, this.#isForPolls ? 'ifItFits' : 'always');
     if (!this.#isKept) this.#timer = clock.after(lifetimes.overBudget, () => this.#disconnect());
@@ -191,13 +185,13 @@ export class Connection {
   }
 
   #keepSession(session: Buffer | undefined): void {
-    const { budget } = this.#owner;
+    const { budget } = this.#pool;
     if (this.#session) budget.releaseSession(this.#session);
     this.#session = session && !this.#isRetired && budget.reserveSession(session) ? session : undefined;
   }
 
   #disconnect(): void {
-    const { budget, clock } = this.#owner;
+    const { budget, clock } = this.#pool;
     if (this.#isKept) budget.releaseSocket(this.origin);
     this.#isKept = false;
     void this.#client?.destroy(closed);
@@ -205,6 +199,6 @@ export class Connection {
     this.#socket = undefined;
     this.#timer?.cancel();
     this.#timer = this.#session && clock.after(lifetimes.session, () => this.retire());
-    if (!this.#session) this.#owner.forget(this);
+    if (!this.#session) this.#pool.forget(this);
   }
 }

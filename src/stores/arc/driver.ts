@@ -1,16 +1,13 @@
 import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import { HttpError } from '../../ports/http.ts';
-import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
+import type { HttpResponse } from '../../ports/http.ts';
 import { createDriver } from '../common/driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../common/driver.ts';
-import { requestTo } from '../common/request.ts';
-import { classifyRead, decodeOutcome, describeResponse, lacksRoute, unpublishedRetention } from './read.ts';
+import { clusterPath, decodeOutcome, describeResponse, lacksRoute, toRequest } from './client.ts';
+import { read, unpublishedRetention } from './read.ts';
 
-const clusterPath = '/api/v1/cluster';
 /** Before 26.06.2, Arc ignores the limit and lists all files, which is tens of megabytes in a large store. */
 const oneFilePath = `${clusterPath}/files?limit=1`;
-/** The response for 64 members is about 40 kB. */
-const maxViewBytes = 1_048_576;
 /** Arc's errors are about 100 bytes, and a proxy's error page is a few thousand. */
 const maxErrorBytes = 65_536;
 
@@ -27,28 +24,22 @@ export function createArcDriver(): StoreDriver {
       // A removed member may remain in the replicated node table, and in each node's registry, which that table feeds.
       leavesRecords: true,
     },
-    read: async (node) =>
-      classifyRead(await node.http.send(request(node, 'GET', clusterPath, maxViewBytes)), node.token),
+    read,
     mayRemove,
     removal: (node, id) =>
-      isPathSafe(id) ? request(node, 'DELETE', `${clusterPath}/nodes/${id}`, maxErrorBytes) : undefined,
+      isPathSafe(id) ? toRequest(node, 'DELETE', `${clusterPath}/nodes/${id}`, maxErrorBytes) : undefined,
     classifyRemoval: (response, id, { token }) => classifyRemoval(response, id, token),
   });
 }
 
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   try {
-    return classifyPermission(await node.http.send(request(node, 'GET', oneFilePath, maxErrorBytes)), node.token);
+    return classifyPermission(await node.http.send(toRequest(node, 'GET', oneFilePath, maxErrorBytes)), node.token);
   } catch (error) {
     // A response too large for an error is the file list, which only an admin can read.
     if (error instanceof HttpError && error.code === 'tooLarge') return { kind: 'allowed' };
     throw error;
   }
-}
-
-function request(node: AdminNode, method: 'GET' | 'DELETE', path: string, maxBytes: number): HttpRequest {
-  const headers = node.token === undefined ? {} : { authorization: `Bearer ${node.token}` };
-  return requestTo(node, { method, path, headers, maxBytes });
 }
 
 /**

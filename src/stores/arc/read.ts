@@ -1,16 +1,17 @@
-import { z } from 'zod';
-
 import type { Member, MemberRecord, RaftRole, ReadResult, Suffrage, View } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
-import {
-  checkMembers,
-  decodeResponse,
-  parseLastContact,
-  printableText as name,
-  uint64,
-  versionSchema,
-} from '../common/decode.ts';
-import { describeError, describeStatus, excerpt, failed, InvalidResponse } from '../common/errors.ts';
+import { checkMembers, parseLastContact } from '../common/decode.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { describeError, excerpt, failed, InvalidResponse } from '../common/errors.ts';
+import { clusterPath, decodeCluster, describeResponse, lacksRoute, toRequest } from './client.ts';
+import type { ClusteredResponse, RaftStatus } from './client.ts';
+
+/** The response for 64 members is about 40 kB. */
+const maxViewBytes = 1_048_576;
+
+export async function read(node: AdminNode): Promise<ReadResult> {
+  return classifyRead(await node.http.send(toRequest(node, 'GET', clusterPath, maxViewBytes)), node.token);
+}
 
 /** Classifies the response to `GET /api/v1/cluster`. */
 export function classifyRead(response: HttpResponse, token?: string): ReadResult {
@@ -79,8 +80,8 @@ function toView(response: ClusteredResponse, raft: RaftStatus): View {
  * meanwhile, and the node could appear to lead in the wrong term.
  */
 function roleOf({ state, is_leader, stats }: RaftStatus): RaftRole {
-  const leads = state === 'Leader';
-  if (state !== stats.state || is_leader !== leads || (stats.last_contact === '0') !== leads)
+  const isLeader = state === 'Leader';
+  if (state !== stats.state || is_leader !== isLeader || (stats.last_contact === '0') !== isLeader)
     throw new InvalidResponse('raft: state, is_leader, stats.state and stats.last_contact disagree on the role');
   return state;
 }
@@ -198,103 +199,3 @@ export function mayHoldUnpublished(
 }
 
 const before2027 = /^v?(20)?2[0-6]\./;
-
-/** Describes an error response, with `token` redacted. */
-export function describeResponse(response: HttpResponse, token?: string): string {
-  return describeStatus(response.status, reasonOf(response), token);
-}
-
-/**
- * Whether a 404 or 405 comes from Fiber, so that Arc really lacks the route: `Cannot GET /path` or `Method Not
- * Allowed`, as JSON or plain text. A proxy's page with the same status says nothing about the store.
- */
-export function lacksRoute(response: HttpResponse, method: string): boolean {
-  const reason = reasonOf(response);
-  return response.status === 404 ? reason.startsWith(`Cannot ${method} /`) : reason === 'Method Not Allowed';
-}
-
-function reasonOf({ body }: HttpResponse): string {
-  return decodeOutcome(body).error ?? new TextDecoder().decode(body);
-}
-
-/** Go's `time.Time`. The zero time means no heartbeat. Kept as text, because the store has its own clock. */
-const heartbeatSchema = z
-  .string()
-  .max(40)
-  .regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$/, 'is not a time')
-  .transform((time) => (time === '0001-01-01T00:00:00Z' ? null : time));
-
-/** Only decides whether to warn, so a value that cannot be read counts as absent. */
-const hintSchema = z.string().optional().catch(undefined);
-
-const raftStateSchema = z.enum(['Leader', 'Follower', 'Candidate', 'Shutdown']);
-
-/** hashicorp/raft's `Stats()`: every value is text. */
-const raftStatsSchema = z.object({
-  state: raftStateSchema,
-  term: uint64,
-  last_log_index: uint64,
-  last_log_term: uint64,
-  commit_index: uint64,
-  num_peers: uint64,
-  last_contact: z.string().max(64),
-  /** 64 members of 850 characters. */
-  latest_configuration: z.string().max(65_536),
-});
-
-/** Generation B, known only from Arc's source. `servers` is missing if the block holds an `error`. */
-const membershipSchema = z.object({
-  servers: z
-    .array(z.object({ id: z.string(), suffrage: z.string() }))
-    .max(64)
-    .nullish(),
-});
-
-const raftSchema = z.object({
-  enabled: z.literal(true),
-  is_leader: z.boolean(),
-  leader_id: name,
-  state: raftStateSchema,
-  stats: raftStatsSchema,
-  membership: membershipSchema.nullish(),
-});
-
-const clusteredSchema = z.object({
-  enabled: z.literal(true),
-  cluster_name: name,
-  local_node_id: name.min(1),
-  nodes: z
-    .array(z.object({ id: name.min(1), role: hintSchema, version: versionSchema, last_heartbeat: heartbeatSchema }))
-    .max(1_024),
-  raft: z.discriminatedUnion('enabled', [z.object({ enabled: z.literal(false) }), raftSchema]),
-});
-
-/** Sent with HTTP 200 if clustering is disabled or unlicensed, or the coordinator did not start. */
-const standaloneSchema = z.object({ enabled: z.literal(false), reason: z.string().catch('') });
-
-const clusterSchema = z.compile(z.discriminatedUnion('enabled', [clusteredSchema, standaloneSchema]));
-type ClusterResponse = z.output<typeof clusterSchema>;
-type ClusteredResponse = z.output<typeof clusteredSchema>;
-type RaftStatus = z.output<typeof raftSchema>;
-
-const outcomeSchema = z.object({
-  success: z.boolean().optional(),
-  enabled: z.boolean().optional(),
-  error: z.string().optional(),
-  node_id: z.string().optional(),
-});
-type Outcome = z.output<typeof outcomeSchema>;
-
-/** `GET /api/v1/cluster` with status 200. Throws `InvalidAnswer`. */
-function decodeCluster(body: Uint8Array): ClusterResponse {
-  return decodeResponse(clusterSchema, body);
-}
-
-/** Decodes a response to the DELETE, or any error response. Empty if the body is neither. */
-export function decodeOutcome(body: Uint8Array): Outcome {
-  try {
-    return decodeResponse(outcomeSchema, body);
-  } catch {
-    return {};
-  }
-}

@@ -36,6 +36,12 @@ export const uint64 = z
   .transform(BigInt)
   .refine((value) => value < 2n ** 64n, 'exceeds 64 bits');
 
+/** An index or a term as a JSON number. Values above 2^53 lose precision and are rejected. */
+export const indexSchema = z.int().min(0).transform(BigInt);
+
+/** hashicorp/raft's node states. */
+export const raftStateSchema = z.enum(['Leader', 'Follower', 'Candidate', 'Shutdown']);
+
 /** A store's version, without a leading `v`. It is only informative, so an unprintable one is dropped. */
 export const versionSchema = printableText
   .max(64)

@@ -1,7 +1,7 @@
 import type { View } from '../../membership/model/evidence.ts';
 import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
-import { describeError } from './errors.ts';
 import type { AdminNode } from './driver.ts';
+import { describeError, describeStatus } from './errors.ts';
 
 /** 64 members take at most 130 kB in any store's response. */
 const maxResponseBytes = 1_048_576;
@@ -35,6 +35,16 @@ export function basicAuthRequest(
   const { session } = node;
   const pair = session && Buffer.from(`${session.username}:${session.password}`).toString('base64');
   return requestTo(node, { method, path, json, headers: pair === undefined ? {} : { authorization: `Basic ${pair}` } });
+}
+
+/** Describes a plain-text error with the credentials redacted, including the username, which a chart may generate. */
+export function describeBasicAuthError(response: HttpResponse, { session }: AdminNode): string {
+  const pair = session && `${session.username}:${session.password}`;
+  return describeStatus(response.status, bodyText(response), session?.username, session?.password, pair);
+}
+
+export function bodyText({ body }: HttpResponse): string {
+  return new TextDecoder().decode(body).trim();
 }
 
 export type Records = Pick<View, 'records' | 'recordsError'>;

@@ -93,11 +93,11 @@ export function reasonOf({ body }: HttpResponse): string {
 }
 
 export function errorKindOf(response: HttpResponse): ErrorKind {
-  const refusal = decodeError(response.body);
-  if (refusal === undefined) return nonGrpcKindOf(response);
-  const known = kindByMessage[refusal.message];
+  const error = decodeError(response.body);
+  if (error === undefined) return nonGrpcKindOf(response);
+  const known = kindByMessage[error.message];
   if (known !== undefined) return known;
-  switch (refusal.code) {
+  switch (error.code) {
     case grpc.invalidArgument:
       return 'invalidArgument';
     case grpc.deadlineExceeded:
@@ -105,7 +105,7 @@ export function errorKindOf(response: HttpResponse): ErrorKind {
     case grpc.permissionDenied:
       return 'forbidden';
     case grpc.unavailable:
-      return /\btls: |handshake|broken pipe/.test(refusal.message) ? 'brokenGateway' : 'unavailable';
+      return /\btls: |handshake|broken pipe/.test(error.message) ? 'brokenGateway' : 'unavailable';
     case grpc.unauthenticated:
       return 'unauthorized';
     default:
@@ -137,9 +137,9 @@ function nonGrpcKindOf(response: HttpResponse): ErrorKind {
 /** Describes an error response, with its remedy if one is known, and with credentials redacted. */
 export function describeResponse(response: HttpResponse, { token, session }: AdminNode): string {
   const secrets = [token, session?.username, session?.password, session?.token];
-  const refusal = describeStatus(response.status, reasonOf(response), ...secrets);
+  const message = describeStatus(response.status, reasonOf(response), ...secrets);
   const remedy = remedyFor(response);
-  return remedy === undefined ? refusal : `${refusal}. ${remedy}`;
+  return remedy === undefined ? message : `${message}. ${remedy}`;
 }
 
 function remedyFor(response: HttpResponse): string | undefined {

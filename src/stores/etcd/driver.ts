@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import type { ReadResult, RemovalResponse } from '../../membership/model/evidence.ts';
+import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { StoreTraits } from '../../membership/model/observation.ts';
 import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
 import { decodeResponse, uint64 } from '../common/decode.ts';
@@ -17,7 +17,7 @@ import type {
 import { describeError, StatusError } from '../common/errors.ts';
 import { decodeError, decodeMembers, describeResponse, errorKindOf, query, reasonOf, toRequest } from './client.ts';
 import type { Call } from './client.ts';
-import { classifyFailure, readView } from './read.ts';
+import { read } from './read.ts';
 
 /** Supports etcd from 3.5, through the JSON gateway on its client port. */
 export function createEtcdDriver(): StoreDriver {
@@ -38,14 +38,6 @@ export function createEtcdDriver(): StoreDriver {
     transferLeadership,
     changeLearner,
   });
-}
-
-async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
-  try {
-    return { kind: 'view', view: await readView(node, withLiveness) };
-  } catch (error) {
-    return classifyFailure(error, node);
-  }
 }
 
 /** Only root may request a hash. etcd rejects a future revision before it reads any data. */

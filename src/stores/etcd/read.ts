@@ -13,11 +13,19 @@ const maxAttempts = 3;
 /** Metrics are about 200 kB, or more with many clients. */
 const maxMetricsBytes = 8_388_608;
 
+export async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
+  try {
+    return { kind: 'view', view: await readView(node, withLiveness) };
+  } catch (error) {
+    return classifyFailure(error, node);
+  }
+}
+
 /**
  * Reads one member's status, then the member list. The list is read linearizably, which proves a quorum. Without quorum
  * it comes from the member's local state. Throws `StatusError`, `UnsupportedVersion`, `InvalidResponse` or `HttpError`.
  */
-export async function readView(node: AdminNode, withLiveness: boolean): Promise<View> {
+async function readView(node: AdminNode, withLiveness: boolean): Promise<View> {
   for (let attempt = 1; ; attempt++) {
     const status = decodeStatus(await query(node, { path: '/v3/maintenance/status', body: {} }));
     checkVersion(status);
@@ -139,7 +147,7 @@ function toMember({ ID, name, peerURLs, clientURLs, isLearner }: EtcdMember): Me
 }
 
 /** Classifies an error that `readView` threw. */
-export function classifyFailure(error: unknown, node: AdminNode): ReadResult {
+function classifyFailure(error: unknown, node: AdminNode): ReadResult {
   if (error instanceof StatusError)
     return failed(failureByKind[errorKindOf(error.response)], describeResponse(error.response, node));
   // A gRPC-only port does not send a valid HTTP/1.1 response.

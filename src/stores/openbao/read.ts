@@ -1,13 +1,21 @@
 import { z } from 'zod';
 
-import type { MemberRecord, View } from '../../membership/model/evidence.ts';
+import type { MemberRecord, ReadResult, View } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { firstLabel, printableText } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { InvalidResponse } from '../common/errors.ts';
-import { apiErrorOf, configurationSchema, isUnknownToken, query } from '../vault-api/client.ts';
+import { failed, InvalidResponse, StatusError } from '../common/errors.ts';
+import {
+  apiErrorOf,
+  configurationSchema,
+  describeResponse,
+  healthSchema,
+  isUnknownToken,
+  query,
+} from '../vault-api/client.ts';
 import type { Health, Indexes, RaftServer } from '../vault-api/client.ts';
 import {
+  classifyReadFailure,
   endpointOf,
   hasGrown,
   probeWrite,
@@ -15,7 +23,31 @@ import {
   readIndexesAfterWrite,
   readRecords,
   toMembers,
+  withClusterName,
 } from '../vault-api/read.ts';
+
+export async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
+  let clusterName: string | undefined;
+  try {
+    // 429 is a standby.
+    const { parsed: cluster } = await query(node, { path: 'sys/health' }, healthSchema, [200, 429]);
+    clusterName = cluster.cluster_id;
+    return { kind: 'view', view: await readView(node, cluster, withLiveness) };
+  } catch (error) {
+    if (!(error instanceof StatusError)) throw error;
+    const { response } = error;
+    // A standby redirects requests that only the active node can serve, including any with an unknown token.
+    const result =
+      response.status === 307
+        ? failed('unauthorized', `${describeResponse(response, node)}. ${redirectAdvice}`)
+        : classifyReadFailure(response, node, 'OpenBao');
+    return withClusterName(result, clusterName);
+  }
+}
+
+const redirectAdvice =
+  'The standby redirected the request. Check that the token is valid and disable_standby_reads is off. For Vault, set ' +
+  'spec.store.type to Vault';
 
 /**
  * Reads one node's own view. OpenBao reports neither a term nor the last leader contact, so the driver writes through
@@ -23,7 +55,7 @@ import {
  * responses are committed. If a standby's log grows, it has heard from a leader since the read began. Throws
  * `StatusError`, `InvalidResponse` or `HttpError`.
  */
-export async function readView(node: AdminNode, cluster: Health, withLiveness: boolean): Promise<View> {
+async function readView(node: AdminNode, cluster: Health, withLiveness: boolean): Promise<View> {
   const { parsed, nodeId } = await query(node, { path: 'sys/storage/raft/configuration' }, configurationSchema);
   const { servers } = parsed.data.config;
   const memberId = nodeId ?? (await findOwnId(node, servers));
@@ -46,8 +78,8 @@ export async function readView(node: AdminNode, cluster: Health, withLiveness: b
 }
 
 /** The token's policy may omit the autopilot state. A 403 for an expired token, or from a proxy, is a real failure. */
-function isDeniedByPolicy(refusal: HttpResponse): boolean {
-  return refusal.status === 403 && apiErrorOf(refusal) !== undefined && !isUnknownToken(refusal);
+function isDeniedByPolicy(response: HttpResponse): boolean {
+  return response.status === 403 && apiErrorOf(response) !== undefined && !isUnknownToken(response);
 }
 
 interface ViewInput {

@@ -1,28 +1,10 @@
-import type { ReadResult, RemovalResponse, View } from '../../membership/model/evidence.ts';
+import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
-import { versionSchema } from '../common/decode.ts';
 import { createDriver } from '../common/driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../common/driver.ts';
-import { failed } from '../common/errors.ts';
-import { basicAuthRequest, readRecordsAt } from '../common/request.ts';
-import type { Records } from '../common/request.ts';
-import {
-  classifyReadFailure,
-  decodeReachability,
-  decodeStore,
-  describeResponse,
-  isFromRqlite,
-  reasonOf,
-  toRecords,
-  toView,
-} from './read.ts';
+import { basicAuthRequest, bodyText, describeBasicAuthError } from '../common/request.ts';
+import { isFromRqlite, read, statusPath } from './read.ts';
 
-const statusPath = '/status?key=store';
-/**
- * Includes non-voters. rqlite waits for the slowest member, so without the timeout a frozen one would make the
- * observation stale.
- */
-const reachabilityPath = '/nodes?nonvoters&ver=2&timeout=200ms';
 /** With `redirect`, a follower refuses. Without it the node forwards the removal, and an old leader may do so late. */
 const removalPath = '/remove?redirect';
 
@@ -43,32 +25,11 @@ export function createRqliteDriver(): StoreDriver {
   });
 }
 
-async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
-  const { secondHttp } = node;
-  const parallel = withLiveness ? secondHttp?.send(basicAuthRequest(node, 'GET', reachabilityPath)) : undefined;
-  // It is awaited only if this node leads.
-  parallel?.catch(() => {});
-  const response = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
-  if (response.status !== 200) return classifyReadFailure(response, node);
-  const store = decodeStore(response.body);
-  if (store === undefined) return failed('unreachable', 'rqlite is still starting');
-  const view = toView(store);
-  // Only the leader's connections count.
-  const records = withLiveness && view.role === 'Leader' ? await readRecords(node, view, parallel) : {};
-  const reported = versionSchema.parse(response.headers['x-rqlite-version']);
-  return { kind: 'view', view: { ...view, ...(reported !== undefined && { version: reported }), ...records } };
-}
-
-function readRecords(node: AdminNode, { memberId }: View, sent: Promise<HttpResponse> | undefined): Promise<Records> {
-  const response = sent ?? node.http.send(basicAuthRequest(node, 'GET', reachabilityPath));
-  return readRecordsAt('/nodes', response, (body) => toRecords(decodeReachability(body), memberId));
-}
-
 /** A GET returns 405 to a user with the remove permission, and 401 to all others. */
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   const response = await node.http.send(basicAuthRequest(node, 'GET', '/remove'));
   if (isFromRqlite(response) && response.status === 405) return { kind: 'allowed' };
-  if (response.status !== 401) return { kind: 'unknown', message: describeResponse(response, node) };
+  if (response.status !== 401) return { kind: 'unknown', message: describeBasicAuthError(response, node) };
   // A wrong password also gets 401. An endpoint that needs less privilege distinguishes the two.
   const { status } = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
   return { kind: status === 200 ? 'forbidden' : 'unauthorized' };
@@ -82,7 +43,7 @@ async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
  * rqlite returns the same empty success for an unknown ID as for a removed one.
  */
 export function classifyRemoval(response: HttpResponse, node: AdminNode): RemovalResponse {
-  const message = describeResponse(response, node);
+  const message = describeBasicAuthError(response, node);
   const unknown: RemovalResponse = { kind: 'unknown', message };
   if (!isFromRqlite(response)) return unknown;
   switch (response.status) {
@@ -100,7 +61,7 @@ export function classifyRemoval(response: HttpResponse, node: AdminNode): Remova
       return { kind: 'unsupported' };
     case 500:
     case 503:
-      return classifyReason(reasonOf(response), message) ?? unknown;
+      return classifyReason(bodyText(response), message) ?? unknown;
     default:
       return unknown;
   }

@@ -2,18 +2,56 @@ import { z } from 'zod';
 
 import type { Member, MemberRecord, RaftRole, ReadResult, View } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
-import { checkMembers, decodeResponse, parseLastContact, printableText } from '../common/decode.ts';
+import {
+  checkMembers,
+  decodeResponse,
+  indexSchema,
+  parseLastContact,
+  printableText,
+  raftStateSchema,
+  versionSchema,
+} from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { describeStatus, failed, InvalidResponse } from '../common/errors.ts';
+import { failed, InvalidResponse } from '../common/errors.ts';
+import { basicAuthRequest, bodyText, describeBasicAuthError, readRecordsAt } from '../common/request.ts';
+import type { Records } from '../common/request.ts';
+
+export const statusPath = '/status?key=store';
+/**
+ * Includes non-voters. rqlite waits for the slowest member, so without the timeout a frozen one would make the
+ * observation stale.
+ */
+const reachabilityPath = '/nodes?nonvoters&ver=2&timeout=200ms';
+
+export async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
+  const { secondHttp } = node;
+  const parallel = withLiveness ? secondHttp?.send(basicAuthRequest(node, 'GET', reachabilityPath)) : undefined;
+  // It is awaited only if this node leads.
+  parallel?.catch(() => {});
+  const response = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
+  if (response.status !== 200) return classifyReadFailure(response, node);
+  const store = decodeStore(response.body);
+  if (store === undefined) return failed('unreachable', 'rqlite is still starting');
+  const view = toView(store);
+  // Only the leader's connections count.
+  const records = withLiveness && view.role === 'Leader' ? await readRecords(node, view, parallel) : {};
+  const reported = versionSchema.parse(response.headers['x-rqlite-version']);
+  return { kind: 'view', view: { ...view, ...(reported !== undefined && { version: reported }), ...records } };
+}
+
+function readRecords(node: AdminNode, { memberId }: View, sent: Promise<HttpResponse> | undefined): Promise<Records> {
+  const response = sent ?? node.http.send(basicAuthRequest(node, 'GET', reachabilityPath));
+  return readRecordsAt('/nodes', response, (body) => toRecords(decodeReachability(body), memberId));
+}
 
 /** Classifies a response to `GET /status` whose status is not 200. */
-export function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResult {
-  const message = describeResponse(response, node);
+function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResult {
+  const message = describeBasicAuthError(response, node);
   switch (response.status) {
     case 401:
       return failed('unauthorized', `${message}. ${remedyFor(node)}`);
     case 400:
-      return reasonOf(response).startsWith('Client sent an HTTP request to an HTTPS server')
+      return bodyText(response).startsWith('Client sent an HTTP request to an HTTPS server')
         ? failed('invalid', `${message}. Set spec.admin.scheme to HTTPS`)
         : failed('invalid', message);
     case 500:
@@ -34,7 +72,7 @@ function remedyFor({ session }: AdminNode): string {
 }
 
 /** Throws `InvalidResponse` if the response contradicts itself. */
-export function toView({ node_id, leader, nodes, raft }: StoreStatus): View {
+function toView({ node_id, leader, nodes, raft }: StoreStatus): View {
   const configuration = nodes.map(toMember);
   // A node that has not joined yet lists no members.
   if (configuration.length > 0) checkMembers(configuration, 'nodes');
@@ -62,7 +100,7 @@ export function toView({ node_id, leader, nodes, raft }: StoreStatus): View {
  * address, and a deleted pod's name does not resolve even if its process still runs. So rqlite can show that a member
  * is live, but never that it is dead.
  */
-export function toRecords({ nodes }: Reachability, self: string): ReadonlyMap<string, MemberRecord> {
+function toRecords({ nodes }: Reachability, self: string): ReadonlyMap<string, MemberRecord> {
   const reached = nodes.filter(({ id, reachable }) => reachable && id !== self);
   return new Map(reached.map(({ id }) => [id, { isConnected: true }]));
 }
@@ -85,19 +123,6 @@ export function isFromRqlite({ headers }: HttpResponse): boolean {
   return headers['x-rqlite-version'] !== undefined;
 }
 
-export function reasonOf({ body }: HttpResponse): string {
-  return new TextDecoder().decode(body).trim();
-}
-
-/** Describes an error response, with credentials redacted. */
-export function describeResponse(response: HttpResponse, { session }: AdminNode): string {
-  const pair = session && `${session.username}:${session.password}`;
-  return describeStatus(response.status, reasonOf(response), session?.username, session?.password, pair);
-}
-
-/** An index or a term, which rqlite writes as a JSON number. Values above 2^53 lose precision and are rejected. */
-const indexSchema = z.int().min(0).transform(BigInt);
-
 const memberSchema = z.object({
   id: printableText.min(1),
   addr: printableText.min(1),
@@ -109,7 +134,7 @@ const memberSchema = z.object({
 });
 
 const raftSchema = z.object({
-  state: z.enum(['Leader', 'Follower', 'Candidate', 'Shutdown']),
+  state: raftStateSchema,
   term: indexSchema,
   last_log_term: indexSchema,
   last_log_index: indexSchema,
@@ -140,7 +165,7 @@ const reachabilitySchema = z.union([
 type Reachability = z.output<typeof reachabilitySchema>;
 
 /** Decodes a 200 response to `GET /status?key=store`. Undefined if the node is starting. Throws `InvalidResponse`. */
-export function decodeStore(body: Uint8Array): StoreStatus | undefined {
+function decodeStore(body: Uint8Array): StoreStatus | undefined {
   try {
     return decodeResponse(openStoreSchema, body);
   } catch (error) {
@@ -150,7 +175,7 @@ export function decodeStore(body: Uint8Array): StoreStatus | undefined {
 }
 
 /** `GET /nodes?ver=2` with status 200. Throws `InvalidResponse`. */
-export function decodeReachability(body: Uint8Array): Reachability {
+function decodeReachability(body: Uint8Array): Reachability {
   return decodeResponse(reachabilitySchema, body);
 }
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
-import { decodeResponse, printableText, versionSchema } from '../common/decode.ts';
+import { decodeResponse, indexSchema, printableText, versionSchema } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
 import { describeStatus, StatusError } from '../common/errors.ts';
 import { requestTo } from '../common/request.ts';
@@ -87,9 +87,6 @@ export function isSealed(response: HttpResponse): boolean {
 export const noActiveNode = 'local node not active but active cluster node not found';
 
 // The parts of the responses that Vault and OpenBao have in common.
-
-/** An index, written as a JSON number. Values above 2^53 lose precision and are rejected. */
-const indexSchema = z.int().min(0).transform(BigInt);
 
 const serverSchema = z.object({
   node_id: printableText.min(1),

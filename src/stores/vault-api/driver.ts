@@ -32,7 +32,7 @@ export const removalApi = {
   mayRemove,
   removal: (node: AdminNode, id: string) =>
     toRequest(node, { method: 'POST', path: removalPath, body: { server_id: id } }),
-  classifyRemoval: (answer: HttpResponse, _: string, node: AdminNode) => classifyRemoval(answer, node),
+  classifyRemoval: (response: HttpResponse, _: string, node: AdminNode) => classifyRemoval(response, node),
 };
 
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {

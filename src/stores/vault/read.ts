@@ -1,12 +1,21 @@
 import { z } from 'zod';
 
-import type { Member, View } from '../../membership/model/evidence.ts';
+import type { Member, ReadResult, View } from '../../membership/model/evidence.ts';
+import type { HttpResponse } from '../../ports/http.ts';
 import { printableText } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { failed, InvalidResponse } from '../common/errors.ts';
-import { configurationSchema, indexesSchema, query } from '../vault-api/client.ts';
+import { failed, InvalidResponse, StatusError } from '../common/errors.ts';
+import {
+  apiErrorOf,
+  configurationSchema,
+  healthSchema,
+  indexesSchema,
+  noActiveNode,
+  query,
+} from '../vault-api/client.ts';
 import type { RaftServer } from '../vault-api/client.ts';
 import {
+  classifyReadFailure,
   endpointOf,
   hasGrown,
   probeWrite,
@@ -14,7 +23,50 @@ import {
   readIndexesAfterWrite,
   readRecords,
   toMembers,
+  withClusterName,
 } from '../vault-api/read.ts';
+
+export async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
+  let clusterName: string | undefined;
+  try {
+    const { parsed, nodeId, status } = await query(
+      node,
+      { path: 'sys/health', isPublic: true },
+      healthSchema,
+      [200, 429],
+    );
+    clusterName = parsed.cluster_id;
+    const common = {
+      clusterName,
+      ...(parsed.version !== undefined && { version: parsed.version }),
+      // Vault reports no term.
+      term: 0n,
+      lastLogTerm: null,
+      forwarded: false,
+    };
+    if (status === 200) return { kind: 'view', view: { ...common, ...(await readActive(node, withLiveness)) } };
+    const standby = await readStandby(node, nodeId);
+    return 'failure' in standby ? standby : { kind: 'view', view: { ...common, ...standby } };
+  } catch (error) {
+    if (!(error instanceof StatusError)) throw error;
+    return withClusterName(classifyFailure(error.response, node), clusterName);
+  }
+}
+
+function classifyFailure(response: HttpResponse, node: AdminNode): ReadResult {
+  // With 474, a standby keeps naming its last leader even if that is dead. It returns 307 when forwarding fails.
+  if (response.status === 474 || response.status === 307 || apiErrorOf(response) === noActiveNode)
+    return failed('leaderless', 'The standby has no connection to an active node');
+  switch (response.status) {
+    case 472:
+    case 473:
+      return failed('unsupported', 'Performance standbys and DR secondaries of Vault Enterprise are not supported');
+    case 530:
+      return failed('removed', 'Vault reports that this node was removed. It cannot be unsealed on its current data');
+    default:
+      return classifyReadFailure(response, node, 'Vault');
+  }
+}
 
 /** The parts of a view that differ between the active node and a standby. */
 type NodeView = Omit<View, 'clusterName' | 'version' | 'term' | 'lastLogTerm' | 'forwarded'>;
@@ -26,7 +78,7 @@ const leadershipSchema = indexesSchema.extend({ is_self: z.boolean(), active_tim
  * Reads a node that claims to be active. A cut-off leader serves reads for seconds, and shows uncommitted changes. Its
  * configuration is therefore confirmed only by a later write within the same period as the active node.
  */
-export async function readActive(node: AdminNode, withLiveness: boolean): Promise<NodeView> {
+async function readActive(node: AdminNode, withLiveness: boolean): Promise<NodeView> {
   const before = await readLeadership(node);
   const { parsed } = await query(node, { path: 'sys/storage/raft/configuration' }, configurationSchema);
   const { members, responder } = toListing(parsed.data.config.servers);
@@ -60,10 +112,7 @@ async function readLeadership(node: AdminNode): Promise<z.output<typeof leadersh
  * indexes are the only evidence: its log must grow after a write sent through it. Forwarded responses only identify the
  * standby and the node it forwards to. `nodeId` is the ID in its response header, if Vault is configured to send it.
  */
-export async function readStandby(
-  node: AdminNode,
-  nodeId: string | undefined,
-): Promise<NodeView | ReturnType<typeof failed>> {
+async function readStandby(node: AdminNode, nodeId: string | undefined): Promise<NodeView | ReturnType<typeof failed>> {
   const call = { path: 'sys/storage/raft/configuration', mayBeForwarded: true };
   const { parsed } = await query(node, call, configurationSchema);
   const { members, responder } = toListing(parsed.data.config.servers);

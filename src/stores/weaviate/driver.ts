@@ -1,14 +1,11 @@
-import type { ReadResult, RemovalResponse } from '../../membership/model/evidence.ts';
+import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { createDriver } from '../common/driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../common/driver.ts';
-import { failed } from '../common/errors.ts';
-import { basicAuthRequest } from '../common/request.ts';
+import { basicAuthRequest, bodyText, describeBasicAuthError } from '../common/request.ts';
 import { readPlacement, removalEffect } from './placement.ts';
-import { classifyReadFailure, decodeStatistics, decodeVersion, describeResponse, reasonOf, toView } from './read.ts';
+import { read } from './read.ts';
 
-const statisticsPath = '/nodes/statistics';
-const statusPath = '/nodes/status';
 const removalPath = '/v1/cluster/remove';
 
 /** Supports Weaviate with Raft, through its internal cluster port. */
@@ -32,32 +29,14 @@ export function createWeaviateDriver(): StoreDriver {
   });
 }
 
-async function read(node: AdminNode): Promise<ReadResult> {
-  const response = await node.http.send(basicAuthRequest(node, 'GET', statisticsPath));
-  if (response.status !== 200) return classifyReadFailure(response, node);
-  const statistics = decodeStatistics(response.body);
-  if (statistics === undefined) return failed('unreachable', 'Weaviate is starting and Raft is not running yet');
-  return { kind: 'view', view: { ...toView(statistics), ...(await readVersion(node)) } };
-}
-
-/** A failure leaves the version unknown, which blocks removals; the Raft state is still worth reporting. */
-async function readVersion(node: AdminNode): Promise<{ version?: string }> {
-  try {
-    const response = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
-    return response.status === 200 ? { version: decodeVersion(response.body) } : {};
-  } catch {
-    return {};
-  }
-}
-
 /** A request without a body removes nothing, and shows whether the endpoint exists and accepts the credentials. */
 async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   const response = await node.http.send(basicAuthRequest(node, 'GET', removalPath));
-  if (response.status === 400 && reasonOf(response) === 'request body is empty') return { kind: 'allowed' };
+  if (response.status === 400 && bodyText(response) === 'request body is empty') return { kind: 'allowed' };
   if (lacksRoute(response)) return { kind: 'unsupported' };
   return response.status === 401
     ? { kind: 'unauthorized' }
-    : { kind: 'unknown', message: describeResponse(response, node) };
+    : { kind: 'unknown', message: describeBasicAuthError(response, node) };
 }
 
 /** The prefix of every error for a failed removal. */
@@ -71,8 +50,8 @@ const failurePrefix = 'node failed to leave cluster: ';
  * Weaviate returns the same empty success for an unknown ID as for a removed one.
  */
 export function classifyRemoval(response: HttpResponse, node: AdminNode): RemovalResponse {
-  const message = describeResponse(response, node);
-  const reason = reasonOf(response);
+  const message = describeBasicAuthError(response, node);
+  const reason = bodyText(response);
   switch (response.status) {
     case 200:
       return response.body.length === 0 ? { kind: 'removed' } : { kind: 'unknown', message };
@@ -93,7 +72,7 @@ const validationErrors = /^(request body is empty|node parameter is empty|invali
 
 /** With Sentry enabled, the cluster port has no removal endpoint. */
 function lacksRoute(response: HttpResponse): boolean {
-  return response.status === 404 && reasonOf(response) === '404 page not found';
+  return response.status === 404 && bodyText(response) === '404 page not found';
 }
 
 function classifyReason(reason: string, message: string): RemovalResponse | undefined {

@@ -2,13 +2,42 @@ import { z } from 'zod';
 
 import type { Member, RaftRole, ReadResult, View } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
-import { checkMembers, decodeResponse, parseLastContact, printableText, uint64 } from '../common/decode.ts';
+import {
+  checkMembers,
+  decodeResponse,
+  parseLastContact,
+  printableText,
+  raftStateSchema,
+  uint64,
+} from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { describeStatus, failed, InvalidResponse } from '../common/errors.ts';
+import { failed, InvalidResponse } from '../common/errors.ts';
+import { basicAuthRequest, describeBasicAuthError } from '../common/request.ts';
+
+const statisticsPath = '/nodes/statistics';
+const statusPath = '/nodes/status';
+
+export async function read(node: AdminNode): Promise<ReadResult> {
+  const response = await node.http.send(basicAuthRequest(node, 'GET', statisticsPath));
+  if (response.status !== 200) return classifyReadFailure(response, node);
+  const statistics = decodeStatistics(response.body);
+  if (statistics === undefined) return failed('unreachable', 'Weaviate is starting and Raft is not running yet');
+  return { kind: 'view', view: { ...toView(statistics), ...(await readVersion(node)) } };
+}
+
+/** A failure leaves the version unknown, which blocks removals; the Raft state is still worth reporting. */
+async function readVersion(node: AdminNode): Promise<{ version?: string }> {
+  try {
+    const response = await node.http.send(basicAuthRequest(node, 'GET', statusPath));
+    return response.status === 200 ? { version: decodeVersion(response.body) } : {};
+  } catch {
+    return {};
+  }
+}
 
 /** Classifies a response to `GET /nodes/statistics` whose status is not 200. */
-export function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResult {
-  const message = describeResponse(response, node);
+function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResult {
+  const message = describeBasicAuthError(response, node);
   switch (response.status) {
     case 401:
       return failed('unauthorized', `${message}. ${remedyFor(node)}`);
@@ -29,7 +58,7 @@ function remedyFor({ session }: AdminNode): string {
 }
 
 /** Throws `InvalidResponse` if the response contradicts itself. */
-export function toView({ name, leaderId, raft }: StartedStatistics): View {
+function toView({ name, leaderId, raft }: StartedStatistics): View {
   const configuration = raft.latestConfiguration.map(toMember);
   // A node that has not joined yet lists no members.
   if (configuration.length > 0) checkMembers(configuration, 'raft.latestConfiguration');
@@ -66,18 +95,6 @@ function roleOf({ state, lastContact }: StartedStatistics['raft']): RaftRole {
   return state;
 }
 
-export function reasonOf({ body }: HttpResponse): string {
-  return new TextDecoder().decode(body).trim();
-}
-
-/**
- * Describes an error response, with credentials redacted. The username is secret too, because the chart generates it.
- */
-export function describeResponse(response: HttpResponse, { session }: AdminNode): string {
-  const pair = session && `${session.username}:${session.password}`;
-  return describeStatus(response.status, reasonOf(response), session?.username, session?.password, pair);
-}
-
 const memberSchema = z.object({
   id: printableText.min(1),
   address: printableText.min(1),
@@ -86,7 +103,7 @@ const memberSchema = z.object({
 });
 
 const raftSchema = z.object({
-  state: z.enum(['Leader', 'Follower', 'Candidate', 'Shutdown']),
+  state: raftStateSchema,
   term: uint64,
   lastLogTerm: uint64,
   lastLogIndex: uint64,
@@ -111,7 +128,7 @@ type Statistics = z.output<typeof statisticsSchema>;
 type StartedStatistics = Statistics & { readonly raft: z.output<typeof raftSchema> };
 
 /** Decodes a 200 response to `GET /nodes/statistics`. Undefined if the node is starting. Throws `InvalidResponse`. */
-export function decodeStatistics(body: Uint8Array): StartedStatistics | undefined {
+function decodeStatistics(body: Uint8Array): StartedStatistics | undefined {
   const statistics = decodeResponse(statisticsSchema, body);
   return statistics.raft && { ...statistics, raft: statistics.raft };
 }
@@ -119,6 +136,6 @@ export function decodeStatistics(body: Uint8Array): StartedStatistics | undefine
 const nodeStatusSchema = z.object({ version: printableText.min(1).max(64) });
 
 /** The version in a 200 response to `GET /nodes/status`. Throws `InvalidResponse`. */
-export function decodeVersion(body: Uint8Array): string {
+function decodeVersion(body: Uint8Array): string {
   return decodeResponse(nodeStatusSchema, body).version;
 }

@@ -138,11 +138,7 @@ describe('the name of a member', () => {
     ['its own', { name: 'data-etcd-0' }, 'data-etcd-0'],
     ['the first label of its peer URL if it never started', { name: undefined, clientURLs: undefined }, 'etcd-1'],
     ['not an address', { name: '', peerURLs: ['http://10.0.0.7:2380'], clientURLs: ['http://[fd00::7]:2379'] }, ''],
-    [
-      'the first label of its client URL if its peer URL is an address',
-      { name: '', peerURLs: ['http://10.0.0.7'] },
-      'etcd-1',
-    ],
+    ['from its client URL if its peer URL is an address', { name: '', peerURLs: ['http://10.0.0.7'] }, 'etcd-1'],
     ['empty if longer than a DNS label', { name: '', peerURLs: [`http://${'a'.repeat(64)}.x`], clientURLs: [] }, ''],
     ['empty without URLs', { name: '', peerURLs: [], clientURLs: [] }, ''],
     ['empty for an invalid URL', { name: '', peerURLs: ['etcd 0'], clientURLs: [] }, ''],

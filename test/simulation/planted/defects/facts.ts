@@ -64,9 +64,9 @@ export const factDefects: readonly Defect[] = [
     why: 'without the heartbeats nobody knows who is silent: a list that is missing is not an empty one',
     edits: [
       {
-        file: 'src/stores/arc/read.ts',
-        find: 'last_heartbeat: heartbeatSchema }))\n    .max(1_024),',
-        replace: 'last_heartbeat: heartbeatSchema })).max(1_024).default([]),',
+        file: 'src/stores/arc/client.ts',
+        find: '.max(1_024),',
+        replace: '.max(1_024).default([]),',
       },
     ],
     likely: '35c',

@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { classifyRead, decodeOutcome } from '../../../../src/stores/arc/read.ts';
+import { decodeOutcome } from '../../../../src/stores/arc/client.ts';
+import { classifyRead } from '../../../../src/stores/arc/read.ts';
 import { classifyRemoval } from '../../../../src/stores/arc/driver.ts';
 import { clusterBody, configurationText, followerBody, threeVoters, zeroTime } from '../cluster-body.ts';
 import { answered } from '../../scripted-http.ts';
