@@ -9,19 +9,19 @@ export interface Received {
   readonly body: string;
 }
 
-export type Answer = (request: IncomingMessage, response: ServerResponse) => void;
+export type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
 /** An HTTP server on loopback that remembers what reached it, counts connections and answers as told. */
 export class HttpServer {
   readonly received: Received[] = [];
   readonly sockets = new Set<Socket>();
   connections = 0;
-  answer: Answer = (_, response) => response.end('{}');
+  answer: Handler = (_, response) => response.end('{}');
   readonly #server: Server;
   readonly #scheme: string;
 
   private constructor(tls?: ServerOptions) {
-    const listener: Answer = (request, response) => void this.#receive(request, response);
+    const listener: Handler = (request, response) => void this.#receive(request, response);
     this.#scheme = tls === undefined ? 'http' : 'https';
     this.#server = tls === undefined ? createServer(listener) : createTlsServer(tls, listener);
     this.#server.keepAliveTimeout = 60_000;

@@ -6,7 +6,7 @@ import { leaksIn } from '../../e2e/harness/leaks.ts';
 import { HttpServer } from '../../ports/http-server.ts';
 import { selfSigned } from '../../ports/self-signed.ts';
 import { answered } from '../../stores/scripted-http.ts';
-import { PlayedEtcd } from '../../stores/etcd/played-etcd.ts';
+import { FakeEtcd } from '../../stores/etcd/fake-etcd.ts';
 import { secret } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
@@ -15,7 +15,7 @@ const token = 'canary-token-of-etcd.4711';
 
 /** It gives a token, and refuses all else by repeating what it was sent. */
 const talkative = () =>
-  new PlayedEtcd((path, _, { headers, body }) =>
+  new FakeEtcd((path, _, { headers, body }) =>
     path === '/v3/auth/authenticate' && !body?.includes('wrong')
       ? answered(200, { token })
       : answered(400, { code: 3, message: `no: ${headers?.['authorization']} ${body}` }),
@@ -23,8 +23,8 @@ const talkative = () =>
 
 test('neither a password nor its token appears in a log line, event or status, even if etcd echoes them', async () => {
   const driver = createEtcdDriver();
-  const asked: PlayedEtcd[] = [];
-  const http = (): PlayedEtcd => {
+  const asked: FakeEtcd[] = [];
+  const http = (): FakeEtcd => {
     const etcd = talkative();
     asked.push(etcd);
     return etcd;

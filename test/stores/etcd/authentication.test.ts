@@ -5,7 +5,7 @@ import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
 import type { Session } from '../../../src/stores/common/driver.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
-import { PlayedEtcd } from './played-etcd.ts';
+import { FakeEtcd } from './fake-etcd.ts';
 import { recordingOf } from './recordings.ts';
 
 const driver = createEtcdDriver();
@@ -42,16 +42,16 @@ class PlainSession implements Session {
 }
 
 /** A member whose users sign in by `answer`, and which knows the token `good`. */
-function etcdWith(answer: HttpResponse | Error, good: string | undefined): PlayedEtcd {
+function etcdWith(answer: HttpResponse | Error, good: string | undefined): FakeEtcd {
   const judge = ({ headers }: HttpRequest): HttpResponse => {
     const token = headers?.['authorization'];
     return token === good ? isFuture : token === undefined ? noUser : badToken;
   };
-  return new PlayedEtcd((path, _, request) => (path === signIn ? answer : judge(request)));
+  return new FakeEtcd((path, _, request) => (path === signIn ? answer : judge(request)));
 }
 
 const given = (token: string) => answered(200, { header: {}, token });
-const mayRemove = async (etcd: PlayedEtcd, session: Session) => driver.mayRemove(nodeOf(etcd, { session }));
+const mayRemove = async (etcd: FakeEtcd, session: Session) => driver.mayRemove(nodeOf(etcd, { session }));
 
 describe('a user with a password', () => {
   test('gets a token first, and reuses it', async () => {
@@ -117,7 +117,7 @@ describe('a user with a password', () => {
   test('never shows the username, password or token, even if etcd echoes them', async () => {
     const session = new PlainSession('canary-token');
     for (const status of [200, 400, 401, 403, 404, 500, 503]) {
-      const etcd = new PlayedEtcd((_, __, { body, headers }) =>
+      const etcd = new FakeEtcd((_, __, { body, headers }) =>
         answered(status, { code: 2, message: `${body} ${headers?.['authorization']}` }),
       );
       const node = nodeOf(etcd, { session });
@@ -142,7 +142,7 @@ test.each([
   ['15-auth, remove_noToken', 'forbidden'],
   ['05-remove-already-removed, viaLeader', 'unknown'],
 ])('%s: %s to remove', async (name, kind) =>
-  expect(await driver.mayRemove(nodeOf(new PlayedEtcd(() => recordingOf(name).answer)))).toMatchObject({ kind }),
+  expect(await driver.mayRemove(nodeOf(new FakeEtcd(() => recordingOf(name).answer)))).toMatchObject({ kind }),
 );
 
 test.each([
@@ -150,5 +150,5 @@ test.each([
   ['auth: invalid auth token', 'unauthorized'],
   ['auth: user name is empty', 'forbidden'],
 ])('3.5 uses another prefix: "%s" is %s', async (message, kind) =>
-  expect(await driver.mayRemove(nodeOf(new PlayedEtcd(() => answered(500, { code: 2, message }))))).toEqual({ kind }),
+  expect(await driver.mayRemove(nodeOf(new FakeEtcd(() => answered(500, { code: 2, message }))))).toEqual({ kind }),
 );

@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { HttpError } from '../../../src/ports/http.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
 import { nodeOf } from './node.ts';
-import { PlayedEtcd } from './played-etcd.ts';
+import { FakeEtcd } from './fake-etcd.ts';
 
 const { changeLearner } = createEtcdDriver();
 const always = () => true;
@@ -17,7 +17,7 @@ const answer = (status: number, body: object) => ({
 });
 
 test('adds a learner and promotes it by its decimal ID, with one request each', async () => {
-  const etcd = new PlayedEtcd(() => answer(200, { header: {} }));
+  const etcd = new FakeEtcd(() => answer(200, { header: {} }));
   expect(await changeLearner?.(nodeOf(etcd), { peerUrl }, always)).toMatchObject({ kind: 'done' });
   expect(await changeLearner?.(nodeOf(etcd), { member: '1f' }, always)).toMatchObject({ kind: 'done' });
   expect(etcd.sent).toMatchObject([
@@ -33,7 +33,7 @@ test.each([
   ['unknown', 503, 14, 'etcdserver: request timed out'],
   ['unknown', 504, 4, 'context deadline exceeded'],
 ])('%s: %i %i %s', async (kind, status, code, message) => {
-  const etcd = new PlayedEtcd(() => answer(status, { code, message }));
+  const etcd = new FakeEtcd(() => answer(status, { code, message }));
   expect(await changeLearner?.(nodeOf(etcd), { member: '1f' }, always)).toMatchObject({
     kind,
     message: expect.stringContaining(message),
@@ -41,9 +41,9 @@ test.each([
 });
 
 test('a timeout is an unknown outcome, and nothing is sent after the fence or for an invalid ID', async () => {
-  const silent = new PlayedEtcd(() => new HttpError('timeout', 'late'));
+  const silent = new FakeEtcd(() => new HttpError('timeout', 'late'));
   expect(await changeLearner?.(nodeOf(silent), { peerUrl }, always)).toEqual({ kind: 'unknown', message: 'late' });
-  const etcd = new PlayedEtcd(() => new Error('asked'));
+  const etcd = new FakeEtcd(() => new Error('asked'));
   expect(await changeLearner?.(nodeOf(etcd), { peerUrl }, () => false)).toMatchObject({ kind: 'notSent' });
   expect(await changeLearner?.(nodeOf(etcd), { member: 'etcd-3' }, always)).toMatchObject({ kind: 'notSent' });
   expect(etcd.sent).toEqual([]);

@@ -4,7 +4,7 @@ import { classifyRemoval, createEtcdDriver } from '../../../src/stores/etcd/driv
 import { errorKindOf } from '../../../src/stores/etcd/client.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
-import { PlayedEtcd } from './played-etcd.ts';
+import { FakeEtcd } from './fake-etcd.ts';
 
 const driver = createEtcdDriver();
 
@@ -36,7 +36,7 @@ test.each([
 });
 
 test('the message for a port without HTTP/1.1 names the flag that may have moved the gateway', async () => {
-  const etcd = new PlayedEtcd(() => new HttpError('protocol', 'it does not speak HTTP'));
+  const etcd = new FakeEtcd(() => new HttpError('protocol', 'it does not speak HTTP'));
   expect(await driver.read(nodeOf(etcd))).toEqual({
     kind: 'failed',
     failure: 'invalid',
@@ -45,12 +45,12 @@ test('the message for a port without HTTP/1.1 names the flag that may have moved
 });
 
 test('the removal permission is unknown while etcd does not respond', async () => {
-  const etcd = new PlayedEtcd(() => new HttpError('timeout', 'late'));
+  const etcd = new FakeEtcd(() => new HttpError('timeout', 'late'));
   expect(await driver.mayRemove(nodeOf(etcd))).toEqual({ kind: 'unknown', message: 'late' });
 });
 
 test('without credentials, removals are forbidden if etcd has users but allows anonymous reads', async () => {
-  const etcd = new PlayedEtcd(() => answered(500, { code: 2, message: 'auth: user name is empty' }));
+  const etcd = new FakeEtcd(() => answered(500, { code: 2, message: 'auth: user name is empty' }));
   expect(await driver.mayRemove(nodeOf(etcd))).toEqual({ kind: 'forbidden' });
 });
 
@@ -61,7 +61,7 @@ test('a learner is listed as a non-voter, and requests are cancelled with the po
     { ID: '2', name: 'etcd-1', peerURLs: [], clientURLs: [], isLearner: true },
   ];
   const status = { header, version: '3.7.3', leader: '1', raftTerm: '7', raftIndex: '40', members };
-  const etcd = new PlayedEtcd(() => answered(200, status));
+  const etcd = new FakeEtcd(() => answered(200, status));
   const { signal } = new AbortController();
   expect(await driver.read(nodeOf(etcd, { signal }), true)).toMatchObject({
     view: { configuration: [{ suffrage: 'Voter' }, { suffrage: 'Nonvoter' }] },

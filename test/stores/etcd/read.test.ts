@@ -6,7 +6,7 @@ import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
-import { PlayedEtcd, type Play } from './played-etcd.ts';
+import { FakeEtcd, type Handler } from './fake-etcd.ts';
 import { recordingOf } from './recordings.ts';
 
 const driver = createEtcdDriver();
@@ -26,7 +26,7 @@ const healthy = { header, version: '3.7.3', leader: '2', raftTerm: '7', raftInde
 const noLeader = answered(503, { code: 14, message: 'etcdserver: no leader' });
 
 /** A follower of three, as healthy as the answers that are given leave it. */
-function follower(given: { status?: object; members?: unknown; linearizable?: HttpResponse | Error } = {}): Play {
+function follower(given: { status?: object; members?: unknown; linearizable?: HttpResponse | Error } = {}): Handler {
   return (path, asked) => {
     if (path === status) return answered(200, { ...healthy, ...given.status });
     if (asked['linearizable'] === true && given.linearizable) return given.linearizable;
@@ -34,8 +34,8 @@ function follower(given: { status?: object; members?: unknown; linearizable?: Ht
   };
 }
 
-const read = async (play: Play, closely?: boolean): Promise<ReadResult> =>
-  driver.read(nodeOf(new PlayedEtcd(play)), closely);
+const read = async (play: Handler, closely?: boolean): Promise<ReadResult> =>
+  driver.read(nodeOf(new FakeEtcd(play)), closely);
 
 describe('a view', () => {
   test('of a follower that a quorum confirms', async () => {
@@ -84,7 +84,7 @@ describe('a view', () => {
   });
 
   test('without a leader is not confirmed, and no linearizable read is sent', async () => {
-    const etcd = new PlayedEtcd(follower({ status: { leader: undefined, errors: ['etcdserver: no leader'] } }));
+    const etcd = new FakeEtcd(follower({ status: { leader: undefined, errors: ['etcdserver: no leader'] } }));
     expect(await driver.read(nodeOf(etcd))).toMatchObject({
       view: { role: 'Follower', leaderId: null, confirmed: false, leaderContact: null, configuration: { length: 3 } },
     });
@@ -103,7 +103,7 @@ describe('a view', () => {
 
   test('is read again when the term changes in between', async () => {
     const terms = ['6', '7'];
-    const etcd = new PlayedEtcd((path, asked, request) => {
+    const etcd = new FakeEtcd((path, asked, request) => {
       const raftTerm = path === status ? terms.shift() : undefined;
       return follower(raftTerm === '6' ? { status: { raftTerm, leader: '3', header } } : {})(path, asked, request);
     });
@@ -115,14 +115,14 @@ describe('a view', () => {
     expect(await read(follower({ status: { raftTerm: '6' } }))).toMatchObject({ view: { confirmed: false } }));
 
   test('of a learner has no member list, because learners refuse to serve it', async () => {
-    const etcd = new PlayedEtcd(follower({ status: { isLearner: true } }));
+    const etcd = new FakeEtcd(follower({ status: { isLearner: true } }));
     expect(await driver.read(nodeOf(etcd))).toMatchObject({ view: { name: '', configuration: [], confirmed: false } });
     expect(etcd.paths).toEqual([status]);
   });
 
   test.each(['3.5.35', '3.6.16', '3.7.3'])('of a recorded %s', async (version) => {
     const answers = { [status]: 'statusFollower', [list]: 'viaFollower' } as Readonly<Record<string, string>>;
-    const play: Play = (path) => recordingOf(`01-member-list, ${answers[path]}`, version).answer;
+    const play: Handler = (path) => recordingOf(`01-member-list, ${answers[path]}`, version).answer;
     expect(await read(play)).toMatchObject({
       view: { confirmed: true, role: 'Follower', configuration: { length: 5, 0: { name: /^etcd-\d$/ } } },
     });
@@ -150,7 +150,7 @@ describe('a sign of life', () => {
   const self = 'feca2f4baecdd4ed';
   const ids = [self, '3b0f24a52be73d06', '8443d1bd8ff5cf19'].map((id) => BigInt(`0x${id}`).toString());
   const own = { ...header, member_id: ids[0] };
-  const leader: Play = (path) => {
+  const leader: Handler = (path) => {
     if (path === '/metrics') return answered(200, metrics.join('\n'));
     const members = ids.map((id) => member(id));
     return answered(200, path === status ? { ...healthy, header: own, leader: ids[0] } : { header: own, members });
@@ -170,7 +170,7 @@ describe('a sign of life', () => {
     const from = (id: string) => `etcd_network_peer_received_bytes_total{From="${id}"} 1.384e+06`;
     const received = async (...senders: readonly string[]) => {
       const text = [...senders.map(from), ...metrics].join('\n');
-      const play: Play = (path, asked, request) =>
+      const play: Handler = (path, asked, request) =>
         path === '/metrics' ? answered(200, text) : leader(path, asked, request);
       const result = await read(play, true);
       return result.kind === 'view' ? [...result.view.records.values()] : [];
@@ -184,15 +184,15 @@ describe('a sign of life', () => {
   });
 
   test('costs no request without withLiveness', async () => {
-    const etcd = new PlayedEtcd(leader);
+    const etcd = new FakeEtcd(leader);
     await driver.read(nodeOf(etcd));
     expect(etcd.paths).toEqual([status, list]);
   });
 
   test('is read only from the leader', async () => {
-    const following: Play = (path, asked, request) =>
+    const following: Handler = (path, asked, request) =>
       path === status ? answered(200, { ...healthy, header: own, leader: ids[1] }) : leader(path, asked, request);
-    const etcd = new PlayedEtcd(following);
+    const etcd = new FakeEtcd(following);
     await driver.read(nodeOf(etcd), true);
     expect(etcd.paths).toEqual([status, list]);
   });
@@ -201,7 +201,7 @@ describe('a sign of life', () => {
     ['another program’s metrics', answered(200, 'up 1\n')],
     ['a 404', answered(404, '404 page not found')],
   ])('is not offered, as shown by %s', async (_, answer) => {
-    const play: Play = (path, asked, request) => (path === '/metrics' ? answer : leader(path, asked, request));
+    const play: Handler = (path, asked, request) => (path === '/metrics' ? answer : leader(path, asked, request));
     const result = await read(play, true);
     expect(result).toMatchObject({ view: { confirmed: true, records: new Map() } });
     expect(result).not.toHaveProperty('view.recordsError');
@@ -214,7 +214,7 @@ describe('a sign of life', () => {
     ['an error page', answered(200, '<html>Try again later</html>'), 'the response holds no metrics'],
     ['a timeout', new HttpError('timeout', 'late'), 'late'],
   ])('is unknown after %s, and the view is kept', async (_, answer, cause) => {
-    const play: Play = (path, asked, request) => (path === '/metrics' ? answer : leader(path, asked, request));
+    const play: Handler = (path, asked, request) => (path === '/metrics' ? answer : leader(path, asked, request));
     const recordsError = `GET /metrics failed: ${cause}`;
     expect(await read(play, true)).toMatchObject({ view: { confirmed: true, records: new Map(), recordsError } });
   });
@@ -274,7 +274,7 @@ describe('properties', () => {
     await fc.assert(
       fc.asyncProperty(text, async (metrics) => {
         const leader = follower({ status: { leader: '1' } });
-        const play: Play = (path, asked, request) =>
+        const play: Handler = (path, asked, request) =>
           path === '/metrics' ? answered(200, metrics) : leader(path, asked, request);
         const result = await read(play, true);
         const records = result.kind === 'view' ? [...result.view.records.keys()] : undefined;
@@ -289,7 +289,7 @@ describe('properties', () => {
       fc.asyncProperty(fc.nat(40), fc.jsonValue(), async (at, value) => {
         let place = 0;
         const spoil = (_: string, each: unknown): unknown => (place++ === at ? value : each);
-        const play: Play = (path) =>
+        const play: Handler = (path) =>
           answered(200, JSON.stringify(path === status ? healthy : { header, members: three }, spoil) ?? '');
         expect((await read(play)).kind).toMatch(/^view$|^failed$/);
       }),

@@ -6,11 +6,11 @@ import { HttpError } from '../../../src/ports/http.ts';
 import { classifyRemoval, createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
 import { answered } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
-import { PlayedEtcd } from './played-etcd.ts';
+import { FakeEtcd } from './fake-etcd.ts';
 import { recordingOf, recordings } from './recordings.ts';
 
 const driver = createEtcdDriver();
-const removed = new PlayedEtcd(() => recordingOf('08-remove-dead-via-leader').answer);
+const removed = new FakeEtcd(() => recordingOf('08-remove-dead-via-leader').answer);
 
 test('a removal sends the decimal ID in the field that etcd reads, and requires a leader', async () => {
   expect(await driver.remove(nodeOf(removed, { token: 'some' }), '47311010a5f2ef1d', () => true)).toEqual({
@@ -38,20 +38,20 @@ test('a removal sends the decimal ID in the field that etcd reads, and requires 
 test.each(['', '0', '01', 'etcd-3', '0x1f', '1F', '11111111111111111', '1f '])(
   'sends nothing for the invalid ID "%s"',
   async (id) => {
-    const etcd = new PlayedEtcd(() => new Error('asked'));
+    const etcd = new FakeEtcd(() => new Error('asked'));
     expect(await driver.remove(nodeOf(etcd), id, () => true)).toMatchObject({ kind: 'rejected' });
     expect(etcd.sent).toEqual([]);
   },
 );
 
 test('sends nothing after the fence has closed', async () => {
-  const etcd = new PlayedEtcd(() => new Error('asked'));
+  const etcd = new FakeEtcd(() => new Error('asked'));
   expect(await driver.remove(nodeOf(etcd), '1f', () => false)).toEqual({ kind: 'notSent', why: 'tooLate' });
   expect(etcd.sent).toEqual([]);
 });
 
 test('a missing response is an unknown outcome, and is not retried', async () => {
-  const etcd = new PlayedEtcd(() => new HttpError('timeout', 'late'));
+  const etcd = new FakeEtcd(() => new HttpError('timeout', 'late'));
   expect(await driver.remove(nodeOf(etcd), '1f', () => true)).toEqual({ kind: 'unknown', message: 'late' });
   expect(etcd.sent).toHaveLength(1);
 });

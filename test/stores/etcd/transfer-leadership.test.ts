@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { HttpError } from '../../../src/ports/http.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
 import { nodeOf } from './node.ts';
-import { PlayedEtcd } from './played-etcd.ts';
+import { FakeEtcd } from './fake-etcd.ts';
 
 const { transferLeadership } = createEtcdDriver();
 const always = () => true;
@@ -16,23 +16,23 @@ const answer = (status: number, body: object) => ({
 });
 
 test('sends one request to the leader, with the target’s decimal ID', async () => {
-  const etcd = new PlayedEtcd(() => answer(200, { header: {} }));
+  const etcd = new FakeEtcd(() => answer(200, { header: {} }));
   expect(await transferLeadership?.(nodeOf(etcd), '1f', always)).toMatchObject({ kind: 'done' });
   expect(etcd.sent).toMatchObject([{ path: '/v3/maintenance/transfer-leadership', body: '{"targetID":"31"}' }]);
 });
 
 test('fails on a follower, and on a timeout', async () => {
-  const refused = new PlayedEtcd(() => answer(400, { code: 9, message: 'etcdserver: not leader' }));
+  const refused = new FakeEtcd(() => answer(400, { code: 9, message: 'etcdserver: not leader' }));
   expect(await transferLeadership?.(nodeOf(refused), '1f', always)).toMatchObject({
     kind: 'failed',
     message: expect.stringMatching(/not leader/),
   });
-  const silent = new PlayedEtcd(() => new HttpError('timeout', 'late'));
+  const silent = new FakeEtcd(() => new HttpError('timeout', 'late'));
   expect(await transferLeadership?.(nodeOf(silent), '1f', always)).toEqual({ kind: 'failed', message: 'late' });
 });
 
 test('sends nothing after the fence has closed, or for an invalid ID', async () => {
-  const etcd = new PlayedEtcd(() => new Error('asked'));
+  const etcd = new FakeEtcd(() => new Error('asked'));
   expect(await transferLeadership?.(nodeOf(etcd), '1f', () => false)).toMatchObject({ kind: 'notSent' });
   expect(await transferLeadership?.(nodeOf(etcd), 'etcd-3', always)).toMatchObject({ kind: 'failed' });
   expect(etcd.sent).toEqual([]);

@@ -5,7 +5,7 @@ import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createOpenBaoDriver } from '../../../src/stores/openbao/driver.ts';
 import { answered } from '../scripted-http.ts';
-import { at, ledBy, listing, nodeOf, type Script, standby } from './played-openbao.ts';
+import { at, ledBy, listing, nodeOf, type Script, standby } from './fake-openbao.ts';
 import { answerOf } from './recordings.ts';
 
 const driver = createOpenBaoDriver();

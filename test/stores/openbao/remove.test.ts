@@ -5,7 +5,7 @@ import { HttpError } from '../../../src/ports/http.ts';
 import { classifyRemoval } from '../../../src/stores/vault-api/driver.ts';
 import { createOpenBaoDriver } from '../../../src/stores/openbao/driver.ts';
 import { answered } from '../scripted-http.ts';
-import { nodeOf } from './played-openbao.ts';
+import { nodeOf } from './fake-openbao.ts';
 import { answerOf, recordings } from './recordings.ts';
 
 const driver = createOpenBaoDriver();

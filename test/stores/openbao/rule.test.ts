@@ -4,7 +4,7 @@ import { buildRaftState } from '../../../src/membership/views/raft-state.ts';
 import { createOpenBaoDriver } from '../../../src/stores/openbao/driver.ts';
 import { World } from '../../membership/world.ts';
 import { answered } from '../scripted-http.ts';
-import { at, nodeOf, type Script, standby } from './played-openbao.ts';
+import { at, nodeOf, type Script, standby } from './fake-openbao.ts';
 
 const world = new World().set('openbao').pod('openbao-0').pod('openbao-1').pod('openbao-2');
 

@@ -7,7 +7,7 @@ import type { HttpResponse } from '../../../src/ports/http.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
 import { login } from '../../../src/stores/vault-api/driver.ts';
 import { leaksIn } from '../../e2e/harness/leaks.ts';
-import { nodeOf } from '../openbao/played-openbao.ts';
+import { nodeOf } from '../openbao/fake-openbao.ts';
 import { readRecordings } from '../recorded.ts';
 import { answered, ScriptedHttp } from '../scripted-http.ts';
 

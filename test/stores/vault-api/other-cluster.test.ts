@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
 import { loginWorld, ready } from '../../controller/admin/login-world.ts';
-import { nodeOf } from '../openbao/played-openbao.ts';
+import { nodeOf } from '../openbao/fake-openbao.ts';
 import { answered } from '../scripted-http.ts';
 
 describe.each(['OpenBao', 'Vault'] as const)('%s', (type) => {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { stores } from '../../../src/api/stores.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
 import type { AdminNode } from '../../../src/stores/common/driver.ts';
-import { PlayedHttp } from '../played-http.ts';
+import { FakeHttp } from '../fake-http.ts';
 import { readRecordings } from '../recorded.ts';
 
 /** What a node responds, by path below `/v1/`. A list is played in order, and its last response repeats. */
@@ -67,9 +67,9 @@ class Recorded {
 
 export const versions = stores.Vault.versions.recordings.map((version) => [version, new Recorded(version)] as const);
 
-export function nodeOf(script: Script, more: Partial<AdminNode> = {}): AdminNode & { readonly http: PlayedHttp } {
+export function nodeOf(script: Script, more: Partial<AdminNode> = {}): AdminNode & { readonly http: FakeHttp } {
   const times = new Map<string, number>();
-  const http = new PlayedHttp((request) => {
+  const http = new FakeHttp((request) => {
     const path = request.path.replace('/v1/', '');
     const responses = [script[path] ?? new Error(`nothing is recorded for ${path}`)].flat();
     const turn = Math.min(times.get(path) ?? 0, responses.length - 1);

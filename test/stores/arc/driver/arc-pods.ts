@@ -5,7 +5,7 @@ import { type ClusterBody, clusterBody, configurationText } from '../cluster-bod
 import { answered, ScriptedHttp } from '../../scripted-http.ts';
 
 /** What a pod answers to `GET /api/v1/cluster`, or why there is no answer. */
-export type PodAnswer = object | string | Uint8Array | Error;
+export type PodResponse = object | string | Uint8Array | Error;
 
 const driver = createArcDriver();
 
@@ -59,7 +59,7 @@ export function leader(ordinal: number, given: ArcNode = {}): object {
  * Five voters of which the set wants four: `arc-4` is gone for good and the delay has passed. The pods `arc-0` to `arc-3`
  * answer what is given, read by the driver, else as a leader `arc-0` and its followers do.
  */
-export async function fourPods(answers: Readonly<Record<string, PodAnswer>>, leads = 'arc-0'): Promise<Cluster> {
+export async function fourPods(answers: Readonly<Record<string, PodResponse>>, leads = 'arc-0'): Promise<Cluster> {
   const world = cluster().set('arc', { replicas: 4 }).voters(5).leader(leads);
   const usual = { 'arc-0': leader(0), 'arc-1': node(1), 'arc-2': node(2), 'arc-3': node(3) };
   for (const [pod, answer] of Object.entries({ ...usual, ...answers })) {

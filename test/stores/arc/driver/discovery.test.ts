@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Cluster } from '../../../membership/cluster.ts';
 import { HttpError } from '../../../../src/ports/http.ts';
-import { type ArcNode, fiveVoters, fourPods, leader, node, type PodAnswer, server } from './arc-pods.ts';
+import { type ArcNode, fiveVoters, fourPods, leader, node, type PodResponse, server } from './arc-pods.ts';
 
-type Answers = Readonly<Record<string, PodAnswer>>;
+type Answers = Readonly<Record<string, PodResponse>>;
 
 /** `leader reason`, the leader `-` if none is proven, and who would be asked to remove whom. */
 function conclusion(world: Cluster): { found: string; removal: string } {

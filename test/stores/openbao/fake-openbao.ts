@@ -1,6 +1,6 @@
 import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
 import type { AdminNode } from '../../../src/stores/common/driver.ts';
-import { PlayedHttp } from '../played-http.ts';
+import { FakeHttp } from '../fake-http.ts';
 import { answered } from '../scripted-http.ts';
 
 type Played = HttpResponse | Error;
@@ -44,7 +44,7 @@ export const standby: Script = {
 };
 
 /** A node that answers as that leader, but for what `script` changes. */
-export function nodeOf(script: Script = {}, more: Partial<AdminNode> = {}): AdminNode & { readonly http: PlayedHttp } {
+export function nodeOf(script: Script = {}, more: Partial<AdminNode> = {}): AdminNode & { readonly http: FakeHttp } {
   const all = { ...leader, ...script };
   const asked = new Map<string, number>();
   const play = (request: HttpRequest): Played => {
@@ -53,5 +53,5 @@ export function nodeOf(script: Script = {}, more: Partial<AdminNode> = {}): Admi
     asked.set(path, times);
     return all[`${path} ${times}`] ?? all[path] ?? new Error(`nobody answers ${path}`);
   };
-  return { origin: 'http://10.0.0.7:8200', token: 'token', timeout: 2_000, ...more, http: new PlayedHttp(play) };
+  return { origin: 'http://10.0.0.7:8200', token: 'token', timeout: 2_000, ...more, http: new FakeHttp(play) };
 }

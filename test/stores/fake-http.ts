@@ -1,7 +1,7 @@
 import type { HttpClient, HttpRequest, HttpResponse, HttpStream, NotSent } from '../../src/ports/http.ts';
 
 /** An `HttpClient` that answers as `play` says and remembers what it was asked. */
-export class PlayedHttp implements HttpClient {
+export class FakeHttp implements HttpClient {
   readonly sent: HttpRequest[] = [];
   readonly #play: (request: HttpRequest) => HttpResponse | Error;
 
