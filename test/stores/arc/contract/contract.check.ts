@@ -7,7 +7,7 @@ import { prepareGround } from './arcd/ground.ts';
 import { discover, runOnSite } from './foreign.ts';
 import { line, ordered, summary } from './report.ts';
 import { runOnArcd } from './run-on-arcd.ts';
-import { asked, controlled } from './scenes/all.ts';
+import { anyCluster, controlled } from './scenes/all.ts';
 import type { Verdict } from './verdict.ts';
 import { GENERATIONS } from './view.ts';
 
@@ -34,7 +34,7 @@ function print(verdicts: readonly Verdict[]): void {
 async function ofArcd(): Promise<readonly Verdict[]> {
   const ground = await prepareGround(console.error);
   try {
-    return await runOnArcd(ground, [...asked, ...controlled]);
+    return await runOnArcd(ground, [...anyCluster, ...controlled]);
   } finally {
     await ground.end();
   }
@@ -42,5 +42,5 @@ async function ofArcd(): Promise<readonly Verdict[]> {
 
 async function ofSite(urls: readonly string[]): Promise<readonly Verdict[]> {
   const site = await discover(urls, TOKEN, READ_TOKEN);
-  return runOnSite(site, asked, controlled, { removals: DESTRUCTIVE === '1' });
+  return runOnSite(site, anyCluster, controlled, { removals: DESTRUCTIVE === '1' });
 }

@@ -4,8 +4,8 @@ import { afterEach, expect, test } from '@jest/globals';
 import { discover, runOnSite } from './foreign.ts';
 import { judgeRow } from './judge-row.ts';
 import type { Row } from './row.ts';
-import { refusals } from './scenes/asked/refusals.ts';
-import { tokens } from './scenes/asked/tokens.ts';
+import { refusals } from './scenes/any-cluster/refusals.ts';
+import { tokens } from './scenes/any-cluster/tokens.ts';
 import { Site } from './site.ts';
 
 const LEADER = 'arc-writer-0';
@@ -82,7 +82,7 @@ test('a row fails when the response has an extra key', async () => {
 
 test('a row fails when the status differs', async () => {
   const url = await leaderThat(() => undefined);
-  await expect(judgeRow(rowNamed('the id of the leader that answers'), siteOf(url))).resolves.toContain(
+  await expect(judgeRow(rowNamed('the responding leader’s own ID'), siteOf(url))).resolves.toContain(
     'wanted 400, got 200',
   );
 });

@@ -5,7 +5,7 @@ import { atFirst, NOBODY } from '../../question.ts';
 import type { Scene } from '../../row.ts';
 import { send } from '../../send.ts';
 import { CLUSTER, NODES } from '../../site.ts';
-import { open } from '../asked/tokens.ts';
+import { open } from '../any-cluster/tokens.ts';
 
 const ONLY = 'arc-writer-0';
 
