@@ -3,17 +3,17 @@ import { z } from 'zod';
 import { clipped } from './limits.ts';
 import { disruptionGuardKey, liftedValue } from './disruption-guard.ts';
 
-/** People and their tools ask for a look at once by giving one of these a new value; which value says nothing. */
+/** Changing this annotation requests an immediate reconcile. The value itself has no meaning. */
 export const requestAnnotation = 'raftcluster.dev/requestedAt';
-/** What Flux and its users set. */
+/** The equivalent annotation of Flux. */
 const fluxAnnotation = 'reconcile.fluxcd.io/requestedAt';
 
-/** How a person does. */
+/** The command that requests a reconcile. */
 export function requestCommand({ name }: { readonly name: string }, namespace: string): string {
   return `kubectl annotate --overwrite raft/${name} -n ${namespace} ${requestAnnotation}="$(date +%s)"`;
 }
 
-/** Of all annotations only these are kept. */
+/** The only annotations that decoding keeps. */
 export const requestAnnotations = z
   .object({
     [requestAnnotation]: z.string().optional(),
@@ -24,7 +24,7 @@ export const requestAnnotations = z
 
 export type RequestAnnotations = z.output<typeof requestAnnotations>;
 
-/** What `status.lastHandledReconcileAt` shows once it was done; the operator's own annotation counts before Flux's. */
+/** The value for `status.lastHandledReconcileAt`. The operator's own annotation takes precedence over Flux's. */
 export function requestedAt(annotations: RequestAnnotations): string | undefined {
   const value = annotations?.[requestAnnotation] ?? annotations?.[fluxAnnotation];
   return value === undefined ? undefined : clipped(value);
@@ -34,7 +34,7 @@ export function isGuardLifted(annotations: RequestAnnotations): boolean {
   return annotations?.[disruptionGuardKey] === liftedValue;
 }
 
-/** Whether nobody has asked for anything between the two. */
+/** Whether both request annotations and the guard annotation are unchanged. */
 export function isSameRequest(before: RequestAnnotations, after: RequestAnnotations): boolean {
   return (
     before?.[requestAnnotation] === after?.[requestAnnotation] &&

@@ -50,15 +50,15 @@ export type ConditionType = (typeof conditionTypes)[number];
 
 export type Condition = z.output<typeof condition>;
 
-/** What a pass concludes; when it became so is up to `setCondition`. */
+/** A condition as a reconcile computes it. `setCondition` adds the transition time. */
 export type ConditionState = Omit<Condition, 'lastTransitionTime'>;
 
-/** kstatus takes two of these for trouble by their mere presence, so they are listed only while True. */
+/** These are listed only while True, because kstatus treats the mere presence of two of them as a problem. */
 const onlyWhenTrue: ReadonlySet<ConditionType> = new Set(['SizeContested', 'Reconciling', 'Stalled', 'Suspended']);
 
 /**
- * `previous` with `next` in it, in the order of `conditionTypes`. `lastTransitionTime` moves to `now` (RFC 3339, wall
- * time) only when the condition's status changes; reason, message and observedGeneration are always those of `next`.
+ * Returns `previous` with `next` set, in the order of `conditionTypes`. `lastTransitionTime` becomes `now` (RFC 3339,
+ * wall time) only if the status changes. Reason, message and observedGeneration always come from `next`.
  */
 export function setCondition(previous: readonly Condition[], next: ConditionState, now: string): Condition[] {
   const updated: Condition[] = [];
@@ -70,7 +70,7 @@ export function setCondition(previous: readonly Condition[], next: ConditionStat
   return updated;
 }
 
-/** What becomes of one condition, dated as `setCondition` says; undefined: it is not listed. */
+/** Adds the transition time as `setCondition` describes. Undefined if the condition is not listed. */
 export function withTransitionTime(
   before: Condition | undefined,
   next: ConditionState,

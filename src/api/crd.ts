@@ -17,7 +17,7 @@ const printerColumns = [
   { name: 'Message', type: 'string', jsonPath: ready('message'), priority: 1 },
 ];
 
-/** The CustomResourceDefinition of a RaftCluster, as `crds/raftclusters.yaml` holds it. */
+/** The CustomResourceDefinition from which `crds/raftclusters.yaml` is generated. */
 export function customResourceDefinition() {
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -76,7 +76,7 @@ function objectSchema() {
   };
 }
 
-/** A structural OpenAPI v3 schema as a CRD holds it. */
+/** The structural OpenAPI v3 schema of a CRD. */
 export interface StructuralSchema {
   readonly description?: string;
   readonly type: 'object' | 'array' | 'string' | 'integer' | 'boolean';
@@ -93,7 +93,7 @@ export interface StructuralSchema {
   readonly required?: readonly string[];
   readonly properties?: Readonly<Record<string, StructuralSchema>>;
   readonly items?: StructuralSchema;
-  /** The API server lets integers and texts through, whatever `type` says to others. */
+  /** The API server accepts both integers and strings, regardless of `type`. */
   readonly 'x-kubernetes-int-or-string'?: true;
   readonly 'x-kubernetes-list-type'?: 'set' | 'map' | 'atomic';
   readonly 'x-kubernetes-list-map-keys'?: readonly string[];
@@ -106,7 +106,7 @@ interface ValidationRule {
   readonly fieldPath?: string;
 }
 
-/** What the API server takes of `schema`: everything that zod can say and a structural schema may hold. */
+/** Converts a zod schema to a structural schema. */
 function structuralSchema(schema: z.ZodType): StructuralSchema {
   const { $schema: _, ...structural } = z.toJSONSchema(schema, {
     target: 'openapi-3.0',
@@ -117,12 +117,12 @@ function structuralSchema(schema: z.ZodType): StructuralSchema {
       if (jsonSchema.format === 'date-time') delete jsonSchema.pattern;
     },
   });
-  // Whatever else zod may put there, the API server and test/api/crd.test.ts refuse.
+  // If zod emits any other keyword, the API server and test/api/crd.test.ts reject it.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- zod’s type is wider than what it makes
   return inReadingOrder(structural as unknown as StructuralSchema);
 }
 
-/** Kubernetes counts in int32 and int64; zod writes the bounds of the type as bounds of the field. */
+/** Sets the int32 or int64 format, and drops the bounds that zod derives from the integer type alone. */
 function sizeInteger(schema: z.core.JSONSchema.BaseSchema): void {
   const { minimum = Number.MIN_SAFE_INTEGER, maximum = Number.MAX_SAFE_INTEGER } = schema;
   schema.format = maximum < 2 ** 31 ? 'int32' : 'int64';
@@ -130,7 +130,7 @@ function sizeInteger(schema: z.core.JSONSchema.BaseSchema): void {
   if (maximum === Number.MAX_SAFE_INTEGER) delete schema.maximum;
 }
 
-/** Description and type first, children last, for those who read the CRD. */
+/** Orders the keys for readers of the CRD: description and type first, children last. */
 function inReadingOrder({ description, type, properties, items, ...rest }: StructuralSchema): StructuralSchema {
   return {
     ...(description !== undefined && { description: [description, ...rangeAndDefault(rest)].join(' ') }),
@@ -145,7 +145,7 @@ function inReadingOrder({ description, type, properties, items, ...rest }: Struc
   };
 }
 
-/** What `kubectl explain` does not show by itself. */
+/** The range and default as sentences, because `kubectl explain` does not show them. */
 function rangeAndDefault({ minimum, maximum, default: defaultValue }: Partial<StructuralSchema>): string[] {
   const hasRange = minimum !== undefined && maximum !== undefined && maximum < 2 ** 31 - 1;
   const range = hasRange ? [`From ${minimum} to ${maximum}.`] : [];

@@ -7,11 +7,15 @@ import type { RaftClusterSpec } from './spec.ts';
 import { raftClusterStatus, unwrittenStatus } from './status.ts';
 import type { RaftClusterStatus } from './status.ts';
 
-/** A RaftCluster as the API server stores it, read without trust: another version of the CRD may have let it through. */
+/**
+ * A stored RaftCluster after validation. It may be invalid, because another version of the CRD may have admitted it.
+ */
 export interface DecodedRaftCluster {
   readonly metadata: RaftClusterMetadata;
   readonly spec: RaftClusterSpec | Invalid;
-  /** Invalid: what earlier passes remembered in it cannot be understood. Neither act on it nor write over it. */
+  /**
+   * Invalid if the state that earlier reconciles persisted cannot be decoded. Do not act on it or overwrite it then.
+   */
   readonly status: RaftClusterStatus | Invalid;
 }
 
@@ -30,7 +34,7 @@ const metadata = z.object({
   generation: z.int(),
   /** Wall time, RFC 3339. */
   creationTimestamp: z.string().min(1),
-  /** Present: it is being deleted. */
+  /** Set while the object is being deleted. */
   deletionTimestamp: z.string().optional(),
   annotations: requestAnnotations,
 });
@@ -40,11 +44,12 @@ const rawObject = z.compile(
 );
 
 /**
- * A spec that cannot be used is `invalid`, and so is a status whose memory cannot be understood: to forget a removal in
- * flight or sent, an accepted StatefulSet or an honoured entry could remove a member twice, or one that must stay. Of
- * the rest of a status, which every pass concludes anew, fields and list entries that cannot be understood are left out.
- * Throws a ZodError only for what is no object of an API server at all. `previous` is an earlier state of it on the same server:
- * while its generation is the same, so is its spec.
+ * Decodes a stored RaftCluster. An unusable spec is `invalid`, and so is a status whose persisted state cannot be
+ * decoded: forgetting a removal in flight or sent, an accepted StatefulSet or an applied decommission entry could
+ * remove a member twice, or remove one that must stay. Every reconcile recomputes the rest of the status, so invalid
+ * fields and list entries there are dropped.
+ * Throws a ZodError only if `raw` is not a Kubernetes object. `previous` is an earlier state of the object on the same
+ * server. Its spec is reused while the generation is unchanged.
  */
 export function decodeRaftCluster(raw: unknown, previous?: DecodedRaftCluster): DecodedRaftCluster {
   const object = rawObject.parse(raw);
@@ -59,12 +64,12 @@ export function decodeRaftCluster(raw: unknown, previous?: DecodedRaftCluster): 
 
 const { removal, removals, pendingRemovals, statefulSets, leftovers, decommissioned, ...observedFields } =
   raftClusterStatus.shape;
-/** What a status remembers; the rest is its picture of what was seen. */
+/** The status fields that later reconciles rely on. The other fields only report observations. */
 const persistedState = z.object({ removal, removals, pendingRemovals, statefulSets, leftovers, decommissioned });
 
-/** Read with every write and every event: compiled that takes a third of the time. */
+/** Parsed on every write and watch event. Compiling cuts that time to a third. */
 const compiledStatus = z.compile(raftClusterStatus);
-/** Read of all RaftClusters at once at a start. */
+/** Compiled, because the specs of all RaftClusters are parsed at startup. */
 const compiledSpec = z.compile(raftClusterSpec);
 
 function decodeStatus(raw: Readonly<Record<string, unknown>>): RaftClusterStatus | Invalid {
@@ -78,7 +83,7 @@ function decodeStatus(raw: Readonly<Record<string, unknown>>): RaftClusterStatus
   return { ...persisted, ...withoutDefaultGeneration(raftClusterStatus.parse(Object.fromEntries(validEntries))) };
 }
 
-/** Without the generation that stands for none. */
+/** Drops the placeholder `observedGeneration` that the CRD defaults to. */
 function withoutDefaultGeneration({
   observedGeneration,
   ...rest
@@ -87,7 +92,7 @@ function withoutDefaultGeneration({
   return { ...(isWritten && { observedGeneration }), ...rest };
 }
 
-/** `value`, or of a list the entries that can be understood, or nothing. */
+/** Returns `value` if it is valid, the valid entries if it is a list, and otherwise undefined. */
 function dropInvalid(schema: z.ZodType, value: unknown): unknown {
   const whole = schema.safeParse(value);
   if (whole.success || !Array.isArray(value)) return whole.data;
@@ -99,7 +104,7 @@ function decodeOrInvalid<T>(schema: z.ZodType<T>, value: unknown, path: string):
   return result.success ? result.data : { invalid: clipped(formatIssues(result.error, path)) };
 }
 
-/** One sentence a field. Of several about one field the last: rules come after patterns, and name the cure. */
+/** One message per field. The last one wins, because rules run after patterns and name the remedy. */
 function formatIssues({ issues }: z.ZodError, root: string): string {
   const fields = new Map(issues.map(({ path, message }) => [pathOf(root, path), message]));
   return [...fields].map(([field, message]) => `${field}: ${message}`).join('; ');

@@ -1,17 +1,19 @@
 import { RecentCache } from './recent-cache.ts';
 
 /**
- * The durations that a spec may hold: whole hours, minutes and seconds, each with its unit (`60s`, `5m`, `1m30s`). Every
- * text that matches is a Go duration too, so that CEL's `duration()` takes it.
+ * Durations in a spec: whole hours, minutes and seconds, each with its unit (`60s`, `5m`, `1m30s`). Every match is also
+ * a Go duration, so CEL's `duration()` accepts it.
  */
 export const durationPattern = /^([0-9]{1,5}[hms]){1,3}$/;
 
 const milliseconds: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1_000 };
 
-/** The same few are asked for with every request. */
+/** Every request parses the same few durations. */
 const parsed = new RecentCache<string, number>(100);
 
-/** Milliseconds. Throws a RangeError for a text that does not match `durationPattern`; a decoded spec holds none. */
+/**
+ * Returns milliseconds. Throws a RangeError unless `text` matches `durationPattern`, which a decoded spec guarantees.
+ */
 export function parseDuration(text: string): number {
   return parsed.get(text, readDuration);
 }

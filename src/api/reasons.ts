@@ -2,13 +2,13 @@ import { accessReasons } from './access-reasons.ts';
 import { disruptionReasons } from './disruption-reasons.ts';
 
 /**
- * Every reason that the operator ever puts into a verdict, a condition or an event: one closed list, its meaning and its
- * cure. `docs/reference/reasons.md` is generated from it.
+ * The text of a reason in a verdict, condition or event. `docs/reference/reasons.md` is generated from this closed
+ * list.
  */
 interface ReasonText {
-  /** What is so, in one sentence. */
+  /** The state, in one sentence. */
   readonly meaning: string;
-  /** What a person does about it; `''`: nothing. */
+  /** What the user should do. Empty if no action is needed. */
   readonly remedy: string;
 }
 

@@ -1,10 +1,10 @@
-/** What was worked out for the last few keys. Of thousands of RaftClusters only some are looked at at a time. */
+/** Caches values for recently used keys. Even with thousands of RaftClusters, only a few are reconciled at a time. */
 export class RecentCache<K, V> {
   readonly #capacity: number;
   #new = new Map<K, V>();
   #old = new Map<K, V>();
 
-  /** At least `capacity` keys are remembered, and at most twice as many. */
+  /** Keeps at least `capacity` keys, and at most twice as many. */
   constructor(capacity: number) {
     this.#capacity = capacity;
   }
@@ -24,7 +24,7 @@ export class RecentCache<K, V> {
 
 const texts = new RecentCache<string, string>(1000);
 
-/** The same text as one that came lately: each object of the API server brings texts of its own, and most say the same. */
+/** Deduplicates recent strings. Each object from the API server has its own copies, and most of them are equal. */
 export function intern(text: string): string {
   return texts.get(text, () => text);
 }

@@ -67,7 +67,7 @@ function typeIn(types: readonly StoreType[]): string {
   return `self.store.type in [${types.map((type) => `'${type}'`).join(', ')}]`;
 }
 
-/** What a person asks for. The CRD, the types and docs/reference/api.md come from this schema. */
+/** The desired state. The CRD, the types and docs/reference/api.md are generated from this schema. */
 export const raftClusterSpec = withRules(
   z.object({
     store,
@@ -155,8 +155,8 @@ export const raftClusterSpec = withRules(
 export type RaftClusterSpec = z.output<typeof raftClusterSpec>;
 
 /**
- * The ordinals of the set at `index` of the spec that are never removed. A set that does not say gets [0] if it is the
- * first, else none: the first pod of the first set bootstraps a second cluster if it comes back empty and is no member.
+ * The ordinals of `spec.members[index]` that are never removed. The default is [0] for the first StatefulSet and none
+ * for the others, because that pod bootstraps a second cluster if it restarts with an empty volume and is not a member.
  */
 export function protectedOrdinals(spec: RaftClusterSpec, index: number): readonly number[] {
   return spec.members[index]?.protectedOrdinals ?? (index === 0 ? [0] : []);

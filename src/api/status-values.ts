@@ -4,17 +4,15 @@ import { limits } from './limits.ts';
 import { reasons } from './reasons.ts';
 import { intern } from './recent-cache.ts';
 
-/** The kinds of values that a status is made of. */
-
 export const count = z.int32().min(0);
 
-/** A term or an index of a Raft log: a decimal number as text, since it may pass what a JSON number can hold. */
+/** A Raft term or log index. It is a decimal string, because it may exceed the range of a JSON number. */
 export const counter = z
   .string()
   .max(20)
   .regex(/^[0-9]+$/);
 
-/** An id as the store gave it. */
+/** A member ID as the store reports it. */
 export const memberId = z.string().min(1).max(limits.memberId);
 
 /** Wall time, RFC 3339. */
@@ -23,7 +21,7 @@ export const time = z.iso.datetime({ offset: true }).overwrite(intern);
 export const message = z.string().max(limits.text).overwrite(intern);
 
 /**
- * A reason of `reasons.ts`. The CRD asks for its form only, so that an operator newer than the CRD can still write its
+ * A reason from `reasons.ts`. The CRD validates only its format, so that an operator newer than the CRD can write its
  * status.
  */
 export const reason = z

@@ -83,8 +83,8 @@ const disruptionGuard = z
 export { verdicts } from './status-members.ts';
 
 /**
- * What the operator found and did. `removal`, `removals`, `statefulSets`, `leftovers` and `decommissioned` are also its
- * memory (`decode.ts`): the next pass relies on them.
+ * The observed state. `removal`, `removals`, `pendingRemovals`, `statefulSets`, `leftovers` and `decommissioned` also
+ * persist state that the next reconcile relies on (see `decode.ts`).
  */
 export const raftClusterStatus = z
   .object({
@@ -142,7 +142,7 @@ export const raftClusterStatus = z
     description: 'Observed state of the cluster, and planned and completed actions. Written only by the operator.',
   });
 
-/** What the CRD says while nobody has written a status: without it kstatus takes a new object for done. */
+/** The CRD's default status. Without it, kstatus would report a new object as reconciled. */
 export const unwrittenStatus = { observedGeneration: -1 } as const;
 
 export type RaftClusterStatus = z.output<typeof raftClusterStatus>;

@@ -87,10 +87,11 @@ export const stores = {
       kubernetes: true,
       removalRight: 'the update capability on sys/storage/raft/remove-peer in Vault',
     },
-    // A live standby seals itself for good when it sees its removal, even one that is rolled back. Its pod must stop first.
     chartBudget: 'In the chart, set server.ha.disruptionBudget.enabled to false.',
     capabilities: {
       rejoins: false,
+      // A live standby seals itself permanently when it sees its removal, even one that is rolled back.
+      // Its pod must stop first.
       exitsWhenRemoved: false,
       addsLearners: false,
       idBoundToVolume: false,
@@ -122,7 +123,7 @@ export interface Store {
   readonly name: string;
   /** The default port of the admin API. */
   readonly port: number;
-  /** Whether all data is in the Raft log, or members also hold shards or files that a removal can cost. */
+  /** Whether all data is in the Raft log, or members also hold shards or files that a removal can lose. */
   readonly data: 'raftLog' | 'shards' | 'files';
   /** The tested range as `major.minor`, and the releases in it that tests run or replay. The rest is known from source. */
   readonly versions: {
@@ -150,7 +151,10 @@ export interface Store {
 
 /** How the store behaves, as far as it changes what the operator may do. */
 export interface StoreCapabilities {
-  /** A removed member can join again on its old data. Otherwise it exits, or runs without a vote, until that is deleted. */
+  /**
+   * A removed member can join again with its old data. Otherwise it exits, or runs as a non-voter, until that data is
+   * deleted.
+   */
   readonly rejoins: boolean;
   /** A live member exits when it is removed, so it can be removed before its pod stops. */
   readonly exitsWhenRemoved: boolean;
@@ -158,7 +162,7 @@ export interface StoreCapabilities {
   readonly addsLearners: boolean;
   /** A member's ID belongs to its volume: with an empty one the pod cannot return as the same member. */
   readonly idBoundToVolume: boolean;
-  /** The operator can ask the leader to pass leadership to another voter. */
+  /** The operator can transfer leadership to another voter. */
   readonly transfersLeadership: boolean;
   /** A new voter may be listed as a non-voter until it has caught up. */
   readonly promotesLearners: boolean;
@@ -173,7 +177,7 @@ export function storesWith(test: (store: Store) => boolean): readonly StoreType[
   return storeTypes.filter((type) => test(stores[type]));
 }
 
-/** Whether a version is in the tested range. One without a number, such as a development build, is not. */
+/** Whether a version is in the tested range. A version without a number, such as a development build, is not. */
 export function isTested({ versions: { oldest, newest } }: Store, version: string): boolean {
   return rankOf(oldest) <= rankOf(version) && rankOf(version) <= rankOf(newest);
 }

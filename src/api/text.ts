@@ -1,4 +1,4 @@
-/** A member as people look for it: by its name, as a rule that of its pod, and by its id where that is another. */
+/** A member's name, usually its pod name, followed by its ID if that differs. */
 export function labelOf({ id, name = id }: { readonly id: string; readonly name?: string | undefined }): string {
   return name === '' || name === id ? id : `${name} (${id})`;
 }

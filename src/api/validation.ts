@@ -2,22 +2,25 @@ import { z } from 'zod';
 
 import { durationPattern, parseDuration } from './duration.ts';
 
-/** A condition on a field, in the two places that hold it: the API server (CEL) and the operator (`holds`). */
+/** A validation rule that both the API server (`cel`) and the operator (`holds`) enforce. */
 interface Rule<T> {
-  /** What a person does about it, worded to follow the path of the field, as in `kubectl`'s answer. */
+  /** What the user should do, worded to follow the field path in the error that kubectl prints. */
   readonly message: string;
   /** A CEL expression over `self`, within the cost limits of the API server. */
   readonly cel: string;
   /**
-   * The same in TypeScript, for objects that were stored under another version of the CRD. Left out for a rule about
-   * a change, which only the API server sees.
+   * The same rule in TypeScript, for objects stored under another version of the CRD. Omitted for transition rules,
+   * which only the API server can evaluate.
    */
   readonly holds?: (value: T) => boolean;
-  /** The property of `self` to blame; without it `self`. */
+  /** The property of `self` that the error names. Defaults to `self`. */
   readonly field?: string;
 }
 
-/** `schema` with `rules`, in both places. For what a pattern or a bound cannot say, or cannot say in words. */
+/**
+ * Adds `rules` to the schema and the CRD. Use it where a pattern or bound cannot express a rule, or gives an unclear
+ * error.
+ */
 export function withRules<S extends z.ZodType>(schema: S, ...rules: readonly Rule<z.output<S>>[]): S {
   let refined = schema;
   for (const { holds, message, field } of rules) {
@@ -30,7 +33,7 @@ export function withRules<S extends z.ZodType>(schema: S, ...rules: readonly Rul
   });
 }
 
-/** The rule that a text matches `pattern`, told in words. The pattern must be one for RE2, too. */
+/** A rule that gives a pattern a readable error. The pattern must also be valid in RE2. */
 export function matches(pattern: RegExp, message: string): Rule<string> {
   return {
     cel: `self.matches(r'${pattern.source}')`,
@@ -39,19 +42,19 @@ export function matches(pattern: RegExp, message: string): Rule<string> {
   };
 }
 
-/** A list of different values: two who apply it own their entries, not the whole list. */
+/** A list of unique values. With server-side apply, each field manager owns only its own entries. */
 export function asSet<T extends string | number>(list: z.ZodArray<z.ZodType<T>>) {
   return list.check(uniqueBy((value: T) => value)).meta({ 'x-kubernetes-list-type': 'set' });
 }
 
-/** A list of objects that differ in `key`: two who apply it own their entries, not the whole list. */
+/** A list of objects with a unique `key`. With server-side apply, each field manager owns only its own entries. */
 export function asMap<S extends z.ZodObject>(list: z.ZodArray<S>, key: string & keyof z.output<S>) {
   return list
     .check(uniqueBy((entry: z.output<S>) => String(entry[key])))
     .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': [key] });
 }
 
-/** What the API server makes of these list types: it refuses an entry whose key came before. */
+/** Rejects duplicate keys, as the API server does for these list types. */
 function uniqueBy<T>(keyOf: (entry: T) => string | number) {
   return z.superRefine<T[]>((entries, context) => {
     const seen = new Set<string | number>();
@@ -73,7 +76,9 @@ export function durationField(description: string, defaultValue: string, range: 
   return duration(defaultValue, range).default(defaultValue).meta(durationMeta(description, range));
 }
 
-/** The same, but the API server stores no default, so an object that omits it stays as an earlier version wrote it. */
+/**
+ * Like `durationField`, but without a stored default, so an object that omits it stays as an earlier version wrote it.
+ */
 export function optionalDurationField(description: string, defaultValue: string, range: Range) {
   return duration(defaultValue, range)
     .optional()
@@ -86,8 +91,8 @@ function durationMeta(description: string, { from, to }: Range) {
 
 function duration(example: string, { from, to }: Range) {
   return withRules(z.string().max(18).regex(durationPattern), {
-    // Its type first, since a number of seconds comes here too, then its pattern: of anything else duration() makes an error
-    // that tells a person nothing.
+    // Check the type first, because the field also admits integers, and then the pattern. On any other input,
+    // duration() fails with an unhelpful error.
     cel:
       `type(self) == string && self.matches('${durationPattern.source}') && ` +
       `duration(self) >= duration('${from}') && duration(self) <= duration('${to}')`,
@@ -99,7 +104,7 @@ function duration(example: string, { from, to }: Range) {
   });
 }
 
-/** DNS-1123, the alphabet of Kubernetes names. */
+/** DNS-1123 names. */
 const label = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const secretKey = /^[-._a-zA-Z0-9]+$/;
@@ -160,7 +165,7 @@ export const secretKeyName = patternString(
   "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'",
 );
 
-/** A DNS name in which `{pod}` may stand for the name of the pod that is asked. */
+/** A DNS name in which `{pod}` may stand for the name of the queried pod. */
 const podDomain =
   /^([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?(\.([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?)*$/;
 
@@ -172,7 +177,7 @@ export const serverName = patternString(
 
 export const username = patternString(visible, 256, 'must be a username without spaces, such as root');
 
-/** An id as a person writes it down. */
+/** A member ID in a spec. */
 export function memberId(maxLength: number): z.ZodString {
   return patternString(visible, maxLength, 'must be a member ID exactly as the store reports it, without spaces');
 }

@@ -13,31 +13,31 @@ export interface ObjectReference {
 export interface EventNote {
   readonly regarding: ObjectReference;
   readonly type: 'Normal' | 'Warning';
-  /** Why, in UpperCamelCase: what people filter by. */
+  /** The reason, in UpperCamelCase. Users filter by it. */
   readonly reason: string;
   /** What was done or tried, in UpperCamelCase. */
   readonly action: string;
-  /** For people; cut at 1 kB. */
+  /** The human-readable message, truncated to 1 kB. */
   readonly note: string;
 }
 
-/** Who reports: a qualified name like `raftcluster.dev/operator`, and which process of it. */
+/** The source of events: a qualified name such as `raftcluster.dev/operator`, and the process. */
 export interface Reporter {
   readonly controller: string;
   readonly instance: string;
 }
 
-/** How often an event happened, and when last, by the wall clock. */
+/** How often an event occurred, and the wall time of its last occurrence. */
 export interface Repeats {
   readonly count: number;
   readonly lastWall: number;
 }
 
-/** Bytes; the API server refuses a longer note. */
+/** The API server rejects a longer note. */
 const maxNoteBytes = 1024;
 const maxInstanceBytes = 128;
 
-/** An event as the API server takes it (`events.k8s.io/v1`). */
+/** Builds an `events.k8s.io/v1` Event. */
 export function toEventObject(
   { note, regarding, type, reason, action }: EventNote,
   repeats: Repeats & { readonly name: string; readonly firstWall: number },
@@ -59,12 +59,12 @@ export function toEventObject(
   };
 }
 
-/** The part of it that says how often it was repeated. */
+/** The `series` field of a repeated event. */
 export function toSeries({ count, lastWall }: Repeats): object {
   return { series: { count, lastObservedTime: formatMicroTime(lastWall) } };
 }
 
-/** At most `limit` bytes of UTF-8, ending in an ellipsis where something is missing. */
+/** Truncates to `limit` bytes of UTF-8, including an ellipsis. */
 function truncate(text: string, limit: number): string {
   if (Buffer.byteLength(text) <= limit) return text;
   const bytes = new TextEncoder().encode(text);

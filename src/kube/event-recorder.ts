@@ -14,13 +14,13 @@ interface EventRecorderOptions extends Reporter {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
-  /** The action whose events matter most: they are written before all others, and none of those takes their room. */
+  /** Events with this action are written first, and have their own queue capacity. */
   readonly priorityAction: string;
-  /** Whether there is so much to do that telling of it would hold it up. */
+  /** Whether the controller is so busy that writing events would delay it. */
   readonly isBusy: () => boolean;
 }
 
-/** One event and its repeats: one object on the server. Times on the monotonic clock, but for `lastWall`. */
+/** An event and its repeats, stored as one object. Times are monotonic, except `firstWall` and `lastWall`. */
 interface Series {
   readonly event: EventNote;
   readonly key: string;
@@ -29,7 +29,7 @@ interface Series {
   count: number;
   last: number;
   lastWall: number;
-  /** The count that the server has; 0 before the event exists there. */
+  /** The count stored on the server, or 0 before the event is created. */
   written: number;
   isBeingWritten: boolean;
   nextWrite: number;
@@ -40,29 +40,26 @@ interface Series {
 const seriesWindow = 6 * 60_000;
 /** Milliseconds between two writes of one series. */
 const seriesWriteInterval = 30_000;
-/** How many series are remembered for their repeats. */
+/** Series that are tracked to detect repeats. */
 const maxSeries = 2_000;
-/**
- * How many may wait: of the foremost action, warnings, and others. The first are two for each removal; one that waits takes
- * about 1 kB.
- */
+/** For the priority action (two events for each removal), warnings, and others. A queued event takes about 1 kB. */
 const queueCapacities = [10_000, 1_000, 1_000];
-/** Milliseconds that events wait for those who act, and between two looks whether they are still busy. */
+/** Milliseconds that events are deferred at most while the controller is busy, and between two checks of `isBusy`. */
 const [maxDeferral, busyPollInterval] = [10_000, 100];
-/** With more in line none waits: what waits when the operator is stopped has two seconds to be written. */
+/** A longer queue is not deferred, because a shutdown leaves only two seconds to write it. */
 const maxDeferredEvents = 500;
-/** Requests under way at once: half the connections to the API server. */
+/** Concurrent writes: half of the connections to the API server. */
 const maxWriters = 4;
 const requestTimeout = 5_000;
 const maxAttempts = 3;
 const maxBackoff = 10_000;
-/** An API server that is away takes no event at all: those of the foremost action wait for it for so long. Milliseconds. */
+/** Milliseconds for which events of the priority action are retried while the API server is unreachable. */
 const maxOutage = 60 * 60_000;
 const outageCodes: ReadonlySet<KubeErrorCode> = new Set(['throttled', 'unavailable', 'timeout', 'network']);
 
 /**
- * Records events (`events.k8s.io/v1`) in the background. Recording never fails and never waits: what cannot be delivered is
- * counted, since events are advice to people, not state.
+ * Records events (`events.k8s.io/v1`) in the background. Recording never fails or blocks. Events are informational, not
+ * state, so undeliverable ones are only counted.
  */
 export class EventRecorder {
   readonly #options: EventRecorderOptions;
@@ -70,17 +67,19 @@ export class EventRecorder {
   readonly #queue = new PriorityQueue<Series>(queueCapacities);
   readonly #writers = new Set<Promise<void>>();
   readonly #closing = new AbortController();
-  /** Until when events wait for those who act. */
   #deferUntil = 0;
   #lost = 0;
-  /** When the newest series began, by the wall clock, in whole microseconds: fractions of a millisecond do not add up. */
+  /**
+   * Wall time at which the newest series started. In whole microseconds, because fractional milliseconds add up
+   * inexactly.
+   */
   #newest = 0;
 
   constructor(options: EventRecorderOptions) {
     this.#options = options;
   }
 
-  /** How many events or repeats were given up. */
+  /** The number of events and repeats that were dropped. */
   get lost(): number {
     return this.#lost;
   }
@@ -99,12 +98,12 @@ export class EventRecorder {
     this.#schedule(known);
   }
 
-  /** Delivers what is waiting, for at most `timeout` milliseconds; nothing is delivered afterwards. */
+  /** Delivers queued events for at most `timeout` milliseconds. Nothing is delivered afterwards. */
   async flush(timeout: number): Promise<void> {
     const timer = this.#options.clock.after(timeout, () => this.#closing.abort());
     this.#deferUntil = 0;
     await this.#waitForWriters();
-    // Repeats that would have waited for their turn.
+    // Also deliver the repeats that are waiting for their write interval.
     for (const series of this.#series.values()) {
       series.timer?.cancel();
       if (series.count > series.written && !this.#closing.signal.aborted) this.#enqueue(series);
@@ -117,13 +116,13 @@ export class EventRecorder {
   #startSeries(event: EventNote, key: string, now: number, wall: number): Series {
     const id = this.#options.random.uuid().replaceAll('-', '').slice(0, 16);
     const name = `${event.regarding.name.slice(0, 200)}.${id}`;
-    // Several writers put down what began in one millisecond in any order: its microseconds tell which was first.
+    // Concurrent writers reorder events, so the microseconds preserve the order within one millisecond.
     const micros = Math.round(wall * 1000);
     const isSame = this.#newest >= micros && this.#newest < micros + 1000;
     this.#newest = isSame ? this.#newest + 1 : micros;
     const times = { firstWall: this.#newest / 1000, last: now, lastWall: wall, nextWrite: now };
     const series = { event, key, name, ...times, count: 1, written: 0, isBeingWritten: false, timer: undefined };
-    // Re-inserted, so that the map is in the order of the last beginnings and the oldest is forgotten first.
+    // Reinsert to keep the map ordered by start time, so that the oldest series is evicted first.
     this.#series.delete(key);
     this.#series.set(key, series);
     const [oldest] = this.#series.keys();
@@ -131,7 +130,7 @@ export class EventRecorder {
     return series;
   }
 
-  /** What is being written is looked at again afterwards. */
+  /** Skips a series that is being written, because its writer schedules it again afterwards. */
   #schedule(series: Series): void {
     if (series.timer !== undefined || series.isBeingWritten) return;
     const wait = series.nextWrite - this.#options.clock.now().monotonic;
@@ -180,7 +179,7 @@ export class EventRecorder {
     return isBusy() && clock.now().monotonic < this.#deferUntil && this.#queue.size < maxDeferredEvents;
   }
 
-  /** Answers why it could not be written. */
+  /** Returns the error if the series could not be written. */
   async #deliver(series: Series, backoff: Backoff): Promise<KubeError | undefined> {
     const { signal } = this.#closing;
     for (let attempt = 1; ; attempt += 1) {
@@ -207,7 +206,7 @@ export class EventRecorder {
       else await client.patch(events, { namespace, name }, toSeries(series), options);
     } catch (thrown) {
       const error = KubeError.from(thrown, `event ${name}`);
-      // An earlier attempt whose answer was lost.
+      // AlreadyExists means that an earlier attempt succeeded and its response was lost.
       if (error.code !== 'alreadyExists') return error;
     }
     series.written = count;
@@ -229,16 +228,16 @@ export class EventRecorder {
   }
 }
 
-/** What waits in one of several lines, each with room of its own: one that is full pushes nothing out of another. */
+/** A queue with a separate capacity for each priority, so that a full level never displaces items from another. */
 class PriorityQueue<T> {
   readonly #levels: readonly { readonly capacity: number; readonly waiting: Set<T> }[];
 
-  /** `capacities`: how many may wait in each line; the first is served before the second. */
+  /** `capacities` has one entry for each priority, the highest first. */
   constructor(capacities: readonly number[]) {
     this.#levels = capacities.map((capacity) => ({ capacity, waiting: new Set() }));
   }
 
-  /** Puts `item` into a line, once; answers whether it waits there: not if the line is full. */
+  /** Queues `item` unless it is queued already. Returns false if its level is full. */
   add(item: T, priority: number): boolean {
     const found = this.#levels[priority];
     if (!found || (found.waiting.size >= found.capacity && !found.waiting.has(item))) return false;
@@ -255,12 +254,11 @@ class PriorityQueue<T> {
     return undefined;
   }
 
-  /** How many wait. */
   get size(): number {
     return this.#levels.reduce((sum, { waiting }) => sum + waiting.size, 0);
   }
 
-  /** Answers how many waited. */
+  /** Returns the number of items dropped. */
   clear(): number {
     const count = this.size;
     for (const { waiting } of this.#levels) waiting.clear();

@@ -10,7 +10,7 @@ import { describeTarget, pathOf, pods, selfSubjectReviews, serviceAccounts } fro
 import type { Query, Resource, Target } from './resource.ts';
 
 export interface CallOptions {
-  /** Milliseconds for the whole call; 10 s without it. */
+  /** Milliseconds for the whole call. Defaults to 10 s. */
   readonly timeout?: number;
   readonly signal?: AbortSignal;
 }
@@ -21,7 +21,7 @@ export interface ObjectKey {
   readonly name: string;
 }
 
-/** What may be written: an object with as much of its metadata as the caller wants to say. */
+/** An object to write. Metadata other than the name is optional. */
 export interface Writable {
   readonly apiVersion: string;
   readonly kind: string;
@@ -33,7 +33,7 @@ export interface Writable {
   readonly [field: string]: unknown;
 }
 
-/** Which objects a list or a watch covers: all namespaces without a namespace. */
+/** The objects that a list or watch covers. Without a namespace it covers all namespaces. */
 export interface Selection {
   readonly namespace?: string | undefined;
   readonly labelSelector?: string | undefined;
@@ -42,17 +42,17 @@ export interface Selection {
 export interface Page {
   readonly items: readonly KubeObject[];
   readonly resourceVersion: string;
-  /** Where the next page starts; absent on the last one. */
+  /** The continue token. Absent on the last page. */
   readonly continue?: string;
 }
 
 const defaultTimeout = 10_000;
-/** Milliseconds until a watch is answered: a server with much to do lets it wait for a quarter of a minute. */
+/** Milliseconds to wait for a watch's response headers. A busy server can queue the request for 15 s. */
 const watchTimeout = 20_000;
 
 /**
- * The API server by resources. Every call has a deadline and throws only `KubeError`. Objects are as on the wire: whoever
- * reads more of them than their metadata checks what is there.
+ * A generic API server client. Every call has a deadline and throws only `KubeError`. Objects are returned as received,
+ * so callers must validate any field beyond the metadata.
  */
 export class KubeClient {
   readonly #transport: KubeTransport;
@@ -70,7 +70,7 @@ export class KubeClient {
     return this.#call('GET', resource, key, { options });
   }
 
-  /** One page of at most `limit` objects; `gone` for a `from` that is too old. */
+  /** Lists one page of at most `limit` objects. Fails with `gone` if `from` has expired. */
   async list(
     resource: Resource,
     page: Selection & {
@@ -82,7 +82,7 @@ export class KubeClient {
     const { namespace, labelSelector, limit, from } = page;
     const query = { limit, labelSelector, continue: from };
     const { metadata, items } = await this.#call('GET', resource, { namespace }, { options, query });
-    // A server written in Go may print an empty list as null; one that is missing says nothing of what exists.
+    // Go may encode an empty list as null. A missing `items` field does not show that the list is empty.
     if (!Array.isArray(items) && items !== null)
       throw new KubeError('internal', `GET ${describeTarget(resource, { namespace })}: the response is not a list`);
     const next = field(metadata, 'continue');
@@ -93,26 +93,26 @@ export class KubeClient {
     };
   }
 
-  /** `alreadyExists` when the name is taken. */
+  /** Fails with `alreadyExists` if the name is taken. */
   async create(resource: Resource, object: Writable, options?: CallOptions): Promise<KubeObject> {
     return this.#call('POST', resource, { namespace: object.metadata.namespace }, { options, body: object });
   }
 
-  /** Replaces the object; `conflict` when its `metadata.resourceVersion` or `uid` is given and not the current one. */
+  /** Replaces the object. Fails with `conflict` if `metadata.resourceVersion` or `uid` is set and not current. */
   async update(resource: Resource, object: Writable, options?: CallOptions): Promise<KubeObject> {
     const { namespace, name } = object.metadata;
     return this.#call('PUT', resource, { namespace, name }, { options, body: object });
   }
 
-  /** Replaces the status and nothing else, on the same terms as `update`. */
+  /** Replaces only the status, with the same preconditions as `update`. */
   async updateStatus(resource: Resource, object: Writable, options?: CallOptions): Promise<KubeObject> {
     const { namespace, name } = object.metadata;
     return this.#call('PUT', resource, { namespace, name, subresource: 'status' }, { options, body: object });
   }
 
   /**
-   * Gives a workload another size, by its scale subresource, if it is still the one of `resourceVersion`: else `conflict`,
-   * and nothing is changed. As a trial it changes nothing, and says whether it would be allowed.
+   * Sets replicas through the scale subresource. Fails with `conflict`, changing nothing, unless `resourceVersion` is
+   * current. A dry run only shows whether the update would be allowed.
    */
   async updateScale(
     resource: Resource,
@@ -139,7 +139,7 @@ export class KubeClient {
     return this.#statusField(serviceAccounts, { ...account, subresource: 'token' }, { options, body }, ['token']);
   }
 
-  /** The username that the API server authenticates this client as. Kubernetes allows every user to ask. */
+  /** The username that the API server authenticates this client as. Every user may request it. */
   async whoAmI(options?: CallOptions): Promise<string> {
     const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' };
     return this.#statusField(selfSubjectReviews, {}, { options, body }, ['userInfo', 'username']);
@@ -150,14 +150,17 @@ export class KubeClient {
     return this.#call('PATCH', resource, key, { options, body: patch });
   }
 
-  /** With a UID, only that very object: `conflict` when another one has taken its name. */
+  /** With a UID, fails with `conflict` if another object has taken the name. */
   async delete(resource: Resource, key: ObjectKey & { readonly uid?: string }, options?: CallOptions): Promise<void> {
     const { uid, ...target } = key;
     const body = uid === undefined ? {} : { preconditions: { uid } };
     await this.#send(`DELETE ${describeTarget(resource, target)}`, 'DELETE', resource, target, { options, body });
   }
 
-  /** Evicts the pod with this UID: `throttled` when its PodDisruptionBudget refuses, `conflict` when it was replaced. */
+  /**
+   * Evicts the pod with this UID. Fails with `throttled` if its PodDisruptionBudget refuses, or `conflict` if it was
+   * replaced.
+   */
   async evict(
     { uid, ...metadata }: Required<ObjectKey> & { readonly uid: string },
     options?: CallOptions,
@@ -167,7 +170,9 @@ export class KubeClient {
     await this.#send(`POST ${describeTarget(pods, target)}`, 'POST', pods, target, { options, body });
   }
 
-  /** The bytes of a watch, as `JsonLines` reads them; ends without an error when the server ends it. */
+  /**
+   * Opens a watch and returns its bytes, for `JsonLines`. Iteration ends without an error when the server closes it.
+   */
   async watch(
     resource: Resource,
     { namespace, labelSelector }: Selection,
@@ -183,7 +188,7 @@ export class KubeClient {
     });
   }
 
-  /** Ends all connections; calls under way fail with code `aborted`. */
+  /** Closes all connections. Calls in flight fail with `aborted`. */
   async close(): Promise<void> {
     await this.#transport.close();
   }

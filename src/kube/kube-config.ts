@@ -3,47 +3,50 @@ import type { TlsOptions } from '../ports/http.ts';
 import { proxyFromEnvironment } from '../http/proxy-from-environment.ts';
 import type { Environment } from '../http/proxy-from-environment.ts';
 
-/** Where the API server is and how to be let in. */
+/** The address and credentials of an API server. */
 export interface KubeConnection {
-  /** `https://10.0.0.1:443`, with a path where it stands behind a proxy. */
+  /** Such as `https://10.0.0.1:443`. May have a path if the server is behind a proxy. */
   readonly server: string;
-  /** The proxy on the way to it; may hold a password. */
+  /** The proxy URL, which may contain a password. */
   readonly proxy?: string;
   /** The namespace of the context or of the service account. */
   readonly namespace?: string;
-  /** What this process calls itself: in the audit log, and before the `/` in managed fields. */
+  /** Appears in the audit log. The part before the `/` becomes the field manager. */
   readonly userAgent?: string;
-  /** Asked before a request unless it was a moment ago; `fresh` reads the configuration and asks plugins again, whatever is cached. */
+  /**
+   * Called before a request, unless a recent result is cached. `fresh` rereads the configuration and reruns exec
+   * plugins.
+   */
   readonly authorize: (fresh: boolean) => Promise<Authorization>;
 }
 
-/** What lets a request in: its headers, and how its connection is made. Certificates may be renewed at any time. */
+/** The headers and TLS options that authenticate a request. Certificates may be renewed at any time. */
 export interface Authorization {
   readonly headers: Readonly<Record<string, string>>;
   readonly tls?: TlsOptions | undefined;
 }
 
 /**
- * Finds the API server as kubectl does: `file`, else `$KUBECONFIG`, `~/.kube/config`, the service account of the pod.
- * So it does the proxy: `proxy-url`, else what `env` says. Throws an error that says what to do when there is no server,
- * or when it asks for what this client cannot do.
+ * Finds the API server as kubectl does: in `file`, `$KUBECONFIG`, `~/.kube/config` or the pod's service account, in
+ * that order. The proxy comes from `proxy-url`, or else from `env`. Throws an error with the remedy if no server is
+ * configured or the configuration is unsupported.
  */
 export async function loadKubeConfig(file?: string, env: Environment = {}): Promise<KubeConnection> {
   return connectionOf(() => load(file), env);
 }
 
-/** The same for the current context of the configuration that `read` returns. */
+/** Like `loadKubeConfig`, for the current context of the configuration that `read` returns. */
 export async function connectionOf(read: () => KubeConfig, env: Environment): Promise<KubeConnection> {
   let config = withPlainHttp(read());
   const { server, namespace, proxyUrl } = describe(config);
   const proxy = validateProxy(proxyUrl ?? proxyFromEnvironment(server, env));
   const authorize = async (fresh: boolean): Promise<Authorization> => {
-    // The library caches tokens for a minute and those of a kubeconfig file for ever; only a new one forgets them.
+    // client-node caches tokens for a minute, and those in a kubeconfig indefinitely. Only a new instance drops them.
     if (fresh) config = withPlainHttp(read());
     const filled = await options(config);
     return { headers: toHeaders(filled), tls: toTls(filled) };
   };
-  // What cannot be read now is a mistake of the configuration; later it is waited for.
+  // Unreadable credentials are a configuration error at startup. Later they are retried.
   await authorize(false);
   return { server, ...(proxy && { proxy }), ...(namespace !== undefined && { namespace }), authorize };
 }
@@ -66,7 +69,9 @@ function load(file: string | undefined): KubeConfig {
   return config;
 }
 
-/** client-node refuses plain HTTP unless TLS verification is off; there is no TLS to verify, so it is no loss. */
+/**
+ * client-node refuses plain HTTP unless TLS verification is off. That is harmless, because there is no TLS to verify.
+ */
 function withPlainHttp(config: KubeConfig): KubeConfig {
   config.clusters = config.clusters.map((cluster) =>
     cluster.server.startsWith('http:') ? { ...cluster, skipTLSVerify: true } : cluster,
@@ -81,13 +86,13 @@ function describe(config: KubeConfig): {
 } {
   const cluster = config.getCurrentCluster();
   if (cluster === null) throw new Error(`kubeconfig: context "${config.currentContext}" has no cluster`);
-  // What client-node makes up when it finds no configuration at all.
+  // client-node falls back to these values if it finds no configuration.
   if (config.currentContext === 'loaded-context' && cluster.server === 'http://localhost:8080') {
     throw new Error(
       'No API server configured: pass --kubeconfig, set KUBECONFIG, or run in a pod with a service account',
     );
   }
-  // It would be in every message that names the server.
+  // The credentials would appear in every message that names the server.
   if (/^[^/]*\/\/[^/]*@/.test(cluster.server)) {
     throw new Error(
       'kubeconfig: the server URL contains a username or password: move the credentials to the users section',
@@ -100,7 +105,7 @@ function describe(config: KubeConfig): {
   };
 }
 
-/** The proxy as it was given, without quoting it where it is refused: it may hold a password. */
+/** The error does not quote the URL, which may contain a password. */
 function validateProxy(proxy: string | undefined): string | undefined {
   if (proxy === undefined) return undefined;
   const scheme = URL.canParse(proxy) ? new URL(proxy).protocol : '';
@@ -112,7 +117,7 @@ function validateProxy(proxy: string | undefined): string | undefined {
 
 async function options(config: KubeConfig): Promise<Options> {
   const filled: object = {};
-  // client-node would make an agent for the proxy; its requests are not sent by it.
+  // client-node would create a proxy agent, but it does not send the requests.
   for (const cluster of config.clusters) Reflect.deleteProperty(cluster, 'proxyUrl');
   await config.applyToHTTPSOptions(filled);
   return filled;

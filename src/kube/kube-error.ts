@@ -3,9 +3,9 @@ import type { HttpResponse } from '../ports/http.ts';
 import { field } from './kube-object.ts';
 
 export type KubeErrorCode =
-  /** The API server says that there is no object of that name: the only proof of an absence. */
+  /** The API server reports that no object has that name. Only this code shows that an object is absent. */
   | 'notFound'
-  /** Any other 404: a kind that is not installed, or somebody who is no API server. */
+  /** Any other 404: the kind is not installed, or the peer is not an API server. */
   | 'unknownKind'
   | 'conflict'
   | 'alreadyExists'
@@ -21,15 +21,15 @@ export type KubeErrorCode =
   | 'internal';
 
 /**
- * The only error that `kube/` throws. Its message says what was asked and what the API server said to that: never a
- * header, never a body but for the message of the server's `Status`.
+ * The only error that `kube/` throws. Its message names the request and the server's `Status` message, and never
+ * includes a header or any other part of a body.
  */
 export class KubeError extends Error {
   override readonly name = 'KubeError';
   readonly code: KubeErrorCode;
-  /** The HTTP status, where there was an answer. */
+  /** The HTTP status, if there was a response. */
   readonly status: number | undefined;
-  /** Milliseconds that the server asked to wait before the next try. */
+  /** The server's Retry-After, in milliseconds. */
   readonly retryAfter: number | undefined;
 
   constructor(code: KubeErrorCode, message: string, details: KubeErrorDetails = {}) {
@@ -39,7 +39,7 @@ export class KubeError extends Error {
     this.retryAfter = details.retryAfter;
   }
 
-  /** Normalises whatever was thrown while doing `what` (`GET pods arc/arc-0`). */
+  /** Converts any error that was thrown during `what`, such as `GET pods arc/arc-0`. */
   static from(thrown: unknown, what: string): KubeError {
     if (thrown instanceof KubeError) return thrown;
     if (!(thrown instanceof HttpError)) {
@@ -51,7 +51,7 @@ export class KubeError extends Error {
     return new KubeError(code, `${what}: ${thrown.message}`, { cause: thrown });
   }
 
-  /** Makes an error of an answer that is no success. */
+  /** Converts an unsuccessful response. */
   static fromResponse(response: HttpResponse, what: string): KubeError {
     const status = parseStatus(response.body);
     return fromStatus(
@@ -62,7 +62,7 @@ export class KubeError extends Error {
     );
   }
 
-  /** Makes an error of the `Status` object that a watch stream carries in an event of type ERROR. */
+  /** Converts the `Status` object of an ERROR watch event. */
   static fromStatusObject(object: unknown, what: string): KubeError {
     const status = toStatus(object);
     return fromStatus(status, status?.code ?? 500, what, status?.retryAfter);
@@ -75,18 +75,18 @@ interface KubeErrorDetails {
   readonly cause?: unknown;
 }
 
-/** The API server's `Status`, as far as anyone here reads it. */
+/** The fields of the API server's `Status` that are used here. */
 interface Status {
   readonly code: number | undefined;
   readonly reason: string;
   readonly message: string;
-  /** Of the object that it is about; '' where it names none. */
+  /** The name of the affected object. Empty if the status names none. */
   readonly name: string;
   /** Milliseconds. */
   readonly retryAfter: number | undefined;
 }
 
-/** The server may quote what it was sent; a message longer than this helps nobody. */
+/** The server may quote the request, so longer messages are truncated. */
 const maxMessageLength = 500;
 
 function fromStatus(status: Status | undefined, http: number, what: string, retryAfter: number | undefined): KubeError {
@@ -98,9 +98,9 @@ function fromStatus(status: Status | undefined, http: number, what: string, retr
 }
 
 /**
- * What an answer without a `Status` object means. The API server itself answers so where it does not know the group (404),
- * has too much to do or is being stopped (429), or fails before it knows what was asked (500); all else comes from
- * whatever stands before it.
+ * Explains a response that has no `Status` object. The API server sends these for an unknown group (404), when it is
+ * overloaded or shutting down (429), or when it fails before parsing the request (500). All others come from a proxy or
+ * load balancer.
  */
 function explainHttpStatus(http: number): string {
   if (http === 404)
@@ -160,7 +160,7 @@ function toStatus(object: unknown): Status | undefined {
   };
 }
 
-/** Of whole seconds; `undefined` for anything else, such as the date that `Retry-After` may also hold. */
+/** Converts whole seconds. Undefined for anything else, such as a date in `Retry-After`. */
 function toMilliseconds(seconds: unknown): number | undefined {
   const number = typeof seconds === 'string' ? Number.parseInt(seconds, 10) : seconds;
   return typeof number === 'number' && Number.isFinite(number) ? number * 1000 : undefined;

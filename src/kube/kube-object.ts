@@ -1,4 +1,4 @@
-/** What every object of the API server carries, as it is on the wire: times are strings, unknown fields are kept. */
+/** An API object as received: times are strings, and unknown fields are kept. */
 export interface KubeObject {
   readonly apiVersion?: string;
   readonly kind?: string;
@@ -28,7 +28,7 @@ export interface OwnerReference {
   readonly controller?: boolean;
 }
 
-/** The least that a cache must know of an object to keep it in order. Namespace is '' for cluster-scoped kinds. */
+/** The fields that a cache needs to key and order an object. `namespace` is empty for cluster-scoped kinds. */
 export interface Identified {
   readonly namespace: string;
   readonly name: string;
@@ -36,12 +36,12 @@ export interface Identified {
   readonly resourceVersion: string;
 }
 
-/** Reads a field of something that came over the wire; `undefined` where there is none. */
+/** Reads a field of unvalidated JSON. Undefined if it is missing. */
 export function field(value: unknown, name: string): unknown {
   return typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
 }
 
-/** Whether a value has what every object of the API server has. Bookmarks and lists have only the version. */
+/** Whether a value has a resourceVersion. Checks nothing else, because bookmarks and lists have no other metadata. */
 export function isVersioned(value: unknown): value is KubeObject {
   const resourceVersion = field(field(value, 'metadata'), 'resourceVersion');
   return typeof resourceVersion === 'string' && resourceVersion !== '';

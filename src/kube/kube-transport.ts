@@ -13,23 +13,24 @@ export interface KubeRequest {
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Milliseconds, for a stream until its headers are there. */
+  /** Milliseconds. For a stream, this covers only the wait for its headers. */
   readonly timeout: number;
   readonly signal?: AbortSignal | undefined;
 }
 
 type Send<A> = (clients: ApiClientPair, request: HttpRequest) => Promise<A>;
 
-/** Far more than one object may have in etcd (1.5 MiB), enough for a page of 500 large ones. */
+/** Far above etcd's limit for one object (1.5 MiB), and enough for a page of 500 large objects. */
 const maxBytes = 64 * 1024 * 1024;
-/** Milliseconds that credentials serve without another look at where they come from. */
+/** Milliseconds for which credentials are cached. */
 const credentialsTtl = 1000;
-/** Milliseconds and bytes for the body of a refused watch. */
+/** Milliseconds and bytes for reading the body of a rejected watch. */
 const errorBodyLimits = { timeout: 5_000, maxBytes: 64 * 1024 };
 
 /**
- * HTTP to one API server with its credentials. Throws only `KubeError`. Tries nothing twice but for one fresh look at
- * the credentials after 401, an answer that says that nothing was done. After a failure of TLS the next request looks.
+ * Sends authenticated requests to one API server, and throws only `KubeError`. The only retry is one with reloaded
+ * credentials after a 401, which means that the request had no effect. After a TLS failure, the next request reloads
+ * them.
  */
 export class KubeTransport {
   readonly #connection: KubeConnection;
@@ -40,7 +41,7 @@ export class KubeTransport {
   readonly #host: string;
   readonly #prefix: string;
   #authorization: { readonly found: Authorization; readonly until: number } | undefined;
-  /** The CA or the client certificate may be another one by now. */
+  /** Set after a TLS failure, because the CA or client certificate may have been rotated. */
   #hasTlsFailed = false;
 
   constructor(connection: KubeConnection, createHttpClient: CreateHttpClient, clock: Clock, metrics: Metrics) {
@@ -54,7 +55,7 @@ export class KubeTransport {
     this.#clients = new ApiClients(createHttpClient, clock, connection.proxy);
   }
 
-  /** Answers with a 2xx; anything else is an error. */
+  /** Returns a 2xx response, and throws for any other. */
   async send(request: KubeRequest): Promise<HttpResponse> {
     try {
       const response = await this.#authorized(request, ({ requests }, authorized) => requests.send(authorized));
@@ -65,7 +66,7 @@ export class KubeTransport {
     }
   }
 
-  /** The body of a 200 as it arrives; iterating it throws `KubeError` when the stream breaks. */
+  /** Streams the body of a 200 response. Iteration throws `KubeError` if the stream breaks. */
   async stream(request: KubeRequest & { readonly signal: AbortSignal }): Promise<AsyncIterable<Uint8Array>> {
     try {
       const response = await this.#authorized(request, ({ watches }, authorized) => this.#open(watches, authorized));
@@ -76,7 +77,7 @@ export class KubeTransport {
     }
   }
 
-  /** Ends all connections; calls under way fail with code `aborted`. */
+  /** Closes all connections. Calls in flight fail with `aborted`. */
   async close(): Promise<void> {
     await this.#clients.close();
   }
@@ -86,7 +87,7 @@ export class KubeTransport {
     return response.status === 401 ? this.#try(request, send, true) : response;
   }
 
-  /** `fresh`: whatever is cached of the credentials is read again. */
+  /** `fresh` reloads cached credentials. */
   async #try<A extends { readonly status: number }>(request: KubeRequest, send: Send<A>, fresh: boolean): Promise<A> {
     const { headers, tls } = await this.#credentials(request, fresh);
     try {
@@ -133,7 +134,7 @@ export class KubeTransport {
     return found;
   }
 
-  /** They may come from another process or over the network, so they have a deadline too. */
+  /** Credentials may come from another process or over the network, so loading them has a deadline too. */
   async #findCredentials(request: KubeRequest, fresh: boolean): Promise<Authorization> {
     const late = Promise.withResolvers<never>();
     const end = (code: 'aborted' | 'timeout'): void =>
@@ -197,22 +198,22 @@ async function* withKubeErrors(body: AsyncIterable<Uint8Array>, what: string): A
   }
 }
 
-/** Requests and watches apart: a watch holds its connection as long as it lives. */
+/** Watches have their own pool, because each holds a connection for its whole lifetime. */
 interface ApiClientPair {
   readonly requests: HttpClient;
   readonly watches: HttpClient;
 }
 
 const connectTimeout = 5_000;
-/** Enough: with 32 a start with thousands of objects did more at once than a processor can, and was slower. */
+/** With 32, a startup with thousands of objects saturated the CPU and was slower. */
 const requestConnections = 8;
 const watchConnections = 32;
-/** Milliseconds that requests have to end when their connections are given up. */
+/** Milliseconds for requests in flight to finish after their pool is replaced. */
 const drainTimeout = 60_000;
 
 /**
- * The connections to one API server. They are made anew when the CA or the client certificate has changed: a server judges
- * a certificate again with every request, so that a connection is of no use once that has expired.
+ * The connection pools for one API server. They are replaced when the CA or client certificate changes: the server
+ * verifies the certificate on every request, so a connection is useless once its certificate has expired.
  */
 class ApiClients {
   readonly #create: CreateHttpClient;
@@ -228,7 +229,7 @@ class ApiClients {
     this.#proxy = proxy;
   }
 
-  /** The connections made with `tls`; those made otherwise are given up. */
+  /** The pools for `tls`. Pools with other TLS options are retired. */
   with(tls: TlsOptions | undefined): ApiClientPair {
     if (this.#current !== undefined && isSameTls(this.#current.tls, tls)) return this.#current.pair;
     if (this.#current !== undefined) this.#retire(this.#current.pair);
@@ -242,7 +243,7 @@ class ApiClients {
     return pair;
   }
 
-  /** Ends all connections, for good. */
+  /** Closes all connections permanently. */
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.all([...this.#retired, ...(this.#current ? [this.#current.pair] : [])].map(closePair));

@@ -14,28 +14,28 @@ export interface LeaseElectorOptions {
   readonly log: Log;
   readonly namespace: string;
   readonly name: string;
-  /** What people know this process by, such as its pod's name; with a UUID it becomes the identity. */
+  /** A name for this process, such as its pod name. The identity is this name plus a UUID. */
   readonly host: string;
   readonly times: LeaseTimes;
   readonly onStartedLeading: () => void;
-  /** Told when leadership ends: by the renew deadline, by another holder, or by the end of `run`. */
+  /** Called when leadership ends: the renew deadline passes, another process holds the Lease, or `run` ends. */
   readonly onStoppedLeading: () => void;
 }
 
 /** Milliseconds. Each is shorter than the one before, so that two processes never lead at once. */
 export interface LeaseTimes {
-  /** How long others wait for a holder that renews no more; whole seconds. */
+  /** How long other candidates wait after the holder stops renewing. Must be whole seconds. */
   readonly leaseDuration: number;
-  /** How long a holder leads without having renewed. */
+  /** How long the holder keeps leading without a successful renewal. */
   readonly renewDeadline: number;
-  /** Between two tries to renew or to acquire. */
+  /** The interval between attempts to renew or acquire. */
   readonly retryPeriod: number;
 }
 
-/** Those of client-go. */
+/** The defaults of client-go. */
 export const defaultLeaseTimes: LeaseTimes = { leaseDuration: 15_000, renewDeadline: 10_000, retryPeriod: 2_000 };
 
-/** The spec of a Lease, as far as an election reads and writes it. */
+/** The fields of a Lease spec that the election uses. */
 interface LeaseSpec {
   readonly holderIdentity?: string | undefined;
   readonly leaseDurationSeconds?: number | undefined;
@@ -44,20 +44,20 @@ interface LeaseSpec {
   readonly leaseTransitions?: number | undefined;
 }
 
-/** How much of the renew deadline one request may take: one that hangs leaves time for others. */
+/** The share of the renew deadline that one request may take, so that a hung request leaves time for a retry. */
 const requestShare = 0.3;
 
 /**
- * Leader election by a Lease. Time is only ever the own monotonic clock: another's lease has ended when it has not
- * changed for its duration since it was SEEN to change; the times written in it are for people.
+ * Leader election with a Lease. It uses only the local monotonic clock: another process's Lease expires once it has
+ * been observed unchanged for its duration. The timestamps in the Lease are only informational.
  */
 export class LeaseElector {
-  /** Who this process is, in the Lease and elsewhere. */
+  /** Identifies this process, in the Lease and elsewhere. */
   readonly identity: string;
   readonly #options: LeaseElectorOptions;
-  /** The Lease as last seen, and since when it has looked like that. */
+  /** The last observed Lease, and when its spec was last observed to change. */
   #observed: { readonly lease: KubeObject; readonly since: number } | undefined;
-  /** Set while leading: until when, on the monotonic clock. */
+  /** The monotonic time at which leadership ends. Set only while leading. */
   #leadsUntil: number | undefined;
   #expiry: Timer | undefined;
 
@@ -66,12 +66,15 @@ export class LeaseElector {
     this.identity = `${options.host}_${options.random.uuid()}`;
   }
 
-  /** Whether this process may act now: asks the clock each time, so that a process that was frozen knows at once. */
+  /**
+   * Whether this process may act now. Reads the clock on every call, so that a frozen process notices as soon as it
+   * resumes.
+   */
   isLeader(): boolean {
     return this.#leadsUntil !== undefined && this.#now() < this.#leadsUntil;
   }
 
-  /** Campaigns, leads and campaigns again until the signal aborts; then gives the Lease back. Throws only what a listener throws. */
+  /** Runs the election until the signal aborts, then releases the Lease. Throws only if a listener throws. */
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await this.#round(signal);
@@ -84,7 +87,7 @@ export class LeaseElector {
 
   async #round(signal: AbortSignal): Promise<void> {
     if (!this.isLeader()) this.#stop('the renew deadline has passed');
-    // Counted from before the request: the server may have renewed the Lease long before its answer arrives.
+    // Count from before the request, because the server may renew the Lease long before its response arrives.
     const start = this.#now();
     const holds = await this.#acquireOrRenew(signal);
     if (signal.aborted || holds === undefined) return;
@@ -92,11 +95,12 @@ export class LeaseElector {
     else this.#stop('another process holds the Lease');
   }
 
-  /** Whether this process holds the Lease now; `undefined`: no answer. */
+  /** Whether this process holds the Lease now. Undefined if a request failed. */
   async #acquireOrRenew(signal: AbortSignal): Promise<boolean | undefined> {
     const { log, name } = this.#options;
     try {
-      // The holder knows its Lease and saves itself the look; when that fails, as everybody, it looks first.
+      // The holder skips the GET and updates its cached Lease. If that fails, it reads the Lease like any other
+      // candidate.
       if (!this.isLeader()) await this.#getLease(signal);
       return await this.#tryAcquire(signal).catch(async (error: unknown) => {
         if (!(error instanceof KubeError) || (error.code !== 'conflict' && error.code !== 'notFound')) throw error;
@@ -121,7 +125,7 @@ export class LeaseElector {
     }
   }
 
-  /** Writes this process into the Lease, if it is free, over or already its own. */
+  /** Acquires or renews the Lease if it is free, expired or already held by this process. */
   async #tryAcquire(signal: AbortSignal): Promise<boolean> {
     const { client, namespace, name } = this.#options;
     if (this.#observed === undefined) {
@@ -192,7 +196,7 @@ export class LeaseElector {
     onStoppedLeading();
   }
 
-  /** Lets the next process start at once instead of after the lease duration. */
+  /** Lets the next process lead immediately instead of after the lease duration. */
   async #release(): Promise<void> {
     const { client, log, name } = this.#options;
     try {

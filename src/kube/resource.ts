@@ -1,4 +1,4 @@
-/** A kind of the API server by what its paths are made of. The core group is ''. */
+/** The parts of a resource's URL path. The core group is ''. */
 export interface Resource {
   readonly group: string;
   readonly version: string;
@@ -66,7 +66,7 @@ export const events: Resource = {
   namespaced: true,
 };
 
-/** What a request is about. Without a name it is the collection; without a namespace, the collection of all namespaces. */
+/** The target of a request. Without a name it is the collection, and without a namespace it covers all namespaces. */
 export interface Target {
   readonly namespace?: string | undefined;
   readonly name?: string;

@@ -2,7 +2,7 @@ import type { CallOptions, KubeClient } from './kube-client.ts';
 import type { KubeObject } from './kube-object.ts';
 import type { Resource } from './resource.ts';
 
-/** Which object, and which state of it, a status belongs to. */
+/** The object and resourceVersion that a status applies to. */
 export interface StatusTarget {
   readonly apiVersion: string;
   readonly kind: string;
@@ -12,7 +12,7 @@ export interface StatusTarget {
   readonly resourceVersion: string;
 }
 
-/** Writes statuses of one kind, always whole: a field that is left out is gone afterwards. */
+/** Replaces the whole status of objects of one kind, so an omitted field is deleted. */
 export class StatusWriter {
   readonly #client: Pick<KubeClient, 'updateStatus'>;
   readonly #resource: Resource;
@@ -23,9 +23,9 @@ export class StatusWriter {
   }
 
   /**
-   * Answers the object as it is after the write. `KubeError` with `conflict` when the object has changed since
-   * `resourceVersion` or is another one of the same name, `notFound` when it is gone; nothing was written then.
-   * After `timeout`, `network` or `unavailable` the write may have happened.
+   * Returns the updated object. Nothing was written if it fails with `conflict` (the object changed since
+   * `resourceVersion`, or was recreated) or `notFound`. After `timeout`, `network` or `unavailable`, the write may have
+   * succeeded.
    */
   async replace(target: StatusTarget, status: object, options?: CallOptions): Promise<KubeObject> {
     const { apiVersion, kind, ...metadata } = target;

@@ -16,7 +16,7 @@ import { badge, healthOf } from './health.ts';
 import { formatDuration } from './time.ts';
 import type { Source } from './source.ts';
 
-/** All that is known of one RaftCluster. */
+/** Renders the page of one RaftCluster. */
 export function clusterPage(cluster: DecodedRaftCluster, source: Source, reloads: boolean): string {
   const { metadata, spec } = cluster;
   const { namespace, name } = metadata;

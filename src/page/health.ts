@@ -5,7 +5,7 @@ import type { Reason } from '../api/reasons.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 
-/** How a RaftCluster is, in the order in which a person wants to know: the first needs one most. */
+/** The kinds of health, most urgent first. */
 export const healthOrder = [
   'stalled',
   'notReady',
@@ -19,15 +19,14 @@ export const healthOrder = [
 
 export interface Health {
   readonly kind: (typeof healthOrder)[number];
-  /** Of `Ready`, or of what says more; undefined where no reason is given. */
+  /** The reason of `Ready`, or of a more specific condition. Undefined if there is none. */
   readonly reason: Condition['reason'] | undefined;
-  /** Why, for people. */
   readonly message: string;
   /** Ready, but one more failure breaks quorum: shown as a warning instead of in green. */
   readonly isFragile?: boolean;
 }
 
-/** How a RaftCluster is, and why, from its own status. */
+/** Derives a RaftCluster's health from its status. */
 export function healthOf({ spec, status }: DecodedRaftCluster): Health {
   if ('invalid' in status) return { kind: 'stalled', reason: undefined, message: unreadable(status.invalid) };
   const conditions = status.conditions ?? [];
@@ -55,7 +54,7 @@ export function healthOf({ spec, status }: DecodedRaftCluster): Health {
   };
 }
 
-/** The CSS classes that colour a standing. */
+/** The CSS classes that colour a health badge or summary. */
 export function classesOf({ kind, isFragile = false }: Health): string {
   return isFragile ? `${kind} fragile` : kind;
 }
@@ -79,7 +78,7 @@ const badgeLabels: Readonly<Record<Health['kind'], string>> = {
   ready: '✓ Ready',
 };
 
-/** How a RaftCluster is, in a word with a sign before it: its colour only repeats that. */
+/** A RaftCluster's health as a symbol and a label, so that colour is not needed to read it. */
 export function badge(health: Health): Html {
   return html`<span class="badge ${classesOf(health)}">${badgeLabels[health.kind]}</span>`;
 }
@@ -87,7 +86,9 @@ export function badge(health: Health): Html {
 /** Reasons whose message gives the same numbers. */
 const reasonsWithCounts: ReadonlySet<Reason | undefined> = new Set(['QuorumLost', 'NoLeader', 'VoterNotLive']);
 
-/** `3 of 3 voters live, quorum 2: tolerates 1 failure.` Undefined if unknown, or if the message of `standing` says it. */
+/**
+ * `3 of 3 voters live, quorum 2: tolerates 1 failure.` Undefined if unknown, or if the health message already says so.
+ */
 export function describeQuorum(status: RaftClusterStatus, { reason }: Health): Html | undefined {
   const { voters, liveVoters, quorum } = status;
   if (voters === undefined || liveVoters === undefined || quorum === undefined || reasonsWithCounts.has(reason))

@@ -1,4 +1,4 @@
-/** Text that is HTML already: made by the tag `html` only, so that nothing else gets onto the page unescaped. */
+/** Safe HTML. Only the `html` tag creates it, so that nothing reaches the page unescaped. */
 export class Html {
   readonly text: string;
 
@@ -11,7 +11,9 @@ export class Html {
   }
 }
 
-/** What a template may hold: text and numbers are escaped, a list is put together, nothing is nothing. */
+/**
+ * A template value. Strings and numbers are escaped, lists are concatenated, and undefined and false render as nothing.
+ */
 export type Content = Html | string | number | undefined | false | readonly Content[];
 
 /** A template whose values cannot become markup, in an element or in an attribute within double quotes. */
@@ -33,7 +35,7 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Control characters, and those that turn the direction of what follows: they could make an id look like another. */
+/** Control and format characters, such as bidirectional overrides, which could make one ID look like another. */
 const invisible = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
 
 function escaped(text: string): string {

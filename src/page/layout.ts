@@ -3,20 +3,20 @@ import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
 import type { Source } from './source.ts';
 
-/** Seconds between two loads of a page by itself. */
+/** Seconds between automatic reloads. */
 const reloadEvery = 5;
 
 export interface Page {
   readonly title: string;
   readonly content: Content;
-  /** Its own address, without `reload`. */
+  /** The page's own path, without the `reload` parameter. */
   readonly path: string;
   readonly parameters?: Readonly<Record<string, string>>;
-  /** False: it does not load itself again, which a screen reader or a slow reader may prefer. */
+  /** False disables automatic reloads, which can disrupt screen readers and slow reading. */
   readonly reloads: boolean;
 }
 
-/** A whole document: who says it, when, and what `content` says. */
+/** Renders a complete document: a header with the replica and the time, then `content`. */
 export function layout({ title, content, path, parameters = {}, reloads }: Page, source: Source): Html {
   const time = formatTime(source.now());
   const other = address(path, { ...parameters, ...(reloads && { reload: 'off' }) });

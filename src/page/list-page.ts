@@ -9,18 +9,18 @@ import { legend, timeLeft, votersPicture } from './member-glyphs.ts';
 import type { Member, Source } from './source.ts';
 import { labelOf } from '../api/text.ts';
 
-/** RaftClusters on one page: what a page costs does not grow with how many there are, but for their order. */
+/** RaftClusters per page. Apart from sorting, the cost of a page does not grow with their total number. */
 const perPage = 100;
 
 export interface ListQuery {
-  /** Only those of this namespace; `''`: all. */
+  /** Empty for all namespaces. */
   readonly namespace: string;
-  /** From 1. */
+  /** Starts at 1. */
   readonly page: number;
   readonly reloads: boolean;
 }
 
-/** All RaftClusters, or those of a namespace, a page at a time, those that need a person first. */
+/** Renders one page of the RaftCluster list, those that need attention first. */
 export function listPage(source: Source, { namespace, page, reloads }: ListQuery): string {
   const all = [...source.clusters()].filter(({ metadata }) => namespace === '' || metadata.namespace === namespace);
   const kept = reloads ? {} : { reload: 'off' };
@@ -48,7 +48,7 @@ interface Ranked {
   readonly health: Health;
 }
 
-/** Who needs a person first; of the same standing by namespace and name. */
+/** Sorts by urgency, then by namespace and name. */
 function inOrder(clusters: readonly DecodedRaftCluster[]): readonly Ranked[] {
   const ranked = Map.groupBy(
     clusters.map((cluster) => ({ cluster, health: healthOf(cluster) })),
@@ -79,12 +79,12 @@ function row({ cluster, health }: Ranked, now: number, kept: Readonly<Record<str
   </li>`;
 }
 
-/** The picture and the quorum line say all there is to say about a healthy cluster. */
+/** A healthy cluster needs no message beyond the picture and the quorum line. */
 function why({ reason, message }: Health): Content {
   return reason !== 'Healthy' && html`<p class="why">${reason !== undefined && html`<b>${reason}:</b> `}${message}</p>`;
 }
 
-/** Whose wait ends next. */
+/** The member whose wait ends next. */
 function nextStep(members: readonly Member[], now: number): Content {
   const [next] = members
     .flatMap((member) => {

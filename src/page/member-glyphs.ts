@@ -6,10 +6,10 @@ import type { Html } from './html.ts';
 import type { Member } from './source.ts';
 import { formatDuration } from './time.ts';
 
-/** What a picture shows of a member: one shape, one mark and one word for each, so that no colour is needed. */
+/** The displayed state of a member. Each has its own mark and label, so that colour is not needed. */
 type MemberState = 'leader' | 'live' | 'doubtful' | 'dead' | 'unknown' | 'waiting' | 'blocked' | 'removing';
 
-/** In the order in which pictures and lists put them: what moves or is in trouble comes first. */
+/** The labels, in display order: changing and unhealthy members first. */
 export const memberStates: Readonly<Record<MemberState, string>> = {
   removing: 'being removed',
   blocked: 'blocked',
@@ -21,7 +21,7 @@ export const memberStates: Readonly<Record<MemberState, string>> = {
   live: 'live',
 };
 
-/** While it is not known how many are live, who is not called live is not known to be dead. */
+/** While `liveVoters` is unknown, a member that is not reported as live is unknown rather than dead. */
 export function memberStateOf(member: Member, { leader, liveVoters }: RaftClusterStatus): MemberState {
   if (member.verdict === 'Removing') return 'removing';
   if (member.live && leader !== undefined && [member.id, member.name].includes(leader)) return 'leader';
@@ -31,7 +31,7 @@ export function memberStateOf(member: Member, { leader, liveVoters }: RaftCluste
   return liveVoters === undefined ? 'unknown' : 'dead';
 }
 
-/** `waiting, 12s left`, `not live`: the same in words. `now` is wall time in milliseconds. */
+/** Such as `waiting, 12s left` or `not live`. `now` is wall time in milliseconds. */
 export function describeMemberState(member: Member, status: RaftClusterStatus, now: number): string {
   const left = timeLeft(member, now);
   if (left !== undefined) return left > 0 ? `waiting, ${formatDuration(left)} left` : 'rechecking now';
@@ -42,16 +42,16 @@ export function isSettling({ reason }: Pick<Member, 'reason'>): boolean {
   return reason === 'Settling';
 }
 
-/** Milliseconds until a member has waited long enough; negative: it has; undefined: no time alone ends it. */
+/** Milliseconds until a member's wait ends, negative once it has. Undefined if the member is not in a timed wait. */
 export function timeLeft({ removableAt }: Pick<Member, 'removableAt'>, now: number): number | undefined {
   const end = removableAt === undefined ? undefined : parseTime(removableAt);
   return end === undefined ? undefined : end - now;
 }
 
-/** Of a glyph's own square, in SVG units. */
+/** The width and height of a glyph, in SVG units. */
 const size = 32;
 
-/** Who votes is a circle, who does not a square, who belongs to no StatefulSet of the spec a diamond. */
+/** A voter is a circle, a non-voter a square, and a member outside `spec.members` a diamond. */
 const shapes = {
   voter: html`<circle cx="16" cy="16" r="13" />`,
   nonvoter: html`<rect x="4" y="4" width="24" height="24" rx="2" />`,
@@ -72,7 +72,7 @@ const marks: Readonly<Record<MemberState, Html>> = {
   removing: html`<path class="s" d="M9.5 16h13" />`,
 };
 
-/** To be put into an SVG. `left`: what is left of a settling delay, from 0 to 1. */
+/** An SVG fragment. `left` is the remaining fraction of the removal delay, from 0 to 1. */
 export function glyph(shape: Shape, state: MemberState, left?: number): Html {
   if (left === undefined) return html`<g class="${state}">${shapes[shape]}${marks[state]}</g>`;
   const part = Math.round(Math.min(1, Math.max(0, left)) * 100);
@@ -93,11 +93,11 @@ export function shapeOf({ suffrage, verdict }: Pick<Member, 'suffrage' | 'verdic
   return suffrage === 'Voter' ? 'voter' : 'nonvoter';
 }
 
-/** How many stand in a row: fits the narrowest screens. */
+/** Glyphs per row, few enough for the narrowest screens. */
 const maxColumns = 8;
 const step = size + 4;
 
-/** All members of a RaftCluster in one small picture, with a title that says in words what it shows. */
+/** One SVG of all members of a RaftCluster, with a title that describes it in text. */
 export function votersPicture(status: RaftClusterStatus, now: number): Html | undefined {
   const members = status.members ?? [];
   if (members.length === 0) return undefined;
@@ -137,7 +137,6 @@ const shapeLegend: readonly (readonly [Shape, MemberState, string])[] = [
   ['unmanaged', 'live', 'diamond: not in spec.members'],
 ];
 
-/** What the pictures mean. */
 export function legend(): Html {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Object.entries forgets the keys of a record
   const states = (Object.entries(memberStates) as [MemberState, string][]).map(

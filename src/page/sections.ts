@@ -40,10 +40,10 @@ function isInSummary(message: string, health: Health): boolean {
   return health.reason !== 'Healthy' && health.message.includes(message);
 }
 
-/** Conditions that ask for action while they are True. */
+/** Conditions that require action while they are True. */
 const actionConditions: ReadonlySet<string> = new Set(['Stalled', 'RemovalBlocked', 'SizeContested']);
 
-/** Each remedy once, that of the cluster before those of its members. */
+/** The distinct remedies, the cluster's before its members'. */
 function remediesFor({ kind, reason }: Health, { conditions = [], members = [] }: RaftClusterStatus): string[] {
   // The rest of a suspended cluster's status is out of date.
   const others = kind === 'suspended' ? [] : [...conditions.filter(needsAction), ...members].map((each) => each.reason);
@@ -65,7 +65,7 @@ interface MemberListOptions {
   readonly now: number;
 }
 
-/** One row per member, those in trouble first. Members with the same message share a card, which shows it once. */
+/** One row per member, unhealthy ones first. Members with the same message share a card, which shows it once. */
 export function memberList(options: MemberListOptions): Content {
   const { status, health } = options;
   const order = Object.keys(memberStates);
@@ -117,7 +117,7 @@ function ordinalOf({ ordinal }: Member): number {
 
 type SetRow = NonNullable<RaftClusterStatus['statefulSets']>[number];
 
-/** Each StatefulSet: what it wants, what it has, and how far it can be scaled down now. */
+/** The replicas and voters of each StatefulSet, and how far it can be scaled down now. */
 export function statefulSets({ statefulSets: sets = [] }: RaftClusterStatus): Content {
   return (
     sets.length > 0 &&
@@ -151,7 +151,7 @@ function statefulSetRow({ name, replicas, voters, liveVoters, minSafeReplicas }:
 
 type Removal = NonNullable<RaftClusterStatus['removals']>[number];
 
-/** The one removal that is under way, if any. */
+/** The removal in flight, if any. */
 export function removalInFlight({ removal }: RaftClusterStatus): Content {
   if (removal === undefined) return undefined;
   const { member, phase, attempts, holder } = removal;
@@ -160,7 +160,7 @@ export function removalInFlight({ removal }: RaftClusterStatus): Content {
   </p>`;
 }
 
-/** The last finished removals, the newest first, each with what the store answered and what proved its end. */
+/** Recent removals, newest first, each with the store's response and the evidence for its result. */
 export function removals({ removals: finished = [] }: RaftClusterStatus, now: number): Content {
   return (
     finished.length > 0 &&
@@ -191,7 +191,7 @@ function removalRow({ member, result, startedAt, finishedAt, answer, evidence }:
   </li>`;
 }
 
-/** Pods that run but are no members, with why. */
+/** Running pods that are not members, with the reason. */
 export function absentees({ absentees: pods = [] }: RaftClusterStatus, health: Health): Content {
   return (
     pods.length > 0 &&
@@ -208,7 +208,7 @@ export function absentees({ absentees: pods = [] }: RaftClusterStatus, health: H
   );
 }
 
-/** What was done besides removals of members. */
+/** Cleaned-up leftover records and applied decommission entries. */
 export function leftovers({ leftovers: cleaned = [], decommissioned = [] }: RaftClusterStatus, now: number): Content {
   return (
     cleaned.length + decommissioned.length > 0 &&

@@ -6,7 +6,7 @@ import type { Source } from './source.ts';
 import { icon, stylesheet } from './stylesheet.ts';
 
 interface PageRequest {
-  /** What follows the `?`. */
+  /** The query string, without the `?`. */
   readonly query: string;
   /** The `Host` header. */
   readonly host: string;
@@ -18,7 +18,7 @@ interface PageResponse {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Nothing but this page's own style and icon may be loaded: no script, no frame, no other origin. */
+/** Allows only the page's own stylesheet and icon: no scripts, frames or other origins. */
 const securityHeaders = {
   'content-security-policy':
     "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
@@ -31,8 +31,8 @@ const securityHeaders = {
 };
 
 /**
- * Answers what the status page is asked: `/`, `/NAMESPACE/NAME`, their style and icon. It only reads `source`. There is no
- * script on it: a browser loads it again by itself every few seconds.
+ * Handles `/`, `/NAMESPACE/NAME`, the stylesheet and the icon. It only reads `source`. The pages have no scripts, and
+ * the browser reloads them every few seconds.
  */
 export function statusPage(source: Source): (path: string, request: PageRequest) => PageResponse {
   return (path, { query, host }) => {
@@ -71,9 +71,9 @@ function notFound(source: Source, cluster?: string): string {
 }
 
 /**
- * Whether a `Host` header names this page by a name that no stranger can own: an address, `localhost`, a name without a
- * dot, or one of the cluster's own. A web site that points its own domain at this address, to have a visitor's browser
- * read the page for it (DNS rebinding), sends that domain.
+ * Whether a `Host` header is a name that a third party cannot own: an IP address, `localhost`, a name without a dot, or
+ * an in-cluster name. This prevents DNS rebinding, in which a web site points its own domain at this address to read
+ * the page through a visitor's browser.
  */
 export function isOwnHost(host: string): boolean {
   const name = host.toLowerCase().replace(/:\d*$/, '').replace(/\.$/, '');

@@ -1,4 +1,4 @@
-/** `/style.css`: light and dark, any width from 320 px, and paper. No colour says anything that a word or a mark does not. */
+/** `/style.css`: light, dark and print, from 320 px wide. Colour only repeats what a label or mark shows. */
 export const stylesheet = `
 :root {
   color-scheme: light dark;

@@ -2,7 +2,7 @@ import { parseTime } from '../ports/wall-time.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 
-/** `12s`, `4m 5s`, `3h 20m`, `2d 4h`: milliseconds for people, in at most two units, rounded down. */
+/** Formats milliseconds in at most two units, rounded down: `12s`, `4m 5s`, `3h 20m`, `2d 4h`. */
 export function formatDuration(milliseconds: number): string {
   const seconds = Math.max(0, Math.floor(milliseconds / 1000));
   const units = [
@@ -19,17 +19,17 @@ export function formatDuration(milliseconds: number): string {
     .join(' ');
 }
 
-/** A time of a status, and how long ago it is at `now`, wall time in milliseconds. */
+/** How long before `now` (wall time in milliseconds) a status timestamp lies. */
 export function ago(time: string, now: number): Html {
   return html`<time datetime="${time}">${formatDuration(elapsed(time, now))} ago</time>`;
 }
 
-/** For how long something is so that began at `time`. */
+/** How long a state that began at `time` has lasted. */
 export function since(time: string, now: number): Html {
   return html`<time datetime="${time}">for ${formatDuration(elapsed(time, now))}</time>`;
 }
 
-/** From one time of a status to another. */
+/** The duration between two status timestamps. */
 export function between(from: string, to: string): string {
   return formatDuration(elapsed(from, parseTime(to) ?? 0));
 }

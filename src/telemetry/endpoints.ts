@@ -1,14 +1,14 @@
 import { ReadOnlyServer } from './read-only-server.ts';
 import type { Reply } from './read-only-server.ts';
 
-/** Why it is not well, for people; empty: it is. */
+/** Human-readable reasons why a probe fails. Empty if it passes. */
 interface Health {
-  /** What hangs, so that only a restart helps. */
+  /** Hangs that only a restart fixes. */
   readonly hung: () => readonly string[];
   readonly unready: () => readonly string[];
 }
 
-/** Serves `/livez` and `/readyz`. An event loop that stalls answers neither, and the probe runs into its timeout. */
+/** Serves `/livez` and `/readyz`. If the event loop is blocked, both probes time out. */
 export function healthServer({ hung, unready }: Health, onError: (error: unknown) => void): ReadOnlyServer {
   return new ReadOnlyServer((path): Reply => {
     if (path !== '/livez' && path !== '/readyz') return { status: 404, text: 'not found\n' };
@@ -17,10 +17,9 @@ export function healthServer({ hung, unready }: Health, onError: (error: unknown
   }, onError);
 }
 
-/** Of Prometheus' text format. */
 const headers = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' };
 
-/** Serves `/metrics`: whatever text `expose` makes. */
+/** Serves the output of `expose` at `/metrics`. */
 export function metricsServer(expose: () => AsyncIterable<string>, onError: (error: unknown) => void): ReadOnlyServer {
   return new ReadOnlyServer(
     (path): Reply =>

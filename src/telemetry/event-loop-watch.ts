@@ -1,20 +1,20 @@
 import type { Clock } from '../ports/clock.ts';
 import type { Sampled } from '../ports/metrics.ts';
 
-/** Milliseconds between two looks, and how late one must be to be a stall. */
+/** Milliseconds between two checks, and the lag that counts as a stall. */
 const period = 1000;
 const stallThreshold = 1000;
-/** So many looks are remembered: half a minute of them, where none is late. */
+/** Checks in the window: half a minute if none is late. */
 const windowSize = 30;
 
 /**
- * How late the event loop is, by a timer that should come once a second. A loop that stands still answers no probe; one that
- * stalls again and again, such as under a garbage collector that finds no room any more, answers some of them, and does
- * hardly any work. A single long stall does not count: a process that was frozen is well when it goes on.
+ * Measures event loop lag with a one-second timer. A blocked loop fails every probe. A loop that stalls repeatedly, as
+ * under garbage collection with a full heap, passes some probes while doing almost no work. A single long stall does
+ * not count, because a frozen process is healthy once it resumes.
  */
 export class EventLoopWatch {
   readonly #clock: Clock;
-  /** How late the last looks were, milliseconds. */
+  /** The lag of the recent checks, in milliseconds. */
   readonly #lags: number[] = [];
 
   constructor(clock: Clock) {
@@ -22,7 +22,7 @@ export class EventLoopWatch {
     this.#scheduleCheck();
   }
 
-  /** Why only a restart helps, for people; empty: nothing. */
+  /** Human-readable reasons why the process needs a restart. Empty if it is healthy. */
   stalled(): readonly string[] {
     const stalls = this.#lags.filter((late) => late >= stallThreshold).length;
     if (stalls <= windowSize / 2) return [];

@@ -1,9 +1,10 @@
-/** How much one may do in a row. Milliseconds of processor time. */
+/** The bounds of a time slice, in milliseconds of CPU time. */
 const [minSlice, maxSlice] = [5, 50];
 
 /**
- * Lets long work share the event loop: it gives way after as much as all others did when it gave way the last time. So it has
- * half of a busy loop, and nobody waits long for it. By processor time: where that is scarce, little would be done in each turn.
+ * Lets a long task share the event loop. The task yields after as much CPU time as other work used during its last
+ * yield, so it gets half of a busy loop and never delays other work for long. Slices use CPU time, because on a
+ * throttled CPU a wall-time slice would do little work.
  */
 export class FairShare {
   readonly #cpuTime: () => number;
@@ -11,13 +12,13 @@ export class FairShare {
   #done = 0;
   #share = minSlice;
 
-  /** `cpuTime`: how much processor time this thread has had, milliseconds. */
+  /** `cpuTime` returns this thread's CPU time in milliseconds. */
   constructor(cpuTime: () => number = threadCpuTime) {
     this.#cpuTime = cpuTime;
     this.#before = cpuTime();
   }
 
-  /** To be called after each piece of the work; resolves once others had their turn, if it is theirs. */
+  /** Call after each unit of work. Yields to the event loop if the slice is used up. */
   async yieldIfDue(): Promise<void> {
     const now = this.#cpuTime();
     this.#done += now - this.#before;
@@ -27,7 +28,7 @@ export class FairShare {
     this.#done = 0;
   }
 
-  /** To be called before the next one: what was done in between was no part of it. */
+  /** Call before the next unit of work, so that the time in between is not charged to the task. */
   resume(): void {
     this.#before = this.#cpuTime();
   }

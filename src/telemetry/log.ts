@@ -2,7 +2,7 @@ import { pino, stdSerializers } from 'pino';
 
 import type { Log } from '../ports/log.ts';
 
-/** One JSON object a line on standard output. Without transports: each would cost a worker thread of 16 MB. */
+/** Logs one JSON object per line to standard output. Uses no transports, because each costs a 16 MB worker thread. */
 export function createLog(level: 'debug' | 'info' | 'warn' | 'error'): Log {
   return pino({
     level,

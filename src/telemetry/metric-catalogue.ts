@@ -7,9 +7,9 @@ export interface Metric {
   readonly kind: 'counter' | 'gauge' | 'histogram';
   readonly labels: readonly string[];
   readonly help: string;
-  /** Read from what is so at present when somebody asks, instead of told as it happens. */
+  /** True if it is computed at scrape time instead of recorded as events happen. */
   readonly isSampled: boolean;
-  /** Told of what is there from the start, at 0: so that the first time, too, is seen as an increase. */
+  /** Series that are initialised to 0, so that their first increment is visible as an increase. */
   readonly series: readonly Series[];
 }
 
@@ -20,7 +20,7 @@ const cluster = ['namespace', 'name'];
 const ofController = { controller: 'raftcluster' };
 const ofQueue = { name: 'raftcluster', ...ofController };
 
-/** Every metric that is served, and nothing else: what the registry and docs/reference/metrics.md are made from. */
+/** Every metric that is served. The registry and docs/reference/metrics.md are generated from it. */
 export const metricCatalogue: Readonly<Record<string, Metric>> = {
   controller_runtime_reconcile_total: counter(
     ['controller', 'result'],

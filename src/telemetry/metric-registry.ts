@@ -4,10 +4,10 @@ import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
 import { metricCatalogue } from './metric-catalogue.ts';
 import type { Metric, Series } from './metric-catalogue.ts';
 
-/** Seconds: from an answer in memory to a removal that runs into its longest timeout. */
+/** Seconds, from an in-memory response up to the longest removal timeout. */
 const buckets = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 120];
 
-/** What was counted and measured so far, and, when somebody asks, what is so at present. */
+/** Holds the counters and histograms, and exposes them together with the sampled metrics. */
 export class MetricRegistry implements Metrics {
   readonly #registry = new Registry();
   readonly #counted = new Map<string, Counter>();
@@ -35,8 +35,8 @@ export class MetricRegistry implements Metrics {
   }
 
   /**
-   * Text format 0.0.4, piece by piece: with thousands of RaftClusters it is megabytes, made only as fast as somebody takes it.
-   * What is sampled is what is so at that moment: what is no longer so has no series.
+   * Yields text format 0.0.4 in chunks. With thousands of RaftClusters it is megabytes, so it is generated only as fast
+   * as it is consumed. Sampled metrics reflect the current state, so obsolete series disappear.
    */
   async *expose(sampled: Sampled): AsyncGenerator<string, void> {
     for (const [name, metric] of Object.entries(metricCatalogue)) {
@@ -46,10 +46,10 @@ export class MetricRegistry implements Metrics {
   }
 }
 
-/** So many lines are a piece, made within some milliseconds: whoever serves them gives way to others between two. */
+/** A chunk takes a few milliseconds to generate. The server yields between chunks. */
 const linesPerChunk = 1000;
 
-/** One metric in text format 0.0.4, piece by piece. */
+/** Yields one metric in text format 0.0.4, in chunks. */
 function* sampledText(
   name: string,
   { kind, help }: Pick<Metric, 'kind' | 'help'>,
@@ -67,7 +67,7 @@ function* sampledText(
   if (lines > 0) yield text;
 }
 
-/** Put together piece by piece: of 10,000 RaftClusters there are 120,000, and lists of their parts take three times as long. */
+/** Concatenates directly: 10,000 RaftClusters have 120,000 series, and joining arrays takes three times as long. */
 function formatLabels(labels: Sample['labels']): string {
   let text = '';
   for (const label in labels) text += `${text === '' ? '{' : ','}${label}="${escaped(labels[label] ?? '')}"`;
@@ -75,7 +75,7 @@ function formatLabels(labels: Sample['labels']): string {
 }
 
 function escaped(text: string): string {
-  // Most hold nothing of the kind, and there are hundreds of thousands.
+  // Fast path: there are hundreds of thousands of values, and most need no escaping.
   if (!/[\\\n"]/.test(text)) return text;
   return text.replaceAll('\\', '\\\\').replaceAll('\n', '\\n').replaceAll('"', '\\"');
 }

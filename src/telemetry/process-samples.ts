@@ -1,6 +1,6 @@
 import type { Sample, Sampled } from '../ports/metrics.ts';
 
-/** What is so with this process, under the names that Prometheus' own libraries give it. */
+/** Process metrics, named as in the Prometheus client libraries. */
 export const processSamples: Sampled = {
   process_cpu_seconds_total: () => {
     const { user, system } = process.cpuUsage();

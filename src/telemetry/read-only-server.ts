@@ -3,35 +3,34 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 
 import { FairShare } from './fair-share.ts';
 
-/** What else a request says. */
 export interface RequestDetails {
-  /** What follows the `?`. */
+  /** The query string, without the `?`. */
   readonly query: string;
-  /** The `Host` header; `''`: none. */
+  /** The `Host` header. Empty if there is none. */
   readonly host: string;
 }
 
 export interface Reply {
   readonly status: number;
-  /** Whole, or in pieces that are made only as fast as they are taken, and so that nobody else waits long. */
+  /** The body. An iterable is consumed only as fast as the client reads, and yields to other work between chunks. */
   readonly text: string | AsyncIterable<string>;
-  /** Besides the length; default: plain text. */
+  /** Headers other than Content-Length. Defaults to a plain text content type. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** For a connection over which nothing goes. Milliseconds. */
+/** Milliseconds. */
 const idleTimeout = 30_000;
 const plainText = { 'content-type': 'text/plain; charset=utf-8' };
 
 /**
- * Answers GET and HEAD, and nothing else, on a port of its own. What goes wrong with an answer is a 500 without a word of
- * why: that is `onError`'s. While it listens it keeps the process alive: while the API server is away no connection is
- * open, and timers do not count.
+ * Serves only GET and HEAD, on its own port. A handler error goes to `onError`, and the client gets a 500 without
+ * details. The listener keeps the process alive: while the API server is unreachable no connection is open, and timers
+ * do not.
  */
 export class ReadOnlyServer {
   readonly #server: Server;
 
-  /** `answer` is asked with the path, without its query. */
+  /** `handler` receives the path without its query string. */
   constructor(
     handler: (path: string, details: RequestDetails) => Reply | Promise<Reply>,
     onError: (error: unknown) => void,
@@ -47,14 +46,14 @@ export class ReadOnlyServer {
         .then(async (ready) => send(response, ready, request.method === 'HEAD'))
         .catch((error: unknown) => {
           onError(error);
-          // What has begun cannot become an error any more: it breaks off.
+          // Once the headers are sent, an error can only abort the response.
           if (response.headersSent) response.destroy();
           else response.writeHead(500, plainText).end('internal error\n');
         });
     }).setTimeout(idleTimeout);
   }
 
-  /** Answers the port that it listens on; no host: on every address, of IPv6 where the machine has it. */
+  /** Returns the bound port. An empty host binds all addresses, including IPv6 where available. */
   async listen({ host, port }: { readonly host: string; readonly port: number }): Promise<number> {
     await new Promise<void>((resolve, reject) => {
       this.#server.once('error', reject);
@@ -74,7 +73,7 @@ async function send(response: ServerResponse, reply: Reply, isHead: boolean): Pr
   const { status, text, headers = plainText } = reply;
   if (typeof text === 'string') {
     const body = Buffer.from(text);
-    // Node.js itself leaves the body out of the answer to a HEAD.
+    // Node.js omits the body from the response to a HEAD request.
     response.writeHead(status, { ...headers, 'content-length': body.length }).end(body);
     return;
   }
@@ -91,7 +90,7 @@ async function send(response: ServerResponse, reply: Reply, isHead: boolean): Pr
   response.end();
 }
 
-/** Whoever asked takes more, or is gone. */
+/** Resolves when the client is ready for more data or has disconnected. */
 async function drained(response: ServerResponse): Promise<void> {
   return new Promise((resolve) => {
     const go = (): void => {

@@ -21,11 +21,11 @@ function condition(change: Partial<Condition> = {}): Condition {
   return { ...state(), lastTransitionTime: before, ...change };
 }
 
-test('a new condition became so now', () => {
+test('a new condition gets the current time as lastTransitionTime', () => {
   expect(setCondition([], state(), now)).toEqual([condition({ lastTransitionTime: now })]);
 });
 
-test('lastTransitionTime moves with the status', () => {
+test('lastTransitionTime changes with the status', () => {
   const next = state({ status: 'False', reason: 'QuorumLost' });
   expect(setCondition([condition()], next, now)).toEqual([{ ...next, lastTransitionTime: now }]);
 });
@@ -35,7 +35,7 @@ test('lastTransitionTime stays while only reason, message and generation change'
   expect(setCondition([condition()], next, now)).toEqual([{ ...next, lastTransitionTime: before }]);
 });
 
-test('other conditions stay as they are, in their usual order, and the list given is not touched', () => {
+test('keeps other conditions and their order, and does not mutate its input', () => {
   const previous = [condition({ type: 'Stalled' }), condition({ type: 'QuorumHealthy' })];
   const copy = structuredClone(previous);
   expect(setCondition(previous, state(), now).map(({ type }) => type)).toEqual(['Ready', 'QuorumHealthy', 'Stalled']);
@@ -48,7 +48,7 @@ test.each(['Reconciling', 'Stalled', 'Suspended'] as const)('%s is listed only w
   expect(setCondition([condition({ type })], state({ type, status: 'Unknown' }), now)).toEqual([]);
 });
 
-test('a condition that comes back became so when it came back', () => {
+test('a condition that reappears gets a new lastTransitionTime', () => {
   const gone = setCondition([condition({ type: 'Stalled' })], state({ type: 'Stalled', status: 'False' }), now);
   expect(setCondition(gone, state({ type: 'Stalled' }), now)[0]?.lastTransitionTime).toBe(now);
 });

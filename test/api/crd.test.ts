@@ -46,11 +46,11 @@ test('the checked-in CRD is the generated one', async () => {
   expect(parse(await readFile(file, 'utf8'))).toEqual(crd);
 });
 
-test('generating twice gives the same', () => {
+test('generation is deterministic', () => {
   expect(JSON.stringify(customResourceDefinition())).toBe(JSON.stringify(crd));
 });
 
-test('every field explains itself in whole sentences', () => {
+test('every field has a description in full sentences', () => {
   expect(pathsWhere(({ path, schema }) => isNamed(path) && !schema.description?.endsWith('.'))).toEqual([]);
 });
 
@@ -66,15 +66,15 @@ test('the schema is structural', () => {
   expect(pathsWhere(({ schema }) => forbidden.some((keyword) => keyword in schema))).toEqual([]);
 });
 
-test('every list, text and number is bounded', () => {
+test('every list, string and number is bounded', () => {
   expect(pathsWhere((field) => !bounded(field))).toEqual([]);
 });
 
-test('no pattern needs more than RE2', () => {
+test('every pattern is valid in RE2', () => {
   expect(pathsWhere(({ schema }) => /\(\?[=!<]/.test(schema.pattern ?? ''))).toEqual([]);
 });
 
-test('every list says how two appliers share it', () => {
+test('every list has a list type for server-side apply', () => {
   const lists = fields.filter(({ schema }) => schema.type === 'array');
   expect(Object.fromEntries(lists.map(({ path, schema }) => [path, schema['x-kubernetes-list-type']]))).toEqual({
     'spec.members': 'map',
@@ -94,7 +94,7 @@ test('every list says how two appliers share it', () => {
   });
 });
 
-test('kubectl get shows the columns that people read, and three more when asked for wide', () => {
+test('kubectl get shows the main columns, and three more with -o wide', () => {
   const columns = crd.spec.versions.flatMap(({ additionalPrinterColumns }) => additionalPrinterColumns);
   const names = (wide: boolean) =>
     columns.filter(({ priority }) => (priority === 1) === wide).map(({ name }) => name.toUpperCase());

@@ -12,7 +12,7 @@ const finished = { member: 'a', startedAt: now, finishedAt: now, result: 'Remove
 
 const statusOf = (status: unknown) => decodeRaftCluster(storedObject({ status })).status;
 
-test('a RaftCluster is its facts, its spec and its status', () => {
+test('decodes metadata, spec and status', () => {
   const { metadata, status } = decodeRaftCluster(storedObject());
   expect(metadata).toEqual({
     name: 'arc',
@@ -25,19 +25,19 @@ test('a RaftCluster is its facts, its spec and its status', () => {
   expect(status).toEqual({});
 });
 
-test('one that is being deleted says so', () => {
+test('keeps the deletionTimestamp', () => {
   const object = storedObject();
   const deleted = { ...object, metadata: { ...object.metadata, deletionTimestamp: '2026-11-22T19:01:00Z' } };
   expect(decodeRaftCluster(deleted).metadata.deletionTimestamp).toBe('2026-11-22T19:01:00Z');
 });
 
-test('an invalid spec leaves facts and status readable', () => {
+test('an invalid spec leaves metadata and status readable', () => {
   const decoded = decodeRaftCluster({ ...storedObject({ status: fullStatus }), spec: {} });
   expect(decoded.spec).toEqual({ invalid: expect.stringContaining('spec.store: ') });
   expect(decoded.status).toEqual(fullStatus);
 });
 
-test('a spec is read once a generation of one object', () => {
+test('decodes a spec once for each generation of an object', () => {
   const before = decodeRaftCluster(storedObject());
   const again = (metadata: object) => decodeRaftCluster(storedObject({ metadata }), before).spec;
   expect(again({ resourceVersion: '813' })).toBe(before.spec);
@@ -45,7 +45,7 @@ test('a spec is read once a generation of one object', () => {
   expect(again({ uid: 'another' })).not.toBe(before.spec);
 });
 
-test('what is no object of an API server is an error', () => {
+test('throws if the input is not a Kubernetes object', () => {
   expect(() => decodeRaftCluster({ kind: 'Status' })).toThrow();
   expect(() => decodeRaftCluster(undefined)).toThrow();
 });
@@ -53,11 +53,11 @@ test('what is no object of an API server is an error', () => {
 test.each([
   ['full', fullStatus],
   ['longest', longestStatus],
-])('the %s status is understood whole', (_, status) => {
+])('decodes the %s status completely', (_, status) => {
   expect(statusOf(status)).toEqual(status);
 });
 
-describe('memory that cannot be understood makes the status invalid', () => {
+describe('invalid persisted state makes the status invalid', () => {
   test.each([
     ['removal', { member: 'a' }, 'status.removal.holder: '],
     ['removal', null, 'status.removal: '],
@@ -73,7 +73,7 @@ describe('memory that cannot be understood makes the status invalid', () => {
   });
 });
 
-describe('of the rest, what cannot be understood is left out', () => {
+describe('other invalid status fields are dropped', () => {
   test.each([
     ['leader', 5],
     ['term', 'twelve'],
@@ -91,11 +91,11 @@ describe('of the rest, what cannot be understood is left out', () => {
   });
 });
 
-test('the default of the CRD is a status that nobody has written', () => {
+test('decodes the CRD’s default status as empty', () => {
   expect(statusOf(unwrittenStatus)).toEqual({});
 });
 
-test('a message stays within what a status may hold', () => {
+test('truncates its error message to the limit of a status', () => {
   const removals = Array.from({ length: 16 }, () => ({}));
   expect(statusOf({ removals })).toEqual({ invalid: expect.stringMatching(/^.{1023}…$/s) });
 });

@@ -17,13 +17,13 @@ test.each([
 });
 
 test.each(['', '5', 's', '1.5s', '-5s', '5 s', '500ms', '1d', '1S', '100000s', '1h1m1s1s', ' 5s', '5s\n'])(
-  'refuses %j',
+  'rejects %j',
   (text) => {
     expect(() => parseDuration(text)).toThrow(RangeError);
   },
 );
 
-test('adds up what it is made of', () => {
+test('sums the parts of a duration', () => {
   const parts = fc.array(fc.tuple(fc.nat(99_999), fc.constantFrom('h', 'm', 's')), { minLength: 1, maxLength: 3 });
   const seconds = { h: 3_600, m: 60, s: 1 };
   fc.assert(
@@ -34,7 +34,7 @@ test('adds up what it is made of', () => {
   );
 });
 
-test('takes exactly the texts that match the pattern', () => {
+test('accepts exactly the strings that match the pattern', () => {
   fc.assert(
     fc.property(fc.stringMatching(/^[0-9hms .-]{0,8}$/), (text) => {
       const parse = () => parseDuration(text);

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { reasonsPage } from '../../scripts/generate-reasons-page.ts';
 import { reasonTexts, reasons } from '../../src/api/reasons.ts';
 
-test.each(reasons)('%s has a name that a condition may carry, a meaning, and a remedy or none', (reason) => {
+test.each(reasons)('%s is a valid condition reason, with a meaning and an optional remedy', (reason) => {
   const { meaning, remedy } = reasonTexts[reason];
   expect(reason).toMatch(/^[A-Z][A-Za-z]{1,63}$/);
   expect(meaning).toMatch(/^[A-Zs].+\.$/);

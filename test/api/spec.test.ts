@@ -7,7 +7,7 @@ import { laidOver, manifest } from '../e2e/manifests/manifest.ts';
 import { refused } from '../e2e/manifests/refused.ts';
 import { storedObject } from './raft-cluster-object.ts';
 
-test('what is left out has its default', () => {
+test('omitted fields get their defaults', () => {
   expect(raftClusterSpec.parse(manifest('arc').spec)).toEqual({
     store: { type: 'Arc' },
     members: [{ statefulSet: 'arc-writer', memberId: '{pod}' }],
@@ -15,20 +15,20 @@ test('what is left out has its default', () => {
   });
 });
 
-describe('the operator holds a spec to the same rules as the API server', () => {
-  test.each(refused)('it refuses $what and names the field', ({ change, field }) => {
+describe('the operator validates a spec with the same rules as the API server', () => {
+  test.each(refused)('rejects $what and names the field', ({ change, field }) => {
     expect(decodeRaftCluster(storedObject({ spec: change })).spec).toEqual({
       invalid: expect.stringMatching(new RegExp(`(^|; )${RegExp.escape(field)}: .`)),
     });
   });
 
-  test.each(accepted)('it takes $what as the server stored it', ({ change, adds = {} }) => {
+  test.each(accepted)('accepts $what as the server stored it', ({ change, adds = {} }) => {
     const spec = laidOver(laidOver(defaults, manifest('arc', change).spec), adds);
     expect(decodeRaftCluster(storedObject({ spec })).spec).toEqual(spec);
   });
 });
 
-test('of several faults of a field the one that names the cure is told', () => {
+test('reports the error that names the remedy if a field has several', () => {
   expect(decodeRaftCluster(storedObject({ spec: { admin: { requestTimeout: '5' } } })).spec).toEqual({
     invalid:
       'spec.admin.requestTimeout: must be a duration from 1s to 30s in whole hours, minutes and seconds, such as 5s',
@@ -41,11 +41,11 @@ describe('protected ordinals', () => {
     members: [{ statefulSet: 'a' }, { statefulSet: 'b' }, { statefulSet: 'c', protectedOrdinals: [1, 2] }],
   });
 
-  test('are [0] in the first set and none in the others, if they do not say', () => {
+  test('default to [0] for the first StatefulSet and to none for the others', () => {
     expect([0, 1].map((index) => protectedOrdinals(spec, index))).toEqual([[0], []]);
   });
 
-  test('are what the set says', () => {
+  test('can be set for each StatefulSet', () => {
     expect(protectedOrdinals(spec, 2)).toEqual([1, 2]);
     const none = raftClusterSpec.parse({
       store: { type: 'Arc' },

@@ -7,6 +7,6 @@ test.each([
   [{ id: 'arc-0', name: 'arc-0' }, 'arc-0'],
   [{ id: 'beef', name: 'etcd-0' }, 'etcd-0 (beef)'],
   [{ id: 'beef', name: '' }, 'beef'],
-])('%j is called %s', (member, label) => {
+])('%j is labelled %s', (member, label) => {
   expect(labelOf(member)).toBe(label);
 });

@@ -32,12 +32,12 @@ function pathsIn(value: unknown): readonly string[] {
 test.each([
   ['spec', schema?.spec, accepted.map(({ change }) => manifest('arc', change).spec)],
   ['status', schema?.status, fullStatus],
-])('every field of the %s has a value in some manifest that is tried', (_, part, tried) => {
+])('every field of the %s is set in a tested manifest', (_, part, tried) => {
   const paths = new Set(pathsIn(tried));
   expect(part && fieldsOf(part).filter((field) => !paths.has(field))).toEqual([]);
 });
 
-test('every field of the spec is read by somebody', () => {
+test('every field of the spec is read outside src/api', () => {
   const root = join(import.meta.dirname, '..', '..');
   const readers = globSync(['src/**/*.ts', 'scripts/guard/*.ts'], { cwd: root }).filter(
     (file) => !file.startsWith('src/api/'),

@@ -55,7 +55,7 @@ function answering(decide: (request: IncomingMessage) => number = () => 200): Ht
   };
 }
 
-test('trusts the new CA when the cluster’s is rotated: its file changes after the certificate of the server', async () => {
+test('trusts a rotated CA whose file changes after the server’s certificate', async () => {
   const [before, after] = [selfSigned(), selfSigned()];
   server = await HttpServer.start(before);
   server.answer = answering();
@@ -68,7 +68,7 @@ test('trusts the new CA when the cluster’s is rotated: its file changes after 
   expect(await client.get(pods, key)).toEqual(pod('arc-0', 7));
 });
 
-test('reads the kubeconfig again when TLS fails: the CA may stand in it', async () => {
+test('reloads the kubeconfig after a TLS failure, because it may embed the CA', async () => {
   const [before, after] = [selfSigned(), selfSigned()];
   const inline = ({ cert }: { cert: string }) => ({ 'certificate-authority-data': btoa(cert) });
   server = await HttpServer.start(before);
@@ -81,7 +81,7 @@ test('reads the kubeconfig again when TLS fails: the CA may stand in it', async 
   expect(await client.get(pods, key)).toEqual(pod('arc-0', 7));
 });
 
-test('shows a renewed client certificate on a connection of its own, at once', async () => {
+test('presents a renewed client certificate immediately, on a new connection', async () => {
   const [expired, renewed, serving] = [selfSigned(), selfSigned(), selfSigned()];
   server = await HttpServer.start({ ...serving, requestCert: true, rejectUnauthorized: false });
   // An API server judges the certificate with every request, not only when the connection is made.

@@ -34,7 +34,7 @@ function event(given: Partial<EventNote> = {}): EventNote {
   return { regarding, type: 'Normal', reason: 'VoterRemoved', action: 'Remove', note: 'arc-4 was removed', ...given };
 }
 
-test('while there is much else to do events wait', async () => {
+test('defers events while the controller is busy', async () => {
   recorder.record(event());
   await clock.advance(5_000);
   expect(created).toEqual([]);
@@ -43,7 +43,7 @@ test('while there is much else to do events wait', async () => {
   expect(created).toHaveLength(1);
 });
 
-test('they wait for ten seconds at most', async () => {
+test('defers events for at most ten seconds', async () => {
   recorder.record(event());
   await clock.advance(9_000);
   recorder.record(event({ note: 'arc-3 was removed' }));
@@ -53,7 +53,7 @@ test('they wait for ten seconds at most', async () => {
   expect(created).toHaveLength(2);
 });
 
-test('not more of them wait than can be written when the operator is stopped', async () => {
+test('defers no more events than can be written during shutdown', async () => {
   const others = Array.from({ length: 600 }, (_, count) => event({ note: `news ${count}` }));
   for (const each of others) recorder.record(each);
   await clock.advance(1_000);
@@ -62,7 +62,7 @@ test('not more of them wait than can be written when the operator is stopped', a
   expect(recorder.lost).toBe(0);
 });
 
-test('at the end they are delivered at once', async () => {
+test('delivers deferred events immediately on flush', async () => {
   recorder.record(event());
   const flushed = recorder.flush(1_000);
   await clock.advance(100);

@@ -63,7 +63,7 @@ function event(given: Partial<EventNote> = {}): EventNote {
   return { regarding, type: 'Normal', reason: 'VoterRemoved', action: 'Remove', note: 'arc-4 was removed', ...given };
 }
 
-test('writes an event with all that the API asks for', async () => {
+test('writes an event with all required fields', async () => {
   recorder.record(event());
   await clock.advance(0);
   expect(created).toEqual([
@@ -83,7 +83,7 @@ test('writes an event with all that the API asks for', async () => {
   ]);
 });
 
-test('tells by its time which of two events of one millisecond was first', async () => {
+test('orders two events of the same millisecond by their eventTime', async () => {
   recorder.record(event());
   recorder.record(event({ note: 'the removal of arc-3 begins' }));
   await clock.advance(1);
@@ -93,7 +93,7 @@ test('tells by its time which of two events of one millisecond was first', async
   expect(micros).toEqual(['000000', '000001', '001000']);
 });
 
-test('tells so of many events, too', async () => {
+test('orders many events of the same millisecond by their eventTime', async () => {
   for (let each = 0; each < 100; each += 1) recorder.record(event({ note: `the removal of arc-${each} begins` }));
   await clock.advance(1000);
   const times = created.map((object) => (object as unknown as { eventTime: string }).eventTime);
@@ -115,14 +115,14 @@ test('counts repeats in one series, written at most every thirty seconds', async
   expect(patched).toHaveLength(1);
 });
 
-test('writes a repeat that comes while the event is being written once', async () => {
+test('writes a repeat once if it arrives while the event is being written', async () => {
   recorder.record(event());
   recorder.record(event());
   await clock.advance(120_000);
   expect({ created: created.length, patched: patched.length }).toEqual({ created: 1, patched: 1 });
 });
 
-test('writes an event for itself when anything that people read differs, or after six minutes', async () => {
+test('starts a new series if any visible field differs, or after six minutes', async () => {
   recorder.record(event());
   recorder.record(event({ note: 'arc-3 was removed' }));
   recorder.record(event({ reason: 'Other' }));
@@ -136,7 +136,7 @@ test('writes an event for itself when anything that people read differs, or afte
   expect(patched).toEqual([]);
 });
 
-test('cuts a long note to what the API takes, between characters', async () => {
+test('truncates a long note to the API’s limit, at a character boundary', async () => {
   recorder.record(event({ note: 'ä'.repeat(1000) }));
   recorder.record(event({ note: 'a'.repeat(1024) }));
   await clock.advance(0);
@@ -146,7 +146,7 @@ test('cuts a long note to what the API takes, between characters', async () => {
   expect(fitting).toBe('a'.repeat(1024));
 });
 
-test('tries again what may pass, and counts what does not', async () => {
+test('retries transient errors, and counts the events that it drops', async () => {
   failures = ['unavailable', 'network'];
   recorder.record(event());
   await clock.advance(10_000);
@@ -169,7 +169,7 @@ test.each([
   [30 * 60_000, { created: 1, lost: 0 }],
   [90 * 60_000, { created: 0, lost: 1 }],
 ])(
-  'what tells of a removal waits for an API server that is away for %i ms, up to an hour',
+  'retries a removal event for up to an hour when the API server is unreachable for %i ms',
   async (duration, expected) => {
     const end = clock.now().monotonic + duration;
     isAway = () => clock.now().monotonic < end;
@@ -179,14 +179,14 @@ test.each([
   },
 );
 
-test('does not try again what is forbidden', async () => {
+test('does not retry a forbidden write', async () => {
   failures = ['forbidden'];
   recorder.record(event());
   await clock.advance(60_000);
   expect({ created: created.length, lost: recorder.lost }).toEqual({ created: 0, lost: 1 });
 });
 
-test('takes an event that is there already for the one whose answer was lost', async () => {
+test('treats AlreadyExists as an earlier write whose response was lost', async () => {
   failures = ['timeout', 'alreadyExists'];
   recorder.record(event());
   await clock.advance(10_000);
@@ -196,7 +196,7 @@ test('takes an event that is there already for the one whose answer was lost', a
   expect(patched).toHaveLength(1);
 });
 
-test('begins anew when the event of a series is gone', async () => {
+test('starts a new series if its event was deleted', async () => {
   recorder.record(event());
   await clock.advance(0);
   failures = ['notFound'];
@@ -233,7 +233,7 @@ test('writes events of removals first, then warnings', async () => {
   expect(waited).toEqual(['arc-4 was removed', 'blocked', 'settles']);
 });
 
-test('lets no more wait than it has room for, and counts the others', async () => {
+test('bounds its queue, and counts the events that overflow', async () => {
   hang = true;
   for (let number = 0; number < 11_000; number += 1) recorder.record(event({ note: `number ${number}` }));
   const underWay = 4;
@@ -244,7 +244,7 @@ test('lets no more wait than it has room for, and counts the others', async () =
   expect({ lost: recorder.lost, lines: log.lines.length }).toEqual({ lost: 11_000, lines: underWay });
 });
 
-test('delivers at the end what waits, repeats included, and nothing afterwards', async () => {
+test('flush delivers queued events and repeats, and nothing afterwards', async () => {
   recorder.record(event());
   await clock.advance(0);
   recorder.record(event());
@@ -256,7 +256,7 @@ test('delivers at the end what waits, repeats included, and nothing afterwards',
   expect({ created: created.length, lost: recorder.lost }).toEqual({ created: 2, lost: 1 });
 });
 
-test('gives up at the end of its time', async () => {
+test('flush stops at its timeout', async () => {
   hang = true;
   recorder.record(event());
   const flushed = recorder.flush(1_000);

@@ -26,7 +26,7 @@ afterEach(async () => {
 
 const key = { namespace: 'arc', name: 'arc-0' };
 
-test('reads an object with its credentials, below the path of the server', async () => {
+test('gets an object with credentials, under the server’s path prefix', async () => {
   const read = client.get(pods, key);
   const asked = await server.next();
   expect(asked).toMatchObject({ method: 'GET', path: '/behind/a/proxy/api/v1/namespaces/arc/pods/arc-0' });
@@ -77,7 +77,7 @@ test('reads a list page by page', async () => {
   expect(await second).toEqual({ items: [], resourceVersion: '9' });
 });
 
-test('takes an answer without a list for a failure, never for an empty list', async () => {
+test('treats a response without items as an error, never as an empty list', async () => {
   const without = client.list(pods, { limit: 2 });
   (await server.next()).answer({ metadata: { resourceVersion: '9' } });
   await expect(without).rejects.toMatchObject({ code: 'internal', message: expect.stringContaining('is not a list') });
@@ -86,7 +86,7 @@ test('takes an answer without a list for a failure, never for an empty list', as
   expect(await empty).toEqual({ items: [], resourceVersion: '9' });
 });
 
-test('looks for credentials once a second at most', async () => {
+test('loads credentials at most once a second', async () => {
   let [now, looks] = [0, 0];
   const connection = server.connection();
   const authorize = async (fresh: boolean) => {
@@ -104,7 +104,7 @@ test('looks for credentials once a second at most', async () => {
   await hasty.close();
 });
 
-test('tries a refused credential once more, fresh, and not a third time', async () => {
+test('retries a 401 exactly once, with reloaded credentials', async () => {
   const read = client.get(pods, key);
   (await server.next()).refuse(401, 'Unauthorized');
   const again = await server.next();
@@ -126,7 +126,7 @@ test.each([
   [503, 'ServiceUnavailable', 'unavailable'],
   [504, 'Timeout', 'timeout'],
   [500, 'InternalError', 'internal'],
-])('makes %i %s an error with code %s and the words of the server', async (status, reason, code) => {
+])('converts %i %s to an error with code %s and the server’s message', async (status, reason, code) => {
   const read = client.get(pods, key);
   (await server.next()).refuse(status, reason, { 'retry-after': '3' });
   await expect(read).rejects.toMatchObject({
@@ -138,7 +138,7 @@ test.each([
   expect(server.http.received).toHaveLength(1);
 });
 
-test('makes an answer that is no object of the API an error, without its body', async () => {
+test('rejects a response that is not an API object, without quoting its body', async () => {
   const read = client.get(pods, key);
   (await server.next()).raw('<html>secret').end();
   await expect(read).rejects.toMatchObject({ code: 'internal', message: expect.not.stringContaining('secret') });
@@ -155,7 +155,7 @@ test.each([
   [504, 'timeout', 'overloaded'],
   [400, 'invalid', 'https://'],
   [302, 'internal', 'check that the address is an API server'],
-])('says what a %i in plain text means, without quoting it', async (http, code, meaning) => {
+])('explains a plain text %i without quoting it', async (http, code, meaning) => {
   const read = client.get(pods, key);
   (await server.next()).plain(http, 'secret', { 'retry-after': '1' });
   const error: unknown = await read.catch((thrown: unknown) => thrown);
@@ -163,7 +163,7 @@ test.each([
   expect(String(error)).not.toContain('secret');
 });
 
-test('suspects a missing CustomResourceDefinition behind a 404 in plain text', async () => {
+test('attributes a plain text 404 to a missing CustomResourceDefinition', async () => {
   const read = client.get(pods, key);
   (await server.next()).answer({}, 404);
   await expect(read).rejects.toMatchObject({
@@ -172,13 +172,13 @@ test('suspects a missing CustomResourceDefinition behind a 404 in plain text', a
   });
 });
 
-test('takes a 404 that names no object for no proof of its absence', async () => {
+test('does not report notFound for a 404 that names no object', async () => {
   const read = client.get(pods, key);
   (await server.next()).answer({ kind: 'Status', code: 404, reason: 'NotFound', details: {} }, 404);
   await expect(read).rejects.toMatchObject({ code: 'unknownKind' });
 });
 
-test('makes a broken connection, a missed deadline and an abort errors with a code', async () => {
+test('gives a broken connection, a missed deadline and an abort their own error codes', async () => {
   const broken = client.get(pods, key);
   (await server.next()).reset();
   await expect(broken).rejects.toMatchObject({
@@ -189,7 +189,7 @@ test('makes a broken connection, a missed deadline and an abort errors with a co
   await expect(client.get(pods, key, { signal: AbortSignal.abort() })).rejects.toMatchObject({ code: 'aborted' });
 });
 
-test('does not wait for credentials longer than for the answer', async () => {
+test('applies the request timeout to loading credentials', async () => {
   const connection = { ...server.connection(), authorize: () => new Promise<never>(() => {}) };
   const stuck = new KubeClient(connection, createHttpClient, createClock());
   await expect(stuck.get(pods, key, { timeout: 20 })).rejects.toMatchObject({ code: 'timeout' });
@@ -197,14 +197,14 @@ test('does not wait for credentials longer than for the answer', async () => {
   await stuck.close();
 });
 
-test('says that there are no credentials when they cannot be had', async () => {
+test('reports credentials that cannot be loaded', async () => {
   const connection = { ...server.connection(), authorize: () => Promise.reject(new Error('no such file')) };
   const locked = new KubeClient(connection, createHttpClient, createClock());
   await expect(locked.get(pods, key)).rejects.toMatchObject({ code: 'unauthorized' });
   await locked.close();
 });
 
-test('replaces a status whole, for one state of one object', async () => {
+test('replaces the whole status, with UID and resourceVersion preconditions', async () => {
   const target = { apiVersion: 'v1', kind: 'Pod', ...key, uid: 'u', resourceVersion: '5' };
   const written = new StatusWriter(client, pods).replace(target, { phase: 'Running' });
   const asked = await server.next();
@@ -219,7 +219,7 @@ test('replaces a status whole, for one state of one object', async () => {
   expect((await written).metadata.resourceVersion).toBe('6');
 });
 
-test('requests a token and its own username, and refuses a response without them', async () => {
+test('requests a token and its own username, and rejects a response without them', async () => {
   const spec = { audiences: ['store'], expirationSeconds: 600 };
   const token = client.requestToken(key, spec);
   const asked = await server.next();

@@ -31,7 +31,7 @@ async function write({ cluster = {}, user = {} }: Given): Promise<string> {
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-test('gives server, namespace and TLS options', async () => {
+test('returns the server, namespace and TLS options', async () => {
   const file = await write({
     cluster: { 'certificate-authority-data': base64('CA'), 'tls-server-name': 'kubernetes' },
     user: { 'client-certificate-data': base64('CERT'), 'client-key-data': base64('KEY') },
@@ -42,14 +42,14 @@ test('gives server, namespace and TLS options', async () => {
   expect(await authorize(false)).toEqual({ headers: {}, tls });
 });
 
-test('leaves out verification only where the file says so', async () => {
+test('skips TLS verification only if the kubeconfig disables it', async () => {
   const careful = await loadKubeConfig(await write({}));
   expect((await careful.authorize(false)).tls).toBeUndefined();
   const blind = await loadKubeConfig(await write({ cluster: { 'insecure-skip-tls-verify': true } }));
   expect((await blind.authorize(false)).tls).toEqual({ insecureSkipVerify: true });
 });
 
-test('authenticates with a token, which it reads again when asked for a fresh one', async () => {
+test('authenticates with a token, and rereads it on refresh', async () => {
   const { authorize } = await loadKubeConfig(await write({ user: { token: 'one' } }));
   await write({ user: { token: 'two' } });
   expect((await authorize(false)).headers).toEqual({ authorization: 'Bearer one' });
@@ -57,7 +57,7 @@ test('authenticates with a token, which it reads again when asked for a fresh on
   expect((await authorize(false)).headers).toEqual({ authorization: 'Bearer two' });
 });
 
-test('authenticates with a token file, whose newline is no part of the token', async () => {
+test('authenticates with a token file, without its trailing newline', async () => {
   const tokenFile = join(folder, 'token');
   await writeFile(tokenFile, 'one\n');
   const user = { 'auth-provider': { name: 'tokenFile', config: { tokenFile } } };
@@ -67,31 +67,31 @@ test('authenticates with a token file, whose newline is no part of the token', a
   expect((await authorize(true)).headers).toEqual({ authorization: 'Bearer two' });
 });
 
-test('authenticates with a name and a password', async () => {
+test('authenticates with a username and password', async () => {
   const { authorize } = await loadKubeConfig(await write({ user: { username: 'me', password: 'pw' } }));
   expect((await authorize(false)).headers).toEqual({ authorization: `Basic ${base64('me:pw')}` });
 });
 
-test('authenticates with what a plugin says', async () => {
+test('authenticates with an exec plugin', async () => {
   const credential = { kind: 'ExecCredential', status: { token: 'from-plugin' } };
   const exec = { command: process.execPath, args: ['-p', JSON.stringify(JSON.stringify(credential))] };
   const { authorize } = await loadKubeConfig(await write({ user: { exec } }));
   expect((await authorize(false)).headers).toEqual({ authorization: 'Bearer from-plugin' });
 });
 
-test('refuses credentials in the server’s URL, without showing them', async () => {
+test('rejects credentials in the server URL without quoting them', async () => {
   const file = await write({ cluster: { server: 'https://admin:canary@10.0.0.1:6443' } });
   const refusal: unknown = await loadKubeConfig(file).catch((error: unknown) => error);
   expect(String(refusal)).toMatch(/move the credentials to the users section/);
   expect(String(refusal)).not.toContain('canary');
 });
 
-test('allows plain HTTP, as to kubectl proxy', async () => {
+test('allows plain HTTP, as for kubectl proxy', async () => {
   const file = await write({ cluster: { server: 'http://127.0.0.1:8001' } });
   expect((await loadKubeConfig(file)).server).toBe('http://127.0.0.1:8001');
 });
 
-test('takes the proxy of the file before that of the environment, in which NO_PROXY counts', async () => {
+test('prefers the kubeconfig’s proxy to the environment’s, and honours NO_PROXY for the latter', async () => {
   const env = { HTTPS_PROXY: 'http://proxy.example:3128', NO_PROXY: '10.0.0.0/8' };
   const proxied = await loadKubeConfig(await write({ cluster: { 'proxy-url': 'socks5h://127.0.0.1:1080' } }), env);
   expect(proxied.proxy).toBe('socks5://127.0.0.1:1080');
@@ -101,14 +101,14 @@ test('takes the proxy of the file before that of the environment, in which NO_PR
   expect((await loadKubeConfig(elsewhere, env)).proxy).toBe('http://proxy.example:3128');
 });
 
-test('refuses a proxy that it cannot use, without showing its password', async () => {
+test('rejects an unsupported proxy without quoting its password', async () => {
   const file = await write({ cluster: { 'proxy-url': 'ftp://me:canary@proxy' } });
   const refusal: unknown = await loadKubeConfig(file).catch((error: unknown) => error);
   expect(String(refusal)).toMatch(/must begin with http:/);
   expect(String(refusal)).not.toContain('canary');
 });
 
-test('says what is wrong with a file that it cannot use', async () => {
+test('explains why a kubeconfig is unusable', async () => {
   const file = await write({});
   await writeFile(file, JSON.stringify({ clusters: [], users: [], contexts: [], 'current-context': 'x' }));
   await expect(loadKubeConfig(file)).rejects.toThrow('context "x" has no cluster');

@@ -49,7 +49,7 @@ test('creates a Lease that is missing and leads', async () => {
   expect(a.elector.identity).toMatch(/^a_[0-9a-f-]{36}$/);
 });
 
-test('renews with one write every two seconds, and looks at nothing', async () => {
+test('renews with one write every two seconds and no reads', async () => {
   const a = join('a');
   await clock.advance(0);
   const acquired = server.spec('acquireTime');
@@ -62,7 +62,7 @@ test('renews with one write every two seconds, and looks at nothing', async () =
   expect(server.spec('renewTime')).not.toBe(renewed);
 });
 
-test('waits until another Lease has not changed for its duration, by its own clock', async () => {
+test('waits until another holder’s Lease is unchanged for its duration, by the local clock', async () => {
   // What is written in it must not count: this one claims to have been renewed in 1970.
   server.write({ ...foreign, renewTime: '1970-01-01T00:00:00.000000Z' });
   const a = join('a');
@@ -82,7 +82,7 @@ test('stands by as long as another process renews', async () => {
   expect(a.told).toEqual([]);
 });
 
-test('takes a Lease that nobody holds', async () => {
+test('acquires a Lease that has no holder', async () => {
   server.write({ leaseTransitions: 3 });
   const a = join('a');
   await clock.advance(0);
@@ -90,7 +90,7 @@ test('takes a Lease that nobody holds', async () => {
   expect(server.spec('leaseTransitions')).toBe(4);
 });
 
-test('is no leader any more from the renew deadline on, whatever the server does', async () => {
+test('stops leading at the renew deadline, whatever the server does', async () => {
   const a = join('a');
   await clock.advance(0);
   a.fail = 'before';
@@ -104,7 +104,7 @@ test('is no leader any more from the renew deadline on, whatever the server does
   expect(a.told).toEqual(['started', 'stopped', 'started']);
 });
 
-test('keeps leading on an API server that takes ten seconds for each answer, with times that allow for it', async () => {
+test('keeps leading if each response takes ten seconds and the lease times allow for it', async () => {
   const slow = { leaseDuration: 60_000, renewDeadline: 40_000, retryPeriod: 5_000 };
   const a = join('a', slow);
   a.delay = 10_000;
@@ -116,7 +116,7 @@ test('keeps leading on an API server that takes ten seconds for each answer, wit
   expect(a.elector.isLeader()).toBe(false);
 });
 
-test('counts the deadline from before the request, not from its answer', async () => {
+test('counts the deadline from before the request, not from its response', async () => {
   const a = join('a');
   await clock.advance(0);
   a.delay = 2_900;
@@ -127,7 +127,7 @@ test('counts the deadline from before the request, not from its answer', async (
   expect(a.elector.isLeader()).toBe(false);
 });
 
-test('knows at once that it was frozen beyond the deadline', async () => {
+test('notices immediately that it was frozen beyond the deadline', async () => {
   const a = join('a');
   await clock.advance(0);
   clock.freeze(10_000);
@@ -136,7 +136,7 @@ test('knows at once that it was frozen beyond the deadline', async () => {
   expect(a.told[1]).toBe('stopped');
 });
 
-test('does not start to lead by an answer that it reads after the deadline', async () => {
+test('does not start leading on a response that it reads after the deadline', async () => {
   server.write({ leaseTransitions: 3 });
   const a = join('a');
   a.delay = 1_000;
@@ -147,7 +147,7 @@ test('does not start to lead by an answer that it reads after the deadline', asy
   expect(a.told).toEqual([]);
 });
 
-test('goes on leading when the answer to a renewal was lost', async () => {
+test('keeps leading if the response to a renewal is lost', async () => {
   const a = join('a');
   await clock.advance(0);
   a.fail = 'after';
@@ -157,7 +157,7 @@ test('goes on leading when the answer to a renewal was lost', async () => {
   expect(a.told).toEqual(['started']);
 });
 
-test('goes on leading when somebody else changes the Lease but not its holder', async () => {
+test('keeps leading if another client changes the Lease but not its holder', async () => {
   const a = join('a');
   await clock.advance(0);
   server.write(server.lease?.['spec'], { labels: { touched: 'yes' } });
@@ -184,7 +184,7 @@ test('creates the Lease again when it was deleted', async () => {
   expect(server.spec('holderIdentity')).toBe(a.elector.identity);
 });
 
-test('gives the Lease back at the end, so that the next one leads at once', async () => {
+test('releases the Lease on shutdown, so that the next candidate leads immediately', async () => {
   const a = join('a');
   await clock.advance(0);
   const b = join('b');
@@ -199,7 +199,7 @@ test('gives the Lease back at the end, so that the next one leads at once', asyn
   expect(b.told).toEqual(['started']);
 });
 
-test('gives back no Lease that is not its own', async () => {
+test('does not release another holder’s Lease', async () => {
   server.write(foreign);
   const a = join('a');
   await clock.advance(0);

@@ -54,13 +54,13 @@ test('a request that is repeated with fresh credentials is two requests', async 
   expect(await requests()).toEqual(['GET 401: 1', 'GET 200: 1']);
 });
 
-test('a request without an answer is <error>, as client-go calls it', async () => {
+test('a request without a response has the code <error>, as in client-go', async () => {
   await server.stop();
   await expect(client.get(pods, key)).rejects.toMatchObject({ code: 'network' });
   expect(await requests()).toEqual(['GET <error>: 1']);
 });
 
-test('a watch is one request, when its headers come', async () => {
+test('a watch counts as one request when its headers arrive', async () => {
   const stop = new AbortController();
   const opened = client.watch(pods, {}, {}, stop.signal);
   (await server.next()).bookmark('5');

@@ -46,7 +46,7 @@ if (typeof browser === 'string') {
   } finally {
     await browser.close();
   }
-  report('no answer of the server failed', faults.map(String));
+  report('no response of the server failed', faults.map(String));
   console.log(`\n${passed} passed, ${failed} failed`);
 }
 server.close();

@@ -9,16 +9,16 @@ test('text is escaped, in elements and in attributes', () => {
   );
 });
 
-test('HTML stays as it is, lists are put together, nothing is nothing', () => {
+test('HTML is kept, lists are concatenated, and empty values render as nothing', () => {
   const item = html`<b>${1}</b>`;
   expect(html`${[item, ['<', item]]}${undefined}${false}`.text).toBe('<b>1</b>&lt;<b>1</b>');
 });
 
-test('a backslash in a template is not eaten, nor one in a value', () => {
+test('backslashes are kept in templates and in values', () => {
   expect(html`a${'\\n'}b`.text).toBe('a\\nb');
 });
 
-test('nothing that a value holds can open or close anything', () => {
+test('no value can open or close an element or attribute', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (value) => {
       expect(html`${value}`.text).not.toMatch(/[<>"']|&(?!(amp|lt|gt|quot|#39);)/);
@@ -27,7 +27,7 @@ test('nothing that a value holds can open or close anything', () => {
 });
 
 test.each([
-  ['U+202E, which turns the text after it around', '\u202E'],
+  ['U+202E, which reverses the text after it', '\u202E'],
   ['a zero-width space', '\u200B'],
   ['a line separator', '\u2028'],
   ['a null character', '\0'],

@@ -90,7 +90,7 @@ describe('the page of a RaftCluster', () => {
     ['no-status', /… New .*Waiting for the first reconcile/],
     ['invalid-spec', /✕ Stalled .*InvalidSpec \. spec\.store/],
     ['invalid-status', /✕ Stalled .*The operator cannot decode the stored status/],
-  ])('says what is so when it is %s', (name, expected) => {
+  ])('describes the state when it is %s', (name, expected) => {
     expect(page(name)).toMatch(expected);
   });
 
@@ -137,17 +137,17 @@ describe('the page of a RaftCluster', () => {
     expect(marked('healthy', { podState })).toEqual(['arc-1 pod terminating']);
   });
 
-  test('calls no member the leader while there is none', () => {
+  test('shows no member as the leader while there is none', () => {
     expect(page('quorum-lost')).toMatch(/ arc-0 live Keep: /);
     expect(ask('/', {}, [state('quorum-lost')]).text).not.toContain('arc-0 leader');
   });
 
-  test('counts down from load to load, and does not say what is over', () => {
+  test('counts down between reloads, and shows no expired countdown', () => {
     expect(page('settling', { now: () => shownAt + 4000 })).toContain('waiting, 5s left');
     expect(page('settling', { now: () => shownAt + 60_000 })).toContain('arc-3 pod gone rechecking now');
   });
 
-  test('is not there for a RaftCluster that is gone', () => {
+  test('is not found for a deleted RaftCluster', () => {
     const { status, text } = ask('/arc/<b>');
     expect([status, words(text)]).toEqual([404, expect.stringContaining('This page does not exist.')]);
     expect(ask('/arc/gone').status).toBe(404);
@@ -156,7 +156,7 @@ describe('the page of a RaftCluster', () => {
 });
 
 describe('the list', () => {
-  test('puts first who needs a person most', () => {
+  test('puts the most urgent RaftClusters first', () => {
     const { text } = ask('/');
     const badges = [...text.matchAll(/class="badge (\w+)/g)].map(([, kind = '']) => kind);
     const order = ['stalled', 'notReady', 'unknown', 'new', 'blocked', 'working', 'suspended', 'ready'];
@@ -171,7 +171,7 @@ describe('the list', () => {
     expect(words(text)).toContain('Next check of arc-4 in 8s.');
   });
 
-  test('shows a hundred at a time of ten thousand', () => {
+  test('shows ten thousand RaftClusters in pages of a hundred', () => {
     const clusters = many(10_000);
     const first = ask('/', {}, clusters);
     expect(namesIn(first.text)).toHaveLength(100);
@@ -184,7 +184,7 @@ describe('the list', () => {
     expect(namesIn(ask('/?page=-3', {}, clusters).text)).toEqual(namesIn(first.text));
   });
 
-  test('of a namespace has only what is in it, on every page of it', () => {
+  test('keeps its namespace filter on every page', () => {
     const { text } = ask('/?namespace=team-1&page=2', {}, many(500));
     expect(namesIn(text)).toHaveLength(100);
     expect(namesIn(text).every((name) => name.startsWith('team-1/'))).toBe(true);
@@ -192,7 +192,7 @@ describe('the list', () => {
     expect(words(ask('/?namespace=<b>').text)).toContain('No RaftClusters in namespace <b>.');
   });
 
-  test('says what to do when there is none yet', () => {
+  test('says what to do if there are no RaftClusters', () => {
     expect(words(ask('/', {}, []).text)).toContain('No RaftClusters yet. The operator does nothing');
     const early = ask('/', { unready: () => ['RaftClusters: waiting for the cache to sync'] }, []);
     expect(early.text).not.toContain('No RaftClusters yet');
@@ -200,18 +200,21 @@ describe('the list', () => {
 });
 
 describe('every page', () => {
-  test.each(['/', '/arc/removing', '/nowhere', '/style.css', '/icon.svg'])('%s lets nothing else be loaded', (path) => {
-    const { headers } = ask(path);
-    expect(headers).toMatchObject({
-      'content-security-policy':
-        "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
-      'x-content-type-options': 'nosniff',
-      'referrer-policy': 'no-referrer',
-      'cache-control': 'no-store',
-    });
-  });
+  test.each(['/', '/arc/removing', '/nowhere', '/style.css', '/icon.svg'])(
+    '%s forbids loading other resources',
+    (path) => {
+      const { headers } = ask(path);
+      expect(headers).toMatchObject({
+        'content-security-policy':
+          "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
+        'x-content-type-options': 'nosniff',
+        'referrer-policy': 'no-referrer',
+        'cache-control': 'no-store',
+      });
+    },
+  );
 
-  test('is text, whatever the ids and messages are', () => {
+  test('escapes any ID and message', () => {
     for (const path of ['/', '/arc/malicious']) {
       const { text } = ask(path);
       expect(text).toContain('&lt;script&gt;');
@@ -219,7 +222,7 @@ describe('every page', () => {
     }
   });
 
-  test('says whether this replica acts, and whether it knows all there is', () => {
+  test('shows whether this replica is active, and whether its data is complete', () => {
     expect(page('healthy')).toContain('x2x7k (active replica)');
     expect(page('healthy')).not.toContain('out of date');
     const standby = page('healthy', { isLeading: () => false, unready: () => ['Pods: the watch is refused'] });
@@ -227,7 +230,7 @@ describe('every page', () => {
     expect(standby).toContain('This page may be out of date or incomplete. Pods: the watch is refused.');
   });
 
-  test('loads itself again, until it is told not to, and then where it leads, too', () => {
+  test('reloads until paused, and keeps the pause in its links', () => {
     expect(ask('/').text).toContain('<meta http-equiv="refresh" content="5" />');
     const { text } = ask('/?reload=off', {}, many(200));
     expect(text).not.toContain('http-equiv="refresh"');
@@ -236,7 +239,7 @@ describe('every page', () => {
     expect(ask('/arc/healthy?reload=off').text).toContain('href="/arc/healthy">Resume');
   });
 
-  test('is refused to who asks by a name that may be a stranger’s', () => {
+  test('is refused for a host that a third party could own', () => {
     const { status, text } = statusPage(sourceOf(states.values()))('/', { query: '', host: 'rebind.example.com' });
     expect([status, text]).toEqual([421, 'host not allowed: use an IP address, localhost or an in-cluster name\n']);
   });
@@ -254,7 +257,7 @@ test.each([
   'raftcluster-operator:8082',
   'raftcluster-operator.raftcluster-system.svc',
   'raftcluster-operator.raftcluster-system.svc.cluster.local:8082',
-])('%s is a name that no stranger can own', (name) => {
+])('allows the host %s, which a third party cannot own', (name) => {
   expect(isOwnHost(name)).toBe(true);
 });
 
@@ -268,6 +271,6 @@ test.each([
   'a.svc.example.com.',
   '[::1].example.com',
   'example.com:80:80',
-])('“%s” may be somebody’s who wants to read the page', (name) => {
+])('rejects the host “%s”, which a third party could own', (name) => {
   expect(isOwnHost(name)).toBe(false);
 });

@@ -18,13 +18,13 @@ async function stalling(times: number, milliseconds: number) {
   return { clock, watch };
 }
 
-test('a loop that keeps its time is well', async () => {
+test('a loop without lag is healthy', async () => {
   const { watch } = await stalling(0, 0);
   expect(watch.stalled()).toEqual([]);
   expect(lagOf(watch)).toBe(0);
 });
 
-test('one that was frozen for long is well when it goes on, and says how late it was for half a minute', async () => {
+test('a loop that was frozen is healthy once it resumes, and reports the lag for half a minute', async () => {
   const { clock, watch } = await stalling(1, 600_000);
   expect(watch.stalled()).toEqual([]);
   expect(lagOf(watch)).toBe(599);
@@ -34,7 +34,7 @@ test('one that was frozen for long is well when it goes on, and says how late it
   expect(lagOf(watch)).toBe(0);
 });
 
-test('one that stalls again and again is not: more than every second turn, by a second or more', async () => {
+test('a loop is unhealthy if more than half of its checks are at least a second late', async () => {
   expect((await stalling(15, 2000)).watch.stalled()).toEqual([]);
   const { clock, watch } = await stalling(16, 2000);
   expect(watch.stalled()).toEqual(['the event loop stalled: 16 of the last 30 checks ran at least 1s late']);
@@ -44,7 +44,7 @@ test('one that stalls again and again is not: more than every second turn, by a 
   expect(watch.stalled()).toEqual([]);
 });
 
-test('short hiccups are how a busy loop works', async () => {
+test('short delays in a busy loop are healthy', async () => {
   const { watch } = await stalling(30, 1999);
   expect(watch.stalled()).toEqual([]);
   expect(lagOf(watch)).toBe(0.999);

@@ -31,16 +31,16 @@ async function longestInRow(
   return { longest, turns };
 }
 
-test('where nobody else has much to do it gives way every 5 ms', async () => {
+test('yields every 5 ms on an idle loop', async () => {
   expect(await longestInRow(100, 0)).toEqual({ longest: 5, turns: 20 });
 });
 
-test('of a busy loop it takes half, so that it does not wait for ever', async () => {
+test('takes half of a busy loop, so that it is not starved', async () => {
   const { longest, turns } = await longestInRow(1000, 15);
   expect(longest).toBe(15);
   expect(turns).toBeLessThan(1000 / 15 + 5);
 });
 
-test('however busy the others are, nobody waits longer for it than 50 ms', async () => {
+test('yields after at most 50 ms, however busy the loop is', async () => {
   expect(await longestInRow(1000, 200)).toMatchObject({ longest: 50 });
 });

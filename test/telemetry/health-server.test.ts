@@ -25,13 +25,13 @@ test('is ready when there is no reason not to be', async () => {
   expect(await answer('/readyz?verbose')).toBe('200 ok');
 });
 
-test('says why it is not ready, and lives nevertheless', async () => {
+test('says why it is not ready, and still passes the liveness probe', async () => {
   const answer = await serve(['RaftClusters: the CRD is not installed', 'Pods: permission is missing']);
   expect(await answer('/readyz')).toBe('503 RaftClusters: the CRD is not installed\nPods: permission is missing');
   expect(await answer('/livez')).toBe('200 ok');
 });
 
-test('does not live when something hangs, and says what', async () => {
+test('fails the liveness probe and says what hangs', async () => {
   const answer = await serve([], ['1 reconciles have been running for more than 600s']);
   expect(await answer('/livez')).toBe('503 1 reconciles have been running for more than 600s');
   expect(await answer('/readyz')).toBe('200 ok');

@@ -18,7 +18,7 @@ async function lines(statements: string): Promise<readonly Record<string, unknow
     .map((line) => JSON.parse(line) as Record<string, unknown>);
 }
 
-test('prints one JSON object a line: the level by name, the time, the fields, the message', async () => {
+test('prints one JSON object per line with the level name, time, fields and message', async () => {
   const [line, ...others] = await lines("createLog('info').info({ raftCluster: 'store/arc' }, 'Leading');");
   expect(line).toEqual({ level: 'info', time: expect.stringMatching(/Z$/), raftCluster: 'store/arc', msg: 'Leading' });
   expect(others).toEqual([]);

@@ -8,7 +8,7 @@ import { exposed, seriesIn } from './exposed.ts';
 const arc = { namespace: 'store', name: 'arc' };
 const one = (labels: Readonly<Record<string, string>>, value: number) => () => [{ labels, value }];
 
-test('serves every metric of the catalogue, with its meaning', async () => {
+test('serves every metric of the catalogue with its help text', async () => {
   const text = await exposed(new MetricRegistry());
   for (const [name, { kind, help }] of Object.entries(metricCatalogue)) {
     expect(text).toContain(`# HELP ${name} ${help}\n# TYPE ${name} ${kind}\n`);
@@ -28,7 +28,7 @@ test('counts, and measures in seconds', async () => {
   });
 });
 
-test('what is counted in few ways is there from the start, so that the first time is an increase', async () => {
+test('initialises low-cardinality counters to 0, so that the first increment is an increase', async () => {
   const series = seriesIn(await exposed(new MetricRegistry()));
   const reconciles = Object.entries(series).filter(([name]) => name.startsWith('controller_runtime_reconcile_total'));
   expect(Object.fromEntries(reconciles)).toEqual({
@@ -45,7 +45,7 @@ test('what is counted in few ways is there from the start, so that the first tim
   });
 });
 
-test('requests to remove are there from the start, for every store, by the answers that matter', async () => {
+test('initialises the removal request series for every store and relevant result', async () => {
   const series = Object.entries(seriesIn(await exposed(new MetricRegistry())));
   const name = 'raftcluster_admin_request_duration_seconds_count';
   const expected = Object.keys(drivers).flatMap((store) =>
@@ -56,7 +56,7 @@ test('requests to remove are there from the start, for every store, by the answe
   expect(series.filter(([key]) => key.startsWith(name))).toEqual(expected.map((key) => [key, 0]));
 });
 
-test('what is sampled is what is so at the moment: nothing adds up, and what is over has no series', async () => {
+test('sampled metrics show only the current state, without accumulated values or obsolete series', async () => {
   const registry = new MetricRegistry();
   const sampled = {
     raftcluster_voters: one(arc, 5),
@@ -72,19 +72,19 @@ test('what is sampled is what is so at the moment: nothing adds up, and what is 
   expect(text).not.toMatch(/^raftcluster_(voters|removals_total)\{/m);
 });
 
-test('a watch that never was heard is infinitely stale', async () => {
+test('a watch that never received data is infinitely stale', async () => {
   const sampled = { raftcluster_watch_staleness_seconds: one({ resource: 'pods' }, Infinity) };
   expect(await exposed(new MetricRegistry(), sampled)).toMatch(/^raftcluster_watch_staleness_seconds\{.*\} \+Inf$/m);
 });
 
-test('what a label holds cannot break out of it', async () => {
+test('escapes label values', async () => {
   const sampled = { raftcluster_voters: one({ ...arc, name: 'a"} 1\n\\' }, 5) };
   expect(await exposed(new MetricRegistry(), sampled)).toContain(
     String.raw`raftcluster_voters{namespace="store",name="a\"} 1\n\\"} 5` + '\n',
   );
 });
 
-test('of thousands of RaftClusters a little is made at a time, and no more than is taken', async () => {
+test('generates the text for thousands of RaftClusters in small chunks, only as they are consumed', async () => {
   let made = 0;
   const raftcluster_voters = function* () {
     for (; made < 50_000; made++) yield { labels: { ...arc, name: `arc-${made}` }, value: 5 };
@@ -99,7 +99,7 @@ test('of thousands of RaftClusters a little is made at a time, and no more than 
   expect(Math.max(...pieces)).toBeLessThan(80_000);
 });
 
-test('labels are of few kinds, none of which is a member, a pod or a person’s words', () => {
+test('labels have low cardinality, and never hold a member, a pod or free text', () => {
   const labels = new Set(Object.values(metricCatalogue).flatMap((metric) => metric.labels));
   expect([...labels].toSorted()).toEqual([
     'code',

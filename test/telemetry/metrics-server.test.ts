@@ -17,7 +17,7 @@ async function serve(expose: () => AsyncIterable<string>): Promise<number> {
   return server.listen({ host: '127.0.0.1', port: 0 });
 }
 
-test('serves what the registry says at the moment, as Prometheus’ text', async () => {
+test('serves the registry’s current output in the Prometheus text format', async () => {
   const registry = new MetricRegistry();
   const port = await serve(() => registry.expose({}));
   registry.count('controller_runtime_reconcile_errors_total', { controller: 'raftcluster' });
@@ -33,7 +33,7 @@ test.each(['/', '/metrics/', '/livez', '/readyz', '/debug/pprof'])('serves nothi
   expect(await sendRequest(port, path)).toMatchObject({ status: 404, text: 'not found\n' });
 });
 
-test('a failure to gather is 500 without detail, and told', async () => {
+test('reports a collection error, and responds with a 500 without details', async () => {
   const port = await serve(() => failing('arc-4 at /var/run/secrets'));
   expect(await sendRequest(port, '/metrics')).toMatchObject({ status: 500, text: 'internal error\n' });
   expect(faults).toEqual([new Error('arc-4 at /var/run/secrets')]);

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 
 import { processSamples } from '../../src/telemetry/process-samples.ts';
 
-test('says since when the process runs and what it has taken, in the units of the names', () => {
+test('reports start time, CPU and memory in the units of the metric names', () => {
   const { process_cpu_seconds_total, process_resident_memory_bytes, process_start_time_seconds } = Object.fromEntries(
     Object.entries(processSamples).flatMap(([name, read]) => [...read()].map(({ value }) => [name, value])),
   );

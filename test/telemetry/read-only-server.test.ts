@@ -31,7 +31,7 @@ beforeEach(async () => {
 });
 afterEach(() => server.close());
 
-test('answers a path, without its query, with plain text', async () => {
+test('serves plain text for a path, without its query', async () => {
   expect(await sendRequest(port, '/one?two')).toMatchObject({
     status: 200,
     text: 'größer\n',
@@ -41,17 +41,17 @@ test('answers a path, without its query, with plain text', async () => {
   expect(saidBesides).toEqual([{ query: 'two', host: `127.0.0.1:${port}` }]);
 });
 
-test('answers HEAD like GET, without the text', async () => {
+test('responds to HEAD like GET, without the body', async () => {
   const { status, text, headers } = await sendRequest(port, '/one', 'HEAD');
   expect([status, text, headers['content-length']]).toEqual([200, '', '9']);
 });
 
-test.each(['POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'])('refuses %s unasked', async (method) => {
+test.each(['POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'])('rejects %s without calling the handler', async (method) => {
   expect(await sendRequest(port, '/one', method)).toMatchObject({ status: 405, headers: { allow: 'GET, HEAD' } });
   expect(paths).toEqual([]);
 });
 
-describe('what fails is told to whom it concerns, not to who asks', () => {
+describe('a handler error goes to onError, not to the client', () => {
   const failures: readonly [string, () => Promise<Reply>][] = [
     [
       'at once',
@@ -70,7 +70,7 @@ describe('what fails is told to whom it concerns, not to who asks', () => {
   });
 });
 
-describe('an answer in pieces', () => {
+describe('a chunked response', () => {
   async function* pieces(count: number, end?: Error): AsyncGenerator<string, void> {
     for (let made = 0; made < count; made++) yield `${made} ${'x'.repeat(10_000)}\n`;
     if (end) throw end;
@@ -83,13 +83,13 @@ describe('an answer in pieces', () => {
     expect(text.match(/^\d+/gm)).toEqual(Array.from({ length: 500 }, (_, index) => String(index)));
   });
 
-  test('is not made for a HEAD', async () => {
+  test('is not generated for a HEAD request', async () => {
     answer = () => ({ status: 200, text: pieces(0, new Error('made')) });
     expect(await sendRequest(port, '/one', 'HEAD')).toMatchObject({ status: 200, text: '' });
     expect(faults).toEqual([]);
   });
 
-  test('lets others be answered in between', async () => {
+  test('lets other requests be served between chunks', async () => {
     const order: string[] = [];
     answer = (path) => ({ status: 200, text: path === '/long' ? pieces(2000) : 'short' });
     const long = sendRequest(port, '/long').then(() => order.push('long'));
@@ -98,7 +98,7 @@ describe('an answer in pieces', () => {
     expect(order).toEqual(['short', 'long']);
   });
 
-  test('that fails before the first is an error, and later breaks off: nobody takes half of it for the whole', async () => {
+  test('is a 500 if it fails before the first chunk, and is aborted later so that it never looks complete', async () => {
     answer = () => ({ status: 200, text: pieces(0, new Error('at once')) });
     expect(await sendRequest(port, '/one')).toMatchObject({ status: 500, text: 'internal error\n' });
     answer = () => ({ status: 200, text: pieces(3, new Error('later')) });
@@ -106,7 +106,7 @@ describe('an answer in pieces', () => {
     expect(faults).toEqual([new Error('at once'), new Error('later')]);
   });
 
-  test('is given up when whoever asked is gone', async () => {
+  test('stops when the client disconnects', async () => {
     const given = Promise.withResolvers<void>();
     answer = () => ({
       status: 200,
@@ -147,7 +147,7 @@ test('a port that is taken is an error', async () => {
   await expect(second.listen({ host: '127.0.0.1', port })).rejects.toMatchObject({ code: 'EADDRINUSE' });
 });
 
-test('closed, it ends the connections that are open', async () => {
+test('close ends open connections', async () => {
   const arrived = Promise.withResolvers<void>();
   answer = async () => {
     arrived.resolve();

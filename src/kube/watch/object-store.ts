@@ -6,8 +6,8 @@ export type StoreEvent<T> =
   | { readonly type: 'deleted'; readonly object: T };
 
 /**
- * Objects by namespace and name. Only a newer object replaces one of the same key, whoever brings it. Every change
- * answers with what it meant; an object that has another UID than the one before is that one's end and its own start.
+ * Objects by namespace and name. Only a newer resourceVersion replaces an object, whatever its source. Each mutation
+ * returns the resulting events. A changed UID yields a deletion followed by an addition.
  */
 export class ObjectStore<T extends Identified> {
   #namespaces = new Map<string, Map<string, T>>();
@@ -21,13 +21,13 @@ export class ObjectStore<T extends Identified> {
     return this.#namespaces.get(namespace)?.get(name);
   }
 
-  /** All objects of a namespace, or all there are. */
+  /** The objects in `namespace`, or in all namespaces. */
   *list(namespace?: string): Generator<T, void> {
     const chosen = namespace === undefined ? this.#namespaces.values() : [this.#namespaces.get(namespace) ?? []];
     for (const objects of chosen) yield* objects.values();
   }
 
-  /** What the server says the object is now. */
+  /** Adds or updates the object, unless the stored one is at least as new. */
   set(object: T): StoreEvent<T>[] {
     const previous = this.get(object.namespace, object.name);
     if (previous !== undefined && !isNewer(object.resourceVersion, previous.resourceVersion)) return [];
@@ -44,7 +44,7 @@ export class ObjectStore<T extends Identified> {
     ];
   }
 
-  /** The object is gone, or of no interest any more, since `resourceVersion`. */
+  /** Removes an object that was deleted or filtered out at `resourceVersion`. */
   remove(namespace: string, name: string, resourceVersion: string): StoreEvent<T>[] {
     const object = this.get(namespace, name);
     if (object === undefined || isNewer(object.resourceVersion, resourceVersion)) return [];
@@ -53,8 +53,9 @@ export class ObjectStore<T extends Identified> {
   }
 
   /**
-   * All that exists is in `snapshot`, as of `resourceVersion`; what is newer than that stays. Where something is known that
-   * is older than that and yet newer than in the snapshot, the server was restored from a backup: it never was so there.
+   * Replaces the contents with `snapshot`, complete as of `resourceVersion`. Objects newer than that are kept. Any
+   * other object is overwritten even if it is newer than its copy in the snapshot: the server was then restored from a
+   * backup that never had that state.
    */
   replace(snapshot: ObjectStore<T>, resourceVersion: string): StoreEvent<T>[] {
     const vanished = [...this.list()].filter(({ namespace, name }) => snapshot.get(namespace, name) === undefined);
@@ -68,7 +69,7 @@ export class ObjectStore<T extends Identified> {
     ];
   }
 
-  /** Forgets everything, to take up a server whose resource versions went back. */
+  /** Removes all objects, for a server whose resource versions went backwards. */
   clear(): StoreEvent<T>[] {
     const objects = [...this.list()];
     this.#namespaces = new Map();
@@ -92,8 +93,9 @@ export class ObjectStore<T extends Identified> {
 }
 
 /**
- * Whether `a` is newer than `b`. Resource versions are integers of any length without leading zeros, so more digits are
- * more; documented as comparable within one resource since Kubernetes 1.35 (KEP-5504), true long before.
+ * Whether `a` is newer than `b`. Resource versions are integers of any length without leading zeros, so the longer one
+ * is greater. They are documented as comparable within one resource since Kubernetes 1.35 (KEP-5504), and were so long
+ * before.
  */
 export function isNewer(a: string, b: string): boolean {
   return a.length === b.length ? a > b : a.length > b.length;

@@ -20,62 +20,62 @@ export interface ReflectorOptions<T extends Identified> {
   readonly resource: Resource;
   readonly selection: Selection;
   /**
-   * Keeps what is needed of an object, at the moment it arrives; `undefined`: of no interest. `before` is what was kept of an
-   * earlier state of it on the same server.
+   * Reduces an object to the fields to cache, as it arrives. Undefined drops the object. `before` is the projection of
+   * its previous state on the same server.
    */
   readonly project: (object: KubeObject, before: T | undefined) => T | undefined;
-  /** Told of every change, in order, when the store has it. */
+  /** Called for every change, in order, after the store is updated. */
   readonly onEvent: (event: StoreEvent<T>) => void;
-  /** Told once, when the first complete state has been delivered. */
+  /** Called once, after the first complete state has been delivered. */
   readonly onSynced: () => void;
-  /** Told when the reason why the kind cannot be watched changes; `undefined`: it can again. */
+  /** Called when the watch's error code changes, and with undefined when the watch recovers. */
   readonly onWatchError: (watchError: KubeError | undefined) => void;
 }
 
 export interface ReflectorState {
   /** Whether the store has held a complete state once. */
   readonly synced: boolean;
-  /** When the server was last heard, on the monotonic clock. */
+  /** The monotonic time of the last data from the server. */
   readonly lastContactAt: number | undefined;
-  /** Why the kind cannot be watched at present. */
+  /** Why the kind cannot be watched now. */
   readonly watchError: KubeError | undefined;
 }
 
 /**
- * Milliseconds without a byte until a stream is replaced by a new one. Nobody may be there any more; or nothing has happened:
- * an API server sends its bookmarks, one a minute, only when it has heard more from etcd than when the watch began, and etcd
- * reports its progress every ten minutes unless it is told otherwise.
+ * Milliseconds without data before a stream is replaced. The peer may be dead, or merely idle: an API server sends its
+ * bookmark, once a minute, only if etcd has reported progress since the watch began, which by default happens every ten
+ * minutes.
  */
 const maxIdle = 150_000;
-/** The same while the initial state is awaited, which a server that can stream it begins with at once. */
+/** The idle limit for the initial state, which a server that supports streaming starts to send immediately. */
 const maxInitialIdle = 30_000;
 const maxBackoff = 30_000;
-/** A kind that is missing is about to be installed. */
+/** Shorter, because a missing kind is usually about to be installed. */
 const maxBackoffUnknownKind = 10_000;
-/** Milliseconds that a stream must have lived for its end to be no trouble, and for the failures before it to be forgotten. */
+/** Milliseconds after which a stream is stable: its end is then not an error, and resets the backoff. */
 const stableAfter = 10_000;
 const page = { size: 500, timeout: 60_000 };
 /** A custom resource may have about 3 MB on the wire. */
 const maxEventBytes = 8 * 1024 * 1024;
 
 /**
- * Keeps a projection of one kind in step with the API server: a streamed initial state (KEP-3157; pages when the server
- * refuses that, as in client-go), then changes, for as long as it runs and whatever happens to the connection.
+ * Keeps a projection of one kind in sync with the API server, across connection failures. It streams the initial state
+ * (KEP-3157), falls back to a paged list as client-go does, and then watches for changes.
  */
 export class Reflector<T extends Identified> {
   readonly #options: ReflectorOptions<T>;
   readonly #what: string;
   readonly #cache: WatchCache<T>;
   readonly #backoff: Backoff;
-  /** Why the server did not stream the initial state a moment ago: the next one is read in pages, once. */
+  /** Why the last streaming list failed. If set, the next list is paged, once. */
   #streamingError: KubeError | undefined;
-  /** How the server gave the state that there is. */
+  /** How the current state was listed. */
   #listMode: 'stream' | 'pages' = 'stream';
   #synced = false;
   #lastContactAt: number | undefined;
-  /** When the stream was opened that there is, or was last. */
+  /** When the current or last stream was opened. */
   #openedAt: number | undefined;
-  /** When the server last said, by an event or otherwise, which version it is at. */
+  /** When the server last reported its resourceVersion, in an event or otherwise. */
   #versionSeenAt = -Infinity;
   #watchError: KubeError | undefined;
 
@@ -103,9 +103,9 @@ export class Reflector<T extends Identified> {
     };
   }
 
-  /** Takes a newer state of a known object, from an own write. Tells nobody: the writer knows. */
+  /** Caches the result of the caller's own write to a known object. Emits no event. */
   put(object: T): void {
-    // An object that is unknown was deleted or is still to come: to add it here could raise the dead.
+    // An unknown object was deleted or has not arrived yet. Adding it here could resurrect a deleted object.
     if (this.store.get(object.namespace, object.name)?.uid === object.uid) this.#cache.store.set(object);
   }
 
@@ -117,7 +117,7 @@ export class Reflector<T extends Identified> {
     }
   }
 
-  /** The state where it is needed, then changes until the stream ends or fails. Answers how long to wait for the next. */
+  /** Lists if necessary, then watches until the stream ends or fails. Returns the delay before the next attempt. */
   async #listAndWatch(signal: AbortSignal): Promise<number> {
     const isStreamed = this.#cache.version === undefined && this.#streamingError === undefined;
     const isAfterOutage = this.#cache.version !== undefined && this.#watchError !== undefined;
@@ -129,7 +129,8 @@ export class Reflector<T extends Identified> {
     } catch (thrown) {
       const error = KubeError.from(thrown, this.#what);
       const pause = signal.aborted ? 0 : this.#handleError(error, isStreamed);
-      // A restarted server has forgotten the version. Another backoff would leave the cache stale with no trouble reported.
+      // A restarted server no longer has the version. Another backoff would leave the cache stale with no error
+      // reported.
       return isAfterOutage && error.code === 'gone' ? 0 : pause;
     }
   }
@@ -150,7 +151,7 @@ export class Reflector<T extends Identified> {
       );
   }
 
-  /** Whether the stream that has just ended did its work for a while: then its end is nothing that anybody has to know. */
+  /** Whether the stream that just ended was stable, so that its end need not be reported. Resets the backoff if so. */
   #wasStable(): boolean {
     const { monotonic } = this.#options.clock.now();
     const wasStable = this.#cache.version !== undefined && monotonic - (this.#openedAt ?? monotonic) >= stableAfter;
@@ -158,7 +159,7 @@ export class Reflector<T extends Identified> {
     return wasStable;
   }
 
-  /** What a failure says about the next try, and when that is to come. */
+  /** Prepares the next attempt after a failure, and returns its delay. */
   #handleError(error: KubeError, isStreamed: boolean): number {
     this.#options.log.debug({ code: error.code, error: error.message }, 'Watch interrupted');
     if (isStreamed && this.#cache.version === undefined && isStreamingUnsupported(error)) {
@@ -175,8 +176,8 @@ export class Reflector<T extends Identified> {
   }
 
   /**
-   * Throws `KubeError`: `gone` when the server is at an older version than this one. So it is after etcd was restored from a
-   * backup, and a watch from a version that is still to come hears nothing, not even an error.
+   * Throws `KubeError` with `gone` if the server is at an older version than `version`. That happens after etcd is
+   * restored from a backup, and a watch from a future version receives nothing, not even an error.
    */
   async #checkForRestore(version: string, signal: AbortSignal): Promise<void> {
     const { namespace } = this.#options.selection;
@@ -220,7 +221,7 @@ export class Reflector<T extends Identified> {
         watchdog.feed(this.#idleTimeout);
       }
     } catch (error) {
-      // Silence alone is no trouble: whether anybody is there, the next watch shows.
+      // An idle stream is not an error. The next watch shows whether the server is reachable.
       if (!watchdog.signal.aborted) throw error;
     } finally {
       watchdog.stop();
@@ -263,7 +264,7 @@ export class Reflector<T extends Identified> {
     if (changed) this.#notify(() => this.#options.onWatchError(watchError));
   }
 
-  /** A listener's fault must not end the watch. */
+  /** An error in a listener must not end the watch. */
   #notify(listener: () => void): void {
     try {
       listener();

@@ -3,7 +3,7 @@ import { KubeError } from '../kube-error.ts';
 import { field, isVersioned } from '../kube-object.ts';
 import type { KubeObject } from '../kube-object.ts';
 
-/** One event of a watch, as far as a reflector cares: an object is as now, is gone, or all before a version is known. */
+/** A watch event. ADDED and MODIFIED both become `present`. A bookmark confirms all changes up to its version. */
 export type WatchEvent =
   | { readonly kind: 'present'; readonly object: KubeObject }
   | { readonly kind: 'gone'; readonly object: KubeObject }
@@ -44,12 +44,12 @@ const newline = 0x0a;
 const utf8 = new TextDecoder();
 
 /**
- * Cuts a watch stream into its JSON values, one a line, whatever pieces it arrives in. A line that is too long or no
- * JSON is a `KubeError` with code `network`: the stream is broken, a new one may not be.
+ * Splits a watch stream into JSON values, one per line, regardless of chunk boundaries. An oversized or invalid line
+ * throws `KubeError` with `network`, because a new stream may work.
  */
 export class JsonLines {
   readonly #maxBytes: number;
-  /** Pieces of the line that has not ended yet: joined once, not at every piece. */
+  /** The chunks of the incomplete line, joined only once it ends. */
   #pieces: Uint8Array[] = [];
   #size = 0;
 
@@ -58,7 +58,7 @@ export class JsonLines {
     this.#maxBytes = maxBytes;
   }
 
-  /** The values whose lines end in `chunk`, parsed one at a time as they are asked for. */
+  /** Lazily parses the lines that end in `chunk`. */
   *push(chunk: Uint8Array): Generator<unknown, void> {
     let start = 0;
     for (let end = chunk.indexOf(newline); end >= 0; end = chunk.indexOf(newline, start)) {
@@ -95,8 +95,8 @@ function parse(line: string): unknown {
 }
 
 /**
- * Ends a stream that has been silent for too long: a peer that vanished without a word is otherwise seen never.
- * One timer, set again only when it fires: feeding costs nothing.
+ * Aborts a stream that has been idle for too long, which is the only way to detect a peer that vanished silently. The
+ * timer is rearmed only when it fires, so feeding is cheap.
  */
 export class Watchdog {
   readonly #clock: Clock;
@@ -113,12 +113,15 @@ export class Watchdog {
     this.#timer = clock.after(limit, this.#check);
   }
 
-  /** Aborts when the limit has passed since the last feeding. A longer one holds at once, a shorter one from the next look on. */
+  /**
+   * Aborts once the limit has elapsed since the last `feed`. A longer limit applies at once, a shorter one from the
+   * next check.
+   */
   get signal(): AbortSignal {
     return this.#controller.signal;
   }
 
-  /** A sign of life; from now on `limit` milliseconds may be silent. */
+  /** Records activity, and allows `limit` milliseconds of idleness from now. */
   feed(limit: number): void {
     this.#limit = limit;
     this.#fedAt = this.#clock.now().monotonic;

@@ -5,14 +5,13 @@ import type { KubeErrorCode } from '../kube-error.ts';
 import type { Resource } from '../resource.ts';
 import { JsonLines, toWatchEvent } from './stream.ts';
 
-/** The query by which a watch begins with the whole state, as it is now (KEP-3157). */
+/** Makes a watch start with the complete current state (KEP-3157). */
 export const streamingListQuery = {
   sendInitialEvents: true,
   resourceVersionMatch: 'NotOlderThan',
   allowWatchBookmarks: true,
 } as const;
 
-/** Selects nothing, whatever there is. */
 const matchNothing = 'none,!none';
 /** Milliseconds. */
 const timeout = 10_000;
@@ -23,11 +22,14 @@ interface VersionQuery {
   readonly clock: Clock;
   readonly resource: Resource;
   readonly namespace: string | undefined;
-  /** How this server gives its state: who may watch need not be able to list. */
+  /** How the reflector lists from this server. A client that may watch is not always allowed to list. */
   readonly listMode: 'stream' | 'pages';
 }
 
-/** The version that the API server is at; `undefined`: it does not want to say. Throws `KubeError` when it did not answer. */
+/**
+ * The server's current resourceVersion, or undefined if it does not report one. Throws `KubeError` if it is
+ * unreachable.
+ */
 export async function serverVersion(query: VersionQuery, signal: AbortSignal): Promise<string | undefined> {
   const { client, clock, resource, namespace, listMode } = query;
   const deadline = clock.deadline(timeout, signal);
@@ -43,7 +45,7 @@ export async function serverVersion(query: VersionQuery, signal: AbortSignal): P
   }
 }
 
-/** That of an initial state without objects. */
+/** The resourceVersion of a streaming list that selects no objects. */
 async function versionFromEmptyList(
   { client, resource, namespace }: VersionQuery,
   signal: AbortSignal,
@@ -59,8 +61,8 @@ async function versionFromEmptyList(
 }
 
 /**
- * Whether a server that was asked to stream the initial state does not want to, or cannot: then client-go reads pages, too.
- * What has nothing to do with the stream would befall the pages as well.
+ * Whether the server rejected or failed a streaming list, in which case client-go also falls back to a paged list.
+ * Errors unrelated to streaming are excluded, because a paged list would fail in the same way.
  */
 export function isStreamingUnsupported({ code, status }: KubeError): boolean {
   return code === 'invalid' || (status !== undefined && !unrelatedCodes.has(code));
@@ -75,7 +77,7 @@ const unrelatedCodes: ReadonlySet<KubeErrorCode> = new Set([
   'gone',
 ]);
 
-/** What is to be said when the pages could not be read either: where they are not permitted, why they were needed at all. */
+/** If the paged list is forbidden, returns an error that also says why it was needed. */
 export function explainForbiddenList(error: unknown, streamingError: KubeError): unknown {
   if (!(error instanceof KubeError) || error.code !== 'forbidden') return error;
   const remedy = 'the fallback to a paged list is forbidden. Grant the operator the verb list, as config/rbac does';

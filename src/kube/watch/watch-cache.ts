@@ -7,19 +7,23 @@ import type { WatchEvent } from './stream.ts';
 
 export interface WatchCacheOptions<T extends Identified> {
   readonly clock: Pick<Clock, 'now'>;
-  /** `before` is what was made of an earlier state of it. */
+  /** `before` is the projection of the object's previous state. */
   readonly project: (object: KubeObject, before: T | undefined) => T | undefined;
   readonly emit: (event: StoreEvent<T>) => void;
-  /** Told when `project` threw: the object stays as it was known before. */
+  /** Called if `project` throws. The cache keeps the object's previous state. */
   readonly onError: (error: unknown) => void;
 }
 
-/** Milliseconds for which states older than the known one are taken for a lagging server's; then, for a restored one's. */
+/**
+ * Milliseconds for which an older state is attributed to a lagging server. After that, the server is assumed to be
+ * restored.
+ */
 const maxLag = 60_000;
 
 /**
- * What one kind looks like on the server, as of `version`. Takes watch events in the order of the stream: first an
- * initial state, which counts only when it is complete, then changes. Never goes back, unless the server does for good.
+ * The cached objects of one kind, as of `version`. Applies watch events in stream order: first the initial state, which
+ * takes effect only once it is complete, then changes. It returns to an older state only if the server does so
+ * permanently.
  */
 export class WatchCache<T extends Identified> {
   readonly store = new ObjectStore<T>();
@@ -33,24 +37,27 @@ export class WatchCache<T extends Identified> {
     this.#options = options;
   }
 
-  /** All changes up to here are in the store; `undefined`: the whole state must be read anew. */
+  /** The store has all changes up to this resourceVersion. Undefined if a relist is needed. */
   get version(): string | undefined {
     return this.#version;
   }
 
-  /** Asks for a whole state; the store keeps what it has until that is complete. */
+  /** Starts a relist. The store keeps its objects until the new state is complete. */
   restart(): void {
     this.#version = undefined;
     this.#initial = new ObjectStore<T>();
   }
 
-  /** Throws `KubeError`: `invalid` when the server does not send the initial state. */
+  /** Throws `KubeError` with `invalid` if the server does not send the initial state. */
   apply(event: WatchEvent): void {
     if (this.#version === undefined) this.#collect(event);
     else this.#follow(event, this.#version);
   }
 
-  /** The initial state is complete, as of `version`. Throws `unavailable` when it is older than what is known. */
+  /**
+   * Replaces the store with the initial state, complete as of `version`. Throws `unavailable` if it is older than the
+   * cache.
+   */
   commitInitialState(version: string): void {
     let cleared: readonly StoreEvent<T>[] = [];
     if (this.#newest !== undefined && isNewer(this.#newest, version)) {
@@ -71,14 +78,14 @@ export class WatchCache<T extends Identified> {
     } else if (event.endsInitialEvents) {
       this.commitInitialState(event.resourceVersion);
     } else {
-      // Ordinary bookmarks come after the initial events: this server knows only the watch without them.
+      // Ordinary bookmarks follow the initial events, so this server ignored `sendInitialEvents`.
       throw new KubeError('invalid', 'The API server does not support streaming lists');
     }
   }
 
   #follow(event: WatchEvent, version: string): void {
     const at = event.kind === 'bookmark' ? event.resourceVersion : event.object.metadata.resourceVersion;
-    // One watch delivers in the order of versions: what is not newer was here before.
+    // A watch delivers in resourceVersion order, so an event that is not newer was already applied.
     if (!isNewer(at, version)) return;
     this.#version = at;
     this.#newest = at;
@@ -87,7 +94,7 @@ export class WatchCache<T extends Identified> {
 
   #change(event: Exclude<WatchEvent, { kind: 'bookmark' }>, store: ObjectStore<T>): StoreEvent<T>[] {
     const { namespace = '', name, resourceVersion } = event.object.metadata;
-    // Most often what was written here a moment ago, and is known from the answer.
+    // Usually the operator's own recent write, which is already cached from the response.
     const known = event.kind === 'present' ? store.get(namespace, name) : undefined;
     if (known && !isNewer(resourceVersion, known.resourceVersion)) return [];
     try {

@@ -17,18 +17,18 @@ function read(file: string): unknown {
   return JSON.parse(readFileSync(join(import.meta.dirname, file), 'utf8'));
 }
 
-describe('what the first version stored', () => {
-  test.each(stored.specs)('is read whole: %j', (spec) =>
+describe('an object stored by the first version', () => {
+  test.each(stored.specs)('is decoded completely: %j', (spec) =>
     expect(decodeRaftCluster({ ...storedObject(), spec }).spec).toEqual(spec),
   );
 
-  test('is read whole with its status, a removal in flight too', () => {
+  test('is decoded completely with its status, including a removal in flight', () => {
     expect(stored.status).toHaveProperty('removal');
     expect(decodeRaftCluster(storedObject({ status: stored.status })).status).toEqual(stored.status);
   });
 });
 
-describe('after a rollback the first version understands', () => {
+describe('after a rollback, the first version accepts', () => {
   const old = accepted.filter(
     ({ change }) => !['store', 'replicas', 'disruptionGuard'].some((field) => field in change),
   );
@@ -38,7 +38,7 @@ describe('after a rollback the first version understands', () => {
     expect(misfits(schema.spec, spec, 'spec')).toEqual([]);
   });
 
-  test('the status of a cluster of Arc, before, during and after a removal', async () => {
+  test('the status of an Arc cluster before, during and after a removal', async () => {
     const world = await World.scaledDown(3);
     const seen = [];
     for (let pass = 0; pass < 8; pass++) {
@@ -55,7 +55,7 @@ describe('after a rollback the first version understands', () => {
   });
 });
 
-test('what it does not know is found', () => {
+test('detects what the first version’s schema does not accept', () => {
   const spec = manifest('arc', { store: { type: 'Etcd' }, admin: { passwordSecretRef: { name: 'root' } } }).spec;
   expect(misfits(schema.spec, spec, 'spec')).toEqual([
     'spec.store.type: "Etcd" is unknown',

@@ -7,7 +7,7 @@ import { identify } from '../reflector-harness.ts';
 /** More than a call can have arguments. */
 const pods = 150_000;
 
-test('of 150,000 pods each is told, at the start and when the server was restored without them', async () => {
+test('emits an event for each of 150,000 pods, at startup and after the server is restored without them', async () => {
   const clock = new ManualClock();
   const told = { added: 0, updated: 0, deleted: 0, faults: 0 };
   const replica = new WatchCache({

@@ -10,7 +10,7 @@ const object = (namespace: string, name: string, resourceVersion: string, uid = 
   resourceVersion,
 });
 
-test('lists a namespace or everything, and counts', () => {
+test('lists one namespace or all, and counts objects', () => {
   const store = new ObjectStore();
   store.set(object('x', 'a', '1'));
   store.set(object('x', 'b', '2'));
@@ -24,14 +24,14 @@ test('lists a namespace or everything, and counts', () => {
   expect({ size: store.size, gone: store.get('y', 'a') }).toEqual({ size: 1, gone: undefined });
 });
 
-test('does not remove what is newer than the removal', () => {
+test('keeps an object that is newer than its removal', () => {
   const store = new ObjectStore();
   store.set(object('x', 'a', '10'));
   expect(store.remove('x', 'a', '9')).toEqual([]);
   expect(store.remove('x', 'a', '10')).toHaveLength(1);
 });
 
-test('takes a whole state for the truth up to its version, also where it is older: the server was restored', () => {
+test('replace overwrites objects up to its version, even with older ones from a restored server', () => {
   const [store, snapshot] = [new ObjectStore(), new ObjectStore()];
   store.set(object('x', 'rewritten', '90'));
   store.set(object('x', 'unchanged', '30'));
@@ -43,21 +43,21 @@ test('takes a whole state for the truth up to its version, also where it is olde
   expect([...store.list()].map(({ resourceVersion }) => resourceVersion)).toEqual(['50', '30', '120']);
 });
 
-test('tells the end of the old object before the start of the new one', () => {
+test('emits the deletion of the old object before the addition of the new one', () => {
   const store = new ObjectStore();
   store.set(object('x', 'a', '9', 'old'));
   expect(store.set(object('x', 'a', '10', 'new')).map(({ type }) => type)).toEqual(['deleted', 'added']);
   expect(store.set(object('x', 'a', '9', 'old'))).toEqual([]);
 });
 
-test('is emptied as if everything had been deleted', () => {
+test('clear emits a deletion for every object', () => {
   const store = new ObjectStore();
   store.set(object('x', 'a', '9'));
   expect(store.clear()).toEqual([{ type: 'deleted', object: object('x', 'a', '9') }]);
   expect({ size: store.size, all: [...store.list()] }).toEqual({ size: 0, all: [] });
 });
 
-test('orders versions as the integers that they are', () => {
+test('orders resource versions as integers', () => {
   fc.assert(
     fc.property(fc.bigInt({ min: 0n }), fc.bigInt({ min: 0n }), (a, b) => {
       expect(isNewer(String(a), String(b))).toBe(a > b);

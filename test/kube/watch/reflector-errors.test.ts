@@ -19,15 +19,15 @@ async function synced(given: Partial<ReflectorOptions<Identified>> = {}): Promis
 }
 
 const refusals: readonly [string, (watch: Exchange) => void][] = [
-  ['refuses an initial stream', (watch) => watch.refuse(422, 'Invalid')],
-  ['refuses it with 400', (watch) => watch.refuse(400, 'BadRequest')],
-  ['refuses it in the stream, as one whose etcd is older than 3.5.13', (watch) => watch.error(500, 'InternalError')],
-  ['fails over it', (watch) => watch.plain(500)],
-  ['knows only the watch without one', (watch) => watch.event('ADDED', pod('a', 9)).bookmark('9')],
-  ['ends it before it is complete', (watch) => watch.event('ADDED', pod('a', 9)).end()],
+  ['rejects a streaming list', (watch) => watch.refuse(422, 'Invalid')],
+  ['rejects a streaming list with 400', (watch) => watch.refuse(400, 'BadRequest')],
+  ['rejects it within the stream, as with etcd older than 3.5.13', (watch) => watch.error(500, 'InternalError')],
+  ['fails on a streaming list', (watch) => watch.plain(500)],
+  ['ignores sendInitialEvents', (watch) => watch.event('ADDED', pod('a', 9)).bookmark('9')],
+  ['ends the stream before the initial state is complete', (watch) => watch.event('ADDED', pod('a', 9)).end()],
 ];
 
-test.each(refusals)('reads pages where the server %s', async (_, refuse) => {
+test.each(refusals)('falls back to a paged list if the server %s', async (_, refuse) => {
   harness = await ReflectorHarness.start({ selection: { namespace: 'arc', labelSelector: 'app in (x,y)' } });
   const watch = await harness.server.next();
   expect(watch.path).toBe('/api/v1/namespaces/arc/pods');
@@ -49,7 +49,7 @@ test.each(refusals)('reads pages where the server %s', async (_, refuse) => {
   expect(harness.told).toEqual(['+arc/a@10', '+arc/b@11', 'synced']);
 });
 
-test('asks for the stream again when the state is needed anew: a server may have learned it', async () => {
+test('tries streaming again on the next relist, because the server may support it by then', async () => {
   harness = await ReflectorHarness.start();
   (await harness.server.next()).refuse(400, 'BadRequest');
   (await harness.server.next()).list('20', [pod('a', 10)]);
@@ -60,15 +60,18 @@ test('asks for the stream again when the state is needed anew: a server may have
   await harness.until('+arc/b@25');
 });
 
-test.each([401, 403, 404, 429])('asks for no pages after %i, which they would meet as well', async (code) => {
-  harness = await ReflectorHarness.start();
-  (await harness.server.next()).refuse(code);
-  if (code === 401) (await harness.server.next()).refuse(code);
-  expect((await harness.server.next()).query['sendInitialEvents']).toBe('true');
-  expect(harness.troubles).toHaveLength(1);
-});
+test.each([401, 403, 404, 429])(
+  'does not fall back to a paged list after %i, which it would also get',
+  async (code) => {
+    harness = await ReflectorHarness.start();
+    (await harness.server.next()).refuse(code);
+    if (code === 401) (await harness.server.next()).refuse(code);
+    expect((await harness.server.next()).query['sendInitialEvents']).toBe('true');
+    expect(harness.troubles).toHaveLength(1);
+  },
+);
 
-test('says why it wanted pages where it may not list, and asks for the stream again', async () => {
+test('says why it needed a paged list if that is forbidden, and tries streaming again', async () => {
   harness = await ReflectorHarness.start();
   (await harness.server.next()).error(500, 'InternalError');
   (await harness.server.next()).refuse(403, 'Forbidden');
@@ -79,7 +82,7 @@ test('says why it wanted pages where it may not list, and asks for the stream ag
   );
 });
 
-test('pauses after a failure of the pages, too, and says what it was', async () => {
+test('backs off and reports the error if the paged list fails too', async () => {
   harness = await ReflectorHarness.start();
   (await harness.server.next()).plain(503);
   (await harness.server.next()).plain(503);
@@ -88,13 +91,13 @@ test('pauses after a failure of the pages, too, and says what it was', async () 
   expect(harness.troubles).toEqual(['unavailable']);
 });
 
-test('asks for the stream again when only its version was refused', async () => {
+test('streams again if only its resourceVersion was rejected', async () => {
   (await synced()).reset();
   (await harness.server.next()).refuse(400, 'BadRequest');
   expect((await harness.server.next()).query['sendInitialEvents']).toBe('true');
 });
 
-test('starts with the first page again when the next one is gone', async () => {
+test('restarts at the first page if the continue token has expired', async () => {
   harness = await ReflectorHarness.start();
   (await harness.server.next()).refuse(422);
   (await harness.server.next()).list('20', [pod('a', 10)], 'next');
@@ -107,7 +110,7 @@ test('starts with the first page again when the next one is gone', async () => {
   expect(harness.held).toEqual(['arc/b@25']);
 });
 
-test('reads the state at once when the server has forgotten the version during an outage', async () => {
+test('relists immediately if its resourceVersion expired during an outage', async () => {
   (await synced()).reset();
   for (let round = 0; round < 3; round += 1) (await harness.server.next()).refuse(503);
   const resumed = await harness.server.next();
@@ -117,14 +120,14 @@ test('reads the state at once when the server has forgotten the version during a
   expect(harness.pauses).toHaveLength(length);
 });
 
-test('waits as long as the server asks for', async () => {
+test('honours Retry-After', async () => {
   (await synced()).reset();
   (await harness.server.next()).refuse(429, 'TooManyRequests', { 'retry-after': '20' });
   await harness.server.next();
   expect(harness.pauses[1]).toBe(20_000);
 });
 
-test('waits longer from failure to failure, until a stream has lasted', async () => {
+test('increases its backoff with each failure, until a stream is stable', async () => {
   (await synced()).reset();
   for (let round = 0; round < 3; round += 1) (await harness.server.next()).refuse(503);
   const watch = await harness.server.next();
@@ -138,7 +141,7 @@ test('waits longer from failure to failure, until a stream has lasted', async ()
 });
 
 test.each(['end', 'reset'] as const)(
-  'the %s of a stream that has lasted is no trouble: load balancers cut what is idle',
+  'the %s of a stable stream is not an error, because load balancers close idle connections',
   async (way) => {
     let watch = await synced();
     for (const version of [21, 22, 23]) {
@@ -157,7 +160,7 @@ test.each(['end', 'reset'] as const)(
   },
 );
 
-test('says that the kind is missing, and reads everything when it comes', async () => {
+test('reports a missing kind, and lists it once it is installed', async () => {
   harness = await ReflectorHarness.start();
   for (let round = 0; round < 8; round += 1) (await harness.server.next()).answer({}, 404);
   const watch = await harness.server.next();
@@ -167,7 +170,7 @@ test('says that the kind is missing, and reads everything when it comes', async 
   expect(harness.troubles).toEqual(['unknownKind', undefined]);
 });
 
-test('reads everything anew when the kind was missing for a while', async () => {
+test('relists after the kind was temporarily missing', async () => {
   (await synced()).reset();
   (await harness.server.next()).answer({}, 404);
   const next = await harness.server.next();
@@ -177,7 +180,7 @@ test('reads everything anew when the kind was missing for a while', async () => 
   expect(harness.told.slice(2)).toEqual(['-arc/a@10', '+arc/b@40']);
 });
 
-test('asks for a kind that is missing at least every ten seconds', async () => {
+test('retries a missing kind at least every ten seconds', async () => {
   // No stream ever lasts on a clock that stands still.
   const clock = { ...fastClock(10_000), now: () => ({ monotonic: 0, wall: 0 }) };
   harness = await ReflectorHarness.start({ clock });
@@ -186,7 +189,7 @@ test('asks for a kind that is missing at least every ten seconds', async () => {
   expect(Math.max(...harness.pauses)).toBe(10_000);
 });
 
-test('survives a listener that throws, and says so', async () => {
+test('logs a listener that throws, and continues', async () => {
   const watch = await synced({
     onEvent: () => {
       throw new Error('broken listener');
@@ -209,7 +212,7 @@ test('keeps an object as it was when its new state cannot be projected', async (
   expect(harness.held).toEqual(['arc/a@10', 'arc/b@22']);
 });
 
-test('takes an object that is of no interest any more for deleted', async () => {
+test('treats an object that is filtered out as deleted', async () => {
   const watch = await synced({
     project: (object) => (object.metadata.resourceVersion === '21' ? undefined : identify(object)),
   });
@@ -217,7 +220,7 @@ test('takes an object that is of no interest any more for deleted', async () => 
   await harness.until('-arc/a@10');
 });
 
-test('takes what its caller wrote, in silence, and only for an object that it knows', async () => {
+test('caches its caller’s write without an event, and only for a known object', async () => {
   const read: string[] = [];
   const watch = await synced({
     project: (object) => {

@@ -21,7 +21,7 @@ async function synced(): Promise<Exchange> {
   return watch;
 }
 
-test('asks for the initial state as a stream and tells of it when it is complete', async () => {
+test('streams the initial state, and emits it once it is complete', async () => {
   const watch = await harness.server.next();
   expect(watch.path).toBe('/api/v1/pods');
   expect(watch.query).toEqual({
@@ -44,7 +44,7 @@ test('asks for the initial state as a stream and tells of it when it is complete
   expect(harness.reflector.state).toMatchObject({ synced: true, watchError: undefined });
 });
 
-test('tells of every change in the order of the stream, with what was before', async () => {
+test('emits every change in stream order, with the previous state', async () => {
   const watch = await synced();
   watch.event('ADDED', pod('b', 21)).event('MODIFIED', pod('a', 22)).event('DELETED', pod('b', 23)).bookmark('30');
   await harness.until('-arc/b@21');
@@ -77,7 +77,7 @@ test.each([
   [429, 'throttled'],
   [500, 'internal'],
   [503, 'unavailable'],
-])('keeps what it has and resumes after %i, which it reports as %s', async (code, trouble) => {
+])('keeps its cache and resumes after %i, which it reports as %s', async (code, trouble) => {
   (await synced()).reset();
   (await harness.server.next()).refuse(code);
   // 401 is tried once more with fresh credentials.
@@ -92,20 +92,20 @@ test.each([
   expect(harness.reflector.state.watchError).toBeUndefined();
 });
 
-test('takes an error inside the stream for what it says, and resumes', async () => {
+test('reports an ERROR event with its status, and resumes', async () => {
   const watch = await synced();
   watch.event('MODIFIED', pod('a', 21)).error(500, 'InternalError');
   expect((await harness.server.next()).query['resourceVersion']).toBe('21');
   expect(harness.troubles).toEqual(['internal']);
 });
 
-test('takes a line that is no JSON for a broken stream, and resumes', async () => {
+test('treats a line that is not JSON as a broken stream, and resumes', async () => {
   (await synced()).raw('<html>\n');
   expect((await harness.server.next()).query['resourceVersion']).toBe('20');
   expect(harness.troubles).toEqual(['network']);
 });
 
-test.each(['at the start', 'in the stream'])('reads everything anew when its version is gone %s', async (when) => {
+test.each(['at the start', 'in the stream'])('relists when its resourceVersion has expired %s', async (when) => {
   const watch = await synced();
   if (when === 'in the stream') watch.error(410, 'Expired');
   else {
@@ -121,7 +121,7 @@ test.each(['at the start', 'in the stream'])('reads everything anew when its ver
   expect(harness.troubles).not.toContain('gone');
 });
 
-test('keeps what it has while it reads everything anew', async () => {
+test('keeps its cache during a relist', async () => {
   (await synced()).error(410);
   const next = await harness.server.next();
   next.event('ADDED', pod('b', 40));
@@ -133,7 +133,7 @@ test('keeps what it has while it reads everything anew', async () => {
   expect(harness.told).toEqual(['+arc/a@10', 'synced']);
 });
 
-test('takes an object of the same name with another UID for a deletion and a creation', async () => {
+test('treats a new UID under the same name as a deletion and a creation', async () => {
   const watch = await synced();
   watch.error(410);
   (await harness.server.next()).event('ADDED', pod('a', 40, 'another')).bookmark('50', true);
@@ -141,7 +141,7 @@ test('takes an object of the same name with another UID for a deletion and a cre
   expect(harness.told.slice(2)).toEqual(['-arc/a@10', '+arc/a@40']);
 });
 
-test('ignores events that it has had and events that come late', async () => {
+test('ignores duplicate and late events', async () => {
   const watch = await synced();
   watch.event('MODIFIED', pod('a', 25)).event('MODIFIED', pod('a', 25)).event('MODIFIED', pod('a', 24));
   watch.event('DELETED', pod('a', 26)).event('MODIFIED', pod('a', 22)).event('ADDED', pod('b', 27));
@@ -161,7 +161,7 @@ test('does not go back to the state of a server that lags behind', async () => {
   expect(harness.told.slice(2)).toEqual(['~arc/a@10>100']);
 });
 
-test('takes a second lag, long after the first, for a lag again', async () => {
+test('treats a second lag, long after the first, as lag and not as a restore', async () => {
   let now = 0;
   await harness.stop();
   harness = await ReflectorHarness.start({ clock: { ...fastClock(), now: () => ({ monotonic: now, wall: 0 }) } });

@@ -22,7 +22,7 @@ function silence(): number {
   return clock.now().monotonic - (watch.reflector.state.lastContactAt ?? 0);
 }
 
-test('an hour in which nothing happens is no trouble, and the state is not read anew', async () => {
+test('an idle hour causes no error and no relist', async () => {
   for (let passed = 0; passed < 60; passed += 1) {
     await clock.advance(minute);
     // At five minutes an alert says that the operator is deaf.
@@ -33,13 +33,13 @@ test('an hour in which nothing happens is no trouble, and the state is not read 
   expect(server.asked.length).toBeLessThan(60);
 });
 
-test('stays with one watch for its bookmarks, which come when etcd reports its progress', async () => {
+test('keeps one watch open while bookmarks arrive from etcd’s progress reports', async () => {
   server.reportsProgress = true;
   await clock.advance(60 * minute);
   expect(server.asked).toEqual(['state']);
 });
 
-test('finds a server that went away without a word', async () => {
+test('detects a server that vanished silently', async () => {
   server.isAway = true;
   await clock.advance(3 * minute);
   expect(watch.reflector.state.watchError?.code).toBe('timeout');
@@ -48,7 +48,7 @@ test('finds a server that went away without a word', async () => {
   expect(watch.reflector.state.watchError).toBeUndefined();
 });
 
-test('follows a server that was restored from a backup, whose watches say nothing', async () => {
+test('recovers from a server restored from a backup, whose watches stay silent', async () => {
   server.version = 12;
   server.names = ['b'];
   await clock.advance(6 * minute);
@@ -56,7 +56,7 @@ test('follows a server that was restored from a backup, whose watches say nothin
   expect(watch.reflector.state.watchError).toBeUndefined();
 });
 
-test('reads pages where the stream of the state never says that it is complete', async () => {
+test('falls back to a paged list if the streamed initial state never completes', async () => {
   const old = new QuietApiServer(clock);
   old.marksEnd = false;
   const reading = reflect(old);

@@ -7,7 +7,7 @@ function parse(chunks: readonly Uint8Array[], maxBytes = 10_000): unknown[] {
   return chunks.flatMap((chunk) => [...lines.push(chunk)]);
 }
 
-test('gives the same values however the bytes are cut', () => {
+test('yields the same values for any chunk boundaries', () => {
   const documents = fc.array(fc.json({ stringUnit: 'binary' }), { maxLength: 5 });
   fc.assert(
     fc.property(documents, fc.array(fc.nat(200)), (texts, cuts) => {
@@ -19,7 +19,7 @@ test('gives the same values however the bytes are cut', () => {
   );
 });
 
-test('keeps a line back that has not ended', () => {
+test('buffers an incomplete line', () => {
   expect(parse([Buffer.from('{"a":1}')])).toEqual([]);
 });
 
@@ -27,12 +27,12 @@ test('skips empty lines', () => {
   expect(parse([Buffer.from('\n1\r\n\n2\n')])).toEqual([1, 2]);
 });
 
-test('refuses a line that is too long, whether it has ended or not', () => {
+test('rejects an oversized line, complete or not', () => {
   expect(parse([Buffer.from('"234567"\n')], 8)).toEqual(['234567']);
   expect(() => parse([Buffer.from('"2345678"\n')], 8)).toThrow('larger than 8 bytes');
   expect(() => parse([Buffer.from('"2345'), Buffer.from('6789')], 8)).toThrow('larger than 8 bytes');
 });
 
-test('refuses a line that is no JSON without quoting it', () => {
+test('rejects a line that is not JSON without quoting it', () => {
   expect(() => parse([Buffer.from('{"token": secret}\n')])).toThrow(/^A line of the watch stream is not valid JSON$/);
 });
