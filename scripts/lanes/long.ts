@@ -101,7 +101,7 @@ export const parts: readonly Part[] = [
   {
     name: 'planted',
     description: 'The searches find every planted defect',
-    steps: [withSmokeTest('planted defects', [`${SIMULATION}/planted/main.ts`], '--only=clause quorum dropped')],
+    steps: [withSmokeTest('planted defects', [`${SIMULATION}/planted/main.ts`], '--only=check quorumKept dropped')],
   },
 ];
 

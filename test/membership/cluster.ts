@@ -16,31 +16,34 @@ interface Pass<A extends Action = Action> extends Decision<A> {
   readonly learner: (A & { kind: 'AddLearner' | 'PromoteLearner' }) | undefined;
 }
 
-/** Three pods of StatefulSet `arc` in a store of three voters, all well, unless told otherwise. */
+/** By default, three healthy voters in the three pods of StatefulSet `arc`. */
 export function cluster(): Cluster {
   return new Cluster();
 }
 
-/** Five voters of which the set wants three. Nobody has seen yet that `arc-4` and `arc-3` are gone; once they have `settled()`, `arc-4` is next. */
+/**
+ * Five voters, scaled to three. The absence timers of `arc-4` and `arc-3` have not started. After `settled()`, `arc-4`
+ * is next.
+ */
 export function scaledDown(): Cluster {
   return cluster().set('arc', { replicas: 3 }).voters(5);
 }
 
 /** A world with the operator in it. Every status that it writes is one that the API server takes. */
 export class Cluster extends World {
-  /** Lets the settling delay pass, with a look at its beginning and one soon after, as the operator takes them. */
+  /** Lets the removal delay elapse, with a reconcile at its start and one soon after, as the operator does. */
   settled(): this {
     this.pass();
     this.after(300).pass();
     return this.after(this.settings().delay);
   }
 
-  /** One pass on cached reads; its status and memory are kept. */
+  /** One reconcile on cached reads. Its status and memory are kept. */
   pass(): Pass {
     return this.#keep(decide(this.observe(), this.memory, this.now(), this.environment));
   }
 
-  /** One pass on fresh reads. A removal is recorded, as the executor would. */
+  /** One reconcile on uncached reads. A removal is recorded, as the executor would. */
   freshPass(): Pass<Confirmed> {
     const decision = decide(this.fresh(), this.memory, this.now(), this.environment);
     const { action, status } = decision;
@@ -51,7 +54,7 @@ export class Cluster extends World {
     return buildContext(this.observe(), this.settings(), this.memory, this.now(), this.environment);
   }
 
-  /** `Blocked QuorumGuard`, and `, to be removed` if this pass would have it removed. */
+  /** `Blocked QuorumGuard`, with `, to be removed` if this reconcile would remove the member. */
   verdictOn(id: string): string {
     const { status, removal } = this.pass();
     const row = status.members?.find((member) => member.id === this.id(id));
@@ -59,7 +62,7 @@ export class Cluster extends World {
     return removal?.id === this.id(id) ? `${said}, to be removed` : said;
   }
 
-  /** Begins the removal of whoever is next, as the operator does: a record, then the request. */
+  /** Starts the next removal as the operator does: the record, then the request. */
   send(): Confirmed<RemoveMember> {
     const { removal } = this.freshPass();
     if (!removal) throw new Error('nobody is next');

@@ -3,7 +3,7 @@ import type { DiskFacts, PodDisk, PodFacts, UnknownDisk } from '../../src/member
 /** What pods have for disks: each a volume of its own, unless a test says otherwise. */
 export class Disks {
   readonly pods = new Map<string, Partial<PodDisk> | UnknownDisk>();
-  /** UIDs of volumes that exist no more. */
+  /** UIDs of deleted volumes. */
   readonly gone = new Set<string>();
 
   seenWith(pods: ReadonlyMap<string, PodFacts | 'absent'>): DiskFacts {

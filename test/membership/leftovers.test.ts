@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 
-/** Three voters, all well; the leader's registry still lists `arc-4`. */
+/** Three healthy voters. The leader's registry still lists `arc-4`. */
 function leftover(id = 'arc-4'): Cluster {
   return cluster().set('arc').voters(3).heardFrom(id, 'long ago');
 }

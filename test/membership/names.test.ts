@@ -5,17 +5,17 @@ import type { Cluster } from './cluster.ts';
 import { removed } from './checks/row.ts';
 import { provenBy } from './proof.ts';
 
-/** A store whose ids are made up: `name` is what tells whose pod a member is. */
+/** A store with opaque IDs, in which `name` maps a member to its pod. */
 function etcd(): Cluster {
   return provenBy('vouched', () => cluster().set('etcd'));
 }
 
-/** Three voters, and one that runs no more: of pod `etcd-3`, which is not wanted. */
+/** Three live voters, and a dead one whose pod `etcd-3` is scaled away. */
 function withGhost(): Cluster {
   return etcd().voters(4);
 }
 
-/** Another member of that name: the pod came back with an empty disk, was taken in anew, and is gone again. */
+/** Another member with that name: the pod returned with an empty disk, rejoined, and was deleted again. */
 function withTwoGhosts(): Cluster {
   const world = withGhost().heardFrom('again', 'long ago');
   world.configuration.push({ id: 'again', name: 'etcd-3', suffrage: 'Voter', address: '' });

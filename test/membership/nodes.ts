@@ -4,7 +4,7 @@ import type { Proof } from './proof.ts';
 
 type Answer = Partial<View> | Exclude<ReadResult, { kind: 'view' }>;
 
-/** The Raft nodes in the pods: one store that is well, but for what a test says. */
+/** The Raft nodes in the pods: a healthy store, unless a test changes it. */
 export abstract class Nodes {
   configuration: Member[] = [];
   protected leaderId: string | undefined;
@@ -37,7 +37,7 @@ export abstract class Nodes {
     return this;
   }
 
-  /** The leader has yet to commit an entry of its term: nothing that it shows is proven. */
+  /** The leader has not committed an entry of its term, so its configuration is not verified. */
   commitsNothing(): this {
     this.#hasCommitted = false;
     return this;
@@ -50,19 +50,19 @@ export abstract class Nodes {
     return this;
   }
 
-  /** The store shows nothing by which anybody could be told dead. */
+  /** The store reports no sign of life for its members. */
   keepsNoRecords(): this {
     this.records.clear();
     return this;
   }
 
-  /** What the node of a pod answers beside what is expected of it. */
+  /** Overrides parts of a pod's response. */
   answers(pod: string, answer: Answer): this {
     this.#answers.set(pod, answer);
     return this;
   }
 
-  /** It does not answer: whether it lives is unknown. */
+  /** It does not respond, so its state is unknown. */
   hangs(...pods: string[]): this {
     for (const pod of pods) this.answers(pod, { kind: 'failed', failure: 'timeout', message: 'no answer within 5 s' });
     return this;
@@ -73,7 +73,7 @@ export abstract class Nodes {
     return idOf(name, this.proof);
   }
 
-  /** What a node says that knows all there is to know, but for what `answer` says; told with names for ids. */
+  /** The view of an up-to-date node, with the given overrides. Members are given by name. */
   protected told(pod: string, answer: Partial<View>): View {
     const { memberId } = answer;
     return viewBy(this.proof, { ...this.view(pod), ...(memberId !== undefined && { name: memberId }), ...answer });

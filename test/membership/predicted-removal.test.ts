@@ -3,13 +3,13 @@ import { expect, test } from '@jest/globals';
 import { cluster, scaledDown } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 
-/** Who is foreseen after a pass, and in how many milliseconds. */
+/** The predicted removal after a reconcile, and in how many milliseconds it is due. */
 function foreseenIn(world: Cluster) {
   const { predictedRemoval } = world.pass().memory;
   return predictedRemoval && { id: predictedRemoval.intent.pod, in: predictedRemoval.at - world.now().monotonic };
 }
 
-/** Two of five voters were seen to be gone just now, and the leader has been asked since. */
+/** The absence timers of two of five voters have just started, and the leader has been queried since. */
 function justGone(world = scaledDown()): Cluster {
   world.pass();
   return world.after(300);

@@ -3,14 +3,14 @@ import type { StoreTraits } from '../../src/membership/model/observation.ts';
 import { advice } from '../../src/stores/etcd/driver.ts';
 
 /**
- * How a store proves what the rule asks for. `compared`: several answers are held side by side, as Arc needs it, and a
- * member's id is its pod's name. `vouched`: a quorum vouches for each answer, as etcd does it, and ids are made up.
+ * How a store's configuration is verified. `compared`: by comparing several responses, with IDs that are pod names,
+ * like Arc. `vouched`: by quorum reads, with opaque IDs, like etcd.
  */
 export type Proof = 'compared' | 'vouched';
 
 let current: Proof = 'compared';
 
-/** Runs `run` in a world whose store proves things so. Situations are told in the words of `compared`. */
+/** Runs `run` against a store of that kind. Tests describe their state in the terms of `compared`. */
 export function provenBy<T>(proof: Proof, run: () => T): T {
   const before = current;
   current = proof;
@@ -56,7 +56,7 @@ export function idOf(name: string, proof: Proof): string {
   return proof === 'compared' ? name : Buffer.from(name).toString('hex');
 }
 
-/** A view that is told with names for ids, as a store of this kind gives it. */
+/** Converts a view that uses names as IDs into what a store of this kind returns. */
 export function viewBy(proof: Proof, view: View): View {
   if (proof === 'compared') return view;
   const { leaderContact, lastLogIndex, commitIndex, configuration } = view;
@@ -74,7 +74,7 @@ export function viewBy(proof: Proof, view: View): View {
   };
 }
 
-/** Whoever was heard `just now` is connected; a number tells how much has come from somebody who counts as connected. */
+/** A member heard `just now` is connected. A number is the bytes received from a member that counts as connected. */
 function connectionOf(record: MemberRecord): MemberRecord {
   const lastHeard = 'lastHeard' in record ? record.lastHeard : null;
   if (lastHeard !== null && /^\d+$/.test(lastHeard)) return { isConnected: true, received: lastHeard };

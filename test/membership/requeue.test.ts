@@ -7,7 +7,7 @@ const inMs = (world: Cluster) => world.pass().requeueAt - world.now().monotonic;
 
 const well = () => cluster().set('arc').voters(3);
 
-/** A removal whose time is up and that nobody can prove. */
+/** A removal that has timed out and cannot be verified. */
 function overdue(): Cluster {
   const world = scaledDown().settled();
   world.send();

@@ -35,7 +35,7 @@ export class World extends Nodes {
   environment: Environment = { traits: traitsOf(this.proof), holder: 'operator-1' };
   uid = 'cluster-uid';
   generation = 1;
-  /** What one round brings; by default the leader is read before and after all others. */
+  /** The responses of one poll. By default the leader is read before and after all others. */
   round: (() => readonly Reading[]) | undefined;
   readonly disks = new Disks();
   readonly pvcs = new Map<string, PvcFacts>();
@@ -95,7 +95,7 @@ export class World extends Nodes {
     return this;
   }
 
-  /** Scales as a person does: the generation moves, and the controller has seen it. */
+  /** Scales as a user does: the generation rises, and the controller has observed it. */
   scale(name: string, replicas: number): this {
     const set = this.#sets.get(name);
     const generation = typeof set === 'object' ? set.generation + 1 : 0;
@@ -119,7 +119,7 @@ export class World extends Nodes {
     return this;
   }
 
-  /** An event in front of which another one was missed. */
+  /** An event that follows a missed one. */
   skip(name: string): this {
     return this.event(name, { generation: 3, observedGeneration: 3 });
   }
@@ -153,7 +153,7 @@ export class World extends Nodes {
     return this;
   }
 
-  /** Somebody asks for a look at once. */
+  /** A user requests a reconcile. */
   asks(requestedAt: string): this {
     this.#requestedAt = requestedAt;
     return this;
@@ -239,7 +239,7 @@ export class World extends Nodes {
     ];
   }
 
-  /** One answer of a pod, asked and answered so many milliseconds after the round began. */
+  /** One response of a pod, with its query and response times in milliseconds since the poll began. */
   reading(pod: string, asked: number, answered: number, answer?: Partial<View>): Reading {
     const found = this.#pods.get(pod);
     const uid = typeof found === 'object' ? found.uid : `${pod}-uid`;

@@ -5,7 +5,7 @@ import { buildRaftState } from '../../../src/membership/views/raft-state.ts';
 import type { Cluster } from '../cluster.ts';
 import { afterLoss, onDisks } from '../lost-disk.ts';
 
-/** What has to be read before a pass: pods, and volumes by name. */
+/** What must be read before a reconcile: pods, and volumes by name. */
 function interestOf(world: Cluster) {
   const facts = world.observe();
   const settings = world.settings();

@@ -8,7 +8,7 @@ import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { memberTargets } from '../../../src/membership/state/target.ts';
 
-/** What another check, the schema or the API server prevents already, and is prevented here all the same. */
+/** Defence in depth: these cases are already prevented by another check, the schema or the API server. */
 
 function ghost(world: Cluster): readonly [NonNullable<ReturnType<typeof memberTargets>[number]>, Context] {
   const context = world.context();

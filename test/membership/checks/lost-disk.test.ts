@@ -6,7 +6,7 @@ import { provenBy } from '../proof.ts';
 import { volumeOf } from '../disks.ts';
 import { removed } from './row.ts';
 
-/** Histories in which a wanted voter looked lost, or was. All of them as etcd tells. */
+/** Cases in which a desired etcd voter lost its disk, or only seemed to. */
 const histories: readonly (readonly [what: string, expected: string, given: () => Cluster])[] = [
   ['its volume is gone, and its pod has an empty one', removed, () => lostDisk()],
   ['the removal delay has not elapsed', 'Waiting Settling', () => afterLoss()],
@@ -102,7 +102,7 @@ test.each(histories)('%s: %s', (_, expected, given) => {
   expect(provenBy('vouched', given).verdictOn('arc-4')).toBe(expected);
 });
 
-/** As etcd: by ids that are made up. */
+/** With opaque IDs, like etcd. */
 function lost(): Cluster {
   return provenBy('vouched', lostDisk);
 }

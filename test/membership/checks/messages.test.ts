@@ -5,7 +5,7 @@ import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { settled } from './row.ts';
 
-/** What people read of a member that a person has to decide about: who, how many, and what to do. */
+/** The messages for a member that needs a user's decision: which one, how many, and the remedy. */
 const messages: readonly (readonly [name: string, expected: string, given: () => Cluster, id?: string])[] = [
   [
     'a set that does not exist',

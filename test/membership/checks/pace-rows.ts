@@ -19,7 +19,7 @@ function sent(world: Cluster, count: number, startedAt: string, suffrage?: 'Nonv
   return world;
 }
 
-/** A voter, `arc-4`, and a member without a vote, `arc-5`, are gone; one removal an hour is allowed. */
+/** The voter `arc-4` and the non-voter `arc-5` are dead, and one removal an hour is allowed. */
 function oneAnHour(): Cluster {
   const world = cluster().set('arc', { replicas: 4 }).voters(5).member('arc-5', 'Nonvoter');
   return world.spec({ removal: { maxPerHour: 1 } }).settled();
@@ -60,7 +60,7 @@ export const paceRows: Cases<'backoff' | 'hourlyLimit' | 'nothingInFlight' | 'au
       'Waiting BudgetSpent',
       () => sent(settled().spec({ removal: { maxPerHour: 1 } }), 1, '2027-01-31T12:00:00Z'),
     ],
-    // `status.removals` remembers the last ones alone, so those without a vote may not crowd out a voter's.
+    // `status.removals` keeps only the latest entries, so those of non-voters must not displace a voter's.
     [
       'a voter used up the limit, and a non-voter is next',
       'Waiting BudgetSpent',

@@ -19,13 +19,13 @@ const table: Cases<CheckName> = {
   ...paceRows,
 };
 
-// Types are not looked at when tests run, and rows that nobody asks for would be green.
+// Tests run without type checks, so rows of an unlisted check would silently never run.
 const listed: ReadonlySet<string> = new Set(removalChecks.map(([name]) => name));
 const strays = Object.keys(table).filter((name) => !listed.has(name));
 if (strays.length > 0)
   throw new Error(`rows for ${strays.join(', ')}, which removal-checks.ts does not list: nothing runs them`);
 
-/** The rows of one check: some in which it holds, and one for each way in which it fails. */
+/** The rows of one check: some that pass, and one for each way in which it fails. */
 export function rowsOf(check: CheckName, proof: Proof) {
   if (!(check in table)) throw new Error(`removal-checks.ts lists ${check}, for which there are no rows`);
   return table[check].map(([name, expected, given, member = 'arc-4']: Case) => ({
@@ -36,7 +36,7 @@ export function rowsOf(check: CheckName, proof: Proof) {
   }));
 }
 
-/** Everything that checks say of a member that stays: `Waiting Settling`; of one check, or of all. */
+/** Every refusal of the given checks, or of all checks, such as `Waiting Settling`. */
 export function refusals(...names: readonly CheckName[]): ReadonlySet<string> {
   const rows = (names.length > 0 ? names : removalChecks.map(([name]) => name)).flatMap((name) => table[name]);
   const outcomes = rows.flatMap(([, expected]) => (typeof expected === 'string' ? expected : Object.values(expected)));

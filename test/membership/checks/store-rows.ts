@@ -12,7 +12,7 @@ function unsupported(world: Cluster): Cluster {
   return world.keepsNoRecords().settled();
 }
 
-/** Without the second answer of the leader, the last of the round. */
+/** Without the leader's second response, which is the last of the poll. */
 function leaderReadOnce(world: Cluster): Cluster {
   world.round = () =>
     world
@@ -223,7 +223,7 @@ export const storeRows: Cases<
     ],
     [
       'a voter without a leader has reached a later term, without entries',
-      // A store that does not tell the term of its log may hide entries in it.
+      // A store that does not report the term of its log may hide entries in it.
       { compared: removed, vouched: 'Blocked ViewsDisagree' },
       () => settled(4).answers('arc-3', { role: 'Candidate', leaderId: null, term: 99n }),
     ],

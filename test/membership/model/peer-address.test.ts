@@ -25,7 +25,7 @@ function settingsFor(sets: readonly string[], memberId = '{pod}') {
   return settingsOf('db', raftClusterSpec.parse({ store: { type: 'Etcd' }, members }));
 }
 
-/** What the node calls itself, then the names of all members. */
+/** The node's own name, then the names of all members. */
 function namesIn(listed: Listed, pod = 'etcd-0', settings = settingsFor(['etcd'])) {
   const result = matchByAddress(responseOf(listed), pod, settings);
   return result.kind === 'view' ? [result.view.name, result.view.configuration.map(({ name }) => name)] : result;

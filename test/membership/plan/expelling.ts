@@ -4,7 +4,7 @@ import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { provenBy } from '../proof.ts';
 
-/** Of a store whose live members end when they are removed, as many voters as the set has pods; the spec wants `replicas`. */
+/** One voter for each pod, in a store whose members exit when they are removed. `replicas` is `spec.replicas`. */
 export function wanting(replicas: number, pods = 5, scaling: object = {}): Cluster {
   return provenBy('vouched', cluster)
     .set('arc', { replicas: pods, statusReplicas: pods })
@@ -16,14 +16,14 @@ export const toOne = { removedMembersStayOut: true };
 
 export const scaled = ({ status }: Cluster) => status.conditions?.find(({ type }) => type === 'Scaled');
 
-/** What one more pass says of the size. */
+/** The `Scaled` condition after one more reconcile. */
 export function said(world: Cluster): string {
   world.pass();
   const { status, reason, message } = scaled(world) ?? {};
   return `${status} ${reason}: ${message}`;
 }
 
-/** What the next pass would do: the vote of a member, a leader that hands over, a step of the set. */
+/** The next action: a removal, a leadership transfer or a scaling step. */
 export function next(world: Cluster): string | undefined {
   const { removal, step, transfer } = world.pass();
   if (removal) return `vote of ${Buffer.from(removal.id, 'hex').toString()}`;
@@ -31,14 +31,14 @@ export function next(world: Cluster): string | undefined {
   return step && `${step.from}→${step.to}`;
 }
 
-/** Removes the member of a live pod as the operator does; its process ends, and its container starts again, sooner or later. */
+/** Removes the member of a live pod as the operator does. Its process exits, and its container restarts eventually. */
 export function takeVote(world: Cluster, name: string): Cluster {
   expect(world.send()).toMatchObject({ id: world.id(name), record: { planned: true }, grounds: { pod: name } });
   world.notMember(name).hangs(name).after(100).pass();
   return world;
 }
 
-/** Takes the step that is allowed now, as the operator does, and the pod ends. */
+/** Takes the step that is allowed now, as the operator does, and deletes the pod. */
 export function lower(world: Cluster): Cluster {
   const { step } = world.pass();
   if (!step) throw new Error(`no step: ${scaled(world)?.message}`);

@@ -4,7 +4,7 @@ import type { Cluster } from '../cluster.ts';
 import { lower, said, takeVote } from './expelling.ts';
 import { adding, change, place, starts, urlOf } from './learner-worlds.ts';
 
-/** What the next pass would do. */
+/** The next action. */
 function next(world: Cluster): string | undefined {
   const { learner, step, removal } = world.pass();
   if (learner) return `${learner.kind === 'AddLearner' ? 'announcement' : 'promotion'} of ${learner.pod}`;
@@ -12,7 +12,7 @@ function next(world: Cluster): string | undefined {
   return step && `${step.from}→${step.to}`;
 }
 
-/** Writes the record that the next pass wants, as the operator does before it asks. */
+/** Writes the next action's record, as the operator does before it sends the request. */
 function begin(world: Cluster): Cluster {
   const { learner, step } = world.pass();
   const scaling = learner?.record ?? step?.record;

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
-/** As many voters as the set has pods; the spec wants `replicas`. */
+/** One voter for each pod. `replicas` is `spec.replicas`. */
 function wanting(replicas: number, pods = 5): Cluster {
   return cluster()
     .set('arc', { replicas: pods, statusReplicas: pods, selector: 'app=arc' })
@@ -13,7 +13,7 @@ function wanting(replicas: number, pods = 5): Cluster {
 
 const condition = ({ status }: Cluster) => status.conditions?.find(({ type }) => type === 'Scaled');
 
-/** What one more pass says of the size. */
+/** The `Scaled` condition after one more reconcile. */
 function said(world: Cluster): string {
   world.pass();
   const { status, reason, message } = condition(world) ?? {};

@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster.ts';
 
 const since = (world: Cluster, ordinal: number) => world.memory.absenceTimers.get(`ordinal:arc/${ordinal}`)?.since;
 
-/** Seven voters, scaled down one step after another, without leaves. */
+/** Seven voters, scaled down step by step, with no member leaving by itself. */
 function seven(): Cluster {
   return cluster().set('arc', { replicas: 7 }).voters(7);
 }

@@ -16,7 +16,7 @@ function answer(at: number, lastHeard: string | null | undefined, term = 7n): Po
   return { pod: 'arc-0', podUid: 'arc-0-uid', view, queriedAt: at, respondedAt: at + 5 };
 }
 
-/** The leader's answers at these moments, and what the last of them says of `arc-4`, sighted since 0. */
+/** The leader's responses at these times, and the sign of life in the last one for `arc-4`, absent since 0. */
 function signAfter(...answers: readonly PodView[]) {
   const heard = answers.reduce<Heartbeats | undefined>(
     (known, each) => recordHeartbeats(known, each, interval, 0),
@@ -108,7 +108,7 @@ test('the first sample after an absence timer starts is kept, however soon it fo
   expect(after.samples.map(({ queriedAt }) => queriedAt)).toEqual([0, 20]);
 });
 
-/** How long it takes until a removal is suggested, looking whenever the operator does. Milliseconds. */
+/** How long until a removal is planned, reconciling whenever the operator would. Milliseconds. */
 function untilSuggested(ghost: Cluster): number {
   const began = ghost.now().monotonic;
   for (let pass = 0; pass < 40 && ghost.pass().removal === undefined; pass++) {

@@ -12,7 +12,7 @@ function sent(world: Cluster = scaledDown()): Cluster {
   return world;
 }
 
-/** The same, and the store has not answered. */
+/** The same, and the store has not responded. */
 function unanswered(before?: Cluster): Cluster {
   const world = sent(before);
   if (!world.memory.attempt) throw new Error('nothing is in flight');
@@ -20,7 +20,7 @@ function unanswered(before?: Cluster): Cluster {
   return world;
 }
 
-/** A record of somebody else, found by an operator that has been there long enough to act. */
+/** Another process's record, found by an operator that has run long enough to act. */
 function found(): Cluster {
   const world = scaledDown().settled();
   const removal = {
@@ -34,7 +34,7 @@ function found(): Cluster {
   return world;
 }
 
-/** The first pod came back empty and made a cluster of its own; nobody else answers. */
+/** The first pod returned empty and started its own cluster. No other pod responds. */
 function bootstrapped(world: Cluster, view: Partial<View>): Cluster {
   const configuration = world.configuration.filter(({ id }) => id === 'arc-0');
   return world.hangs('arc-1', 'arc-2').answers('arc-0', { configuration, ...view });

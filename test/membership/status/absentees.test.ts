@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster.ts';
 
 const absentees = (world: Cluster) => world.pass().status.absentees?.map(({ pod, why }) => `${pod} ${why}`);
 
-/** Three voters, and two pods more that are no members. */
+/** Three voters, and two more pods that are not members. */
 const extra = () => cluster().set('arc', { replicas: 5 }).voters(3);
 
 test.each([

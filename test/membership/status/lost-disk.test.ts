@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster.ts';
 import { provenBy } from '../proof.ts';
 import type { Proof } from '../proof.ts';
 
-/** Of three voters the last one’s pod ends soon after each start. */
+/** Three voters, of which the last one's pod crash-loops. */
 function ending(proof: Proof = 'vouched'): Cluster {
   const world = provenBy(proof, () =>
     cluster()

@@ -94,7 +94,7 @@ describe('minSafeReplicas', () => {
   });
 });
 
-/** `live`: a live voter. `dead`: a voter that is wanted but not live. `joining`: wanted, no member yet. */
+/** `live`: a live voter. `dead`: a desired voter that is not live. `joining`: desired, and not a member yet. */
 type Pod = 'live' | 'dead' | 'joining';
 
 const quorum = (n: number) => Math.floor(n / 2) + 1;

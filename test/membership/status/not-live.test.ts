@@ -7,7 +7,7 @@ import type { Cluster } from '../cluster.ts';
 const fails = (failure: ReadFailure) => (world: Cluster) =>
   world.answers('arc-3', { kind: 'failed', failure, message: '' });
 
-/** What is said of arc-3, one of four voters of which the set wants all. */
+/** The status of arc-3, one of four desired voters. */
 const situations: readonly (readonly [why: string, given: (world: Cluster) => Cluster])[] = [
   ['does not respond', (world) => world.hangs('arc-3')],
   ['is unreachable', fails('unreachable')],
@@ -23,7 +23,7 @@ const situations: readonly (readonly [why: string, given: (world: Cluster) => Cl
   ['does not respond', (world) => unasked(world)],
 ];
 
-/** No answer of arc-3 has come. */
+/** arc-3 has not responded. */
 function unasked(world: Cluster): Cluster {
   const readings = world.readings().filter(({ pod }) => pod !== 'arc-3');
   world.round = () => readings;

@@ -4,7 +4,7 @@ import { provisionalStatus } from '../../../src/membership/status/provisional.ts
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
-/** Five voters of `arc`, whose floor is 3, and one of `reader`; a pass has just told so. */
+/** Five voters of `arc` and one of `reader`. A reconcile has just published a `minSafeReplicas` of 3 for `arc`. */
 function told(): Cluster {
   const world = cluster().set('arc', { replicas: 5, protectedOrdinals: [] }).set('reader', { replicas: 1 });
   world.voters(5).voters(1, 'reader').pass();

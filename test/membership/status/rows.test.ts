@@ -65,7 +65,7 @@ test('a removal that cannot be verified says why', () => {
 test('a leader that is behind the one that received the request verifies nothing', () => {
   const world = cluster().set('arc', { replicas: 4 }).voters(5).settled();
   world.send();
-  // Who hangs may be of the cluster that was asked.
+  // A pod that hangs may belong to the cluster that received the request.
   world.notMember('arc-4').hangs('arc-3').after(20_010);
   for (const pod of ['arc-0', 'arc-1', 'arc-2']) world.answers(pod, { lastLogIndex: 9n, commitIndex: 9n });
   expect(rowOf(world, 'arc-4')).toMatchObject({

@@ -5,7 +5,7 @@ import { withoutUnavailable } from '../../../src/membership/status/provisional.t
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
-/** Five voters, of which `arc-4` has lost its pod since a pass said `status`. */
+/** Five voters. `arc-4` has lost its pod since a reconcile published `status`. */
 function lost(change: (status: RaftClusterStatus) => RaftClusterStatus): Cluster {
   const world = cluster().set('arc', { replicas: 5, protectedOrdinals: [] }).voters(5);
   world.pass();

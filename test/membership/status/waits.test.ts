@@ -19,7 +19,7 @@ function spent(): Cluster {
   return world;
 }
 
-/** A voter that is gone for good, and a new leader: that of before was frozen, and what it had heard is not known any more. */
+/** A dead voter and a new leader. The previous leader was frozen, and its heartbeat samples no longer count. */
 function thawed(): Cluster {
   return scaledDown().notMember('arc-3').settled().leader('arc-1');
 }

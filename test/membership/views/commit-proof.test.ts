@@ -8,7 +8,7 @@ const world = cluster().set('arc').voters(3);
 const before = world.view('arc-0');
 const fewer: readonly Member[] = before.configuration.slice(0, 2);
 
-/** Reads of the leader, each asked and answered at these moments, with this last log index and commit index. */
+/** Reads of the leader, with their query and response times, last log index and commit index. */
 function reads(
   ...all: readonly (readonly [asked: number, answered: number, last: bigint, commit: bigint, view?: Partial<View>])[]
 ) {

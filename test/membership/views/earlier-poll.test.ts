@@ -9,7 +9,7 @@ import { isSteady } from '../../../src/membership/state/memory.ts';
 const pod = { ready: true, terminating: false };
 const pods = [pod, pod, pod];
 
-/** After a look at three live members. */
+/** After a reconcile with three live members. */
 function looked(): Cluster {
   const world = cluster().set('arc').voters(3);
   world.pass();

@@ -4,10 +4,10 @@ const absenceTimers = 'src/membership/state/absence-timers.ts';
 const kubernetesChecks = 'src/membership/checks/kubernetes-checks.ts';
 
 /** Since when somebody has been gone. */
-export const sightingDefects: readonly Defect[] = [
+export const absenceTimerDefects: readonly Defect[] = [
   {
-    name: 'sighting restarted by unrelated changes',
-    why: 'a set that is scaled every minute never settles: each ghost has its own delay',
+    name: 'absence timer restarted by unrelated changes',
+    why: 'a set that is scaled every minute never reaches the delay: each dead member has its own delay',
     edits: [
       {
         file: absenceTimers,
@@ -18,8 +18,8 @@ export const sightingDefects: readonly Defect[] = [
     likely: '41',
   },
   {
-    name: 'sighting kept over a skipped generation',
-    why: 'the ordinal may have been wanted in a generation that the watch never showed',
+    name: 'absence timer kept over a skipped generation',
+    why: 'the ordinal may have been desired in a generation that the watch never showed',
     edits: [
       {
         file: absenceTimers,
@@ -30,8 +30,8 @@ export const sightingDefects: readonly Defect[] = [
     likely: '29d',
   },
   {
-    name: 'sighting kept while the ordinal is wanted',
-    why: 'who is scaled up and down again settles anew',
+    name: 'absence timer kept while the ordinal is desired',
+    why: 'the delay must restart for a pod that is scaled up and down again',
     edits: [
       {
         file: absenceTimers,
@@ -47,8 +47,8 @@ export const sightingDefects: readonly Defect[] = [
     likely: '29d',
   },
   {
-    name: 'sighting not ended by a watch event of the set',
-    why: 'between two passes a set may have wanted the pod and not want it any more',
+    name: 'absence timer not ended by a watch event of the set',
+    why: 'a StatefulSet may have desired the pod between two reconciles',
     edits: [
       {
         file: absenceTimers,
@@ -81,7 +81,7 @@ export const sightingDefects: readonly Defect[] = [
   },
   {
     name: 'delay halved',
-    why: 'a member is gone for good after the delay that a person has set, and no sooner',
+    why: 'a member is dead after the configured delay, and no sooner',
     edits: [
       { file: kubernetesChecks, find: 'absenceTimer.since + delay;', replace: 'absenceTimer.since + delay / 2;' },
     ],
@@ -101,7 +101,7 @@ export const sightingDefects: readonly Defect[] = [
     likely: '12',
   },
   {
-    name: 'sets told apart by a prefix of the name',
+    name: 'sets matched by a prefix of the name',
     why: 'arc-writer-1 is no pod of arc',
     edits: [
       {
@@ -119,7 +119,7 @@ export const sightingDefects: readonly Defect[] = [
   },
   {
     name: 'ordinals of one digit only',
-    why: 'arc-11 is the twelfth pod, not a name that nobody knows',
+    why: 'arc-11 is the twelfth pod, not an unknown name',
     edits: [{ file: 'src/membership/model/identity.ts', find: 'start + 10', replace: 'start + 1' }],
     likely: '12',
   },

@@ -1,33 +1,33 @@
 import type { Defect } from '../defect.ts';
-import { admissions } from './learners.ts';
+import { learnerDefects } from './learners.ts';
 import { removalChecks } from './removal-checks.ts';
 import { disruptionDefects } from './disruptions.ts';
 import { etcdDefects } from './etcd.ts';
 import { factDefects } from './facts.ts';
-import { floorDefects } from './min-safe-replicas.ts';
+import { minSafeReplicasDefects } from './min-safe-replicas.ts';
 import { lostDisks } from './lost-disks.ts';
 import { recordDefects } from './records.ts';
 import { sendDefects } from './sends.ts';
-import { sightingDefects } from './absence-timers.ts';
-import { sizes } from './scaling.ts';
+import { absenceTimerDefects } from './absence-timers.ts';
+import { scalingDefects } from './scaling.ts';
 import { vaultDefects } from './vault.ts';
 import { viewDefects } from './views.ts';
-import { votesFirst } from './member-first.ts';
+import { memberFirstDefects } from './member-first.ts';
 
 /** Everything that is planted. One that changes nothing, because another wall stands behind it, does not belong here. */
 export const defects: readonly Defect[] = [
   ...removalChecks,
-  ...sightingDefects,
+  ...absenceTimerDefects,
   ...etcdDefects,
   ...vaultDefects,
   ...factDefects,
-  ...floorDefects,
+  ...minSafeReplicasDefects,
   ...viewDefects,
   ...sendDefects,
   ...recordDefects,
-  ...sizes,
-  ...votesFirst,
-  ...admissions,
+  ...scalingDefects,
+  ...memberFirstDefects,
+  ...learnerDefects,
   ...lostDisks,
   ...disruptionDefects,
 ];

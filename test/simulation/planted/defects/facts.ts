@@ -31,7 +31,7 @@ export const factDefects: readonly Defect[] = [
   },
   {
     name: 'no uncached reads at all',
-    why: 'only what was read afresh may lead to a DELETE',
+    why: 'only uncached reads may lead to a DELETE',
     edits: [
       {
         file: observer,
@@ -61,7 +61,7 @@ export const factDefects: readonly Defect[] = [
   },
   {
     name: 'absent list taken as empty',
-    why: 'without the heartbeats nobody knows who is silent: a list that is missing is not an empty one',
+    why: 'without heartbeats, silence is unknown: a missing list is not an empty one',
     edits: [
       {
         file: 'src/stores/arc/client.ts',
@@ -73,7 +73,7 @@ export const factDefects: readonly Defect[] = [
   },
   {
     name: 'sets compared by name alone',
-    why: 'a set that was deleted and created anew is another one, until its pods are members',
+    why: 'a set that was recreated is another one, until its pods are members',
     edits: [
       {
         file: 'src/membership/state/accepted-statefulset.ts',
@@ -115,7 +115,7 @@ export const factDefects: readonly Defect[] = [
   },
   {
     name: 'template never confirmed',
-    why: 'ids that no pod has answered with may be read wrongly, and name a pod that runs',
+    why: 'ids that no pod has reported may be read wrongly, and name a pod that runs',
     edits: [
       {
         file: 'src/membership/checks/identity-checks.ts',

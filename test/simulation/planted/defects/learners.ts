@@ -4,9 +4,9 @@ const promoteLearner = 'src/membership/plan/actions/promote-learner.ts';
 const removeLearner = 'src/membership/plan/actions/remove-learner.ts';
 
 /** How a new pod gets its vote: each is a history of what can come of it. */
-export const admissions: readonly Defect[] = [
+export const learnerDefects: readonly Defect[] = [
   {
-    name: 'admission: a vote without the answer of who gets it',
+    name: 'learners: promoted without a response from the learner',
     why: 'etcd gives a vote to a learner that is dead, and a single voter has no quorum any more',
     edits: [
       {
@@ -24,8 +24,8 @@ export const admissions: readonly Defect[] = [
     likely: '47l',
   },
   {
-    name: 'admission: two at once',
-    why: 'what was asked for first takes effect on other members than it was asked for',
+    name: 'learners: two at once',
+    why: 'the earlier request takes effect on a different set of members',
     edits: [
       {
         file: 'src/membership/checks/pace-checks.ts',
@@ -36,13 +36,13 @@ export const admissions: readonly Defect[] = [
     likely: '47m',
   },
   {
-    name: 'admission: a place is never taken back',
-    why: 'nobody else gets one, and the cure of a lost disk needs it',
+    name: 'learners: never removed',
+    why: 'no other learner can be added, which recovery from a lost disk needs',
     edits: [{ file: removeLearner, find: 'now.monotonic >= until', replace: 'now.monotonic >= Infinity' }],
     likely: '47k',
   },
   {
-    name: 'admission: a place as old as another clock says',
+    name: 'learners: aged by another process’s clock',
     why: 'the next operator takes it back from a pod that is just starting, and that can never join then',
     edits: [
       {
@@ -54,7 +54,7 @@ export const admissions: readonly Defect[] = [
     likely: '47y',
   },
   {
-    name: 'admission: a vote while another voter hangs',
+    name: 'learners: a vote while another voter hangs',
     why: 'should the new one fail, there is no quorum',
     edits: [
       {
@@ -66,8 +66,8 @@ export const admissions: readonly Defect[] = [
     likely: '47n',
   },
   {
-    name: 'admission: a place for a pod whose old data is still there',
-    why: 'it never starts, and holds the only place that etcd has for a newcomer',
+    name: 'learners: added for a pod that still has its old data',
+    why: 'it never starts, and etcd allows only one learner',
     edits: [
       {
         file: 'src/controller/execute/scaler.ts',
@@ -78,7 +78,7 @@ export const admissions: readonly Defect[] = [
     likely: '47k',
   },
   {
-    name: 'admission: a place as old as the absence of its pod',
+    name: 'learners: aged by the absence of the pod',
     why: 'it is taken back at once, and given again, until no removal is left for this hour',
     edits: [
       {

@@ -5,7 +5,7 @@ const file = 'src/membership/checks/disk-checks.ts';
 /** Each is a history in which a wanted voter only seemed to have lost its disk. */
 export const lostDisks: readonly Defect[] = [
   {
-    name: 'lost disks: a leader that hears it is not asked',
+    name: 'lost disks: heartbeats are ignored',
     why: 'a pod that was deleted by force leaves its process behind, with its data',
     edits: [
       {
@@ -18,7 +18,7 @@ export const lostDisks: readonly Defect[] = [
   },
   {
     name: 'lost disks: storage by the name of its volume',
-    why: 'a volume that was made anew for storage that was kept would pass for an empty one',
+    why: 'a volume that was recreated on retained storage would pass for an empty one',
     edits: [{ file, find: 'former.has(storage)', replace: 'former.has(`${storage}?`)' }],
     likely: '48d',
   },
@@ -37,7 +37,7 @@ export const lostDisks: readonly Defect[] = [
   },
   {
     name: 'lost disks: any volume that is not a snapshot is empty',
-    why: 'one that was there before its claim was kept by somebody, with the data on it',
+    why: 'a volume that predates its PVC was retained, with its data',
     edits: [
       {
         file: 'src/controller/observe/disk-reader.ts',

@@ -3,10 +3,10 @@ import type { Defect } from '../defect.ts';
 const stepDown = 'src/membership/plan/step-down.ts';
 
 /** A vote that goes before its pod: each is a history of what can come of it. */
-export const votesFirst: readonly Defect[] = [
+export const memberFirstDefects: readonly Defect[] = [
   {
-    name: 'vote first: a removed member that lists itself again is not thought of',
-    why: 'of two voters one is left, and the other one is listed anew and never starts',
+    name: 'member first: a removed member that lists itself again is not thought of',
+    why: 'of two voters one is left, and the other one is listed again and never starts',
     edits: [
       {
         file: stepDown,
@@ -17,7 +17,7 @@ export const votesFirst: readonly Defect[] = [
     likely: '47h',
   },
   {
-    name: 'vote first: what came back is learnt the wrong way round',
+    name: 'member first: what came back is learnt the wrong way round',
     why: 'the next of two voters comes back, too',
     edits: [
       {
@@ -29,7 +29,7 @@ export const votesFirst: readonly Defect[] = [
     likely: '47g',
   },
   {
-    name: 'vote first: the others are not counted',
+    name: 'member first: the others are not counted',
     why: 'a live vote goes while another voter hangs',
     edits: [
       {
@@ -41,8 +41,8 @@ export const votesFirst: readonly Defect[] = [
     likely: '47e',
   },
   {
-    name: 'vote first: a pod whose vote is gone is expected to join',
-    why: 'the floor, and with it the guard, refuses the operator’s own step',
+    name: 'member first: a pod whose vote is gone is expected to join',
+    why: 'minSafeReplicas, and with it the guard, refuses the operator’s own step',
     edits: [
       {
         file: 'src/membership/state/planned-removal.ts',
@@ -53,14 +53,14 @@ export const votesFirst: readonly Defect[] = [
     likely: '47h',
   },
   {
-    name: 'vote first: in every store',
+    name: 'member first: in every store',
     why: 'a member of Arc that is removed while it lives goes on compacting',
     edits: [{ file: stepDown, find: "['exitsWhenRemoved', exitsWhenRemoved],", replace: '' }],
     likely: '47',
   },
   {
-    name: 'vote first: a leader is asked to remove itself',
-    why: 'nobody proves what became of it',
+    name: 'member first: the leader removes itself',
+    why: 'the result cannot be verified',
     edits: [
       {
         file: stepDown,

@@ -1,10 +1,10 @@
 import type { Defect } from '../defect.ts';
 
 /** What is told as the lowest safe size. */
-export const floorDefects: readonly Defect[] = [
+export const minSafeReplicasDefects: readonly Defect[] = [
   {
-    name: 'floor ignores sets that shrink',
-    why: 'until their pods are gone nobody knows what the next step would cut',
+    name: 'minSafeReplicas ignores sets that shrink',
+    why: 'until their pods are deleted, the effect of the next step is unknown',
     edits: [
       {
         file: 'src/membership/assess/min-safe-replicas.ts',
@@ -15,8 +15,8 @@ export const floorDefects: readonly Defect[] = [
     guards: true,
   },
   {
-    name: 'floor is 0 while nothing is known',
-    why: 'no step is safe of which nobody knows what it cuts',
+    name: 'minSafeReplicas is 0 while nothing is known',
+    why: 'a step with an unknown effect is never safe',
     edits: [
       {
         file: 'src/membership/assess/min-safe-replicas.ts',
@@ -27,7 +27,7 @@ export const floorDefects: readonly Defect[] = [
     guards: true,
   },
   {
-    name: 'floor too low by one',
+    name: 'minSafeReplicas too low by one',
     why: 'the live voters that stay must be a quorum',
     edits: [
       {

@@ -7,7 +7,7 @@ const order = 'src/membership/state/target.ts';
 export const recordDefects: readonly Defect[] = [
   {
     name: '200 taken as done',
-    why: 'Arc answers with success where Raft refused: only the configuration proves a removal',
+    why: 'Arc reports success where Raft refused: only the configuration proves a removal',
     edits: [
       {
         file: record,
@@ -20,7 +20,7 @@ export const recordDefects: readonly Defect[] = [
   },
   {
     name: 'record that never ends',
-    why: 'a removal that was proven not to have happened lets the others go on',
+    why: 'a removal that is verified as failed lets the others go on',
     edits: [
       {
         file: record,
@@ -32,7 +32,7 @@ export const recordDefects: readonly Defect[] = [
   },
   {
     name: 'NotRemoved at once',
-    why: 'the store may still act on a request that it has not answered',
+    why: 'the store may still act on a request without a response',
     edits: [
       {
         file: record,
@@ -44,13 +44,13 @@ export const recordDefects: readonly Defect[] = [
   },
   {
     name: 'NotRemoved by a look from before the end',
-    why: 'only who is asked after the longest that the store may act can say that it did not',
+    why: 'only a read after the request has expired shows that it failed',
     edits: [{ file: record, find: 'from + maxRequestLifetime(settings, traits) +', replace: 'from +' }],
     likely: '17a',
   },
   {
-    name: 'no wait after a proven removal',
-    why: 'a request without an answer may still take effect, on whoever joins again under that id, or beside the next one',
+    name: 'no wait after a verified removal',
+    why: 'a request without a response may still take effect, on a member that rejoins under that id, or beside the next one',
     edits: [
       {
         file: record,
@@ -79,7 +79,7 @@ export const recordDefects: readonly Defect[] = [
   },
   {
     name: 'record of another process ignored',
-    why: 'whoever finds a record waits for the end of what may have been sent',
+    why: 'a process that finds a record waits for the end of what may have been sent',
     edits: [
       {
         file: record,

@@ -6,7 +6,7 @@ const file = 'src/membership/checks/removal-checks.ts';
 export const removalChecks: readonly Defect[] = [
   {
     name: 'check notDeleting dropped, and its backstop',
-    why: 'a RaftCluster that is being deleted removes nobody any more; the reconciler does not even look at it',
+    why: 'a RaftCluster that is being deleted must remove no member; the reconciler also skips it',
     edits: [
       { file, find: "  ['notDeleting', notDeleting],\n", replace: '' },
       {
@@ -17,12 +17,12 @@ export const removalChecks: readonly Defect[] = [
     ],
     likely: '34c',
   },
-  dropped('identity', 'somebody whose id nobody gave a pod is removed', '25'),
+  dropped('identity', 'a member whose ID maps to no pod is removed', '25'),
   dropped('soleOwner', 'two RaftClusters act on one store', '39'),
-  dropped('outOfRange', 'nobody says that a pod is wanted', '4'),
+  dropped('outOfRange', 'a desired pod is not reported as such', '4'),
   {
     name: 'check diskGone dropped, and its backstop',
-    why: 'whoever has a new claim passes for lost, and its volume may be bound again; a loss is detected by the same check',
+    why: 'a member with a new PVC counts as lost, although its volume may be bound again; a loss is detected by the same check',
     edits: [
       {
         file: 'src/membership/checks/disk-checks.ts',
@@ -46,11 +46,11 @@ export const removalChecks: readonly Defect[] = [
   },
   dropped('unprotected', 'the pod that bootstraps the store is removed', '13'),
   dropped('specObserved', 'a pod of an older spec is still to come', '1b'),
-  dropped('podGone', 'nobody says that a pod is Terminating', '11a'),
+  dropped('podGone', 'a Terminating pod is not reported', '11a'),
   dropped('notHibernating', 'a cluster that sleeps is taken apart', '10c'),
-  dropped('delayElapsed', 'who is scaled up again in a moment is removed', '41'),
+  dropped('delayElapsed', 'a member that is scaled up again a moment later is removed', '41'),
   dropped('noHeartbeat', 'a process that goes on without its pod is removed', '11b'),
-  dropped('leaderAccepts', 'nobody says that the quorum is lost', '9'),
+  dropped('leaderAccepts', 'a lost quorum is not reported', '9'),
   {
     name: 'check viewsAgree dropped, and its backstop',
     why: 'a configuration that is not committed may be another tomorrow; no order is made without the proof',
@@ -75,10 +75,10 @@ export const removalChecks: readonly Defect[] = [
     likely: '22d',
   },
   dropped('quorumKept', 'a voter that leaves counts as one that stays', '9b'),
-  dropped('notLeader', 'the node that is asked is asked to remove its own pod', '26b'),
-  dropped('minVoters', 'fewer voters are left than a person wants', '1c'),
+  dropped('notLeader', 'the leader receives a request to remove its own pod’s member', '26b'),
+  dropped('minVoters', 'fewer voters are left than the spec allows', '1c'),
   dropped('dataSafe', 'a member is removed with its only copy of a shard', '49'),
-  dropped('backoff', 'a store that does not remove is asked again and again', '15'),
+  dropped('backoff', 'a store that does not remove is retried without a pause', '15'),
   dropped('hourlyLimit', 'a wrong spec takes everything apart at once', '31'),
   dropped('nothingInFlight', 'two removals are in flight at once', '17a'),
   dropped('automatic', 'mode Observe acts', '27'),

@@ -7,7 +7,7 @@ const clusterChecks = 'src/membership/plan/step/checks.ts';
 const scaler = 'src/controller/execute/scaler.ts';
 
 /** What stands before a step towards `spec.replicas`, each part dropped by itself. */
-export const sizes: readonly Defect[] = [
+export const scalingDefects: readonly Defect[] = [
   dropped('notOneOfTwo', scaleDown, 'one of two voters is stopped, and the other cannot remove it', '47c'),
   dropped('minSafeReplicas', scaleDown, 'a pod is deleted while another voter hangs', '47e'),
   dropped('noPendingRemoval', clusterChecks, 'two votes are missing at once', '47'),
@@ -70,7 +70,7 @@ export const sizes: readonly Defect[] = [
   },
   {
     name: 'size that a release puts back not warned of',
-    why: 'a pipeline puts its own size back in one step, and the quorum is gone before anybody has heard of it',
+    why: 'a pipeline puts its own size back in one step, and quorum is lost without a warning',
     edits: [
       {
         file: scaling,

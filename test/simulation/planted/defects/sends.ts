@@ -19,7 +19,7 @@ export const sendDefects: readonly Defect[] = [
   },
   {
     name: 'fence without a record',
-    why: 'after a crash nobody would know that something was sent',
+    why: 'after a crash there would be no record of the request',
     edits: [
       {
         file: fence,
@@ -31,7 +31,7 @@ export const sendDefects: readonly Defect[] = [
   },
   {
     name: 'fence without the resourceVersion',
-    why: 'a record that is written over somebody else’s makes two removals of one',
+    why: 'overwriting another process’s record allows two removals at once',
     edits: [
       {
         file: fence,
@@ -56,7 +56,7 @@ export const sendDefects: readonly Defect[] = [
   },
   {
     name: 'any record taken back as never sent',
-    why: 'somebody else’s record stands for a request that may still act',
+    why: 'another process’s record stands for a request that may still act',
     edits: [
       {
         file: 'src/controller/execute/remover.ts',
@@ -68,7 +68,7 @@ export const sendDefects: readonly Defect[] = [
   },
   {
     name: 'blind retry after a timeout',
-    why: 'a request without an answer may have been carried out, or be carried out later',
+    why: 'a request without a response may have been carried out, or be carried out later',
     edits: [
       {
         file: driver,

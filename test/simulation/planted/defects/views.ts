@@ -1,7 +1,7 @@
 import type { Defect } from '../defect.ts';
 
 const liveness = 'src/membership/views/liveness.ts';
-const judgement = 'src/membership/views/raft-state.ts';
+const raftState = 'src/membership/views/raft-state.ts';
 
 /** What is made of the answers of the store. */
 export const viewDefects: readonly Defect[] = [
@@ -10,7 +10,7 @@ export const viewDefects: readonly Defect[] = [
     why: 'a follower may lag: the configuration is the leader’s',
     edits: [
       {
-        file: judgement,
+        file: raftState,
         find: 'leader?.view.configuration ?? newestConfiguration(views)',
         replace: 'views.find(({ view }) => view.role === "Follower")?.view.configuration ?? newestConfiguration(views)',
       },
@@ -18,7 +18,7 @@ export const viewDefects: readonly Defect[] = [
     likely: '22a',
   },
   {
-    name: 'leader taken from the first answer',
+    name: 'leader taken from the first response',
     why: 'of several who claim to lead only the one of the highest term may be right',
     edits: [
       {
@@ -31,7 +31,7 @@ export const viewDefects: readonly Defect[] = [
   },
   {
     name: 'a leader in an earlier term counts at once',
-    why: 'empty pods that founded a cluster anew outvote the one that has the data, and it is scaled away',
+    why: 'empty pods that started a new cluster outvote the one that has the data, and it is scaled away',
     edits: [
       {
         file: 'src/membership/views/cluster-state.ts',
@@ -43,7 +43,7 @@ export const viewDefects: readonly Defect[] = [
   },
   {
     name: 'another leader in the same term counts at once',
-    why: 'a cluster that is founded anew begins with the term in which the old one may still be',
+    why: 'a new cluster begins with the term in which the old one may still be',
     edits: [
       {
         file: 'src/membership/views/history.ts',
@@ -95,8 +95,8 @@ export const viewDefects: readonly Defect[] = [
     likely: '45b',
   },
   {
-    name: 'who answers counts as live',
-    why: 'Ready and answering is not the same as being a voter that follows the leader',
+    name: 'every responding member counts as live',
+    why: 'Ready and responding is not the same as being a voter that follows the leader',
     edits: [
       {
         file: liveness,
@@ -107,7 +107,7 @@ export const viewDefects: readonly Defect[] = [
     likely: '36',
   },
   {
-    name: 'forwarded answers count twice',
+    name: 'forwarded responses count twice',
     why: 'who only passes on what the leader says is no second witness',
     edits: [{ file: liveness, find: "  if (view.forwarded) return 'forwarded';\n", replace: '' }],
     likely: '46',
@@ -117,7 +117,7 @@ export const viewDefects: readonly Defect[] = [
     why: 'a pod that is Terminating is gone in a moment',
     edits: [
       {
-        file: judgement,
+        file: raftState,
         find: 'stayingVoters: new Set(liveVoters.filter((id) => !leaving.has(id))),',
         replace: 'stayingVoters: new Set(liveVoters.filter((id) => !leaving.has(id) || true)),',
       },
@@ -136,7 +136,7 @@ export const viewDefects: readonly Defect[] = [
     ],
   },
   {
-    name: 'enabled:false taken for no answer',
+    name: 'enabled:false treated as no response',
     why: 'a node that takes part in no cluster is another trouble than one that hangs',
     edits: [
       {
@@ -179,7 +179,7 @@ export const viewDefects: readonly Defect[] = [
   },
   {
     name: 'sign of life compared at once',
-    why: 'within two heartbeats nobody can tell a silent process from one that has just been heard',
+    why: 'within two heartbeat intervals, a stopped process looks like a running one',
     edits: [
       {
         file: 'src/membership/state/heartbeats.ts',
