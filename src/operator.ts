@@ -143,9 +143,7 @@ export class Operator {
     return this.#watches.unready();
   }
 
-  /**
-   * Describes hung reconciles, if any. An unreachable API server does not count, because a restart would not fix it.
-   */
+  /** Describes hung reconciles. An unreachable API server does not count, because a restart would not fix it. */
   hung(): readonly string[] {
     return this.#controller.hung();
   }

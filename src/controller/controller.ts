@@ -48,9 +48,7 @@ interface EnqueueOptions {
   readonly others?: readonly string[];
 }
 
-/**
- * Maps watch events to keys, and runs the workers. An event starts and cancels absence timers, but is never evidence.
- */
+/** Maps watch events to keys, and runs the workers. Events start and cancel absence timers, but are never evidence. */
 export class Controller {
   readonly #options: ControllerOptions;
   readonly #queue: WorkQueue;
@@ -109,9 +107,7 @@ export class Controller {
     for (const cluster of this.#options.caches.clusters()) this.#enqueue(keyOf(cluster));
   }
 
-  /**
-   * Ignores the operator's own status writes. A spec change also affects RaftClusters that name the same StatefulSet.
-   */
+  /** Ignores the operator's own status writes. A spec change also queues RaftClusters that share a StatefulSet. */
   onCluster(event: StoreEvent<CachedCluster>): void {
     const { before, after } = changeOf(event);
     this.#options.caches.indexCluster(event);

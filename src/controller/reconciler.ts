@@ -68,9 +68,7 @@ export interface ReconcilerOptions {
   readonly isLeading: () => boolean;
 }
 
-/**
- * Reconciles one RaftCluster: observes, decides, and then either confirms and executes an action, or writes the status.
- */
+/** Observes one RaftCluster, decides, and then either confirms and executes an action or writes the status. */
 export class Reconciler {
   readonly #options: ReconcilerOptions;
   readonly #confirmations: Semaphore;

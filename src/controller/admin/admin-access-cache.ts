@@ -157,9 +157,7 @@ export class AdminAccessCache {
     return end === undefined ? Infinity : monotonic + Math.max((end - wall) / 2, shortestRenewal);
   }
 
-  /**
-   * The token is kept across unrelated spec changes, such as `replicas`, because it cannot be replaced without quorum.
-   */
+  /** The token survives unrelated spec changes, such as `replicas`, because replacing it needs quorum. */
   #loginOf({ namespace, name, spec }: ReadableCluster, before: Login | undefined): Login | undefined {
     const auth = spec.admin.kubernetesAuth;
     const api = this.#drivers[spec.store.type].login;

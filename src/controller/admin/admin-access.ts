@@ -24,10 +24,7 @@ export function isPerPodName(serverName: string): boolean {
   return serverName.includes('{pod}');
 }
 
-/**
- * Milliseconds until an inconclusive permission probe of a leader is repeated. Otherwise every reconcile would wait for
- * it.
- */
+/** Milliseconds until an inconclusive permission probe is repeated. Otherwise every reconcile would wait for it. */
 const pauseAfterUnknown = 60_000;
 
 interface AdminAccessOptions {
@@ -94,9 +91,7 @@ export class AdminAccess {
     return this.#permission?.kind ?? 'unknown';
   }
 
-  /**
-   * Whether this leader must be probed. `unsupported` is final, because its version cannot change while the pod runs.
-   */
+  /** Whether this leader must be probed. `unsupported` is final, because a running pod keeps its version. */
   needsPermissionProbe(podUid: string): boolean {
     const known = this.#permission;
     if (known?.podUid !== podUid) return true;

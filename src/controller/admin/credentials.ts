@@ -23,10 +23,7 @@ interface ReadCredentials {
   readonly client?: { readonly cert: string; readonly key: string };
 }
 
-/**
- * Reads the Secrets and the ConfigMap that `spec.admin` names, in the RaftCluster's namespace. Throws `KubeError` if
- * the API server fails.
- */
+/** Reads the Secrets and the ConfigMap that `spec.admin` names. Throws `KubeError` if the API server fails. */
 export async function readCredentials(
   client: Pick<KubeClient, 'get'>,
   namespace: string,

@@ -17,7 +17,7 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
   const { transferLeadership, changeLearner, readPlacement, login } = driver;
   return {
     ...driver,
-    read: (node, withSignsOfLife) => timed('read', () => driver.read(node, withSignsOfLife)),
+    read: (node, withLiveness) => timed('read', () => driver.read(node, withLiveness)),
     mayRemove: async (node) => timed('mayRemove', async () => driver.mayRemove(node)),
     remove: async (node, id, mayStillSend) => timed('remove', async () => driver.remove(node, id, mayStillSend)),
     ...(readPlacement && {

@@ -1,9 +1,7 @@
 import type { Clock } from '../../ports/clock.ts';
 import type { Session } from '../../stores/common/driver.ts';
 
-/**
- * Milliseconds until a token is replaced. etcd's tokens expire after 5 minutes: simple ones if unused, JWTs regardless.
- */
+/** Milliseconds until a token is replaced. etcd's expire after 5 minutes: simple tokens if unused, JWTs regardless. */
 const renewAfter = 240_000;
 /** Milliseconds until a failed renewal is retried. Each attempt can cost the store a bcrypt hash. */
 const retryAfter = 5000;

@@ -1,8 +1,6 @@
 import type { CreateHttpClient, HttpClient, TlsOptions } from '../../ports/http.ts';
 
-/**
- * The clients for one TLS configuration. Reads and removals use separate connections, so neither waits for the other.
- */
+/** The clients for one TLS configuration. Reads and removals have their own, so neither waits for the other. */
 export interface AdminClients {
   readonly reads: HttpClient;
   readonly removals: HttpClient;

@@ -10,6 +10,8 @@ import { parseTime } from '../../ports/wall-time.ts';
 import { changeOf } from './caches.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 
+type RequestOutcome = 'refusedStep' | 'leadershipTransfer' | 'isWritingBudget' | 'refusedBudget' | 'refusedEviction';
+
 /**
  * The in-memory state of every RaftCluster, bound to its UID. Watch events cancel absence timers here immediately, so
  * none is missed however many arrive between two reconciles. A caller of `put` must therefore have read the memory in
@@ -24,10 +26,7 @@ export class MemoryStore {
     this.#clock = clock;
   }
 
-  /**
-   * `maxRequestLifetime` is how long a removal sent for an earlier RaftCluster of this name may still take effect, in
-   * milliseconds.
-   */
+  /** `maxRequestLifetime` is how long a deleted predecessor's removal may still take effect, in milliseconds. */
   getOrCreate(cluster: CachedCluster, maxRequestLifetime: number): Memory {
     const known = this.get(cluster);
     if (known) return known;
@@ -78,25 +77,10 @@ export class MemoryStore {
       this.put(cluster, { ...memory, attempt: { ...memory.attempt, ...change } });
   }
 
-  /** Records that a scaling step was refused. */
-  recordRefusedStep(cluster: CachedCluster, refusedStep: NonNullable<Memory['refusedStep']>): void {
+  /** Records the outcome of a request for the next decision. */
+  update(cluster: CachedCluster, outcome: Partial<Pick<Memory, RequestOutcome>>): void {
     const memory = this.get(cluster);
-    if (memory) this.put(cluster, { ...memory, refusedStep });
-  }
-
-  /** Records that a leadership transfer was requested. */
-  recordTransfer(cluster: CachedCluster, leadershipTransfer: NonNullable<Memory['leadershipTransfer']>): void {
-    const memory = this.get(cluster);
-    if (memory) this.put(cluster, { ...memory, leadershipTransfer });
-  }
-
-  /** Records the state of a budget write or an eviction. */
-  recordGuardWrite(
-    cluster: CachedCluster,
-    refusals: Pick<Memory, 'isWritingBudget' | 'refusedBudget' | 'refusedEviction'>,
-  ): void {
-    const memory = this.get(cluster);
-    if (memory) this.put(cluster, { ...memory, ...refusals });
+    if (memory) this.put(cluster, { ...memory, ...outcome });
   }
 
   /** Records a request to add or promote a learner, and cancels the pod's absence timer, which is now meaningless. */
@@ -137,10 +121,7 @@ export class MemoryStore {
     }
   }
 
-  /**
-   * A RaftCluster without a status, or younger than `longest`, may have had a predecessor whose removal can still take
-   * effect.
-   */
+  /** If a RaftCluster has no status or is younger than `longest`, a predecessor's removal may still take effect. */
   #quietPeriod({ status, metadata }: CachedCluster, longest: number): number {
     const isNew = 'invalid' in status || status.observedGeneration === undefined;
     const created = parseTime(metadata.creationTimestamp) ?? 0;

@@ -26,7 +26,7 @@ export function specOf(container: unknown): ContainerSpec {
     // etcd ignores an empty variable.
     else if (typeof value === 'string' && value !== '') env.set(name, expand(value, env));
   }
-  const words = [...listIn(field(container, 'command')), ...listIn(field(container, 'args'))];
+  const words: readonly unknown[] = [...listIn(field(container, 'command')), ...listIn(field(container, 'args'))];
   return {
     argv: words.map((word) => expand(String(word), env)),
     env,
@@ -46,6 +46,7 @@ function expand(text: string, env: ReadonlyMap<string, string>): string {
   });
 }
 
-function listIn(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
+/** The elements of an untyped list field. Empty if it is not a list. */
+export function listIn(value: unknown): readonly object[] {
+  return Array.isArray(value) ? (value as readonly object[]) : [];
 }

@@ -7,7 +7,7 @@ import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.
 import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { packLabels, selectorText } from './labels.ts';
-import { startupIn } from './pod-template.ts';
+import { listIn, startupIn } from './pod-template.ts';
 
 // The caches keep only the fields of a watched object that decisions need.
 
@@ -171,7 +171,7 @@ const minRestarts = 2;
 /** Whether a container of the pod has restarted repeatedly, and its last run was short. */
 function isCrashLooping(podStatus: unknown): boolean {
   return ['containerStatuses', 'initContainerStatuses'].some((name) =>
-    listIn(podStatus, name).some(isContainerCrashLooping),
+    listIn(field(podStatus, name)).some(isContainerCrashLooping),
   );
 }
 
@@ -184,21 +184,16 @@ function hasEnded(podStatus: unknown): boolean {
 /** See `PodFacts.stopped`. A container without a reported state may be running. */
 function stoppedContainers(pod: unknown): PodFacts['stopped'] {
   const status = field(pod, 'status');
-  const statuses = listIn(status, 'containerStatuses');
+  const statuses = listIn(field(status, 'containerStatuses'));
   if (statuses.length === 0) return field(status, 'phase') === 'Pending' || hasEnded(status) ? 'all' : undefined;
   const stopped = statuses
     .filter((container) => ['waiting', 'terminated'].some((state) => field(field(container, 'state'), state)))
     .map((container) => field(container, 'name'));
   if (stopped.length === 0) return undefined;
   if (stopped.length === statuses.length) return 'all';
-  return listIn(field(pod, 'spec'), 'containers')
+  return listIn(field(field(pod, 'spec'), 'containers'))
     .filter((container) => stopped.includes(field(container, 'name')))
-    .flatMap((container) => listIn(container, 'ports').map((port) => Number(field(port, 'containerPort'))));
-}
-
-function listIn(value: unknown, name: string): readonly unknown[] {
-  const list = field(value, name);
-  return Array.isArray(list) ? list : [];
+    .flatMap((container) => listIn(field(container, 'ports')).map((port) => Number(field(port, 'containerPort'))));
 }
 
 function isContainerCrashLooping(container: unknown): boolean {
@@ -209,7 +204,7 @@ function isContainerCrashLooping(container: unknown): boolean {
   return start !== undefined && end !== undefined && end - start <= shortRun;
 }
 
-function timeIn(state: unknown, name: string): number | undefined {
+export function timeIn(state: unknown, name: string): number | undefined {
   const time = field(state, name);
   return typeof time === 'string' ? parseTime(time) : undefined;
 }

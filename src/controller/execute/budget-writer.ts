@@ -78,8 +78,8 @@ export class BudgetWriter {
   async #exclusively(cluster: CachedCluster, write: () => Promise<void>): Promise<boolean> {
     const { memories, clock, requeue } = this.#options;
     if (memories.get(cluster)?.isWritingBudget === true) return false;
-    memories.recordGuardWrite(cluster, { isWritingBudget: true });
-    const request = write().finally(() => memories.recordGuardWrite(cluster, { isWritingBudget: false }));
+    memories.update(cluster, { isWritingBudget: true });
+    const request = write().finally(() => memories.update(cluster, { isWritingBudget: false }));
     return finishesSoon(request, clock, () => requeue(keyOf(cluster)));
   }
 
@@ -142,7 +142,7 @@ export class BudgetWriter {
     // Without a pause, the budget would be replaced as fast as the API server allows.
     if (!isSameBudget(stored?.budget, change.to))
       this.#fail(cluster, new KubeError('invalid', 'an admission webhook changes its selector or minAvailable'));
-    memories.recordGuardWrite(cluster, { refusedBudget: undefined });
+    memories.update(cluster, { refusedBudget: undefined });
     const { to } = change;
     const name = `PodDisruptionBudget ${budgetNameOf(cluster.name)}`;
     const text = to
@@ -170,7 +170,7 @@ export class BudgetWriter {
     if (code === 'conflict') throw error;
     const message = describeRefusal('write its PodDisruptionBudget', 'evictions', error);
     const pause = code === 'forbidden' || code === 'invalid' ? retryAfter.refusal : retryAfter.error;
-    memories.recordGuardWrite(cluster, { refusedBudget: { message, until: clock.now().monotonic + pause } });
+    memories.update(cluster, { refusedBudget: { message, until: clock.now().monotonic + pause } });
     logs.of(keyOf(cluster)).warn({ code }, `Writing the budget failed, will retry: ${error.message}`);
     throw error;
   }

@@ -49,7 +49,7 @@ export class Evictor {
     const cancel = new AbortController();
     const signal = AbortSignal.any([stopping, cancel.signal]);
     if (release) this.#released.set(cluster.uid, { key: memories.get(cluster)?.releaseTimer?.key, cancel });
-    memories.recordGuardWrite(cluster, {
+    memories.update(cluster, {
       refusedEviction: { message: 'Its eviction is in progress.', until: Infinity },
     });
     try {
@@ -57,7 +57,7 @@ export class Evictor {
         { namespace: cluster.namespace, name: pod, uid: podUid },
         { timeout: admissionTimeout, signal },
       );
-      memories.recordGuardWrite(cluster, { refusedEviction: undefined });
+      memories.update(cluster, { refusedEviction: undefined });
       log.info({ pod }, `Evicted pod ${pod} for a rolling update${release ? ` (release check ${release})` : ''}`);
     } catch (thrown) {
       const error = KubeError.from(thrown, `Evicting pod ${pod}`);
@@ -66,7 +66,7 @@ export class Evictor {
         ? 'The budget refused the last attempt.'
         : describeRefusal('evict the pod', 'rollouts', error);
       const until = clock.now().monotonic + (isTaken ? retryAfter.budgetTaken : retryAfter.failure);
-      memories.recordGuardWrite(cluster, { refusedEviction: { message, until } });
+      memories.update(cluster, { refusedEviction: { message, until } });
       log[isTaken ? 'debug' : 'warn']({ pod, code: error.code }, `Pod ${pod} was not evicted: ${error.message}`);
     } finally {
       this.#released.delete(cluster.uid);

@@ -22,7 +22,8 @@ export class LeadershipTransferrer {
     const { to } = action;
     const node = { ...access.removeNode(leader, signal), timeout: transferTimeout };
     const response = await access.driver.transferLeadership?.(node, to, mayStillSend);
-    if (response?.kind !== 'notSent') this.#memories.recordTransfer(cluster, { from, at: this.#clock.now().monotonic });
+    if (response?.kind !== 'notSent')
+      this.#memories.update(cluster, { leadershipTransfer: { from, at: this.#clock.now().monotonic } });
     const outcome =
       response?.kind === 'done'
         ? `Transferred leadership from ${from} to ${to}`

@@ -42,7 +42,7 @@ export class LearnerManager {
       to,
       until: this.#clock.now().monotonic + retryAfter,
     };
-    this.#memories.recordRefusedStep(cluster, { ...refusal, isLasting: false });
+    this.#memories.update(cluster, { refusedStep: { ...refusal, isLasting: false } });
   }
 
   /** Remembers whether the recorded request is over, or else until when it may still take effect. */

@@ -60,10 +60,7 @@ export class Scaler {
     this.#refuse(cluster, to, refusal);
   }
 
-  /**
-   * Returns why the request was refused, if it was. Throws `StaleReadError` if the StatefulSet changed since it was
-   * read.
-   */
+  /** Returns the refusal, if any. Throws `StaleReadError` if the StatefulSet changed since it was read. */
   async #update(
     { cluster: { namespace }, versions }: FreshState,
     { set: name, to: replicas }: Replicas,
@@ -107,7 +104,7 @@ export class Scaler {
 
   #refuse(cluster: CachedCluster, to: number, message: string): void {
     const { memories, clock } = this.#options;
-    memories.recordRefusedStep(cluster, { message, to, until: clock.now().monotonic + retryAfter });
+    memories.update(cluster, { refusedStep: { message, to, until: clock.now().monotonic + retryAfter } });
   }
 }
 

@@ -8,8 +8,8 @@ import type { Resource } from '../../kube/resource.ts';
 import type { DisksOfInterest } from '../../membership/assess/storage.ts';
 import type { DiskFacts, Facts, PodDisk, UnknownDisk, Volume } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { parseTime } from '../../ports/wall-time.ts';
-import { isStoreContainer } from '../cache/pod-template.ts';
+import { isStoreContainer, listIn } from '../cache/pod-template.ts';
+import { timeIn } from '../cache/projections.ts';
 
 /** Milliseconds per read. Three run in sequence, and the fence allows 3 s in total. */
 const timeout = 800;
@@ -197,10 +197,7 @@ function podDisk(pod: KubeObject, bound: readonly BoundClaim[], wall: number): P
   return { podUid: pod.metadata.uid, volumes, doubt: bound.flatMap((each) => doubtOf(pod, each, wall) ?? [])[0] };
 }
 
-/**
- * Identifies the backing storage regardless of the volume's name. An administrator may recreate a volume for retained
- * storage.
- */
+/** Identifies the backing storage, because an administrator may create a new volume for storage that was retained. */
 function storageOf(spec: unknown): string | undefined {
   const [driver, volumeHandle] = ['driver', 'volumeHandle'].map((name) => field(field(spec, 'csi'), name));
   if (typeof driver === 'string' && typeof volumeHandle === 'string') return `${driver} ${volumeHandle}`;
@@ -277,13 +274,4 @@ function runsOf(pod: KubeObject): readonly unknown[] {
     .flatMap((container) => [field(container, 'state'), field(container, 'lastState')])
     .flatMap((state) => [field(state, 'running'), field(state, 'terminated')])
     .filter((run) => run !== undefined && run !== null);
-}
-
-function timeIn(value: unknown, name: string): number | undefined {
-  const time = field(value, name);
-  return typeof time === 'string' ? parseTime(time) : undefined;
-}
-
-function listIn(value: unknown): readonly object[] {
-  return Array.isArray(value) ? (value as readonly object[]) : [];
 }

@@ -5,10 +5,7 @@ import type { Clock, Timer } from '../../ports/clock.ts';
 
 /** Milliseconds to wait before the third and later queries of a pod. */
 const pause = 25;
-/**
- * The pause after ten queries. It limits the request rate at a leader whose configuration cannot be verified, poll
- * after poll.
- */
+/** The pause after ten queries. It limits the load on a leader whose configuration stays unverifiable across polls. */
 const longPause = 60;
 /** Milliseconds that the other pods wait for the last leader, and within which responses are evaluated together. */
 const paces = { steady: { headStart: 1000, batchWindow: 250 }, usual: { headStart: 100, batchWindow: 20 } } as const;

@@ -32,7 +32,7 @@ interface PollMode {
   /** No change is expected. */
   readonly isSteady: boolean;
   /** Also read the leader's signs of life. */
-  readonly withSignsOfLife: boolean;
+  readonly withLiveness: boolean;
 }
 
 /** Milliseconds for one request to the leader. The fence allows 3 s in total. */
@@ -64,7 +64,7 @@ export class StorePoller {
   /** Polls once. While the queue is long, the permission probe is deferred to a later poll or a removal. */
   async poll(request: PollRequest, isSteady: boolean): Promise<readonly Reading[]> {
     // Once a pod is absent, the decision depends on signs of life.
-    const round = await this.#round(request, { isSteady, withSignsOfLife: request.memory.absenceTimers.size > 0 });
+    const round = await this.#round(request, { isSteady, withLiveness: request.memory.absenceTimers.size > 0 });
     if (!this.#isBusy()) await this.#probePermission(request, round);
     return round.readings;
   }
@@ -75,7 +75,7 @@ export class StorePoller {
    * instead.
    */
   async pollToConfirm(request: PollRequest): Promise<readonly Reading[]> {
-    const round = await this.#round(request, { isSteady: false, withSignsOfLife: false });
+    const round = await this.#round(request, { isSteady: false, withLiveness: false });
     await this.#probePermission(request, round);
     const readings = [...round.readings];
     const reread = new Set<string>();
@@ -108,7 +108,7 @@ export class StorePoller {
     return access.withLogin(this.podsToQuery(cluster), signal, () => this.#read(request, mode));
   }
 
-  async #read(request: PollRequest, { isSteady, withSignsOfLife }: PollMode): Promise<Round> {
+  async #read(request: PollRequest, { isSteady, withLiveness }: PollMode): Promise<Round> {
     const { cluster, access, signal } = request;
     const settings = settingsOf(cluster.namespace, cluster.spec);
     const pods = this.podsToQuery(cluster);
@@ -124,7 +124,7 @@ export class StorePoller {
       query: (pod, abandoned) =>
         access.missing === undefined
           ? access.driver
-              .read(access.readNode(pod, abandoned), withSignsOfLife)
+              .read(access.readNode(pod, abandoned), withLiveness)
               .then((read) => matchByAddress(read, pod.name, settings))
           : Promise.resolve({ kind: 'failed', failure: 'unauthorized', message: access.missing }),
       needs: (responses) => {

@@ -23,10 +23,7 @@ const batchSize = 16;
 /** The longest interval between two batches, in milliseconds. */
 const maxBatchInterval = 1000;
 const maxBatchSize = 20;
-/**
- * A batch starts in groups of this size, this many milliseconds apart, so that a removal never waits behind a whole
- * batch.
- */
+/** Groups of this size start this many milliseconds apart, so that a removal never waits behind a whole batch. */
 const [groupSize, groupInterval] = [8, 50];
 /** How many batches are searched for a free slot. */
 const maxSearched = 200;

@@ -66,10 +66,7 @@ function dataExpiring(before: RaftClusterStatus, after: RaftClusterStatus): read
   });
 }
 
-/**
- * Names the member of a removal. Its row is gone once the removal is verified, so the entry names the pod if the ID
- * does not.
- */
+/** Names a removal's member. Its row is gone after verification, so the entry names the pod if the ID does not. */
 function nameIn({ members = [] }: RaftClusterStatus, { member: id, pod = id }: Finished): Named {
   return { id, name: members.find((member) => member.id === id)?.name ?? pod };
 }

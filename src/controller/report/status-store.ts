@@ -25,39 +25,31 @@ interface UnconfirmedWrite {
   readonly after: RaftClusterStatus;
 }
 
+interface StatusStoreOptions {
+  readonly writer: Pick<StatusWriter, 'replace'>;
+  readonly recorder: Pick<EventRecorder, 'record'>;
+  /** Returns the cached RaftCluster. */
+  readonly known: (namespace: string, name: string) => CachedCluster | undefined;
+  /** Caches the written object, so that the next reconcile does not see an older version. */
+  readonly remember: (cluster: CachedCluster) => void;
+  readonly logs: ReconcileLogs;
+  readonly counts: RemovalCounts;
+  readonly clock: Clock;
+}
+
 const apiVersion = `${group}/${version}`;
 
 /** Writes the whole status, only if it changed, and only onto the version that it was decided on. */
 export class StatusStore {
-  readonly #writer: Pick<StatusWriter, 'replace'>;
-  readonly #recorder: Pick<EventRecorder, 'record'>;
-  readonly #known: (namespace: string, name: string) => CachedCluster | undefined;
-  readonly #remember: (cluster: CachedCluster) => void;
-  readonly #logs: ReconcileLogs;
-  readonly #counts: RemovalCounts;
+  readonly #options: StatusStoreOptions;
   readonly #pruned: PrunedFields;
   /** The last write of each RaftCluster that failed but may have been applied. */
   readonly #unconfirmed = new Map<string, UnconfirmedWrite>();
   /** The status that is being written, by RaftCluster. */
   readonly #inFlight = new Map<string, RaftClusterStatus>();
 
-  constructor(options: {
-    readonly writer: Pick<StatusWriter, 'replace'>;
-    readonly recorder: Pick<EventRecorder, 'record'>;
-    /** Returns the cached RaftCluster. */
-    readonly known: (namespace: string, name: string) => CachedCluster | undefined;
-    /** Caches the written object, so that the next reconcile does not see an older version. */
-    readonly remember: (cluster: CachedCluster) => void;
-    readonly logs: ReconcileLogs;
-    readonly counts: RemovalCounts;
-    readonly clock: Clock;
-  }) {
-    this.#writer = options.writer;
-    this.#recorder = options.recorder;
-    this.#known = options.known;
-    this.#remember = options.remember;
-    this.#logs = options.logs;
-    this.#counts = options.counts;
+  constructor(options: StatusStoreOptions) {
+    this.#options = options;
     this.#pruned = new PrunedFields(options.clock);
   }
 
@@ -75,7 +67,7 @@ export class StatusStore {
       })
       .finally(() => this.#inFlight.delete(key));
     this.#unconfirmed.delete(key);
-    this.#remember(written);
+    this.#options.remember(written);
     this.#emitEvents(cluster, cluster.status, status);
     this.#warnOfOutdatedCrd(cluster, this.#pruned.record(key, status, written.status));
     return written;
@@ -93,18 +85,15 @@ export class StatusStore {
     return rows !== undefined && !('invalid' in cluster.status) && isDeepStrictEqual(rows, cluster.status.statefulSets);
   }
 
-  /**
-   * Writes a status that changes no removal, even while a reconcile is running. That reconcile's unconfirmed write
-   * stays tracked.
-   */
+  /** Writes a status that changes no removal, even during a reconcile, whose unconfirmed write stays tracked. */
   async amend(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<void> {
-    this.#remember(await this.#replace(cluster, status, options));
+    this.#options.remember(await this.#replace(cluster, status, options));
     this.#emitEvents(cluster, cluster.status, status);
   }
 
   /** Caches a RaftCluster that was just read. */
   updateCache(cluster: CachedCluster): void {
-    this.#remember(cluster);
+    this.#options.remember(cluster);
   }
 
   async #replace(
@@ -114,8 +103,8 @@ export class StatusStore {
   ): Promise<ReportableCluster> {
     const { namespace, name, uid, resourceVersion } = before;
     const target = { apiVersion, kind, namespace, name, uid, resourceVersion };
-    const object = await this.#writer.replace(target, status, options);
-    const known = this.#known(namespace, name);
+    const object = await this.#options.writer.replace(target, status, options);
+    const known = this.#options.known(namespace, name);
     // The watch usually delivers the object before the response does.
     const isKnown = known?.uid === uid && known.resourceVersion === object.metadata.resourceVersion;
     return reportable(isKnown ? known : projectCluster(object, before));
@@ -123,7 +112,7 @@ export class StatusStore {
 
   forget(key: string): void {
     this.#unconfirmed.delete(key);
-    this.#counts.forget(key);
+    this.#options.counts.forget(key);
     this.#pruned.forget(key);
   }
 
@@ -134,8 +123,8 @@ export class StatusStore {
       `The installed CRD is older than the operator: the API server dropped ${pruned.join(', ')}. It drops newer ` +
       'spec fields too. Upgrade the CRD, then apply the RaftCluster again.';
     const regarding = { apiVersion, kind, namespace, name, uid };
-    this.#recorder.record({ type: 'Warning', reason, action: 'Observe', note, regarding });
-    this.#logs.of(keyOf({ namespace, name })).warn({ reason }, note);
+    this.#options.recorder.record({ type: 'Warning', reason, action: 'Observe', note, regarding });
+    this.#options.logs.of(keyOf({ namespace, name })).warn({ reason }, note);
   }
 
   /** Reports a finished removal exactly once, even if the response to its write was lost. */
@@ -150,10 +139,10 @@ export class StatusStore {
   #emitEvents(cluster: CachedCluster, before: RaftClusterStatus, after: RaftClusterStatus): void {
     const { namespace, name, uid } = cluster;
     const regarding = { apiVersion, kind, namespace, name, uid };
-    for (const { result } of removalsFinishedBetween(before, after)) this.#counts.count(cluster, result);
-    const log = this.#logs.of(keyOf(cluster));
+    for (const { result } of removalsFinishedBetween(before, after)) this.#options.counts.count(cluster, result);
+    const log = this.#options.logs.of(keyOf(cluster));
     for (const { about, ...event } of statusEventsBetween(before, after)) {
-      this.#recorder.record({ ...event, regarding });
+      this.#options.recorder.record({ ...event, regarding });
       const fields = { reason: event.reason, ...about, cluster: summaryOf(after) };
       if (event.type === 'Warning') log.warn(fields, event.note);
       else log.info(fields, event.note);
