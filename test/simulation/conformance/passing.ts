@@ -1,66 +1,66 @@
-/** Something that one side may show and the other pass over, since it lasts only as long as something else takes. */
+/** A transient state, which one backend may show and the other may skip. */
 export interface Passing {
-  /** Of which threads. */
+  /** Matches thread names. */
   readonly of: RegExp;
   readonly state: RegExp;
   readonly why: string;
 }
 
-/** What lasts for longer has to be on both sides, listed here or not. Milliseconds: half of a poll interval. */
+/** A state that lasts longer must occur on both backends, listed here or not. Half a poll interval, in milliseconds. */
 export const passes = 5_000;
 
-/** All of them. How a thing began and how it ended always counts. */
+/** The first and last state of a thread always count. */
 export const passing: readonly Passing[] = [
   {
     of: /^(member|condition Ready|condition Reconciling)/,
     state: /(SetNotObserved|PodPresent|PodTerminating)$/,
-    why: 'The StatefulSet controller and the kubelet are as fast as they are: a pass may find their work done.',
+    why: 'The StatefulSet controller and the kubelet may finish before the next reconcile.',
   },
   {
     of: /^set /,
     state: /^wants \d+, has \d+$/,
-    why: 'The StatefulSet controller counts once for all pods that come or go between two of its passes.',
+    why: 'The StatefulSet controller reports one count for all pods that change between two of its syncs.',
   },
   {
     of: /^(member|condition Ready|condition Reconciling)/,
     state: /(Settling|Queued)$/,
-    why: 'A member settles for 10 s. For less only where it leaves by itself meanwhile, or waits for its turn.',
+    why: 'The removal delay is 10 s. These states are shorter only if the member leaves meanwhile, or is briefly queued.',
   },
   {
     of: /^condition (Ready|MembersInSync)$/,
     state: /^False RemovingVoter$/,
-    why: 'Between a DELETE and its proof there is a status of its own only if the first read is too early.',
+    why: 'A status is written between a DELETE and its verification only if the first read is too early.',
   },
   {
     of: /^removal$/,
     state: /^none$/,
-    why: 'The next removal is recorded with the end of the one before, or a pass later.',
+    why: 'The next removal is recorded when the previous one ends, or one reconcile later.',
   },
   {
     of: /^(condition|member|leader$)/,
     state: /ViewsDisagree$|^unknown$/,
-    why: 'A round that meets the nodes while an entry is on its way to them proves no leader; the next one is soon.',
+    why: 'A poll during the replication of an entry verifies no leader. The next poll follows soon.',
   },
   {
     of: /^condition/,
     state: /(AdminUnreachable|NoLeader)$/,
-    why: 'A process that starts does not answer yet, an election takes a second or two, and a round may fall in between.',
+    why: 'A poll may fall into the start of a process, or into an election of one or two seconds.',
   },
   {
     of: /^(absentee|condition (Ready|MembersInSync)$)/,
     state: /^(NotAsked|Unreachable|Joining|not listed|False MemberMissing)$/,
-    why: 'A pod that restarts is asked before it listens, before it has joined, or after.',
+    why: 'A restarting pod may be queried before it listens, before it has joined, or afterwards.',
   },
   {
     of: /^(voters$|advice |condition ScaleDownSafe$)/,
     state:
       /^(\d+ voters, \d+ live, tolerance -?\d+|not known|\d+, safe down to \d+|False NoMargin|True ScaleDownPossible)$/,
-    why: 'Numbers of the last round, and what follows from them: pods that come or go at one time are met one by one.',
+    why: 'These counts come from the last poll, which sees simultaneous pod changes one by one.',
   },
   {
     of: /^reads /,
     state: /\/files /,
-    why: 'What the token may do is asked again when the leader is another pod.',
+    why: 'The token’s permissions are checked again after a leader change.',
   },
 ];
 
