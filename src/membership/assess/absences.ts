@@ -12,10 +12,7 @@ import { isGone, ordinalKey } from '../state/absence-timers.ts';
 import type { Absence, AbsenceTimers } from '../state/absence-timers.ts';
 import { decommissionedPod, memberTarget, targetOf } from '../state/target.ts';
 
-/**
- * The members to observe: current ones, those in the status, IDs in the leader's other records, and decommissioned
- * ones.
- */
+/** The members to observe: current ones, those in the status or the leader's records, and decommissioned ones. */
 export function membersOfInterest(
   facts: Pick<Facts, 'cluster'>,
   settings: Settings,

@@ -26,10 +26,7 @@ export interface Absentee {
 }
 
 /** `members` holds the names in the configuration, or the last known ones if no configuration was read. */
-export function absenteesIn(
-  context: Pick<Context, 'facts' | 'settings' | 'raft' | 'state' | 'traits'>,
-  members: ReadonlySet<string>,
-): readonly Absentee[] {
+export function absenteesIn(context: Context, members: ReadonlySet<string>): readonly Absentee[] {
   const { facts, settings, raft } = context;
   const next = leavingPod(facts, settings);
   const absentees: Absentee[] = [];
@@ -70,11 +67,7 @@ function whyAbsent(name: string, reading: Reading | undefined): Found {
 }
 
 /** A desired pod that does not respond may be unable to start. One that responds may be running on a removed member's data. */
-function withAdvice(
-  found: Found,
-  podOrdinal: PodOrdinal,
-  context: Pick<Context, 'facts' | 'settings' | 'raft' | 'state' | 'traits'>,
-): Found {
+function withAdvice(found: Found, podOrdinal: PodOrdinal, context: Context): Found {
   const pod = podName(podOrdinal.set, podOrdinal.ordinal);
   const isSilent = found.why === 'Unreachable' || found.why === 'NotAsked';
   if (!isSilent && !(found.why === 'Joining' && isLeftOut(context.raft.newest.get(pod)))) return found;

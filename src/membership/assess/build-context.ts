@@ -52,8 +52,9 @@ export function buildContext(
     now.monotonic,
   );
   const absentSince = Math.max(...Array.from(absenceTimers.values(), ({ since }) => since));
-  const isHeard = absenceTimers.size > 0 && leader !== undefined && (heartbeatInterval !== null || countsBytes(leader));
-  const heartbeats = isHeard
+  const isSampled =
+    absenceTimers.size > 0 && leader !== undefined && (heartbeatInterval !== null || countsBytes(leader));
+  const heartbeats = isSampled
     ? recordHeartbeats(before.heartbeats, leader, heartbeatInterval ?? longestSilence / 2, absentSince)
     : before.heartbeats;
   const memory: Memory = {

@@ -21,10 +21,7 @@ export function liveMembers({
   return new Set(configuration.map(({ id }) => id).filter((id) => responding.has(id)));
 }
 
-/**
- * Lists the members that are not live, with the cause, since their pods may be Ready. For a member that is expected
- * back, it adds the time.
- */
+/** Lists the members that are not live and why, since their pods may be Ready. Adds a time if one should return. */
 export function notLive(assessments: readonly Assessment[], context: Context): string {
   const { configuration } = context.raft;
   const named = assessments.flatMap(({ target, suffrage, since }) => {
@@ -36,10 +33,7 @@ export function notLive(assessments: readonly Assessment[], context: Context): s
   return named.length > 0 ? ` Not live: ${named.toSorted().join(', ')}.` : '';
 }
 
-/**
- * Whether a StatefulSet of the spec desires the member's pod. Members of other StatefulSets cannot be queried, and may
- * be healthy.
- */
+/** Whether the spec's StatefulSets desire the member's pod. Other members cannot be queried, and may be healthy. */
 export function isExpectedBack(
   { podOrdinal }: Target,
   { facts, settings }: Pick<Context, 'facts' | 'settings'>,

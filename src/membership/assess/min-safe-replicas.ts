@@ -18,9 +18,7 @@ interface Margin {
   readonly live: ReadonlySet<string>;
   /** Desired pods that are not members yet. Each adds a voter when it joins. */
   readonly joining: number;
-  /**
-   * The last pod of a StatefulSet, if its member was removed first. Deleting it costs no vote, and it will not join.
-   */
+  /** The last pod, if its member was removed first. Deleting it costs no vote, and it will not join. */
   readonly leaving?: string | undefined;
   /** Pods that rolling updates may have down at any moment, across all StatefulSets. */
   readonly rolling: number;

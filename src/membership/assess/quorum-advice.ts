@@ -54,9 +54,7 @@ export function quorumLostAdvice(facts: Facts, settings: Settings, raft: RaftSta
   );
 }
 
-/**
- * Advice while the loss is not verified, as when empty pods crash-loop. Undefined unless the volumes rule out a quorum.
- */
+/** Advice for an unverified loss, as when empty pods crash-loop. Undefined unless the volumes rule out a quorum. */
 export function dataLossAdvice(facts: Facts, settings: Settings, raft: RaftState): string | undefined {
   const present = leaderlessVoters(facts, settings, raft);
   return present.voters.length > 0 ? dataLoss(votersOf(present, facts, settings), present.quorum) : undefined;

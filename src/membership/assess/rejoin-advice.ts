@@ -143,10 +143,7 @@ function isAddedByOperator({ name }: SetFacts, { size }: Inputs['settings']): bo
 
 type TemplateInputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits'>;
 
-/**
- * Why this pod could not join with an empty volume, and what to change in the pod template. Undefined if no problem is
- * known.
- */
+/** Why this pod could not join with an empty volume, if known, and what to change in the pod template. */
 export function templateProblem(set: SetFacts, ordinal: number, context: TemplateInputs): string | undefined {
   const { startup } = set;
   const { joining } = context.traits;

@@ -19,10 +19,7 @@ export interface DisksOfInterest {
   readonly volumes: readonly Volume[];
 }
 
-/**
- * The disks of members whose pods the status does not know yet, and the volumes that may be lost. Empty in a steady
- * state.
- */
+/** The disks of members in new pods, and the volumes that may be lost. Empty in a steady state. */
 export function disksOfInterest(
   facts: Facts,
   settings: Settings,
@@ -79,10 +76,7 @@ function knownDisk(id: string, { cluster }: Facts): RememberedDisk | undefined {
 
 export const oldDataGuide = 'docs/guides/old-data.md';
 
-/**
- * The PVCs to read: those of removed members whose pods are desired again, or are the next to be created. Empty in a
- * steady state.
- */
+/** The PVCs of removed members whose pods are desired again, or are created next. Empty in a steady state. */
 export function pvcsOfInterest(
   { cluster, sets }: Pick<Facts, 'cluster' | 'sets'>,
   { size, statefulSets }: Pick<Settings, 'size' | 'statefulSets'>,

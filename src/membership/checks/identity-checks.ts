@@ -9,10 +9,7 @@ import type { Settings, MemberSet } from '../model/settings.ts';
 import type { Target } from '../state/target.ts';
 import { labelOf } from '../../api/text.ts';
 
-/**
- * Passes if the member's name maps to exactly one ordinal, its address agrees, and a pod of the StatefulSet has
- * confirmed the ID template.
- */
+/** Passes if the member's name maps to one ordinal, its address agrees, and a pod has confirmed the ID template. */
 export function identity(target: Target, context: Context): Refusal | undefined {
   const { name, decommission } = target;
   const { settings } = context;
@@ -52,9 +49,7 @@ export const decommissionSpent = refuse(
     'the member is gone again.',
 );
 
-/**
- * Even `spec.decommission` does not help, because it would not say which of the pods must be scaled away and deleted.
- */
+/** Even `spec.decommission` does not help: it would not say which pod must be scaled away and deleted. */
 function ambiguous(target: Target, podOrdinals: readonly PodOrdinal[]): Refusal {
   const pods = podOrdinals.map(({ set, ordinal }) => podName(set, ordinal)).join(' and ');
   return refuse(
@@ -105,10 +100,7 @@ export function soleOwner(_: Target, { facts, settings }: Context): Refusal | un
   return conflict === undefined ? undefined : refuse('Blocked', 'TargetConflict', conflict);
 }
 
-/**
- * Describes the older RaftCluster that lists a StatefulSet of this one, if any. At equal age, the smaller name counts
- * as older.
- */
+/** Describes an older RaftCluster that lists a StatefulSet of this one. At equal age, the smaller name is older. */
 export function conflictIn({ cluster, otherClusters }: Facts, { statefulSets }: Settings): string | undefined {
   if (otherClusters.length === 0) return undefined;
   const [oldest] = otherClusters

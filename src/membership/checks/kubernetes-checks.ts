@@ -65,10 +65,7 @@ export function unprotected(
   return refuse('Blocked', 'Protected', message);
 }
 
-/**
- * Passes once the StatefulSet controller has observed the latest spec, so that it creates no more pods for an older
- * one.
- */
+/** Passes once the StatefulSet controller has observed the latest spec, and creates no more pods for an older one. */
 export function specObserved({ podOrdinal }: Target, { facts }: Pick<Context, 'facts'>): Refusal | undefined {
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
   if (set === undefined || set === 'absent' || set.observedGeneration >= set.generation) return undefined;
@@ -112,10 +109,7 @@ export function notHibernating(_: Target, { facts, settings }: Context): Refusal
 /** The delay if the operator's own step deleted the pod. It leaves time to revert `spec.replicas`. Milliseconds. */
 const plannedDelay = 5000;
 
-/**
- * Passes once the pod has been out of range and absent for the removal delay, across at least two observations
- * (`AbsenceTimer`).
- */
+/** Passes once the pod has been out of range and absent for the removal delay, across at least two observations. */
 export function delayElapsed(target: Target, context: Context): Refusal | undefined {
   const { memory, settings, raft, now } = context;
   const absenceTimer = memory.absenceTimers.get(target.absenceKey);

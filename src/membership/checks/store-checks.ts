@@ -76,10 +76,7 @@ export const cannotRemoveMessages = {
   }: StoreTraits) => lacksRemoval,
 } as const;
 
-/**
- * Passes if a quorum of live voters follows a leader (see `clusterState`) that is not terminating and would accept the
- * request.
- */
+/** Passes if `clusterState` has a verified leader that is not terminating and would accept the request. */
 export function leaderAccepts(_: Target, { state, facts, traits }: Context): Refusal | undefined {
   const { leader, problem } = state;
   if (problem) return refuse('Blocked', problem.reason, problem.message);
@@ -96,10 +93,7 @@ export function leaderAccepts(_: Target, { state, facts, traits }: Context): Ref
   return undefined;
 }
 
-/**
- * Passes if the leader's configuration is committed and no node contradicts it. Being live already implies that a voter
- * shows it.
- */
+/** Passes if the configuration is committed and no node contradicts it. Live voters show it by definition. */
 export function viewsAgree(_: Target, { state: { disagreement } }: Context): Refusal | undefined {
   return disagreement && refuse('Blocked', disagreement.reason, disagreement.message);
 }

@@ -85,10 +85,7 @@ interface LearnerChange extends LeaderRequest {
 /** An action that is sent to the store's leader. */
 export interface LeaderRequest {
   readonly leader: { readonly pod: string; readonly podUid: string; readonly memberId: string };
-  /**
-   * The scaling step that this action is part of. A dry run of it must pass first, which also verifies the permission
-   * to scale.
-   */
+  /** The scaling step that this action is part of. Its dry run must pass first, which verifies the permission. */
   readonly preflight?: Replicas | undefined;
 }
 

@@ -54,6 +54,12 @@ export function podOrdinalOf(name: string, settings: Settings): PodOrdinal | und
   return podOrdinals.length === 1 ? podOrdinals[0] : undefined;
 }
 
+/** The pod to which a member's name maps, whether or not it exists. */
+export function podOfMember(name: string, settings: Settings): string | undefined {
+  const found = podOrdinalOf(name, settings);
+  return found && podName(found.set, found.ordinal);
+}
+
 /**
  * The ordinals to which a decommissioned member's name may refer. If none is in the spec's StatefulSets, the templates
  * are matched against any StatefulSet name, which may be outside the spec and need not exist.

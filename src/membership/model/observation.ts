@@ -29,10 +29,7 @@ export interface Facts {
   readonly otherClusters: readonly OtherCluster[];
   /** The StatefulSets of `setsOfInterest`, by name. A missing entry means unknown. */
   readonly sets: ReadonlyMap<string, SetFacts | 'absent'>;
-  /**
-   * The pods of those StatefulSets and of `podsOfInterest`, by name. `absent` means a 404, and a missing entry means
-   * unknown.
-   */
+  /** Their pods and those of `podsOfInterest`, by name. `absent` means a 404, and a missing entry means unknown. */
   readonly pods: ReadonlyMap<string, PodFacts | 'absent'>;
   /** The responses of one poll, in the order in which they arrived. */
   readonly readings: readonly Reading[];
@@ -171,9 +168,7 @@ export interface PodFacts {
   readonly ready?: boolean;
   /** A container has restarted repeatedly and exited soon each time. No removal depends on it. */
   readonly crashLooping?: boolean;
-  /**
-   * By the kubelet's report, no container is running, or not those that declare these ports. No removal depends on it.
-   */
+  /** The kubelet reports that no container runs, or not those that declare these ports. No removal depends on it. */
   readonly stopped?: 'all' | readonly number[];
 }
 
@@ -191,9 +186,7 @@ export interface StoreTraits extends Partial<StoreCapabilities> {
   readonly data: DataLocation;
   /** The permission that removals need. Completes "Grant them …". */
   readonly removalRight: string;
-  /**
-   * Why it may lack an endpoint to remove members, and the remedy, as a sentence. The default blames an old version.
-   */
+  /** Why it may lack an endpoint to remove members, and the remedy. The default blames an old version. */
   readonly lacksRemoval?: string;
   /** The command with which a user removes a member. Only for messages: no check depends on it. */
   readonly removeCommand?: (id: string) => string;
@@ -243,9 +236,7 @@ export function podName(set: string, ordinal: number): string {
 export type Startup =
   /** It starts a new cluster. With `only`, a pod that is not listed may still join. */
   | { readonly kind: 'bootstraps'; readonly only?: readonly string[] }
-  /**
-   * It joins once it has been added, if `peers` are exactly the members. `peers` is absent if the list cannot be read.
-   */
+  /** It joins once it has been added, if `peers` are exactly the members. An unreadable list is absent. */
   | { readonly kind: 'joinsFixedPeers'; readonly peers?: readonly string[] }
   /** Its start script adds its member. */
   | { readonly kind: 'addsItself' }
@@ -267,10 +258,7 @@ interface JoinAdvice {
   readonly promote: (id: string) => string;
 }
 
-/**
- * One instant on two clocks, in milliseconds: `monotonic` for decisions, and `wall` for the hourly limit and for
- * display.
- */
+/** One instant in milliseconds: `monotonic` for decisions, and `wall` for the hourly limit and for display. */
 export interface Moment {
   readonly monotonic: number;
   readonly wall: number;

@@ -91,10 +91,7 @@ function scopeOf(address: string, settings: Settings): Scope {
   return { namespace: labels[svc - 1], clusterDomain: labels.slice(svc + 1).join('.') || undefined };
 }
 
-/**
- * The peer URL for a pod's new member, derived from the other members of its StatefulSet. Undefined if they follow no
- * single pattern.
- */
+/** The peer URL for a pod's new member, if the other members of its StatefulSet follow a single pattern. */
 export function peerUrlOf(
   pod: string,
   set: string,

@@ -70,10 +70,7 @@ export function scaleDownDeadlock({
   );
 }
 
-/**
- * A step down gives up a live voter only after every pod that stays has become one. Any other pod is deleted first if
- * possible.
- */
+/** A live voter is removed only once every remaining pod is one. Any other pod is deleted first if possible. */
 function isNeededFirst(scaling: ScalingContext): boolean {
   const { set, desired, assessments } = scaling;
   const last = lastMember(scaling);

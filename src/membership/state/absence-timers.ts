@@ -33,10 +33,7 @@ export function idKey(id: string): string {
   return `id:${id}`;
 }
 
-/**
- * The key for a member that lost its disk. It includes the pod's current volumes, so restoring the old ones resets the
- * timer.
- */
+/** The key for a lost disk. It includes the pod's current volumes, so restoring the old ones resets the timer. */
 export function diskKey(id: string, disk: PodDisk | UnknownDisk | undefined): string {
   const volumes = disk && 'volumes' in disk ? disk.volumes : [];
   return `disk:${id}/${volumes.map(({ uid }) => uid).join()}`;
@@ -80,9 +77,7 @@ function isNextOf(before: SetFacts, after: SetFacts): boolean {
   return after.generation === before.generation || after.generation === before.generation + 1;
 }
 
-/**
- * Stops a pod's timer. Called for a watch event that shows the pod in any phase, and when a learner is added for it.
- */
+/** Stops a pod's timer, when a watch event shows the pod in any phase or a learner is added for it. */
 export function afterPodEvent(absenceTimers: AbsenceTimers, { name }: Pick<PodFacts, 'name'>): AbsenceTimers {
   return keep(absenceTimers, ({ pod }) => pod !== name);
 }

@@ -12,10 +12,7 @@ export interface AcceptedStatefulSet {
   readonly confirmedMemberId: string | undefined;
 }
 
-/**
- * Accepts a recreated StatefulSet only once all its pods are live members, and records whether a pod has confirmed its
- * template.
- */
+/** Accepts a recreated StatefulSet only once all its pods are live members, and records a confirmed template. */
 export function acceptStatefulSet(
   memberSet: MemberSet,
   facts: Facts,

@@ -56,9 +56,7 @@ export function countsBytes({ view: { records } }: PodView): boolean {
 export type SignOfLife =
   | { readonly kind: 'notSeen' }
   | { readonly kind: 'seen'; readonly recheckAt: number }
-  /**
-   * No sample from this leader since the absence began is old enough. `at` is when the oldest will be, if there is one.
-   */
+  /** No sample from this leader and absence is old enough. `at` is when the oldest will be, if there is one. */
   | { readonly kind: 'notYetKnown'; readonly at: number | undefined }
   | { readonly kind: 'unsupported' };
 

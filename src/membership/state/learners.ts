@@ -1,8 +1,7 @@
 import type { Context } from './context.ts';
-import { podOrdinalOf } from '../model/identity.ts';
+import { podOfMember } from '../model/identity.ts';
 import type { Memory } from './memory.ts';
 import { fenceWindow } from './verify-removal.ts';
-import { podName } from '../model/observation.ts';
 import type { ScalingRecord } from '../model/records.ts';
 
 /**
@@ -38,9 +37,7 @@ function isDone(
   { settings, raft, state }: Pick<Context, 'settings' | 'raft' | 'state'>,
 ): boolean {
   if (!state.learnerLeader) return false;
-  return raft.configuration.some(({ id, name, suffrage }) => {
-    if (member !== undefined) return id === member && suffrage === 'Voter';
-    const podOrdinal = podOrdinalOf(name, settings);
-    return podOrdinal !== undefined && podName(podOrdinal.set, podOrdinal.ordinal) === pod;
-  });
+  return raft.configuration.some(({ id, name, suffrage }) =>
+    member === undefined ? podOfMember(name, settings) === pod : id === member && suffrage === 'Voter',
+  );
 }

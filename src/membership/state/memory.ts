@@ -26,10 +26,7 @@ export interface Memory {
   readonly refusedStep?:
     | { readonly message: string; readonly to: number; readonly until: number; readonly isLasting?: boolean }
     | undefined;
-  /**
-   * The last request to add or promote a learner, and when it can no longer take effect. `isOver` is set once that is
-   * known.
-   */
+  /** The last request to add or promote a learner, and when it expires. `isOver` if it can no longer take effect. */
   readonly learnerChange?: { readonly startedAt: string; readonly until: number; readonly isOver: boolean } | undefined;
   /** When this process first saw each learner that has never run, by ID. */
   readonly unstartedLearners: ReadonlyMap<string, number>;
@@ -56,10 +53,7 @@ interface RefusedRequest {
   readonly until: number;
 }
 
-/**
- * The removal that a cached observation would suggest at `at`, in monotonic milliseconds, if only time passes until
- * then.
- */
+/** The removal that a cached observation would suggest at `at`, if only time passes until then. */
 export interface PredictedRemoval {
   readonly intent: Intent;
   readonly at: number;
@@ -73,10 +67,7 @@ export interface Unsettled {
   readonly since: number;
 }
 
-/**
- * `quiet` is how long nothing may be sent, in milliseconds. A RaftCluster without a status may have a predecessor's
- * request in flight.
- */
+/** Nothing is sent for `quiet` milliseconds, because an earlier operator process may have a request in flight. */
 export function newMemory(uid: string, now: number, quiet: number): Memory {
   return {
     uid,

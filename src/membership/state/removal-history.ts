@@ -7,10 +7,7 @@ import { describeCommit, finishRemoval } from './verify-removal.ts';
 /** The window of the hourly limit. Milliseconds. */
 export const hour = 3_600_000;
 
-/**
- * When a removal was sent, by wall time, if that was within the last hour. A future time counts, and an unreadable one
- * counts as now.
- */
+/** When a removal was sent, if within the last hour. A future time counts, and an unreadable one counts as now. */
 export function recentStart({ startedAt }: Pick<FinishedRemoval, 'startedAt'>, wall: number): number | undefined {
   const at = parseTime(startedAt) ?? wall;
   return at > wall - hour ? at : undefined;

@@ -77,10 +77,7 @@ function formerDiskOf(
   return disk && typeof pod === 'object' && pod.uid !== disk.podUid && !responds ? disk : undefined;
 }
 
-/**
- * The pod of a decommissioned member: the one that a template gives, or else the one with the member's name, if that is
- * a valid pod name.
- */
+/** A decommissioned member's pod: the one that a template gives, or else the one with the member's name. */
 export function decommissionedPod(name: string, settings: Settings): string | undefined {
   const [podOrdinal] = candidateOrdinalsOf(name, settings);
   if (podOrdinal) return podName(podOrdinal.set, podOrdinal.ordinal);

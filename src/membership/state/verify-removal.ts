@@ -2,8 +2,7 @@ import { clipped } from '../../api/limits.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import type { Memory } from './memory.ts';
 import type { InFlight, RemovalAttempt, RemovalProgress } from './removal-progress.ts';
-import { knownMembers, nameOf, podOrdinalOf } from '../model/identity.ts';
-import { podName } from '../model/observation.ts';
+import { knownMembers, nameOf, podOfMember } from '../model/identity.ts';
 import type { StoreTraits } from '../model/observation.ts';
 import type { Context } from './context.ts';
 import type { Settings } from '../model/settings.ts';
@@ -36,10 +35,7 @@ export function removalProgressOf(context: Inputs, memory: Memory): RemovalProgr
   return record.phase === 'CleaningUp' ? progressOfCleanUp(context, inFlight) : progressOfRemoval(context, inFlight);
 }
 
-/**
- * Until when nothing may be sent because of another process's record. That process may still act, even if the record
- * disappears.
- */
+/** Until when another process's record blocks requests. That process may act even if the record disappears. */
 export function quietAfter(removalProgress: RemovalProgress): number {
   return removalProgress.kind === 'inFlight' && removalProgress.attempt.sentAt === undefined
     ? removalProgress.until
@@ -77,10 +73,7 @@ function mayStillAct({ now }: Inputs, { attempt, until }: InFlight): boolean {
   return !attempt.isOver && now.monotonic < until;
 }
 
-/**
- * The live voters of a verified leader are a quorum that shows its configuration, so their views need no separate
- * check.
- */
+/** A verified leader's live voters are a quorum that shows its configuration, so they need no separate check. */
 function proofOfRemoval(context: Inputs, { record, attempt }: InFlight): FinishedRemoval | undefined {
   const { configuration, voters, liveVoters } = context.raft;
   const { leader, committed } = context.state;
@@ -128,8 +121,7 @@ export function finishRemoval(
 
 /** The removed member's pod, if the store cannot restart a removed member on its old data. */
 function podLeftBehind(member: string, { facts, settings, traits }: Inputs): string | undefined {
-  const podOrdinal = podOrdinalOf(nameOf(member, knownMembers(facts, [])), settings);
-  return traits.rejoins || !podOrdinal ? undefined : podName(podOrdinal.set, podOrdinal.ordinal);
+  return traits.rejoins ? undefined : podOfMember(nameOf(member, knownMembers(facts, [])), settings);
 }
 
 function responseOf(response: string | undefined): string {
@@ -155,10 +147,7 @@ function isBehind(
   return isLess && firstPodNotLive(facts, settings, raft) !== undefined;
 }
 
-/**
- * A cleanup ends when the ID has left the leader's other records and the request is over, or else when the request
- * expires.
- */
+/** A cleanup ends when it expires, or earlier if the request is over and the ID has left the leader's records. */
 function progressOfCleanUp(context: Inputs, inFlight: InFlight): RemovalProgress {
   const { record, attempt, until } = inFlight;
   const { leader } = context.state;

@@ -8,8 +8,7 @@ import { describeVerdict } from '../assess/member-assessment.ts';
 import { liveMembers, whyNotLive } from '../assess/member-liveness.ts';
 import { disksAfter } from '../assess/storage.ts';
 import { departureId } from '../checks/data-checks.ts';
-import { knownMembers, matchesEntry, nameOf, podOrdinalOf } from '../model/identity.ts';
-import { podName } from '../model/observation.ts';
+import { knownMembers, matchesEntry, nameOf, podOfMember } from '../model/identity.ts';
 import type { Facts } from '../model/observation.ts';
 import type { FinishedRemoval } from '../model/records.ts';
 import type { Settings } from '../model/settings.ts';
@@ -57,9 +56,7 @@ export function handled({ requestedAt, status }: Facts['cluster']): Pick<RaftClu
   return lastHandledReconcileAt === undefined ? {} : { lastHandledReconcileAt };
 }
 
-/**
- * Keeps the last leader's term and pod even without a leader. They show whether the next leader has the same history.
- */
+/** Keeps the last leader's term and pod during an outage. They show whether the next leader has the same history. */
 function leadershipAfter({ state: { leader }, facts }: Context): Pick<RaftClusterStatus, 'term' | 'leaderPodUid'> {
   const { term = '0', leaderPodUid } = facts.cluster.status;
   if (leader) return leader.view.term > 0n ? { term: String(leader.view.term), leaderPodUid: leader.podUid } : {};
@@ -97,9 +94,7 @@ function counts(context: Context): RaftClusterStatus {
   };
 }
 
-/**
- * The records that the next reconcile relies on: the removal in flight, finished and pending removals, and cleanups.
- */
+/** The records that the next reconcile relies on: removals in flight, finished or pending, and cleanups. */
 export function recordsAfter(
   context: Context,
 ): Pick<RaftClusterStatus, 'removal' | 'removals' | 'pendingRemovals' | 'leftovers'> {
@@ -130,16 +125,10 @@ export function recordsAfter(
 /** Drops the pod from a removal once a new member has run in it, because its data is no longer the removed member's. */
 function withoutReusedPod(removal: FinishedRemoval, { configuration }: RaftState, settings: Settings): FinishedRemoval {
   const { pod, ...rest } = removal;
-  const isTaken = configuration.some(({ id, name, neverRan = false }) => {
-    const podOrdinal = podOrdinalOf(name, settings);
-    return (
-      !neverRan &&
-      id !== removal.member &&
-      podOrdinal !== undefined &&
-      podName(podOrdinal.set, podOrdinal.ordinal) === pod
-    );
-  });
-  return isTaken ? rest : removal;
+  const isTaken = configuration.some(
+    ({ id, name, neverRan }) => !neverRan && id !== removal.member && podOfMember(name, settings) === pod,
+  );
+  return pod !== undefined && isTaken ? rest : removal;
 }
 
 /** The fields for autoscalers and for the next scaling step. Empty unless `spec.replicas` is set. */

@@ -40,10 +40,7 @@ interface WithoutLeader {
 /** A node that still claims a lower term after so long is a second cluster, not an ex-leader. Milliseconds. */
 export const staleClaimGrace = 1000;
 
-/**
- * Verifies the leader step by step. The first step that fails says why there is none, or why it cannot be relied on
- * yet.
- */
+/** Verifies the leader step by step. The first failure says why there is none, or why it cannot be relied on yet. */
 export function clusterState(
   facts: Facts,
   settings: Settings,

@@ -45,10 +45,7 @@ export function needsQuorumRead({ lastLogIndex }: View): boolean {
   return lastLogIndex === null;
 }
 
-/**
- * Whether a leadership claim can contradict another. If the store has quorum reads, an unconfirmed claim is a former
- * leader's.
- */
+/** Whether a claim can contradict another. If the store has quorum reads, an unconfirmed one is a former leader's. */
 export function isCredibleClaim(view: View): boolean {
   return view.confirmed || !needsQuorumRead(view);
 }

@@ -3,9 +3,7 @@ import type { Reading, View } from '../model/evidence.ts';
 import { newestIndex } from './leadership.ts';
 import type { PodView } from './leadership.ts';
 
-/**
- * A member is not live if its last contact with the leader, plus the age of its response, exceeds this. Milliseconds.
- */
+/** The most that a live member's last leader contact and the age of its response may add up to. Milliseconds. */
 const contactLimit = 2000;
 
 /** Why a responding member is not live, for messages. */
@@ -82,10 +80,7 @@ function loggedBehind(
   return hadReached(newestIndex(view), queriedAt, leader, reads) ? undefined : 'needsNewerRead';
 }
 
-/**
- * Whether `index` is at least the leader's commit index in a later read. The leader cannot have committed more before
- * that.
- */
+/** Whether `index` reaches the leader's commit index in a later read, which bounds what it had committed before. */
 function hadReached(index: bigint, queriedAt: number, leader: View, reads: readonly Reading[]): boolean {
   return reads.some(
     ({ queriedAt: since, result }) =>

@@ -1,9 +1,8 @@
 import { labelOf } from '../../api/text.ts';
 import type { Reason } from '../../api/reasons.ts';
 import type { ReadFailure } from '../model/evidence.ts';
-import { knownMembers, labelIn, nameOf, namingAdvice, podOrdinalOf } from '../model/identity.ts';
+import { knownMembers, labelIn, nameOf, namingAdvice, podOfMember, podOrdinalOf } from '../model/identity.ts';
 import type { Named } from '../model/identity.ts';
-import { podName } from '../model/observation.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import type { RaftState } from './raft-state.ts';
@@ -62,10 +61,7 @@ function describeMissing({ configuration, missing, sealed, removed }: Leaderless
     .join('');
 }
 
-/**
- * Why the state of the cluster is unknown, which never counts as dead. Returns the cause that a user should check
- * first.
- */
+/** Why the cluster's state is unknown, which never counts as dead. Returns the cause to check first. */
 export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): Problem {
   const missing = missingSets(facts, settings);
   if (missing !== undefined) return missing;
@@ -103,9 +99,7 @@ function missingSets(facts: Facts, { statefulSets, namespace }: Settings): Probl
   return deleted.length > 0 ? problem('TargetMissing', `${named(deleted)} is being deleted.`) : undefined;
 }
 
-/**
- * No StatefulSet of the spec is known to desire a pod. One that is being deleted desires none, regardless of its spec.
- */
+/** No StatefulSet of the spec is known to desire a pod. One that is being deleted desires none. */
 export function isHibernating(facts: Facts, settings: Settings): boolean {
   return settings.statefulSets.every(({ set: name }) => {
     const set = facts.sets.get(name);
@@ -198,8 +192,8 @@ export function leaderlessVoters(facts: Facts, settings: Settings, raft: RaftSta
   // Such a pod cannot name its member, so it stands for the voter with its name.
   const reporting = (failure: ReadFailure) =>
     configuration.flatMap(({ id, name }) => {
-      const podOrdinal = podOrdinalOf(name, settings);
-      const result = podOrdinal && raft.newest.get(podName(podOrdinal.set, podOrdinal.ordinal))?.result;
+      const pod = podOfMember(name, settings);
+      const result = pod === undefined ? undefined : raft.newest.get(pod)?.result;
       return voters.includes(id) && result?.kind === 'failed' && result.failure === failure ? id : [];
     });
   const [sealed, removed, cutOff] = [reporting('sealed'), reporting('removed'), reporting('leaderless')];
@@ -226,8 +220,8 @@ export function lastKnownVoters(
   const configuration = knownMembers(facts, []);
   const voters = configuration.filter(({ suffrage }) => suffrage === 'Voter');
   const gone = voters.filter(({ name }) => {
-    const podOrdinal = podOrdinalOf(name, settings);
-    return podOrdinal !== undefined && facts.pods.get(podName(podOrdinal.set, podOrdinal.ordinal)) === 'absent';
+    const pod = podOfMember(name, settings);
+    return pod !== undefined && facts.pods.get(pod) === 'absent';
   });
   return {
     configuration,

@@ -18,21 +18,15 @@ export interface RaftState extends Responses {
   readonly at: number;
   /** Every leadership claim. One from a view that does not count can still contradict one that does. */
   readonly claims: Claims;
-  /**
-   * The claim with the highest term, if its view counts and is coherent. `clusterState` verifies that voters follow it.
-   */
+  /** The claim with the highest term, if it counts and is coherent. `clusterState` verifies that voters follow it. */
   readonly leader: PodView | undefined;
-  /**
-   * The leader's configuration, or else that of the responding voter with the newest log. Empty if no node shows one.
-   */
+  /** The leader's, or else that of the responding voter with the newest log. Empty if no node shows one. */
   readonly configuration: readonly Member[];
   readonly voters: readonly string[];
   readonly quorum: number;
   /** The evidence that the configuration is the leader's, and is committed. */
   readonly proof: CommitProof | undefined;
-  /**
-   * For each view that counts, by member ID: why the member is not live, or undefined if it is. Empty without a leader.
-   */
+  /** Why each responding member is not live, by ID, or undefined if it is. Empty without a leader. */
   readonly notLiveReasons: ReadonlyMap<string, NotLiveReason | undefined>;
   /** Live members of any suffrage. */
   readonly live: ReadonlySet<string>;

@@ -13,10 +13,7 @@ export interface LearnerStep extends Step {
   readonly pod: string;
 }
 
-/**
- * For a pod that the StatefulSet already has. A leader whose history is not trusted yet may need this pod to become
- * trusted.
- */
+/** For a pod that already exists. A leader whose history is not trusted yet may need this pod to become trusted. */
 export const addLearnerChecks = [
   ...permissionChecks,
   ...stabilityChecks,

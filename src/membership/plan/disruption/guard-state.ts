@@ -152,9 +152,7 @@ interface Readiness {
   readonly canTakeOver: () => boolean;
 }
 
-/**
- * Which other budget or RaftCluster covers these members, and the remedy. A budget on non-voters alone is no conflict.
- */
+/** Which other budget or RaftCluster covers these voters, and the remedy. Non-voters alone are no conflict. */
 function budgetConflict(
   { own, others }: KnownBudgets,
   members: readonly Member[],

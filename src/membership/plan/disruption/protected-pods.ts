@@ -1,8 +1,8 @@
 import { limits } from '../../../api/limits.ts';
 import { knownSet } from '../../assess/min-safe-replicas.ts';
 import type { Member } from '../../model/evidence.ts';
-import { podOrdinalOf } from '../../model/identity.ts';
-import { desiredPodsOf, inRange, podName } from '../../model/observation.ts';
+import { podOfMember } from '../../model/identity.ts';
+import { desiredPodsOf, inRange } from '../../model/observation.ts';
 import type { Facts } from '../../model/observation.ts';
 import type { Settings } from '../../model/settings.ts';
 import { ordinalIn } from '../../views/responses.ts';
@@ -45,9 +45,7 @@ export function voterPods(
 }
 
 export function podsOfMembers(members: readonly Member[], settings: Settings): readonly string[] {
-  return members
-    .flatMap(({ name }) => podOrdinalOf(name, settings) ?? [])
-    .map(({ set, ordinal }) => podName(set, ordinal));
+  return members.flatMap(({ name }) => podOfMember(name, settings) ?? []);
 }
 
 /**

@@ -106,10 +106,7 @@ function orderKept({ set }: RolloutStep, guarded: GuardContext): Wait | undefine
   return firstUnready(set, desiredPodsOf(set), guarded);
 }
 
-/**
- * A stray pod is evicted even if it is not recreated yet: while it runs, no member can be removed, which a lower pod
- * may wait for.
- */
+/** A stray pod is evicted even if it cannot be recreated yet: it blocks removals, which a lower pod may wait for. */
 function lowerPodsReady(step: RolloutStep, guarded: GuardContext): Wait | undefined {
   if (isStray(step, guarded)) return undefined;
   const { set, pod } = step;

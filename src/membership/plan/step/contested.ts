@@ -23,9 +23,7 @@ export function withRelease(
   return isRequested || hasWritten ? rest : record;
 }
 
-/**
- * Warns that a tool may restore its own smaller size in one step, which would break quorum while no guard prevents it.
- */
+/** Warns that a tool may restore its own smaller size in one step, which would break quorum without the guard. */
 export function contestOf(
   set: SetFacts,
   { released }: ScalingRecord,

@@ -45,9 +45,7 @@ export function continueRecord(
   return ours(withRelease(found, set));
 }
 
-/**
- * The record without `stopsAt`, which is computed again, and without a learner change that can no longer take effect.
- */
+/** The record without `stopsAt`, which is recomputed, and without a learner change that is over. */
 function current(stored: ScalingRecord, { memory }: Pick<Context, 'memory'>): ScalingRecord {
   const { admission, stopsAt: _, ...record } = stored;
   return admission && memory.learnerChange?.isOver === false ? { ...record, admission } : record;

@@ -72,9 +72,9 @@ export const absenceTimerDefects: readonly Defect[] = [
       },
       {
         file: kubernetesChecks,
-        find: '/**\n * Passes once the pod has been out of range and absent for the removal delay, across at least two observations\n * (`AbsenceTimer`).\n */',
+        find: '/** Passes once the pod has been out of range and absent for the removal delay, across at least two observations. */',
         replace:
-          'const wallTimes = new Map<string, number>();\n\n/**\n * Passes once the pod has been out of range and absent for the removal delay, across at least two observations\n * (`AbsenceTimer`).\n */',
+          'const wallTimes = new Map<string, number>();\n\n/** Passes once the pod has been out of range and absent for the removal delay, across at least two observations. */',
       },
     ],
     likely: '44b',
