@@ -6,30 +6,9 @@ import { expect, test } from '@jest/globals';
 import { reasonTexts } from '../../src/api/reasons.ts';
 import { helpText } from '../../src/options.ts';
 import { metricCatalogue } from '../../src/telemetry/metric-catalogue.ts';
+import { avoidedIn } from './vocabulary.ts';
 
 const root = join(import.meta.dirname, '../..');
-
-/** Words that Kubernetes users would have to translate, each with the term to write instead. */
-const replacements: Readonly<Record<string, string>> = {
-  'gone for good': 'dead, or permanently gone',
-  'settling delay': 'removal delay',
-  'is wanted': 'is desired',
-  'is no member': 'is not a member',
-  'calls itself': 'reports the ID',
-  proven: 'verified',
-  afresh: 'uncached',
-  anew: 'again',
-  clause: 'safety check',
-  nobody: 'the actual subject',
-  somebody: 'another client, or you',
-  'a person': 'you',
-};
-
-function avoidedIn(text: string): readonly string[] {
-  return Object.entries(replacements)
-    .filter(([words]) => new RegExp(`\\b${words.replaceAll(' ', '[\\s#]+')}\\b`, 'i').test(text))
-    .map(([words, better]) => `"${words}": write ${better}`);
-}
 
 function read(pattern: string): string {
   return globSync(pattern, { cwd: root })
@@ -52,5 +31,5 @@ test.each([
 });
 
 test('an avoided phrase is found across the lines of a comment', () => {
-  expect(avoidedIn('# Gone for\n  # good')).toEqual(['"gone for good": write dead, or permanently gone']);
+  expect(avoidedIn('# Gone for\n  # good')).toEqual(['"Gone for good": write dead, or permanently gone']);
 });
