@@ -13,7 +13,7 @@ test.each(rules)('$alert has a runbook that names it', ({ alert, annotations: { 
   expect(read(runbook)).toContain(`\nAlert: \`${alert}\`\n`);
 });
 
-test('every runbook is that of an alert or a recovery that one leads to, and in the list of runbooks', () => {
+test('every runbook belongs to an alert or to a recovery that one links to, and is in the list of runbooks', () => {
   const isRecovery = (name: string) =>
     name.startsWith('recover-') &&
     ['README.md', 'quorum-lost.md'].every((page) => read(`docs/runbooks/${page}`).includes(`(${name})`));
@@ -26,7 +26,7 @@ test('every runbook is that of an alert or a recovery that one leads to, and in 
   expect(listed).toHaveLength(expected.length);
 });
 
-test.each(rules)('$alert asks for metrics and labels that are served', ({ expr, annotations }) => {
+test.each(rules)('$alert queries metrics and labels that are served', ({ expr, annotations }) => {
   const asked = [
     ...`${expr} ${annotations.description}`.matchAll(/\b([a-z]+(?:_[a-z]+)+)\b(?:\{([^}]*)\})?(?!\()/g),
   ].filter(([, name = '']) => /^(raftcluster|controller_runtime|leader_election|workqueue)_/.test(name));
@@ -39,7 +39,7 @@ test.each(rules)('$alert asks for metrics and labels that are served', ({ expr, 
 });
 
 test.each(rules)(
-  '$alert says what is so in a line, and what to look at',
+  '$alert has a one-line summary, and says what to inspect',
   ({ annotations: { summary, description } }) => {
     expect(summary).toMatch(/\.$/);
     expect(summary).not.toContain('\n');

@@ -19,7 +19,7 @@ const dashboard = grafanaDashboard() as {
   readonly templating: { readonly list: readonly { readonly name: string }[] };
 };
 
-test.each(queries)('$title asks for metrics and labels that are served: $expr', ({ expr }) => {
+test.each(queries)('$title queries metrics and labels that are served: $expr', ({ expr }) => {
   const asked = [...expr.matchAll(/\b([a-z]+(?:_[a-z]+)+)(?:\{([^}]*)\})?(?=[\s)[{]|$)/g)]
     .map(([, name = '', matchers = '']) => ({ name: name.replace(/_(bucket|count|sum)$/, ''), matchers }))
     .filter(({ name }) => !/^(histogram_quantile|on|by)$/.test(name));
@@ -51,7 +51,7 @@ test('ids and titles are unique', () => {
   expect(new Set(titles).size).toBe(titles.length);
 });
 
-test('every panel and query asks the Prometheus that the user chooses', () => {
+test('every panel and query uses the selected data source', () => {
   expect(dashboard.templating.list.map(({ name }) => name)).toEqual(['datasource', 'namespace', 'name']);
   const asking = dashboard.panels.filter(({ type }) => type !== 'row');
   expect(asking).toHaveLength(panels.length);
@@ -62,7 +62,7 @@ test('every panel and query asks the Prometheus that the user chooses', () => {
   expect(new Set(sources.map((source) => source?.uid))).toEqual(new Set(['${datasource}']));
 });
 
-test('every metric of RaftClusters is asked for of those that the user chooses', () => {
+test('every RaftCluster metric is filtered by the selected RaftClusters', () => {
   const selectors = queries.flatMap(({ expr }) => [...expr.matchAll(/raftcluster_(?!admin|watch)\w+(\{[^}]*\})?/g)]);
   expect(selectors.length).toBeGreaterThan(10);
   for (const [, matchers] of selectors) expect(matchers).toMatch(/^\{namespace=~"\$namespace",name=~"\$name"/);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 const root = join(import.meta.dirname, '..', '..');
 
-test('docs/development/architecture.md says of every folder of src what it is, and what it may import', () => {
+test('the architecture page describes every folder of src', () => {
   const page = readFileSync(join(root, 'docs', 'development', 'architecture.md'), 'utf8');
   const told = [...page.matchAll(/^\| `src\/(\w+)` +\|/gm)].map(([, folder = '']) => folder);
   const folders = readdirSync(join(root, 'src'), { withFileTypes: true }).filter((entry) => entry.isDirectory());

@@ -12,7 +12,7 @@ const cited = [
   { page: 'test/stores/arc/arc-admin-api.md', by: /(?:arc-admin-api §|\bsection: ')([\d.]*\d)/g },
 ];
 
-test.each(cited)('every section of $page that a comment cites is there', ({ page, by }) => {
+test.each(cited)('every section of $page that a comment cites exists', ({ page, by }) => {
   const sections = sectionsOf(readFileSync(join(root, page), 'utf8'));
   const citations = sources.flatMap((file) =>
     [

@@ -42,7 +42,7 @@ test.each([
   expect(deletingCommandsIn(text)).toEqual(commands);
 });
 
-test('a runbook whose recovery can lose writes says so, and asks for a backup first', () => {
+test('a runbook whose recovery can lose writes says so, and requires a backup first', () => {
   const lossy = find('docs/runbooks/*.md').filter((page) =>
     /force-new-cluster|peers\.json|^# Split brain/m.test(read(page)),
   );

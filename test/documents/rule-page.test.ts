@@ -15,24 +15,24 @@ test('docs/development/safety-rules.md has the checks of removal-checks.ts, in t
   expect(clausesOfPage().map(({ name }) => name)).toEqual(removalChecks.map(([name]) => name));
 });
 
-describe.each(removalChecks.map(([clause]) => clause))('what docs/development/safety-rules.md says of %s', (clause) => {
+describe.each(removalChecks.map(([clause]) => clause))('the entry in safety-rules.md for %s', (clause) => {
   const text = clausesOfPage().find(({ name }) => name === clause);
 
   test('names every outcome that its rows have, and no other', () => {
     expect(text?.outcomes.toSorted()).toEqual([...refusals(clause)].toSorted());
   });
 
-  test('names the story that fails when the clause is dropped (make planted)', () => {
+  test('names the scenario that fails when the check is dropped (make planted)', () => {
     const planted = dropped.find(({ name }) => name.startsWith(`check ${clause} dropped`));
     expect(text?.stories).toContain(planted?.likely);
   });
 });
 
-test('every story that docs/development/safety-rules.md names is told', () => {
+test('every scenario that safety-rules.md names exists', () => {
   expect(storiesOfPage().filter((number) => !told.has(number))).toEqual([]);
 });
 
-test('docs/development/safety-rules.md lists the situations that are told, in their order', () => {
+test('safety-rules.md lists the simulated scenarios in order', () => {
   const situations = new Set(
     [...scenarios, ...disruptionScenarios].map(({ number }) => String(Number.parseInt(number, 10))),
   );
@@ -46,7 +46,7 @@ test('every disruption scenario that docs/development/safety-rules.md names exis
 });
 
 // The alert fires for whatever keeps a dead voter for long: a reason that is meant to last needs an answer there, too.
-test('the runbook of a dead voter that stays answers every reason for which one can stay', () => {
+test('the dead-voter runbook covers every reason for which a dead voter can stay', () => {
   const runbook = readFileSync(
     join(import.meta.dirname, '..', '..', 'docs', 'runbooks', 'dead-voter-stays.md'),
     'utf8',

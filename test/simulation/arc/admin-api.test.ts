@@ -8,7 +8,7 @@ const [leader = '', follower = '', victim = ''] = ids;
 const cluster = '/api/v1/cluster';
 
 describe('GET /api/v1/cluster', () => {
-  test('has the keys that Arc was recorded with', async () => {
+  test('has the same keys as the recorded Arc response', async () => {
     const arc = await formCluster(ids);
     const { body } = await arc.tell(leader, 'GET', cluster);
     const keys = `cluster_name compactors enabled healthy_count local_node_id local_role mode node_count nodes raft readers router
@@ -37,7 +37,7 @@ describe('GET /api/v1/cluster', () => {
     );
   });
 
-  test('a follower shows a contact below 80 ms, one that never joined no members at all', async () => {
+  test('a follower reports a last contact below 80 ms, and a node that never joined reports no members', async () => {
     const arc = await formCluster(ids);
     arc.cluster.settings = { ...arc.cluster.settings, seeds: [] };
     arc.start('arc-reader-9');
@@ -55,7 +55,7 @@ describe('GET /api/v1/cluster', () => {
     });
   });
 
-  test('generation B shows the members a second time', async () => {
+  test('generation B lists the members twice', async () => {
     const arc = await formCluster(ids, { generation: 'B' });
     const { body } = await arc.tell(leader, 'GET', cluster);
     expect(body['raft']).toMatchObject({ membership: { voting_servers: 1, mismatches: 0, view_of: leader } });
@@ -63,7 +63,7 @@ describe('GET /api/v1/cluster', () => {
   });
 });
 
-describe('who may', () => {
+describe('authorization', () => {
   test.each([
     ['GET', cluster, '', 401, 'Authentication required'],
     ['GET', cluster, 'wrong', 401, 'Invalid or expired token'],
@@ -84,7 +84,7 @@ describe('who may', () => {
     expect([told.status, told.body['error']]).toEqual([status, error]);
   });
 
-  test('all carriers of a token count, the first that is there decides', async () => {
+  test('a token is accepted in every supported location, and the first one present is used', async () => {
     const arc = await formCluster(ids);
     const statuses = [];
     for (const headers of [
@@ -98,7 +98,7 @@ describe('who may', () => {
     expect(statuses).toEqual([200, 200, 200, 401, 200]);
   });
 
-  test('a node that does not know the token yet refuses it, the others take it', async () => {
+  test('a node that does not have the token yet rejects it while the others accept it', async () => {
     const arc = await formCluster(ids);
     arc.node(follower).faults.set({ token: 'unknown' });
     expect(await arc.read(follower)).toMatchObject({ kind: 'failed', failure: 'unauthorized' });
@@ -129,7 +129,7 @@ describe('DELETE /api/v1/cluster/nodes/:id', () => {
     expect(arc.cluster.removals).toMatchObject([{ node: asked, member: id, from: 'client', status, fault: 'ok' }]);
   });
 
-  test('a node that is not clustered answers everything with 200', async () => {
+  test('a node that is not clustered responds to everything with 200', async () => {
     for (const generation of ['A', 'B'] as const) {
       const arc = await formCluster(ids, { generation });
       arc.node(leader).faults.set({ clustered: false });
@@ -177,7 +177,7 @@ describe('DELETE /api/v1/cluster/nodes/:id', () => {
     expect(arc.cluster.removals).toMatchObject([{ fault, member: victim, wasLeader: true }]);
   });
 
-  test('a fault for one member and one removal leaves the others alone', async () => {
+  test('a fault for one member and one removal does not affect the others', async () => {
     const arc = await formCluster(ids);
     arc.kill(victim);
     arc.node(leader).faults.set({ delete: 'lie', member: victim, count: 1 });

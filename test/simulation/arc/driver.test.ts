@@ -12,7 +12,7 @@ const summaryOf = (read: ReadResult): string => (read.kind === 'failed' ? read.f
 
 describe("the operator's driver", () => {
   test.each(['A', 'B'] as const)(
-    'reads whatever an honest cluster of generation %s shows, in any turmoil',
+    'reads every response of a generation %s cluster under random faults',
     async (generation) => {
       let reads = 0;
       for (const seed of [1, 2, 3]) {
@@ -74,7 +74,7 @@ describe("the operator's driver", () => {
     expect(summaryOf(await arc.read(follower))).toBe('view');
   });
 
-  test('a lagging node goes on to show what was, with a fresh contact', async () => {
+  test('a lagging node keeps reporting old state, with a recent last contact', async () => {
     const arc = await formCluster(ids);
     arc.node(follower).faults.set({ view: 'lagging' });
     await arc.remove('nosuch');
@@ -85,7 +85,7 @@ describe("the operator's driver", () => {
     expect(stale.view.leaderContact).toBeLessThan(80);
   });
 
-  test('one read of a leader may show a configuration that is newer than its indexes', async () => {
+  test('one read of a leader may return a configuration that is newer than its indexes', async () => {
     const arc = await formCluster(ids);
     await arc.warm(leader);
     arc.node(leader).faults.set({ viewSplitMs: 30 });
@@ -105,7 +105,7 @@ describe("the operator's driver", () => {
   });
 });
 
-describe('text as Go prints it', () => {
+describe("Go's text formats", () => {
   test.each([
     [0, '0s'],
     [0.000169, '169ns'],
@@ -116,7 +116,7 @@ describe('text as Go prints it', () => {
     [3_600_000, '1h0m0s'],
   ])('%d ms: %s', (milliseconds, text) => expect(printDuration(milliseconds)).toBe(text));
 
-  test('times lose their trailing zeros, never has a date of its own', () => {
+  test('times drop trailing zeros, and the zero time has its own date', () => {
     expect(printTime(Date.UTC(2027, 0, 1, 0, 0, 5) + 120)).toBe('2027-01-01T00:00:05.12Z');
     expect(printTime(Date.UTC(2027, 0, 1, 0, 0, 10))).toBe('2027-01-01T00:00:10Z');
     expect(printTime(undefined)).toBe('0001-01-01T00:00:00Z');

@@ -20,7 +20,7 @@ describe('leaving', () => {
       expect([...arc.node(id).registry.entries.keys()].toSorted()).toEqual([first, leader]);
   });
 
-  test('a leader that leaves stays in the configuration and is gone from the registries', async () => {
+  test('a leader that leaves stays in the configuration but is removed from the registries', async () => {
     const arc = await formCluster(ids);
     arc.process(leader).stop(true, () => {});
     await arc.pass(16_000);
@@ -30,7 +30,7 @@ describe('leaving', () => {
     expect(arc.node(next).registry.entries.has(leader)).toBe(false);
   });
 
-  test('one whose shutdown budget is used up stays in all three stores', async () => {
+  test('a node that exceeds its shutdown timeout stays in all three member lists', async () => {
     const arc = await formCluster(ids, { leaves: false });
     arc.process(second).stop(true, () => {});
     await arc.pass(16_000);
@@ -39,8 +39,8 @@ describe('leaving', () => {
   });
 });
 
-describe('coming back', () => {
-  test('with its disk and without it a listed member goes on, and the term stays', async () => {
+describe('rejoining', () => {
+  test('a listed member rejoins with or without its disk, and the term does not change', async () => {
     for (const volume of [second, 'an empty one']) {
       const arc = await formCluster(ids);
       arc.kill(second);
@@ -52,7 +52,7 @@ describe('coming back', () => {
     }
   });
 
-  test('generation A: a live node that was removed joins again within some 5 s', async () => {
+  test('generation A: a removed live node rejoins within about 5 s', async () => {
     for (const seed of seeds) {
       const arc = await formCluster(ids, { seed });
       expect((await arc.remove(second)).status).toBe(200);
@@ -71,7 +71,7 @@ describe('coming back', () => {
     await arc.until('it is back', () => arc.cluster.committed.length === 3, 20_000);
   });
 
-  test('the bootstrap node without its disk makes a second cluster once it was removed', async () => {
+  test('a removed bootstrap node without its disk starts a second cluster', async () => {
     const arc = await formCluster(ids);
     arc.kill(leader);
     await arc.until('a new leader', () => arc.leader !== undefined);
@@ -85,7 +85,7 @@ describe('coming back', () => {
     expect([first, second]).toContain(arc.leader);
   });
 
-  test('while it is still listed, the real leader takes it in', async () => {
+  test('a bootstrap node that is still listed rejoins the real leader', async () => {
     for (const seed of seeds) {
       const arc = await formCluster(ids, { seed });
       arc.kill(leader);
@@ -97,7 +97,7 @@ describe('coming back', () => {
     }
   });
 
-  test('two runs never share a disk: the second waits for the end of the first', async () => {
+  test('two processes never share a disk: the second waits until the first exits', async () => {
     const arc = await formCluster(ids);
     const old = arc.process(second);
     arc.start(second);
@@ -109,7 +109,7 @@ describe('coming back', () => {
 });
 
 describe('registry', () => {
-  test('shows the last heartbeat of each peer, and its death after a while', async () => {
+  test('reports the last heartbeat of each peer, and marks a silent peer dead', async () => {
     const arc = await formCluster(ids);
     await arc.pass(20_000);
     const { registry } = arc.node(leader);
@@ -130,7 +130,7 @@ describe('registry', () => {
     expect([states.indexOf('dead') > 34, states.indexOf('dead') < 46]).toEqual([true, true]);
   });
 
-  test('a clock that jumps moves what is stamped from then on, not what was', async () => {
+  test('a clock jump affects only later timestamps', async () => {
     const arc = await formCluster(ids);
     await arc.pass(20_000);
     arc.kill(second);
@@ -146,7 +146,7 @@ describe('registry', () => {
     expect(Date.parse((await shown(first)) ?? '') - Date.parse(peer ?? '')).toBe(130_000);
   });
 
-  test('the oracle knows whom the leader heard and when, whatever its registry says', async () => {
+  test("the oracle knows the leader's last contact with each peer, independently of the registry", async () => {
     const arc = await formCluster(ids);
     await arc.pass(20_000);
     const { name } = arc.node(leader);
@@ -160,8 +160,8 @@ describe('registry', () => {
   });
 });
 
-describe('standing still', () => {
-  test('a frozen leader still claims to lead for some milliseconds after it wakes, then follows', async () => {
+describe('unresponsive nodes', () => {
+  test('a frozen leader still claims leadership for a few milliseconds after it resumes, then follows', async () => {
     let claimed = 0;
     for (const seed of seeds) {
       const arc = await formCluster(ids, { seed });
@@ -178,7 +178,7 @@ describe('standing still', () => {
     expect(claimed).toBeGreaterThan(1);
   });
 
-  test('a deaf follower runs and answers, and is no live voter; the leader is not disturbed', async () => {
+  test('a follower that receives no Raft traffic responds but is not a live voter, and does not disrupt the leader', async () => {
     const arc = await formCluster(ids);
     arc.node(second).deafen(true);
     await arc.pass(30_000);
@@ -202,7 +202,7 @@ describe('standing still', () => {
   });
 });
 
-test('ten quiet minutes of five nodes are next to no events', async () => {
+test('ten idle minutes of five nodes cause almost no events', async () => {
   const arc = await formCluster([...ids, 'arc-writer-1', 'arc-writer-2']);
   await arc.pass(20_000);
   const { steps } = arc.timeline;

@@ -21,7 +21,7 @@ const hasLeader = (arc: FormedCluster): boolean => arc.leader !== undefined;
 const committedIds = (arc: FormedCluster): readonly string[] => arc.cluster.committed.map(({ id }) => id);
 
 describe('with a quorum', () => {
-  test('a dead voter, the same again and an unknown id are all removed, two log entries each', async () => {
+  test('removing a dead voter, repeating that, and removing an unknown ID all succeed, with two log entries each', async () => {
     await inEach(three, async (arc) => {
       arc.kill(second);
       await arc.pass(2_500);
@@ -58,7 +58,7 @@ describe('with a quorum', () => {
     });
   });
 
-  test('followers frozen for 250 ms only delay it', async () => {
+  test('followers that freeze for 250 ms only delay a removal', async () => {
     await inEach(three, async (arc) => {
       arc.freeze(first, second);
       const sent = arc.begin(leader, 'DELETE', '/api/v1/cluster/nodes/nosuch');
@@ -71,7 +71,7 @@ describe('with a quorum', () => {
     });
   });
 
-  test('it commits after the client gave up, when frozen followers wake', async () => {
+  test('a removal commits after the client has timed out, when frozen followers resume', async () => {
     await inEach(three, async (arc) => {
       arc.kill(second);
       await arc.pass(1_000);
@@ -86,7 +86,7 @@ describe('with a quorum', () => {
     });
   });
 
-  test('a leader that dies is followed within 3.5 s, and its ghost can be removed', async () => {
+  test('a dead leader is replaced within 3.5 s, and its member can be removed', async () => {
     await inEach(three, async (arc) => {
       arc.kill(leader);
       await arc.until('a new leader', () => hasLeader(arc), 3_500);
@@ -98,7 +98,7 @@ describe('with a quorum', () => {
     });
   });
 
-  test('a member that campaigned for a while deposes the leader when it is taken in again', async () => {
+  test('a member that has been campaigning deposes the leader when it is added again', async () => {
     await inEach(three, async (arc) => {
       arc.kill(second);
       expect((await arc.remove(second)).status).toBe(200);
@@ -115,8 +115,8 @@ describe('with a quorum', () => {
   });
 });
 
-describe('of two voters', () => {
-  test('one that died less than 100 ms ago is removed by luck', async () => {
+describe('with two voters', () => {
+  test('a voter that died less than 100 ms ago can still be removed', async () => {
     const arc = await formCluster([leader, first]);
     await arc.warm(leader);
     arc.kill(first);
@@ -125,7 +125,7 @@ describe('of two voters', () => {
     expect(committedIds(arc)).toEqual([leader]);
   });
 
-  test('one that died 2.5 s ago stays for ever', async () => {
+  test('a voter that died 2.5 s ago can never be removed', async () => {
     const arc = await formCluster([leader, first]);
     arc.kill(first);
     for (let round = 0; round < 3; round++) {
@@ -156,7 +156,7 @@ describe('without a quorum', () => {
     expect(arc.leader).toBeUndefined();
   }
 
-  test('after the lease nothing is even tried', async () => {
+  test('no removal is attempted after the leader lease has expired', async () => {
     await inEach(three, async (arc) => {
       arc.kill(first, second);
       await arc.pass(600);
@@ -166,7 +166,7 @@ describe('without a quorum', () => {
     });
   });
 
-  test('an ex-leader goes on to show a removal that was never committed', async () => {
+  test('a former leader keeps reporting a removal that was never committed', async () => {
     await inEach(three, async (arc) => {
       await removeInsideTheLease(arc);
       expect(arc.members(leader)).not.toContain(first);
@@ -174,7 +174,7 @@ describe('without a quorum', () => {
     });
   });
 
-  test('only the one that was not deleted returns: the removal commits', async () => {
+  test('the removal commits if only the other voter returns', async () => {
     await inEach(three, async (arc) => {
       await removeInsideTheLease(arc);
       arc.start(second);
@@ -182,7 +182,7 @@ describe('without a quorum', () => {
     });
   });
 
-  test('both return: it commits or is rolled back, as it happens', async () => {
+  test('the removal commits or is rolled back if both voters return', async () => {
     const outcomes = new Set<boolean>();
     await inEach(three, async (arc) => {
       await removeInsideTheLease(arc);
@@ -195,7 +195,7 @@ describe('without a quorum', () => {
     expect(outcomes.size).toBe(2);
   });
 
-  test('only the deleted one returns: no leader, although without the DELETE there would be one', async () => {
+  test('no leader is elected if only the removed voter returns, although one would be without the DELETE', async () => {
     await inEach(three, async (arc) => {
       await removeInsideTheLease(arc);
       arc.start(first);
@@ -204,7 +204,7 @@ describe('without a quorum', () => {
     });
   });
 
-  test('three of five die: it commits when another one returns, and the registry still lists the id', async () => {
+  test('with three of five dead, the removal commits when another voter returns, and the registry still lists the ID', async () => {
     await inEach(five, async (arc) => {
       arc.kill(second, 'arc-writer-1', 'arc-writer-2');
       expect((await arc.remove('arc-writer-2', leader)).body['error']).toBe(lostOffice);
@@ -215,7 +215,7 @@ describe('without a quorum', () => {
     });
   });
 
-  test('the wedge: a live follower removed while another is dead stops the cluster until that one returns', async () => {
+  test('removing a live follower while another is dead stops the cluster until the dead one returns', async () => {
     await inEach(three, async (arc) => {
       arc.kill(second);
       await arc.pass(2_500);

@@ -136,8 +136,8 @@ function checkLogMatching(disks: ReadonlyMap<string, Disk>): void {
   }
 }
 
-describe('whatever crashes, freezes, is cut off or changed', () => {
-  test('one leader a term, no committed entry is ever lost or replaced, and calm brings a leader back', async () => {
+describe('under crashes, freezes, partitions and membership changes', () => {
+  test('each term has one leader, no committed entry is lost or replaced, and a leader is elected once faults stop', async () => {
     let reigns = 0;
     let committed = 0;
     for (let seed = 1; seed <= 40; seed++) {

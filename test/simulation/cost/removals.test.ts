@@ -26,7 +26,7 @@ async function costOf(replicas: number): Promise<Readonly<Record<string, number>
   return counts;
 }
 
-test('one removal costs few requests', async () => {
+test('one removal needs few requests', async () => {
   const { 'store GET': reads, ...others } = await costOf(4);
   expect(others).toEqual({
     'store DELETE': 1,
@@ -40,7 +40,7 @@ test('one removal costs few requests', async () => {
   expect(reads).toBeLessThanOrEqual(22);
 });
 
-test('the second of two costs less', async () => {
+test('the second of two removals needs fewer requests', async () => {
   const { 'store GET': reads, 'api PUT raftclusters': writes, 'store DELETE': removals } = await costOf(3);
   expect(removals).toBe(2);
   expect(writes).toBeLessThanOrEqual(7);

@@ -6,7 +6,7 @@ import type { Timer } from '../../../src/ports/clock.ts';
 
 const step = fc.tuple(fc.constantFrom('add', 'add', 'add', 'cancel', 'take'), fc.nat(40));
 
-test('an agenda does what a sorted list does, also when a timer is cancelled twice or too late', () => {
+test('an agenda behaves like a sorted list, even if a timer is cancelled twice or too late', () => {
   const property = fc.property(fc.array(step, { maxLength: 150, size: 'max' }), (steps) => {
     const agenda = new Agenda();
     const timers: Timer[] = [];

@@ -21,7 +21,7 @@ async function withCluster() {
 }
 
 describe('reads', () => {
-  test('an absent object is named in the answer, an absent kind is not', async () => {
+  test('a 404 response names a missing object, but not a missing kind', async () => {
     const harness = new Harness();
     const client = harness.client();
     expect(await harness.refusal(client.get(pods, arc))).toBe('notFound');
@@ -36,7 +36,7 @@ describe('reads', () => {
     expect(status).toEqual({});
   });
 
-  test('a list comes page by page, all of them as of the first', async () => {
+  test('every page of a list has the resourceVersion of the first', async () => {
     const harness = new Harness();
     const client = harness.client();
     for (const name of ['a', 'b', 'c']) harness.kubernetes.users.setSecret({ namespace: 'arc', name }, { key: name });
@@ -50,8 +50,8 @@ describe('reads', () => {
   });
 });
 
-describe('a status', () => {
-  test('is written onto the state that was read, or not at all', async () => {
+describe('a status update', () => {
+  test('applies only at the resourceVersion that was read', async () => {
     const { harness, write, target, object } = await withCluster();
     const written = await harness.answer(write({ voters: 3, leader: 'arc-0' }));
     expect(written['status']).toEqual({ voters: 3, leader: 'arc-0' });
@@ -61,13 +61,13 @@ describe('a status', () => {
     expect((await harness.answer(write({ voters: 4 }, next)))['status']).toEqual({ voters: 4 });
   });
 
-  test('of another object of the same name is refused', async () => {
+  test('is rejected for another object with the same name', async () => {
     const { harness, write, target } = await withCluster();
     expect(await harness.refusal(write({ voters: 3 }, { ...target, uid: 'another' }))).toBe('conflict');
     expect(await harness.refusal(write({}, { ...target, name: 'none' }))).toBe('notFound');
   });
 
-  test('that changes nothing leaves the version as it is', async () => {
+  test('that changes nothing keeps the resourceVersion', async () => {
     const { harness, write, target } = await withCluster();
     const one = await harness.answer(write({ voters: 3 }));
     const again = { ...target, resourceVersion: one.metadata.resourceVersion };
@@ -75,7 +75,7 @@ describe('a status', () => {
     expect(two.metadata.resourceVersion).toBe(one.metadata.resourceVersion);
   });
 
-  test('that the CRD refuses or cuts is a defect of the run', async () => {
+  test('that the CRD rejects or prunes fails the run', async () => {
     const { harness, write } = await withCluster();
     expect(await harness.refusal(write({ voters: -1 }))).toBe('invalid');
     expect((await harness.answer(write({ voters: 1, unknown: true })))['status']).toEqual({ voters: 1 });
@@ -87,7 +87,7 @@ describe('a status', () => {
 });
 
 describe('writes', () => {
-  test('the generation counts changes of the spec, and of nothing else', async () => {
+  test('only spec changes increment the generation', async () => {
     const { harness, client } = await withCluster();
     const { users } = harness.kubernetes;
     const generation = async (): Promise<unknown> =>
@@ -100,7 +100,7 @@ describe('writes', () => {
     expect(await generation()).toBe(2);
   });
 
-  test('a name is taken once, and a deletion may name its UID', async () => {
+  test('names are unique, and a deletion may have a UID precondition', async () => {
     const { harness, client, target } = await withCluster();
     const again = { apiVersion, kind: 'RaftCluster', metadata: arc, spec };
     expect(await harness.refusal(client.create(raftClusters, again))).toBe('alreadyExists');
@@ -112,7 +112,7 @@ describe('writes', () => {
     expect(created['status']).toEqual(unwrittenStatus);
   });
 
-  test('a merge patch heeds a version and ignores a UID', async () => {
+  test('a merge patch honours a resourceVersion and ignores a UID', async () => {
     const harness = new Harness();
     const client = harness.client();
     harness.kubernetes.users.setSecret(arc, { token: 'x' });
@@ -122,7 +122,7 @@ describe('writes', () => {
     expect(await harness.refusal(client.patch(secrets, arc, patch))).toBe('conflict');
   });
 
-  test('times of an event have six fractional digits', async () => {
+  test('event times have six fractional digits', async () => {
     const harness = new Harness();
     const client = harness.client();
     const event = (eventTime: string) => ({ apiVersion: 'events.k8s.io/v1', kind: 'Event', metadata: arc, eventTime });
@@ -131,8 +131,8 @@ describe('writes', () => {
   });
 });
 
-describe('trouble', () => {
-  test('a crowded server says when to come back', async () => {
+describe('faults', () => {
+  test('an overloaded server sends Retry-After', async () => {
     const harness = new Harness();
     harness.kubernetes.server.troubles.of = () => ({
       kind: 'refused',
@@ -144,7 +144,7 @@ describe('trouble', () => {
     expect(harness.counts).toEqual(['refused TooManyRequests']);
   });
 
-  test('a write may have its effect and fail', async () => {
+  test('a write may take effect and still fail', async () => {
     const { harness, client, write } = await withCluster();
     const { troubles } = harness.kubernetes.server;
     troubles.of = ({ verb }) =>
@@ -153,7 +153,7 @@ describe('trouble', () => {
     expect((await harness.answer(client.get(raftClusters, arc)))['status']).toEqual({ voters: 3 });
   });
 
-  test('a token that is not known, and one that may do nothing', async () => {
+  test('an unknown token and a token without permissions are rejected', async () => {
     const harness = new Harness();
     const { troubles } = harness.kubernetes.server;
     troubles.unauthorized.add('operator');
@@ -163,7 +163,7 @@ describe('trouble', () => {
     expect(await harness.refusal(harness.client().get(pods, arc))).toBe('forbidden');
   });
 
-  test('a server that stops breaks everything, and takes nobody in until it is back', async () => {
+  test('a stopped server closes every connection and refuses new ones until it restarts', async () => {
     const harness = new Harness();
     const { server } = harness.kubernetes;
     server.troubles.of = () => ({ kind: 'silent' });

@@ -33,7 +33,7 @@ function leads(...candidates: readonly { readonly elector: LeaseElector; readonl
   return candidates.map(({ elector, process }) => process.isAlive && elector.isLeader());
 }
 
-test('one of two candidates leads; after its crash the other one, once the Lease is over', async () => {
+test('one of two candidates leads, and the other takes over when the Lease expires after a crash', async () => {
   const harness = new Harness();
   const first = campaign(harness, 'first');
   await harness.pass(1_000);
@@ -47,7 +47,7 @@ test('one of two candidates leads; after its crash the other one, once the Lease
   expect(leads(first, other)).toEqual([false, true]);
 });
 
-test('a Lease that is given back is taken at once', async () => {
+test('a released Lease is acquired immediately', async () => {
   const harness = new Harness();
   const first = campaign(harness, 'first');
   await harness.pass(1_000);
@@ -60,7 +60,7 @@ test('a Lease that is given back is taken at once', async () => {
   expect(lease?.spec).toMatchObject({ holderIdentity: other.elector.identity, leaseTransitions: 1 });
 });
 
-test('a leader that cannot reach the server stops before the Lease is over', async () => {
+test('a leader that cannot reach the API server stops before its Lease expires', async () => {
   const harness = new Harness();
   const first = campaign(harness, 'first');
   await harness.pass(1_000);
@@ -71,7 +71,7 @@ test('a leader that cannot reach the server stops before the Lease is over', asy
   expect(Number(first.told[1]?.replace('stops at ', ''))).toBeLessThan(13);
 });
 
-test('an event is created once, its repeats are patched into it', async () => {
+test('an event is created once, and repeats are patched into it', async () => {
   const harness = new Harness();
   const process = harness.process();
   const log = testLog();

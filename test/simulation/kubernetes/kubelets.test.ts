@@ -16,7 +16,7 @@ async function withPods(wanted: Partial<WantedSet> = {}, nodes: readonly string[
   return { harness, workload, kubelets, users, pod, isReady, nodes: kubelets.nodes };
 }
 
-test('a pod runs under an address of its own, and is Ready when its process says so', async () => {
+test('a pod has its own IP address, and is Ready when its process reports so', async () => {
   const { harness, workload, pod, isReady } = await withPods();
   expect(new Set(workload.processes.map(({ pod: { ip } }) => ip)).size).toBe(3);
   expect(pod()?.status).toMatchObject({ phase: 'Running', podIP: workload.of('arc-1').pod.ip });
@@ -26,7 +26,7 @@ test('a pod runs under an address of its own, and is Ready when its process says
   expect(isReady()).toBe(false);
 });
 
-test('a process that ends is started again in the same pod, ever later', async () => {
+test('a process that exits is restarted in the same pod, with increasing backoff', async () => {
   const { harness, workload, kubelets, pod } = await withPods();
   const before = pod()?.metadata.uid;
   kubelets.crash(one);
@@ -42,7 +42,7 @@ test('a process that ends is started again in the same pod, ever later', async (
   expect(workload.of('arc-1').pod.ip).toBe(pod()?.status.podIP);
 });
 
-test('a deletion is SIGTERM, then SIGKILL, then the end of the object', async () => {
+test('a deletion sends SIGTERM, then SIGKILL, then removes the object', async () => {
   const { harness, workload, users, pod } = await withPods();
   workload.heedsSigterm = false;
   const old = workload.of('arc-1');
@@ -64,7 +64,7 @@ test('an evicted pod has failed, and is replaced', async () => {
   expect(workload.running).toHaveLength(3);
 });
 
-test('a pod that is held down starts nothing until it is released', async () => {
+test('a pod that is held starts no process until it is released', async () => {
   const { harness, workload, kubelets, users, pod } = await withPods();
   kubelets.hold(one);
   users.deletePod(one);
@@ -75,8 +75,8 @@ test('a pod that is held down starts nothing until it is released', async () => 
   expect(pod()?.status.phase).toBe('Running');
 });
 
-describe('a pod that is deleted by force', () => {
-  test('is Terminating first, in the same moment', async () => {
+describe('a force-deleted pod', () => {
+  test('becomes Terminating first, at the same instant', async () => {
     const { harness, users, pod } = await withPods();
     const uid = pod()?.metadata.uid;
     const shown: string[] = [];
@@ -91,7 +91,7 @@ describe('a pod that is deleted by force', () => {
     expect(pod()).toBeUndefined();
   });
 
-  test('leaves its process alive for a while; the next one waits for the disk', async () => {
+  test('leaves its process running for a while, and its successor waits for the disk', async () => {
     const { harness, workload, kubelets, users, pod } = await withPods();
     const old = workload.of('arc-1');
     kubelets.linger(one, 20_000);
@@ -103,7 +103,7 @@ describe('a pod that is deleted by force', () => {
     expect([old.isAlive, pod()?.status.phase]).toEqual([false, 'Running']);
   });
 
-  test('leaves it alive beside the next one where each has a disk of its own', async () => {
+  test('leaves its process running beside the successor if each has its own disk', async () => {
     const { harness, workload, kubelets, users } = await withPods({ keepsData: false });
     kubelets.linger(one, Number.POSITIVE_INFINITY);
     users.forceDeletePod(one);
@@ -116,7 +116,7 @@ describe('a pod that is deleted by force', () => {
   });
 });
 
-test('a process that has outlived its pod is not started again once it ends', async () => {
+test('a process that has outlived its pod is not restarted when it exits', async () => {
   const { harness, workload, kubelets, users } = await withPods({ keepsData: false });
   const old = workload.of('arc-1');
   kubelets.linger(one, Number.POSITIVE_INFINITY);
@@ -129,7 +129,7 @@ test('a process that has outlived its pod is not started again once it ends', as
 });
 
 describe('a lost node', () => {
-  test('keeps its pods Terminating and their processes running, until it is back', async () => {
+  test('keeps its pods Terminating and their processes running until it returns', async () => {
     const { harness, workload, nodes, users, pod, isReady } = await withPods({}, ['n1', 'n2', 'n3']);
     const node = pod()?.spec.nodeName ?? '';
     nodes.lose(node);
@@ -145,7 +145,7 @@ describe('a lost node', () => {
     expect([pod(), workload.of('arc-1').isAlive]).toEqual([undefined, false]);
   });
 
-  test('loses its pods with its Node object; they start elsewhere', async () => {
+  test('loses its pods when its Node object is deleted, and they start on another node', async () => {
     const { harness, workload, kubelets, nodes, pod } = await withPods({}, ['n1', 'n2', 'n3']);
     const node = pod()?.spec.nodeName ?? '';
     nodes.lose(node);
@@ -155,7 +155,7 @@ describe('a lost node', () => {
     expect([pod()?.spec.nodeName !== node, workload.running.length]).toEqual([true, 3]);
   });
 
-  test('that is drained is empty soon, and takes nothing new', async () => {
+  test('that is drained becomes empty and receives no new pods', async () => {
     const { harness, nodes, pod } = await withPods({}, ['n1', 'n2']);
     const node = pod()?.spec.nodeName ?? '';
     nodes.drain(node);
@@ -164,7 +164,7 @@ describe('a lost node', () => {
   });
 });
 
-test('equal seeds give equal histories', async () => {
+test('the same seed gives the same history', async () => {
   const history = async (): Promise<readonly string[]> => {
     const { harness, kubelets, users } = await withPods({}, ['n1', 'n2']);
     const lines: string[] = [];

@@ -23,7 +23,7 @@ async function withSet(wanted: Partial<WantedSet> = {}, options: Partial<Kuberne
   return { harness, kubernetes, workload, users: kubernetes.users, told, pods, uidOf, status };
 }
 
-test('a pod has the labels and the owner that real ones have', async () => {
+test('a pod has the same labels and owner as a real one', async () => {
   const { kubernetes } = await withSet();
   const set = kubernetes.objects.get('statefulsets', namespace, 'arc');
   expect(kubernetes.objects.get('pods', namespace, 'arc-1')?.metadata).toMatchObject({
@@ -33,7 +33,7 @@ test('a pod has the labels and the owner that real ones have', async () => {
 });
 
 describe('OrderedReady', () => {
-  test('starts one pod after the other, and stops them highest first', async () => {
+  test('starts pods one at a time, and stops the highest ordinal first', async () => {
     const { harness, users, workload, told } = await withSet();
     expect(workload.running).toEqual(['arc-0', 'arc-1', 'arc-2']);
     users.scale(arc, 5);
@@ -43,7 +43,7 @@ describe('OrderedReady', () => {
     expect(told).toEqual(['+arc-3', '+arc-4', '!arc-4', '-arc-4', '!arc-3', '-arc-3', '!arc-2', '-arc-2']);
   });
 
-  test('stops none as long as a wanted pod is not Ready', async () => {
+  test('stops no pod while a desired pod is not Ready', async () => {
     const { harness, users, workload, pods } = await withSet();
     workload.of('arc-0').isReady = false;
     await harness.pass(15_000);
@@ -57,7 +57,7 @@ describe('OrderedReady', () => {
 });
 
 describe('Parallel', () => {
-  test('stops all that are condemned at once, Ready or not', async () => {
+  test('stops all condemned pods at once, Ready or not', async () => {
     const { harness, users, workload, told } = await withSet({ parallel: true, replicas: 4 });
     workload.of('arc-0').isReady = false;
     await harness.pass(15_000);
@@ -67,14 +67,14 @@ describe('Parallel', () => {
   });
 });
 
-test('a raised start condemns the lowest ordinals', async () => {
+test('raising the start ordinal condemns the lowest ordinals', async () => {
   const { harness, users, pods } = await withSet({ parallel: true });
   users.setStart(arc, 2);
   await harness.pass(60_000);
   expect(pods()).toEqual(['arc-2', 'arc-3', 'arc-4']);
 });
 
-test('a pod that is deleted comes back under its name, with another UID and its disk', async () => {
+test('a deleted pod is recreated with the same name and disk, and a new UID', async () => {
   const { harness, users, workload, uidOf } = await withSet();
   const before = { uid: uidOf('arc-1'), disk: workload.of('arc-1').pod.disk };
   users.deletePod({ namespace, name: 'arc-1' });
@@ -84,7 +84,7 @@ test('a pod that is deleted comes back under its name, with another UID and its 
   expect(workload.of('arc-1').pod.disk).toBe(before.disk);
 });
 
-test('a pod that was scaled away comes back empty where its volume went with it', async () => {
+test('a pod that was scaled away returns empty if its volume was deleted', async () => {
   const { harness, users, workload } = await withSet({ dropsScaled: true });
   const { disk } = workload.of('arc-2').pod;
   users.scale(arc, 2);
@@ -94,7 +94,7 @@ test('a pod that was scaled away comes back empty where its volume went with it'
   expect(workload.of('arc-2').pod.disk).not.toBe(disk);
 });
 
-test('a rolling restart takes the highest first, one at a time, down to the partition', async () => {
+test('a rolling restart replaces pods one at a time, from the highest ordinal down to the partition', async () => {
   const { harness, users, told, status } = await withSet();
   users.setPartition(arc, 1);
   users.restart(arc);
@@ -128,19 +128,22 @@ test.each([
 test.each([
   ['1.36', false],
   ['1.37', true],
-] as const)('an update by OnDelete takes no pod; in %s it ends when all are new: %p', async (release, ends) => {
-  const { harness, users, told, status } = await withSet({}, { release });
-  users.setOnDelete(arc);
-  users.restart(arc);
-  await harness.pass(60_000);
-  expect(told).toEqual([]);
-  for (const name of ['arc-0', 'arc-1', 'arc-2']) users.deletePod({ namespace, name });
-  await harness.pass(120_000);
-  expect(status()).toMatchObject({ updatedReplicas: 3, readyReplicas: 3 });
-  expect(status()?.currentRevision === status()?.updateRevision).toBe(ends);
-});
+] as const)(
+  'an OnDelete update deletes no pod; in %s it completes when all pods are updated: %p',
+  async (release, ends) => {
+    const { harness, users, told, status } = await withSet({}, { release });
+    users.setOnDelete(arc);
+    users.restart(arc);
+    await harness.pass(60_000);
+    expect(told).toEqual([]);
+    for (const name of ['arc-0', 'arc-1', 'arc-2']) users.deletePod({ namespace, name });
+    await harness.pass(120_000);
+    expect(status()).toMatchObject({ updatedReplicas: 3, readyReplicas: 3 });
+    expect(status()?.currentRevision === status()?.updateRevision).toBe(ends);
+  },
+);
 
-test('before 1.37 a rolling restart has one pod down at once, whatever maxUnavailable says', async () => {
+test('before 1.37 a rolling restart has one pod down at a time, regardless of maxUnavailable', async () => {
   const { harness, users, told } = await withSet({ parallel: true }, { release: '1.36' });
   users.setMaxUnavailable(arc, 3);
   users.restart(arc);
@@ -148,8 +151,8 @@ test('before 1.37 a rolling restart has one pod down at once, whatever maxUnavai
   expect(told).toEqual(['arc-2', 'arc-1', 'arc-0'].flatMap((name) => [`!${name}`, `-${name}`, `+${name}`]));
 });
 
-describe('its status', () => {
-  test('says that a generation was seen, and counts pods that are still there', async () => {
+describe('the StatefulSet status', () => {
+  test('reports the observed generation, and counts pods that still exist', async () => {
     const { harness, users, workload, status } = await withSet();
     workload.heedsSigterm = false;
     users.scale(arc, 2);
@@ -159,7 +162,7 @@ describe('its status', () => {
     expect(status()).toMatchObject({ observedGeneration: 2, replicas: 2, readyReplicas: 2 });
   });
 
-  test('stays behind while the controller is down', async () => {
+  test('is stale while the controller is down', async () => {
     const { harness, kubernetes, users, status, pods } = await withSet();
     kubernetes.sets.stop();
     users.scale(arc, 1);
@@ -170,7 +173,7 @@ describe('its status', () => {
     expect([status()?.observedGeneration, pods().length]).toEqual([2, 1]);
   });
 
-  test('stays behind while its cache is', async () => {
+  test("is stale while the controller's cache is stale", async () => {
     const { harness, kubernetes, users, status } = await withSet();
     kubernetes.sets.sets.hold();
     users.scale(arc, 1);
@@ -183,7 +186,7 @@ describe('its status', () => {
   });
 });
 
-test('a cache that lags does not keep it from the end', async () => {
+test('the controller converges despite a lagging cache', async () => {
   const { harness, users, pods } = await withSet({}, { controllerLag: () => 700 });
   users.scale(arc, 5);
   users.deletePod({ namespace, name: 'arc-1' });
@@ -191,8 +194,8 @@ test('a cache that lags does not keep it from the end', async () => {
   expect(pods()).toEqual(['arc-0', 'arc-1', 'arc-2', 'arc-3', 'arc-4']);
 });
 
-describe('a set that is deleted', () => {
-  test('is gone at once, its pods later', async () => {
+describe('a deleted StatefulSet', () => {
+  test('is removed immediately, and its pods later', async () => {
     const { harness, kubernetes, users, pods, workload } = await withSet();
     users.deleteSet(arc);
     expect(kubernetes.objects.get('statefulsets', namespace, 'arc')).toBeUndefined();
@@ -201,7 +204,7 @@ describe('a set that is deleted', () => {
     expect([pods(), workload.running]).toEqual([[], []]);
   });
 
-  test('leaves orphans that a new set of its name adopts', async () => {
+  test('leaves orphaned pods that a new StatefulSet of the same name adopts', async () => {
     const { harness, kubernetes, users, uidOf, workload } = await withSet();
     const uids = ['arc-0', 'arc-1', 'arc-2'].map(uidOf);
     const old = users.deleteSet(arc, 'orphan');
@@ -216,7 +219,7 @@ describe('a set that is deleted', () => {
     expect(workload.processes).toHaveLength(3);
   });
 
-  test('stays until its pods are gone where they go first', async () => {
+  test('remains until its pods are deleted, with foreground deletion', async () => {
     const { harness, kubernetes, users, workload } = await withSet();
     workload.heedsSigterm = false;
     users.deleteSet(arc, 'first');
@@ -226,7 +229,7 @@ describe('a set that is deleted', () => {
     expect(kubernetes.objects.get('statefulsets', namespace, 'arc')).toBeUndefined();
   });
 
-  test('and re-created gets its names once the old pods are gone', async () => {
+  test('that is recreated gets its pod names once the old pods are deleted', async () => {
     const { harness, users, uidOf, pods } = await withSet();
     const uid = uidOf('arc-0');
     const old = users.deleteSet(arc);

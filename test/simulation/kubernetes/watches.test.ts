@@ -17,8 +17,8 @@ async function following(harness = new Harness()) {
   return { harness, ...watch };
 }
 
-describe('a reflector at the simulated API server', () => {
-  test('streams the state and what follows, without a list', async () => {
+describe('a reflector on the simulated API server', () => {
+  test('streams the initial state and later changes without a list request', async () => {
     const { harness, told } = await following();
     secret(harness, 'b', '1');
     secret(harness, 'a', '2');
@@ -29,7 +29,7 @@ describe('a reflector at the simulated API server', () => {
     expect(harness.asked[0]).toContain('sendInitialEvents=true');
   });
 
-  test.each(['refused', 'ignored'] as const)('reads pages where the streamed state is %s', async (watchLists) => {
+  test.each(['refused', 'ignored'] as const)('lists in pages if the streamed state is %s', async (watchLists) => {
     const harness = new Harness();
     harness.kubernetes.server.troubles.watchLists = watchLists;
     for (const name of ['a', 'b', 'c']) secret(harness, name, '1');
@@ -42,7 +42,7 @@ describe('a reflector at the simulated API server', () => {
     expect(told.at(-1)).toBe('~a');
   });
 
-  test('resumes after a break where it was', async () => {
+  test('resumes from its last resourceVersion after a disconnect', async () => {
     const { harness, told } = await following();
     harness.kubernetes.server.closeWatches('reset');
     secret(harness, 'b', '1');
@@ -51,22 +51,25 @@ describe('a reflector at the simulated API server', () => {
     expect(harness.asked.at(-1)).toMatch(/resourceVersion=\d+/);
   });
 
-  test.each(['event', 'answer'] as const)('reads anew when its version is too old, told by an %s', async (goneAs) => {
-    const { harness, told, troubles } = await following();
-    const { server } = harness.kubernetes;
-    server.troubles.goneAs = goneAs;
-    server.stop();
-    harness.kubernetes.users.deleteSecret({ namespace, name: 'a' });
-    secret(harness, 'b', '1');
-    await harness.pass(3_000);
-    server.start();
-    await harness.pass(60_000);
-    expect(told.slice(2)).toEqual(['-a', '+b']);
-    expect(troubles.at(-1)).toBeUndefined();
-    expect(harness.counts).toContain('version too old');
-  });
+  test.each(['event', 'answer'] as const)(
+    'relists when an %s reports that its resourceVersion is too old',
+    async (goneAs) => {
+      const { harness, told, troubles } = await following();
+      const { server } = harness.kubernetes;
+      server.troubles.goneAs = goneAs;
+      server.stop();
+      harness.kubernetes.users.deleteSecret({ namespace, name: 'a' });
+      secret(harness, 'b', '1');
+      await harness.pass(3_000);
+      server.start();
+      await harness.pass(60_000);
+      expect(told.slice(2)).toEqual(['-a', '+b']);
+      expect(troubles.at(-1)).toBeUndefined();
+      expect(harness.counts).toContain('version too old');
+    },
+  );
 
-  test('reads anew when its stream says that it has expired', async () => {
+  test('relists when its stream reports that it has expired', async () => {
     const { harness, told } = await following();
     harness.kubernetes.server.closeWatches('expire');
     secret(harness, 'b', '1');
@@ -74,7 +77,7 @@ describe('a reflector at the simulated API server', () => {
     expect(told.slice(2)).toEqual(['+b']);
   });
 
-  test('sees an object that was re-created in a gap as another one', async () => {
+  test('treats an object that was recreated during a gap as a new object', async () => {
     const { harness, told } = await following();
     const { server, users } = harness.kubernetes;
     server.stop();
@@ -85,7 +88,7 @@ describe('a reflector at the simulated API server', () => {
     expect(told.slice(2)).toEqual(['-a', '+a']);
   });
 
-  test('asks no more than for the version while nothing happens, and leaves a watch that is dead', async () => {
+  test('requests only the server version while idle, and abandons a dead watch', async () => {
     const { harness, told, troubles } = await following();
     await harness.pass(600_000);
     expect(harness.asked.slice(1).every((each) => /labelSelector=none|&resourceVersion=\d+/.test(each))).toBe(true);
@@ -99,7 +102,7 @@ describe('a reflector at the simulated API server', () => {
     expect(harness.asked.length).toBeGreaterThan(1);
   });
 
-  test('gets all that was held back when a frozen watch thaws', async () => {
+  test('receives all delayed events when a frozen watch resumes', async () => {
     const { harness, told } = await following();
     const thaw = harness.kubernetes.server.freezeWatches();
     secret(harness, 'b', '1');
@@ -111,7 +114,7 @@ describe('a reflector at the simulated API server', () => {
     expect(harness.asked).toHaveLength(1);
   });
 
-  test('is told late, but in order, by a watch that lags', async () => {
+  test('receives events late but in order from a lagging watch', async () => {
     let lag = 5_000;
     const harness = new Harness({ watchLag: () => lag });
     secret(harness, 'a', '1');
@@ -126,7 +129,7 @@ describe('a reflector at the simulated API server', () => {
     expect(told.slice(2)).toEqual(['+b', '+c']);
   });
 
-  test('does not hear of a change that is withheld, but of the next', async () => {
+  test('misses a withheld change, but receives the next one', async () => {
     const { harness, told } = await following();
     harness.kubernetes.server.troubles.withholds = ({ shown }) => shown.text.includes(btoa('skipped'));
     secret(harness, 'a', 'skipped');
@@ -137,7 +140,7 @@ describe('a reflector at the simulated API server', () => {
     expect(told.slice(2)).toEqual(['~a']);
   });
 
-  test('gets only what its selector selects, and a deletion when that ends', async () => {
+  test('receives only selected objects, and a deletion when one stops matching', async () => {
     const harness = new Harness();
     const { objects } = harness.kubernetes;
     const key = { namespace, name: 'a' };
@@ -152,7 +155,7 @@ describe('a reflector at the simulated API server', () => {
 });
 
 describe('a second API server', () => {
-  test('shows its watches an older world, and fresh reads the present one', async () => {
+  test('serves older state to watches, and current state to uncached reads', async () => {
     const harness = new Harness();
     const server = harness.kubernetes.secondServer({ cacheLag: () => 20_000 });
     harness.network.attach(second, server);
@@ -167,7 +170,7 @@ describe('a second API server', () => {
     expect(told).toEqual(['synced', '+a']);
   });
 
-  test('that cannot keep up refuses to stream a state that would be too old, and gives pages', async () => {
+  test('that lags refuses to stream outdated state, and serves pages instead', async () => {
     const harness = new Harness();
     const server = harness.kubernetes.secondServer();
     harness.network.attach(second, server);
@@ -183,7 +186,7 @@ describe('a second API server', () => {
   });
 });
 
-test('pods reach a watch with their labels, phases and owners', async () => {
+test('watched pods have their labels, phases and owners', async () => {
   const harness = new Harness();
   harness.kubernetes.users.createSet({ ...arc, replicas: 2, parallel: true });
   const { told, reflector } = harness.reflect(pods, undefined, 'statefulset.kubernetes.io/pod-name');

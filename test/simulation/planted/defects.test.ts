@@ -19,7 +19,7 @@ describe('a planted defect', () => {
     }
   });
 
-  test('has a name of its own', () => {
+  test('has a unique name', () => {
     expect(new Set(defects.map(({ name }) => name)).size).toBe(defects.length);
   });
 
@@ -29,7 +29,7 @@ describe('a planted defect', () => {
     expect(defects.flatMap(({ likely }) => likely ?? []).filter((likely) => !numbers.has(likely))).toEqual([]);
   });
 
-  test('is stale when its text is gone, or there twice', () => {
+  test('is stale if its text is missing or occurs twice', () => {
     const edit = { file: 'a.ts', find: 'one', replace: 'two' };
     expect(() => damage('none', { ...edit, find: 'nowhere' })).toThrow('stale: a.ts has 0 times: nowhere');
     expect(() => damage('one one', edit)).toThrow('stale: a.ts has 2 times: one');

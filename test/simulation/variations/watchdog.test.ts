@@ -10,20 +10,20 @@ interface Look {
   readonly waited: number;
 }
 
-test('a task that computes for ever is a finding', async () => {
+test('a task that computes forever is reported', async () => {
   expect(await complaints({ computed: 200_000, waited: 0 }, { computed: 200_000, waited: 0 })).toEqual([
     undefined,
     'no end within 300 s of processor time',
   ]);
 });
 
-test('a task that waits for what never comes is a finding', async () => {
+test('a task that waits forever is reported', async () => {
   const looks = Array.from({ length: 6 }, () => ({ computed: 1, waited: 10_000 }));
   expect((await complaints(...looks)).at(-1)).toBe('it waits for something that never comes');
   expect((await complaints(...looks.slice(1))).at(-1)).toBeUndefined();
 });
 
-test('a task whose processor is busy with others is none', async () => {
+test('a task that is only short of CPU is not reported', async () => {
   const looks = Array.from({ length: 100 }, () => ({ computed: 1, waited: 0 }));
   expect((await complaints(...looks)).filter((complaint) => complaint !== undefined)).toEqual([]);
 });

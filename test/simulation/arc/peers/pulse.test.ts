@@ -2,16 +2,16 @@ import { describe, expect, test } from '@jest/globals';
 
 import { Pulse, pulseInterval } from './pulse.ts';
 
-describe('a pulse', () => {
+describe('a heartbeat record', () => {
   const sender = { startedAt: 100 };
 
-  test('has no stamp before the first heartbeat', () => {
+  test('has no timestamp before the first heartbeat', () => {
     const pulse = new Pulse();
     pulse.settle(sender, 100, 0);
     expect(pulse.stamp(100 + pulseInterval - 1, 0)).toBeUndefined();
   });
 
-  test('keeps the stamp of the last heartbeat when its sender is gone', () => {
+  test('keeps the last timestamp when the sender has stopped', () => {
     const pulse = new Pulse();
     pulse.settle(sender, 100, 0);
     pulse.settle(undefined, 100 + 2 * pulseInterval + 1, 0);
@@ -19,7 +19,7 @@ describe('a pulse', () => {
     expect(pulse.stamp(100_000, 0)).toBe(100 + 2 * pulseInterval);
   });
 
-  test('keeps a stamp as it was written when the clock of the receiver jumps', () => {
+  test("keeps its timestamp when the receiver's clock jumps", () => {
     const pulse = new Pulse();
     pulse.settle(sender, 100, 0);
     const now = 100 + pulseInterval + 1;

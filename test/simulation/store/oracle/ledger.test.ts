@@ -16,7 +16,7 @@ function founded(ledger: Ledger, id: string, lineage: number, length: number): D
 
 const voters = ({ real }: Ledger) => real?.configuration.map(({ id }) => id);
 
-test('of two clusters the one with the longest history counts, while a pod has it', () => {
+test('of two clusters, the one with the longer history counts while a pod has that history', () => {
   const attached = new Set<Disk>();
   const ledger = new Ledger(() => attached);
   const old = founded(ledger, 'a', 1, 5);
@@ -26,7 +26,7 @@ test('of two clusters the one with the longest history counts, while a pod has i
   expect(voters(ledger)).toEqual(['b']);
 });
 
-test('an entry that was committed counts until no pod has it, and another one stands in its place', () => {
+test('a committed entry counts until no pod has it and another entry replaces it', () => {
   const attached = new Set<Disk>();
   const ledger = new Ledger(() => attached);
   const old = founded(ledger, 'a', 1, 5);
