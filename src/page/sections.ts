@@ -171,7 +171,7 @@ export function removals({ removals: finished = [] }: RaftClusterStatus, now: nu
   );
 }
 
-function removalRow({ member, result, startedAt, finishedAt, answer, evidence }: Removal, now: number): Html {
+function removalRow({ member, result, startedAt, finishedAt, answer: response, evidence }: Removal, now: number): Html {
   return html`<li>
     <h3>${member}</h3>
     <p class="result">
@@ -181,7 +181,7 @@ function removalRow({ member, result, startedAt, finishedAt, answer, evidence }:
     <dl>
       <div>
         <dt>Store response</dt>
-        <dd>${answer === '' ? 'none' : answer}</dd>
+        <dd>${response === '' ? 'none' : response}</dd>
       </div>
       <div>
         <dt>Evidence</dt>

@@ -7,15 +7,18 @@ import { avoidedIn, sourceWords } from './vocabulary.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-/** Released log keys, JSON fields and label values, and names that belong to other software. */
-const publicNames = /Math\.floor/g;
+/** Released fields, log keys and reasons, the floor function, and messages that tell the user to ask an administrator. */
+const publicNames = /\.(answer|wanted)\b|\b(answer|asked|wanted):|StoreAnswerInvalid|NotAsked|floor\(|'Ask /g;
 
 /** The first string argument of a test, a suite, a scenario or the function that `each` returns. */
 const titlePattern =
   /(?:\b(?:test|it|describe|scenario)|[\])]\))\(\s*(?:'[\w ]{1,4}',\s*)?(['"`])((?:\\.|(?!\1).)*)\1\s*,/g;
 
 function titlesIn(source: string): string {
-  return [...source.matchAll(titlePattern)].map((match) => match[2]).join('\n');
+  return [...source.matchAll(titlePattern)]
+    .map((match) => match[2])
+    .join('\n')
+    .replaceAll(/\$\w+/g, '');
 }
 
 function wordsIn(source: string): string {

@@ -127,6 +127,6 @@ export function isSteady(
 /** Whether scaling is incomplete, or a learner is being added or promoted. */
 function isResizing(scaling: RaftClusterStatus['scaling']): boolean {
   if (!scaling) return false;
-  const { wanted, replicas, finishedAt, admission } = scaling;
-  return replicas !== wanted || finishedAt === undefined || admission !== undefined;
+  const { wanted: desired, replicas, finishedAt, admission } = scaling;
+  return replicas !== desired || finishedAt === undefined || admission !== undefined;
 }

@@ -32,7 +32,7 @@ export function protectedPods(
     .toSorted();
 }
 
-/** None if they include no pod that is protected already: a non-voter that starts a cluster of its own calls itself a voter. */
+/** None if they include no pod that is protected already: a non-voter that starts a cluster of its own lists itself as a voter. */
 export function voterPods(
   before: readonly string[],
   members: readonly Member[],

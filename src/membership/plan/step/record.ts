@@ -77,13 +77,13 @@ function ours(record: ScalingRecord): Continued {
 
 /** The action that scales the StatefulSet to `to`, with the record that is stored before it. */
 export function stepTo(to: number, { set, record: known, context }: ScalingContext): Scale {
-  const { statefulSet, uid, wanted, stopsAt } = known;
+  const { statefulSet, uid, stopsAt } = known;
   const { replicas: from } = set;
   const startedAt = formatMilliTime(context.now.wall);
   const record = {
     statefulSet,
     uid,
-    wanted,
+    wanted: known.wanted,
     from,
     replicas: to,
     startedAt,
