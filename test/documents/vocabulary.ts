@@ -2,7 +2,7 @@
 type Replacements = Readonly<Record<string, string>>;
 
 /** Avoided in everything that users read. */
-export const userWords: Replacements = {
+const userWords: Replacements = {
   'gone for good': 'dead, or permanently gone',
   'settling delay': 'removal delay',
   'is wanted': 'is desired',
