@@ -40,7 +40,7 @@ const observedMeanwhile = story('V3', '5→3, Observe within the delay, then Aut
   stage.expectDeletes(['arc-4', 'arc-3']);
 });
 
-const suspendedMeanwhile = story('V4', '5→3, suspended within the delay, then let go', async (stage) => {
+const suspendedMeanwhile = story('V4', '5→3, suspended within the delay, then resumed', async (stage) => {
   stage.scale(3);
   await stage.pass(almost);
   stage.users.suspend(cluster, true);
@@ -50,7 +50,7 @@ const suspendedMeanwhile = story('V4', '5→3, suspended within the delay, then 
   stage.expectDeletes(['arc-4', 'arc-3']);
 });
 
-const recreatedMeanwhile = story('V5', '5→4, the set re-created with 5 pods, then 5→4', async (stage) => {
+const recreatedMeanwhile = story('V5', '5→4, the StatefulSet recreated with 5 pods, then 5→4', async (stage) => {
   stage.scale(4);
   await stage.pass(almost);
   const old = stage.users.deleteSet(stage.world.set('arc'), 'orphan') as SetObject;
@@ -79,7 +79,7 @@ const flaps = [2_500, 1_000, 300].map((before, index) =>
 /** A quarter of an hour: after ten minutes of failing, a cluster would be stalled. */
 const longAfter = 900_000;
 
-const failedAndWanted = story('V9', '5→3→5 while a DELETE hangs that does nothing, and long after', async (stage) => {
+const failedAndWanted = story('V9', '5→3→5 while a DELETE hangs without effect, and long afterwards', async (stage) => {
   stage.store.faults({ delete: 'hang', count: 1 });
   stage.scale(3);
   await stage.pass(removedAfter + 1_000);
