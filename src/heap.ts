@@ -10,8 +10,9 @@ const [many, veryMany] = [200, 3000];
 /**
  * Most objects allocated at startup are long-lived, so V8 would allocate the responses of all later polls in the old
  * generation. Its Maglev compiler would also free memory only when it has nothing left to compile: 15 MB after a start.
+ * A Sparkplug compilation in the background can deadlock `process.exit` (nodejs/node#54918).
  */
-const always = ['--no-allocation-site-pretenuring', '--no-maglev-destroy-on-background'];
+const always = ['--no-allocation-site-pretenuring', '--no-maglev-destroy-on-background', '--no-concurrent-sparkplug'];
 const saveMemory = ['--optimize-for-size', '--heap-growing-percent=0', '--parallel-scavenge'];
 const saveTime = ['--no-optimize-for-size', '--heap-growing-percent=20', '--no-parallel-scavenge'];
 const saveMoreTime = ['--no-optimize-for-size', '--heap-growing-percent=40', '--no-parallel-scavenge'];

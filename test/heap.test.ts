@@ -18,7 +18,11 @@ test('V8 is tuned for memory with few RaftClusters, and for speed with many or a
     ['--no-optimize-for-size', '--heap-growing-percent=20', '--no-parallel-scavenge'],
     ['--no-optimize-for-size', '--heap-growing-percent=40', '--no-parallel-scavenge'],
   ];
-  expect(flags.splice(0, 2)).toEqual(['--no-allocation-site-pretenuring', '--no-maglev-destroy-on-background']);
+  expect(flags.splice(0, 3)).toEqual([
+    '--no-allocation-site-pretenuring',
+    '--no-maglev-destroy-on-background',
+    '--no-concurrent-sparkplug',
+  ]);
   expect(flags).toEqual(fast);
   for (clusters of [0, 200, 201, 10_000, 3]) await clock.advance(1000);
   expect(flags).toEqual([...fast, ...small, ...fast, ...faster, ...small]);
