@@ -2,7 +2,7 @@ import manifest from '../package.json' with { type: 'json' };
 import { fitHeap } from './heap.ts';
 import { createHttpClient } from './http/client.ts';
 import { ConnectionPool } from './http/connection-pool.ts';
-import { bytesForConnections, containerMemoryLimit, MemoryBudget } from './http/memory-budget.ts';
+import { bytesForConnections, containerMemoryLimit, MemoryBudget, memoryLimitFor } from './http/memory-budget.ts';
 import { KubeClient } from './kube/kube-client.ts';
 import { loadKubeConfig } from './kube/kube-config.ts';
 import { Operator } from './operator.ts';
@@ -12,6 +12,7 @@ import { createClock } from './ports/clock.ts';
 import type { Clock } from './ports/clock.ts';
 import { createRandom } from './ports/random.ts';
 import { drivers } from './stores/drivers.ts';
+import { watchConnections } from './telemetry/connection-watch.ts';
 import { EventLoopWatch } from './telemetry/event-loop-watch.ts';
 import { healthServer, metricsServer } from './telemetry/endpoints.ts';
 import { ReadOnlyServer } from './telemetry/read-only-server.ts';
@@ -67,7 +68,11 @@ async function main(): Promise<void> {
     { hung: () => [...operator.hung(), ...loop.stalled()], unready: () => operator.unready() },
     onFault,
   );
-  const sampled = { ...operator.samples(), ...loop.samples(), ...processSamples };
+  const connections = watchConnections(clock, log, () => {
+    const { overBudget, bytes } = pool.demand();
+    return { overBudget, neededLimit: memoryLimitFor(bytes, operator.size() ?? 0) };
+  });
+  const sampled = { ...operator.samples(), ...loop.samples(), ...connections, ...processSamples };
   const served = metricsServer(() => metrics.expose(sampled), onFault);
   const healthPort = await health.listen(options.healthAddress);
   const metricsPort = options.metricsAddress && (await served.listen(options.metricsAddress));

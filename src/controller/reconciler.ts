@@ -8,6 +8,7 @@ import { intentOf } from '../membership/model/action.ts';
 import type { Intent } from '../membership/model/action.ts';
 import type { BudgetChange } from '../membership/model/budget.ts';
 import type { Moment, Observation } from '../membership/model/observation.ts';
+import { pollIntervalOf } from '../membership/model/settings.ts';
 import { closing, closingOnChange } from '../membership/plan/disruption/desired-budget.ts';
 import type { Context } from '../membership/state/context.ts';
 import type { Memory } from '../membership/state/memory.ts';
@@ -28,6 +29,7 @@ import type { Evictor } from './execute/evictor.ts';
 import type { Executor } from './execute/executor.ts';
 import type { Remover } from './execute/remover.ts';
 import type { Observer } from './observe/observer.ts';
+import { Rechecker } from './observe/rechecker.ts';
 import { isDue, isFullySuspended, PollSchedule } from './queue/poll-schedule.ts';
 import { Semaphore } from './queue/semaphore.ts';
 import { raiseMinSafeReplicas } from './report/min-safe-replicas.ts';
@@ -73,10 +75,12 @@ export class Reconciler {
   readonly #options: ReconcilerOptions;
   readonly #confirmations: Semaphore;
   readonly #polls = new PollSchedule();
+  readonly #rechecker: Rechecker;
 
   constructor(options: ReconcilerOptions) {
     this.#options = options;
     this.#confirmations = new Semaphore(options.clock, maxConfirmations, fenceWindow);
+    this.#rechecker = new Rechecker(options);
   }
 
   /** Throws `KubeError` for failures that a retry may fix, and `StaleReadError` if the state changed meanwhile. */
@@ -124,6 +128,7 @@ export class Reconciler {
     accesses.forget(key);
     statuses.forget(key);
     remover.forget(key);
+    this.#rechecker.forget(key);
     return noRequeue;
   }
 
@@ -147,6 +152,9 @@ export class Reconciler {
     const { accesses, observer } = this.#options;
     await this.#closeBudget(before, closingOnChange);
     const access = await this.#closeBudgetOnError(before, accesses.of(key, before, signal));
+    const atRest = { cluster: before, access, memory: this.#inputs(before)[0] };
+    if (await this.#rechecker.isUnchanged(key, atRest, signal))
+      return this.#schedule(before, this.#options.clock.now().monotonic + pollIntervalOf(before.spec));
     const [memory, { monotonic: now }] = this.#inputs(before);
     const { predictedRemoval } = memory;
     if (predictedRemoval && isDue(predictedRemoval, before, memory, now)) {
@@ -161,6 +169,7 @@ export class Reconciler {
     const inputs = this.#inputs(cluster);
     const decision = this.#remember(cluster, decide(observation, ...inputs));
     const { action, budgetChange } = decision;
+    this.#rechecker.begin(key, observed, access, decision);
     if (!action) return this.#report(cluster, decision, signal);
     if (budgetChange) await this.#tightenBudget(cluster, budgetChange);
     return this.#confirmations.run(async () => this.#confirm(key, cluster, access, intentOf(action), signal));
@@ -236,7 +245,9 @@ export class Reconciler {
 
   #schedule(cluster: CachedCluster, requeueAt: number): ReconcileResult {
     const { accesses, caches, clock, random } = this.#options;
-    const next = this.#polls.next(cluster, { now: clock.now().monotonic, requeueAt, random, clusters: caches.size });
+    const next = this.#rechecker.schedule(keyOf(cluster), requeueAt, (at) =>
+      this.#polls.next(cluster, { now: clock.now().monotonic, requeueAt: at, random, clusters: caches.size }),
+    );
     // Without a scheduled poll there are no credentials to retry.
     return { requeueAt: next === Infinity ? next : Math.min(next, accesses.retryAt(keyOf(cluster))) };
   }

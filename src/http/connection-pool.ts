@@ -18,6 +18,8 @@ export class ConnectionPool {
   readonly clock: Clock;
   readonly #polls = new Map<string, Connection>();
   readonly #actions = new Map<string, Connection>();
+  /** When a socket last exceeded the budget, by origin. */
+  readonly #refusedAt = new Map<string, number>();
 
   constructor(budget = new MemoryBudget(() => Infinity), clock = createClock()) {
     this.budget = budget;
@@ -50,6 +52,19 @@ export class ConnectionPool {
   forget(connection: Connection): void {
     const connections = this.#byOrigin(connection.connector);
     if (connections.get(connection.origin) === connection) connections.delete(connection.origin);
+  }
+
+  /** Records whether the budget kept the socket of a poll. */
+  recordKept(origin: string, isKept: boolean): void {
+    if (isKept || !this.budget.isLimitedByMemory(origin)) this.#refusedAt.delete(origin);
+    else this.#refusedAt.set(origin, this.clock.now().monotonic);
+  }
+
+  /** What keeping every connection would take. Call it regularly, because it also forgets pods that are gone. */
+  demand(): ReturnType<MemoryBudget['demand']> {
+    const oldest = this.clock.now().monotonic - lifetimes.poll;
+    for (const [origin, at] of this.#refusedAt) if (at < oldest) this.#refusedAt.delete(origin);
+    return this.budget.demand([...this.#refusedAt.keys()]);
   }
 
   #byOrigin({ options }: Connector): Map<string, Connection> {
@@ -128,6 +143,7 @@ export class Connection {
     const { budget, clock } = this.#pool;
     if (this.#isKept) budget.releaseSocket(this.origin);
     this.#isKept = budget.reserveSocket(this.origin, this.#isForPolls ? 'ifItFits' : 'always');
+    if (this.#isForPolls) this.#pool.recordKept(this.origin, this.#isKept);
     if (!this.#isKept) this.#timer = clock.after(lifetimes.overBudget, () => this.#disconnect());
   }
 

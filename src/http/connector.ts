@@ -5,12 +5,14 @@ import type { HttpClientOptions, TlsOptions } from '../ports/http.ts';
 /** Milliseconds of silence before TCP keep-alive probes begin. Ten lost probes, 1 s apart, close the socket. */
 const probeAfter = 30_000;
 
+/** Shared by the clients for polls and actions. Parsed certificates take about 50 kB, so only open sockets keep them. */
+const contexts = new WeakMap<TlsOptions, WeakRef<SecureContext>>();
+const defaultTls: TlsOptions = {};
+
 /** Opens the sockets of one client, all with the same CA and client certificate. */
 export class Connector {
   readonly options: HttpClientOptions;
   #plain: buildConnector.connector | undefined;
-  /** Parsed certificates take about 50 kB, so only open sockets keep them alive. */
-  #context: WeakRef<SecureContext> | undefined;
 
   constructor(options: HttpClientOptions) {
     this.options = options;
@@ -48,10 +50,11 @@ export class Connector {
   }
 
   #secureContext(): SecureContext {
-    const { tls = {} } = this.options;
+    const { tls = defaultTls } = this.options;
     const context =
-      this.#context?.deref() ?? createSecureContext({ ...trust(tls), ...defined({ cert: tls.cert, key: tls.key }) });
-    this.#context = new WeakRef(context);
+      contexts.get(tls)?.deref() ??
+      createSecureContext({ ...trust(tls), ...defined({ cert: tls.cert, key: tls.key }) });
+    contexts.set(tls, new WeakRef(context));
     return context;
   }
 }

@@ -32,6 +32,12 @@ export function bytesForConnections(memoryLimit: number | undefined, raftCluster
   return Math.max(left, minBudget);
 }
 
+/** The inverse of `bytesForConnections`, rounded up to 64 MiB. */
+export function memoryLimitFor(connectionBytes: number, raftClusters: number): number {
+  const limit = (connectionBytes + costs.process + raftClusters * costs.raftCluster) / plannedShare;
+  return Math.ceil(limit / (64 * MiB)) * 64 * MiB;
+}
+
 /**
  * Decides which idle sockets and TLS sessions are kept, first come, first served. Polls visit pods in a cycle, so
  * evicting the least recently used socket would close each one just before its next use.
@@ -50,9 +56,7 @@ export class MemoryBudget {
   reserveSocket(origin: string, when: 'always' | 'ifItFits'): boolean {
     const isPlain = origin.startsWith('http:');
     const cost = isPlain ? costs.plainSocket : costs.tlsSocket;
-    const fits =
-      this.#socketBytes + this.#sessionBytes + cost <= this.#limit() &&
-      !(isPlain && this.#plainSockets >= maxPlainSockets);
+    const fits = this.#socketBytes + this.#sessionBytes + cost <= this.#limit() && this.isLimitedByMemory(origin);
     if (!fits && when === 'ifItFits') return false;
     this.#socketBytes += cost;
     if (isPlain) this.#plainSockets++;
@@ -63,6 +67,19 @@ export class MemoryBudget {
     const isPlain = origin.startsWith('http:');
     this.#socketBytes -= isPlain ? costs.plainSocket : costs.tlsSocket;
     if (isPlain) this.#plainSockets--;
+  }
+
+  /** Of the sockets at `refused`, how many more memory would keep, and the bytes that all connections would then take. */
+  demand(refused: readonly string[]): { readonly overBudget: number; readonly bytes: number } {
+    const tls = refused.filter((origin) => !origin.startsWith('http:')).length;
+    const plain = Math.min(refused.length - tls, Math.max(maxPlainSockets - this.#plainSockets, 0));
+    const missing = tls * costs.tlsSocket + plain * costs.plainSocket;
+    return { overBudget: tls + plain, bytes: this.#socketBytes + this.#sessionBytes + missing };
+  }
+
+  /** Whether more memory would keep another socket to this origin. */
+  isLimitedByMemory(origin: string): boolean {
+    return !origin.startsWith('http:') || this.#plainSockets < maxPlainSockets;
   }
 
   /** Sessions displace sockets, because they save more CPU per byte. */

@@ -6,7 +6,8 @@ import { confirm } from './model/action.ts';
 import type { Action, Confirmed } from './model/action.ts';
 import type { CachedObservation, FreshObservation, Moment, Observation } from './model/observation.ts';
 import { plan } from './plan/plan.ts';
-import { predictRemoval, requeueAt } from './requeue.ts';
+import { hasTimer, predictRemoval, requeueAt } from './requeue.ts';
+import { isAtRest } from './rest.ts';
 import type { Context } from './state/context.ts';
 import { newMemory } from './state/memory.ts';
 import type { Memory } from './state/memory.ts';
@@ -29,6 +30,8 @@ export interface Decision<A extends Action = Action> {
   readonly memory: Memory;
   /** When something may change without an event, in monotonic milliseconds. Infinity means never. */
   readonly requeueAt: number;
+  /** Nothing is to be done, and nothing will be until the observation changes. */
+  readonly isAtRest?: boolean;
 }
 
 /**
@@ -64,13 +67,17 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
     refusedBudget: guard.refusedBudget,
     predictedRemoval: predictRemoval(next, context),
   };
+  const planned = [scaling?.until, guard.until];
+  const after = { ...context, memory };
+  const isIdle = !action && !guard.change && guard.isRollingOut !== true;
   return {
     status,
     action: action && observation.freshness === 'fresh' ? confirm(action, observation) : action,
     budgetChange: guard.change,
     statusOnceWritten: guard.onceWritten && renderStatus(context, cluster, scaling, guard.onceWritten),
     memory,
-    requeueAt: requeueAt({ ...context, memory }, assessments, [scaling?.until, guard.until]),
+    requeueAt: requeueAt(after, assessments, planned),
+    isAtRest: isIdle && isAtRest(after, status) && !hasTimer(after, assessments, planned),
   };
 }
 

@@ -53,6 +53,16 @@ export function requeueAt(
   return Math.min(Math.max(due, now + 1), ...moments.filter((at) => at > now && (at < due - batchWindow || at > due)));
 }
 
+/** Whether anything but the regular poll is scheduled, however far ahead. */
+export function hasTimer(
+  context: Context,
+  assessments: readonly Assessment[],
+  planned: readonly (number | undefined)[],
+): boolean {
+  const settings = { ...context.settings, pollInterval: Infinity };
+  return requeueAt({ ...context, settings }, assessments, planned) < Infinity;
+}
+
 function paced(age: number, least: number, most: number): number {
   return Math.min(Math.max(age / 4, least), most);
 }

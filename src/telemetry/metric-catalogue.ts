@@ -97,7 +97,7 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
   ),
   raftcluster_admin_request_duration_seconds: histogram(
     ['store', 'operation', 'result'],
-    'Duration of requests to store admin APIs.',
+    'Duration of requests to store admin APIs. A `recheck` covers all members.',
     // Removals are rare: the first one must not be missed.
     storeTypes.flatMap((store) =>
       ['removed', 'rejected', 'unknown'].map((result) => ({ store, operation: 'remove', result })),
@@ -111,6 +111,11 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
     ['resource'],
     'Time since the watch last received an event or bookmark. +Inf if it never has.',
   ),
+  raftcluster_connections_over_budget: gauge(
+    [],
+    'Connections to pods that exceed the memory budget and are reopened for every poll.',
+  ),
+  raftcluster_needed_memory_limit_bytes: gauge([], 'The memory limit that would keep all connections to pods open.'),
   nodejs_eventloop_lag_seconds: gauge([], 'Maximum event loop lag over the last 30 seconds.'),
   process_cpu_seconds_total: sampledCounter([], 'User and system CPU time of the operator.'),
   process_resident_memory_bytes: gauge([], 'Resident memory of the operator.'),

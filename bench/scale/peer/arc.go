@@ -7,11 +7,11 @@ import (
 	"time"
 )
 
-// arc uses Go's default transport, which keeps at most 100 idle connections.
+// arc keeps its connections from one poll to the next.
 type arc struct{}
 
 var (
-	arcClient = &http.Client{Timeout: 5 * time.Second}
+	arcClient = &http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{}}
 	arcVoter  = regexp.MustCompile(`\{Suffrage:Voter ID:(\S+) Address:[^}]*\}`)
 )
 

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -23,8 +24,8 @@ import (
 const (
 	bySet = "spec.members.statefulSet"
 	poll  = 60 * time.Second
-	// While something is pending: what is usual.
-	soon = 10 * time.Second
+	// After a failed poll.
+	retry = 2 * time.Second
 )
 
 type reconciler struct {
@@ -32,6 +33,13 @@ type reconciler struct {
 	// secrets reads uncached, once per RaftCluster.
 	secrets client.Reader
 	stores  sync.Map
+	// absences holds when each absence began. The status has only whole seconds.
+	absences sync.Map
+}
+
+type absence struct {
+	cluster types.UID
+	member  string
 }
 
 func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
@@ -61,31 +69,33 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	found, err := findLeader(ctx, admin, pods.Items, rc.Spec.Admin.Port)
 	if err != nil {
 		condition(status, &rc, metav1.ConditionFalse, "NoLeader", err.Error())
-		return ctrl.Result{RequeueAfter: soon}, r.writeStatus(ctx, &rc, status)
+		return ctrl.Result{RequeueAfter: retry}, r.writeStatus(ctx, &rc, status)
 	}
 
+	next := poll
 	missing := []Missing{}
 	left := len(found.voters)
 	for _, member := range found.voters {
 		id := member.ID
 		if running[member.Name] || !outOfRange(member.Name, &set) {
+			r.absences.Delete(absence{rc.UID, id})
 			continue
 		}
-		since := sinceWhen(status.Missing, id)
-		if time.Since(since.Time) < rc.Spec.Removal.Delay.Duration {
-			missing = append(missing, Missing{ID: id, Since: since})
+		since := r.absentSince(absence{rc.UID, id})
+		if wait := time.Until(since.Add(rc.Spec.Removal.Delay.Duration)); wait > 0 {
+			next = min(next, wait)
+			missing = append(missing, Missing{ID: id, Since: since.Rfc3339Copy()})
 			continue
 		}
 		if err := admin.remove(ctx, found.address, id); err != nil {
 			return ctrl.Result{}, err
 		}
+		r.absences.Delete(absence{rc.UID, id})
 		left--
 	}
 	status.Leader, status.Voters, status.Missing = found.name, left, missing
-	next := poll
 	if len(missing) > 0 {
 		condition(status, &rc, metav1.ConditionFalse, "DeadVoters", fmt.Sprintf("%d voters have no pod", len(missing)))
-		next = soon
 	} else {
 		condition(status, &rc, metav1.ConditionTrue, "Healthy", fmt.Sprintf("%d voters", left))
 	}
@@ -117,18 +127,29 @@ type leader struct {
 	voters  []voter
 }
 
-// findLeader queries one pod after the other until one reports that it is the leader.
+// findLeader queries every pod, in parallel, and returns the one that reports that it is the leader.
 func findLeader(ctx context.Context, admin store, pods []corev1.Pod, port int) (*leader, error) {
-	for _, pod := range pods {
+	var found atomic.Pointer[leader]
+	var queries sync.WaitGroup
+	for i := range pods {
+		pod := &pods[i]
 		if pod.Status.PodIP == "" || pod.DeletionTimestamp != nil {
 			continue
 		}
 		address := fmt.Sprintf("%s:%d", pod.Status.PodIP, port)
-		if name, voters, err := admin.voters(ctx, address); err == nil && len(voters) > 0 {
-			return &leader{address, name, voters}, nil
-		}
+		queries.Add(1)
+		go func() {
+			defer queries.Done()
+			if name, voters, err := admin.voters(ctx, address); err == nil && len(voters) > 0 {
+				found.Store(&leader{address, name, voters})
+			}
+		}()
 	}
-	return nil, errors.New("no pod reports that it is the leader")
+	queries.Wait()
+	if found.Load() == nil {
+		return nil, errors.New("no pod reports that it is the leader")
+	}
+	return found.Load(), nil
 }
 
 func (r *reconciler) writeStatus(ctx context.Context, rc *RaftCluster, status *Status) error {
@@ -150,13 +171,9 @@ func outOfRange(id string, set *appsv1.StatefulSet) bool {
 	return err == nil && ordinal >= int(*set.Spec.Replicas)
 }
 
-func sinceWhen(known []Missing, id string) metav1.Time {
-	for _, m := range known {
-		if m.ID == id {
-			return m.Since
-		}
-	}
-	return metav1.Now()
+func (r *reconciler) absentSince(key absence) metav1.Time {
+	since, _ := r.absences.LoadOrStore(key, metav1.Now())
+	return since.(metav1.Time)
 }
 
 // clustersOf maps a StatefulSet, by name, to the RaftClusters that name it.

@@ -91,6 +91,10 @@ export class AdminAccess {
     return this.#permission?.kind ?? 'unknown';
   }
 
+  get needsLogin(): boolean {
+    return this.#login?.isDue === true;
+  }
+
   /** Whether this leader must be probed. `unsupported` is final, because a running pod keeps its version. */
   needsPermissionProbe(podUid: string): boolean {
     const known = this.#permission;

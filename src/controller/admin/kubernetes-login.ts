@@ -62,6 +62,11 @@ export class KubernetesLogin {
     return token ? { token: token.value, onRenewal: (ttl) => token.renewed(ttl, clock.now().monotonic) } : {};
   }
 
+  /** Whether the next poll has to log in first. */
+  get isDue(): boolean {
+    return this.#isRejected || (this.#token?.isExpiring(this.#options.clock.now().monotonic) ?? true);
+  }
+
   /** The token lacks a permission. Policies are attached at login, so a corrected role takes a new token. */
   reject(): void {
     this.#isRejected = true;
@@ -81,9 +86,8 @@ export class KubernetesLogin {
     endpoints: Endpoints,
     signal: AbortSignal,
   ): Promise<Round> {
-    const { clock } = this.#options;
     const before = this.#token;
-    const isDue = this.#isRejected || (before?.isExpiring(clock.now().monotonic) ?? true);
+    const { isDue } = this;
     if (isDue) await this.#logIn(endpoints, signal);
     let round = await this.#settled(run, signal);
     if (!isDue && isRejected(round.readings)) {

@@ -5,7 +5,7 @@ import type { StoreDriver } from '../../stores/common/driver.ts';
 /** Wraps a driver so that the duration of each request is recorded. */
 export function measuredDriver(store: string, driver: StoreDriver, clock: Clock, metrics: Metrics): StoreDriver {
   const timed = async <T extends { readonly kind: string }>(
-    operation: 'read' | 'mayRemove' | 'remove' | 'handOver' | 'admit' | 'readPlacement' | 'logIn',
+    operation: 'read' | 'recheck' | 'mayRemove' | 'remove' | 'handOver' | 'admit' | 'readPlacement' | 'logIn',
     run: () => Promise<T>,
   ): Promise<T> => {
     const start = clock.now().monotonic;
@@ -14,12 +14,13 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     metrics.time('raftcluster_admin_request_duration_seconds', { store, operation, result: result.kind }, duration);
     return result;
   };
-  const { transferLeadership, changeLearner, readPlacement, login } = driver;
+  const { recheck, transferLeadership, changeLearner, readPlacement, login } = driver;
   return {
     ...driver,
     read: (node, withLiveness) => timed('read', () => driver.read(node, withLiveness)),
     mayRemove: async (node) => timed('mayRemove', async () => driver.mayRemove(node)),
     remove: async (node, id, mayStillSend) => timed('remove', async () => driver.remove(node, id, mayStillSend)),
+    ...(recheck && { recheck: (request) => timed('recheck', () => recheck(request)) }),
     ...(readPlacement && {
       readPlacement: async (leader, restApi) => timed('readPlacement', async () => readPlacement(leader, restApi)),
     }),

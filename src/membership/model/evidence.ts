@@ -71,6 +71,8 @@ export interface View {
   readonly recordsError?: string;
   /** IDs of the members that may hold files which the store deletes some time after their removal. Absent: none. */
   readonly mayHoldUnpublished?: ReadonlySet<string>;
+  /** What the driver's recheck finds while this view holds. Not evidence. */
+  readonly digest?: string;
 }
 
 /**

@@ -3,6 +3,7 @@ import { HttpError } from '../../ports/http.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { createDriver } from '../common/driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../common/driver.ts';
+import { digestsFromViews, recheckWith } from '../common/recheck.ts';
 import { clusterPath, decodeOutcome, describeResponse, lacksRoute, toRequest } from './client.ts';
 import { read, unpublishedRetention } from './read.ts';
 
@@ -25,6 +26,7 @@ export function createArcDriver(): StoreDriver {
       leavesRecords: true,
     },
     read,
+    recheck: recheckWith(digestsFromViews(read)),
     mayRemove,
     removal: (node, id) =>
       isPathSafe(id) ? toRequest(node, 'DELETE', `${clusterPath}/nodes/${id}`, maxErrorBytes) : undefined,

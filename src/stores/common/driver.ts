@@ -17,6 +17,11 @@ export interface StoreDriver {
    */
   read(node: AdminNode, withLiveness?: boolean): Promise<ReadResult>;
   /**
+   * Queries every member of a healthy cluster, as cheaply as possible, for whether `read` would find anything new.
+   * Never throws. Absent if the store has no cheaper way.
+   */
+  readonly recheck?: (request: RecheckRequest) => Promise<{ readonly kind: 'unchanged' | 'changed' }>;
+  /**
    * Reads which members hold shards, from the leader's admin API and client REST API. Never throws. Applies only if
    * `traits.data` is `shards`. Without it, removals that could destroy data need the user's consent.
    */
@@ -51,6 +56,15 @@ export interface StoreDriver {
   ) => Promise<LearnerChangeResult>;
   /** Only for a store that supports `spec.admin.kubernetesAuth`. */
   readonly login?: LoginApi;
+}
+
+export interface RecheckRequest {
+  readonly leader: AdminNode;
+  readonly followers: readonly AdminNode[];
+  /** The `clusterDigest` of the last full poll. */
+  readonly digest: string;
+  /** Waits for this many milliseconds. Rejects when the recheck times out. */
+  readonly sleep: (delay: number) => Promise<void>;
 }
 
 export type DataMatch = { readonly kind: 'same' | 'different' } | Extract<DataComparison, { kind: 'failed' }>;

@@ -184,22 +184,24 @@ const memberSchema = z.object({
 });
 export type EtcdMember = z.output<typeof memberSchema>;
 
-const statusSchema = z.object({
-  header: headerSchema,
-  version: printableText,
-  /** Absent if the member knows no leader. */
-  leader: idSchema.optional(),
-  /** The term of the last applied entry. */
-  raftTerm: uint64.default(0n),
-  /** The index of the last entry that the member knows to be committed. */
-  raftIndex: uint64.default(0n),
-  isLearner: z.boolean().default(false),
-  /** Includes every active alarm, as protobuf's text format: `memberID:7 alarm:NOSPACE`. */
-  errors: z.array(z.string()).default([]),
-});
+const statusSchema = z.compile(
+  z.object({
+    header: headerSchema,
+    version: printableText,
+    /** Absent if the member knows no leader. */
+    leader: idSchema.optional(),
+    /** The term of the last applied entry. */
+    raftTerm: uint64.default(0n),
+    /** The index of the last entry that the member knows to be committed. */
+    raftIndex: uint64.default(0n),
+    isLearner: z.boolean().default(false),
+    /** Includes every active alarm, as protobuf's text format: `memberID:7 alarm:NOSPACE`. */
+    errors: z.array(z.string()).default([]),
+  }),
+);
 export type StatusResponse = z.output<typeof statusSchema>;
 
-const membersSchema = z.object({ header: headerSchema, members: z.array(memberSchema).min(1).max(64) });
+const membersSchema = z.compile(z.object({ header: headerSchema, members: z.array(memberSchema).min(1).max(64) }));
 export type MemberListResponse = z.output<typeof membersSchema>;
 
 /** The token is sent verbatim in a header. */

@@ -15,9 +15,10 @@ import type {
   TransferResult,
 } from '../common/driver.ts';
 import { describeError, StatusError } from '../common/errors.ts';
+import { recheckWith } from '../common/recheck.ts';
 import { decodeError, decodeMembers, describeResponse, errorKindOf, query, reasonOf, toRequest } from './client.ts';
 import type { Call } from './client.ts';
-import { read } from './read.ts';
+import { linearizableList, read, readDigests } from './read.ts';
 
 /** Supports etcd from 3.5, through the JSON gateway on its client port. */
 export function createEtcdDriver(): StoreDriver {
@@ -31,6 +32,7 @@ export function createEtcdDriver(): StoreDriver {
       ...advice,
     },
     read,
+    recheck: recheckWith(readDigests),
     compareData,
     mayRemove,
     removal,
@@ -253,8 +255,7 @@ async function compareMember(node: AdminNode, reference: AdminNode, expected: Ha
 
 /** The linearizable read makes the member apply everything that is committed first. */
 async function readHash(node: AdminNode, revision: bigint): Promise<Hash> {
-  const deadline = node.timeout / 2;
-  await query(node, { path: '/v3/cluster/member/list', body: { linearizable: true }, deadline, requireLeader: true });
+  await query(node, linearizableList(node));
   const body = await query(node, { path: '/v3/maintenance/hashkv', body: { revision: String(revision) } });
   return decodeResponse(hashSchema, body);
 }

@@ -1,17 +1,22 @@
 import type { Member, MemberRecord, ReadFailure, ReadResult, View } from '../../membership/model/evidence.ts';
+import { sha256 } from '../../ports/digest.ts';
 import { HttpError } from '../../ports/http.ts';
+import type { HttpResponse } from '../../ports/http.ts';
 import { firstLabel } from '../common/decode.ts';
-import type { AdminNode } from '../common/driver.ts';
+import type { AdminNode, RecheckRequest } from '../common/driver.ts';
 import { classifyReadError, excerpt, failed, InvalidResponse, StatusError } from '../common/errors.ts';
 import { readRecordsAt, requestTo } from '../common/request.ts';
 import type { Records } from '../common/request.ts';
-import { decodeMembers, decodeStatus, describeResponse, errorKindOf, query } from './client.ts';
-import type { ErrorKind, EtcdMember, MemberListResponse, StatusResponse } from './client.ts';
+import { decodeMembers, decodeStatus, describeResponse, errorKindOf, query, toRequest } from './client.ts';
+import type { Call, ErrorKind, EtcdMember, MemberListResponse, StatusResponse } from './client.ts';
 
 /** An election may happen between two responses, but rarely twice in a row. */
 const maxAttempts = 3;
 /** Metrics are about 200 kB, or more with many clients. */
 const maxMetricsBytes = 8_388_608;
+
+const statusCall: Call = { path: '/v3/maintenance/status', body: {} };
+const listPath = '/v3/cluster/member/list';
 
 export async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
   try {
@@ -27,19 +32,46 @@ export async function read(node: AdminNode, withLiveness = false): Promise<ReadR
  */
 async function readView(node: AdminNode, withLiveness: boolean): Promise<View> {
   for (let attempt = 1; ; attempt++) {
-    const status = decodeStatus(await query(node, { path: '/v3/maintenance/status', body: {} }));
+    const status = decodeStatus(await query(node, statusCall));
     checkVersion(status);
     // A learner refuses to list the members.
     if (status.isLearner) return toView({ status, members: [], isConfirmed: false });
-    const { response, isLinearizable } = await listMembers(node, status);
+    const { body, isLinearizable } = await listMembers(node, status);
+    const response = decodeMembers(body);
     checkResponder(status, response);
     const isStable = isSameTerm(status, response);
     if (!isStable && attempt < maxAttempts) continue;
     // Only the leader's connections count, and metrics are large.
-    const needsMetrics = withLiveness && status.leader === status.header.member_id;
-    const view = toView({ status, members: response.members, isConfirmed: isLinearizable && isStable });
-    return needsMetrics ? { ...view, ...(await readRecords(node, response)) } : view;
+    const isLeader = status.leader === status.header.member_id;
+    const digest = isLeader ? leaderDigest(body, status) : sha256(body);
+    const view = { ...toView({ status, members: response.members, isConfirmed: isLinearizable && isStable }), digest };
+    return withLiveness && isLeader ? { ...view, ...(await readRecords(node, response)) } : view;
   }
+}
+
+/**
+ * A member completes a linearizable list only if it reaches a leader with quorum and has caught up. The response names
+ * the member, the term and all members, so it is compared undecoded. Alarms are replicated, so the leader's status
+ * shows them all.
+ */
+export async function readDigests({ leader, followers }: RecheckRequest): Promise<readonly string[]> {
+  const nodes = [leader, ...followers];
+  // Authentication is too slow for a recheck.
+  if (nodes.some(({ session }) => session?.needsRefresh)) return [];
+  const list = (node: AdminNode) => queryWithToken(node, linearizableList(node));
+  const readLeader = async () =>
+    leaderDigest(await list(leader), decodeStatus(await queryWithToken(leader, statusCall)));
+  return Promise.all([readLeader(), ...followers.map((node) => list(node).then(sha256))]);
+}
+
+async function queryWithToken(node: AdminNode, call: Call): Promise<Uint8Array> {
+  const response = await node.http.send(toRequest(node, call, node.session ? node.session.token : node.token));
+  if (response.status !== 200) throw new StatusError(response);
+  return response.body;
+}
+
+function leaderDigest(list: Uint8Array, { leader, raftTerm, version, errors }: StatusResponse): string {
+  return JSON.stringify([sha256(list), leader, String(raftTerm), version, errors]);
 }
 
 class UnsupportedVersion extends Error {
@@ -57,17 +89,19 @@ function checkVersion({ version }: StatusResponse): void {
 async function listMembers(
   node: AdminNode,
   { leader }: StatusResponse,
-): Promise<{ readonly response: MemberListResponse; readonly isLinearizable: boolean }> {
-  const path = '/v3/cluster/member/list';
+): Promise<{ readonly body: Uint8Array; readonly isLinearizable: boolean }> {
   if (leader !== undefined) {
     try {
-      const call = { path, body: { linearizable: true }, deadline: node.timeout / 2, requireLeader: true };
-      return { response: decodeMembers(await query(node, call)), isLinearizable: true };
+      return { body: await query(node, linearizableList(node)), isLinearizable: true };
     } catch (error) {
       if (!isQuorumError(error)) throw error;
     }
   }
-  return { response: decodeMembers(await query(node, { path, body: {} })), isLinearizable: false };
+  return { body: await query(node, { path: listPath, body: {} }), isLinearizable: false };
+}
+
+export function linearizableList({ timeout }: AdminNode): Call {
+  return { path: listPath, body: { linearizable: true }, deadline: timeout / 2, requireLeader: true };
 }
 
 function isQuorumError(error: unknown): boolean {
@@ -75,10 +109,22 @@ function isQuorumError(error: unknown): boolean {
 }
 
 function readRecords(node: AdminNode, { header, members }: MemberListResponse): Promise<Records> {
-  const path = '/metrics';
-  const response = node.http.send(requestTo(node, { method: 'GET', path, maxBytes: maxMetricsBytes }));
   const ids = members.map(({ ID }) => ID);
-  return readRecordsAt(path, response, (body) => readPeers(new TextDecoder().decode(body), header.member_id, ids));
+  const decode = (body: Uint8Array) => readPeers(new TextDecoder().decode(body), header.member_id, ids);
+  return readRecordsAt('/metrics', readMetrics(node), decode);
+}
+
+/** The marker is in the middle, so that it is missing if only the first or the last name is applied. */
+const metricNames = ['etcd_network_active_peers', 'etcd_server_has_leader', 'etcd_network_peer_received_bytes_total'];
+const filteredMetrics = `/metrics?${metricNames.map((name) => `name%5B%5D=${name}`).join('&')}`;
+
+/** etcd 3.7 applies the filter, and older versions ignore it. If a proxy refuses or mangles it, all metrics are read. */
+async function readMetrics(node: AdminNode): Promise<HttpResponse> {
+  const get = (path: string) => node.http.send(requestTo(node, { method: 'GET', path, maxBytes: maxMetricsBytes }));
+  const filtered = await get(filteredMetrics);
+  const { buffer, byteOffset, length } = filtered.body;
+  const hasMarker = Buffer.from(buffer, byteOffset, length).includes('etcd_server_has_leader ');
+  return filtered.status === 200 && hasMarker ? filtered : get('/metrics');
 }
 
 interface ViewInput {

@@ -2,6 +2,7 @@ import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { createDriver } from '../common/driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../common/driver.ts';
+import { digestsFromViews, recheckWith } from '../common/recheck.ts';
 import { basicAuthRequest, bodyText, describeBasicAuthError } from '../common/request.ts';
 import { isFromRqlite, read, statusPath } from './read.ts';
 
@@ -19,6 +20,7 @@ export function createRqliteDriver(): StoreDriver {
       leavesRecords: false,
     },
     read,
+    recheck: recheckWith(digestsFromViews(read)),
     mayRemove,
     removal: (node, id) => basicAuthRequest(node, 'DELETE', removalPath, { id }),
     classifyRemoval: (response, _, node) => classifyRemoval(response, node),

@@ -3,8 +3,9 @@ import { z } from 'zod';
 import type { Member, ReadResult, View } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { printableText } from '../common/decode.ts';
-import type { AdminNode } from '../common/driver.ts';
+import type { AdminNode, RecheckRequest } from '../common/driver.ts';
 import { failed, InvalidResponse, StatusError } from '../common/errors.ts';
+import { digestOf, readView } from '../common/recheck.ts';
 import {
   apiErrorOf,
   configurationSchema,
@@ -13,7 +14,7 @@ import {
   noActiveNode,
   query,
 } from '../vault-api/client.ts';
-import type { RaftServer } from '../vault-api/client.ts';
+import type { Health, RaftServer } from '../vault-api/client.ts';
 import {
   classifyReadFailure,
   endpointOf,
@@ -26,15 +27,12 @@ import {
   withClusterName,
 } from '../vault-api/read.ts';
 
+const healthCall = { path: 'sys/health', isPublic: true };
+
 export async function read(node: AdminNode, withLiveness = false): Promise<ReadResult> {
   let clusterName: string | undefined;
   try {
-    const { parsed, nodeId, status } = await query(
-      node,
-      { path: 'sys/health', isPublic: true },
-      healthSchema,
-      [200, 429],
-    );
+    const { parsed, nodeId, status } = await query(node, healthCall, healthSchema, [200, 429]);
     clusterName = parsed.cluster_id;
     const common = {
       clusterName,
@@ -46,11 +44,35 @@ export async function read(node: AdminNode, withLiveness = false): Promise<ReadR
     };
     if (status === 200) return { kind: 'view', view: { ...common, ...(await readActive(node, withLiveness)) } };
     const standby = await readStandby(node, nodeId);
-    return 'failure' in standby ? standby : { kind: 'view', view: { ...common, ...standby } };
+    if ('failure' in standby) return standby;
+    return { kind: 'view', view: { ...common, ...standby, digest: standbyDigest(parsed, nodeId, standby.leaderId) } };
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
     return withClusterName(classifyFailure(error.response, node), clusterName);
   }
+}
+
+/** A standby learns of a commit with the leader's next message, within 100 ms. Milliseconds. */
+const applyPause = 60;
+
+/**
+ * Writes once, through the active node. Every standby must then apply that entry and still forward requests. Its
+ * identity is not read again, because it cannot change while the pod runs.
+ */
+export async function readDigests({ leader, followers, sleep }: RecheckRequest): Promise<readonly string[]> {
+  const active = await readView(read, leader);
+  if (active?.confirmed !== true) return [];
+  const recheckStandby = async (node: AdminNode): Promise<string> => {
+    const { parsed, nodeId } = await query(node, healthCall, healthSchema, [429]);
+    const { responder } = await readForwardedListing(node);
+    while ((await readIndexes(node)).raft_applied_index < active.commitIndex) await sleep(applyPause);
+    return standbyDigest(parsed, nodeId, responder.id);
+  };
+  return [digestOf(active), ...(await Promise.all(followers.map(recheckStandby)))];
+}
+
+function standbyDigest({ cluster_id, version }: Health, nodeId: string | undefined, leaderId: string | null): string {
+  return JSON.stringify([cluster_id, version, nodeId, leaderId]);
 }
 
 function classifyFailure(response: HttpResponse, node: AdminNode): ReadResult {
@@ -113,9 +135,7 @@ async function readLeadership(node: AdminNode): Promise<z.output<typeof leadersh
  * standby and the node it forwards to. `nodeId` is the ID in its response header, if Vault is configured to send it.
  */
 async function readStandby(node: AdminNode, nodeId: string | undefined): Promise<NodeView | ReturnType<typeof failed>> {
-  const call = { path: 'sys/storage/raft/configuration', mayBeForwarded: true };
-  const { parsed } = await query(node, call, configurationSchema);
-  const { members, responder } = toListing(parsed.data.config.servers);
+  const { members, responder } = await readForwardedListing(node);
   const self = nodeId === undefined ? await findStandby(node, members) : members.find(({ id }) => id === nodeId);
   if (!self) return failed('unreachable', unlistedStandby);
   const before = await readIndexes(node);
@@ -135,6 +155,11 @@ async function readStandby(node: AdminNode, nodeId: string | undefined): Promise
     confirmed: false,
     records: new Map(),
   };
+}
+
+async function readForwardedListing(node: AdminNode): Promise<Listing> {
+  const call = { path: 'sys/storage/raft/configuration', mayBeForwarded: true };
+  return toListing((await query(node, call, configurationSchema)).parsed.data.config.servers);
 }
 
 const unlistedStandby =

@@ -2,6 +2,7 @@ import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { createDriver } from '../common/driver.ts';
 import type { AdminNode, RemovalPermission, StoreDriver } from '../common/driver.ts';
+import { digestsFromViews, recheckWith } from '../common/recheck.ts';
 import { basicAuthRequest, bodyText, describeBasicAuthError } from '../common/request.ts';
 import { readPlacement, removalEffect } from './placement.ts';
 import { read } from './read.ts';
@@ -22,6 +23,7 @@ export function createWeaviateDriver(): StoreDriver {
       lacksRemoval: 'Weaviate has no endpoint to remove members while Sentry is enabled. Unset SENTRY_ENABLED.',
     },
     read,
+    recheck: recheckWith(digestsFromViews(read)),
     readPlacement,
     mayRemove,
     removal: (node, id) => basicAuthRequest(node, 'POST', removalPath, { node: id }),

@@ -32,6 +32,7 @@ export interface GuardPlan extends GuardReport {
   readonly stepWaits?: string | undefined;
   /** When time alone may change the outcome, in monotonic milliseconds. */
   readonly until?: number | undefined;
+  readonly isRollingOut?: boolean;
   readonly releaseTimer?: Memory['releaseTimer'];
   /** The last failed write, while it matters. */
   readonly refusedBudget?: Memory['refusedBudget'];
@@ -96,6 +97,7 @@ function maintain(guarded: GuardContext, state: Enabled, step: Action | undefine
       (change ? undefined : rollout?.action),
     stepWaits: charged ? undefined : waitsForBudget,
     until: rollout?.until,
+    isRollingOut: rollout !== undefined,
   };
 }
 

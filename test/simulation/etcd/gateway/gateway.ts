@@ -38,7 +38,7 @@ export class Gateway extends AdminServer {
   #handle(arrival: Arrival, removal: RemovalRequest | undefined, reply: Reply): void {
     const node = this.#node;
     const { clustered, metricsStatus = 200 } = node.faults.settings;
-    if (arrival.path === paths.metrics)
+    if (arrival.path.split('?')[0] === paths.metrics)
       return reply({ kind: 'page', status: metricsStatus, html: metricsStatus === 200 ? metrics(node) : '' });
     if (!clustered) return reply(page(404, '404 page not found'));
     if (arrival.headers['grpc-metadata-hasleader'] === 'true' && node.raft.leaderId === '')
