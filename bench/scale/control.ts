@@ -93,6 +93,8 @@ export const store = {
   figures: async (): Promise<StoreFigures> => control(ports.storeControl, '/control/figures'),
   /** The longest that a member went without a question after its first. Milliseconds. */
   longestPause: async () => (await control<{ readonly pause: number }>(ports.storeControl, '/control/pause')).pause,
+  /** How often the least polled member has been polled. */
+  fewestPolls: async () => (await control<{ readonly polls: number }>(ports.storeControl, '/control/polls')).polls,
   kill: async (nodes: readonly (readonly [cluster: number, ordinal: number])[]) =>
     control<object>(ports.storeControl, '/control/kill', nodes),
   revive: async (cluster: number) => control<object>(ports.storeControl, '/control/revive', { cluster }),

@@ -6,13 +6,11 @@ import { nodeFlags } from '../../../test/testbed/node-flags.ts';
 import type { Managed, Processes } from '../../../test/testbed/processes.ts';
 import { smallMalloc } from '../../small-malloc.ts';
 import { ports } from '../control.ts';
+import { defaultOpenSsl, memoryLimit } from '../settings.ts';
 
 /** Who is measured: this operator, or the one in Go, which keeps whole objects or only what it reads of them. */
 export const contestants = ['ours', 'go', 'go-lean'] as const;
 export type Contestant = (typeof contestants)[number];
-
-/** The limit in the manifests. It sizes the connection pool, and is not enforced here. */
-const memoryLimit = '--memory-limit=512Mi';
 
 /** Starts it against the fake API server of this lane. `program`: the bundle, or the peer’s binary. */
 export function startContestant(processes: Processes, who: Contestant, program: string, folder: string): Managed {
@@ -20,11 +18,11 @@ export function startContestant(processes: Processes, who: Contestant, program: 
   writeFileSync(kubeconfig, JSON.stringify(connection));
   const addresses = [`--health-address=127.0.0.1:${ports.health}`, `--metrics-address=127.0.0.1:${ports.metrics}`];
   const options = [`--kubeconfig=${kubeconfig}`, ...addresses];
-  const environment = { PATH: process.env['PATH'] ?? '', HOME: folder };
+  const environment = { PATH: process.env['PATH'] ?? '', HOME: folder, ...defaultOpenSsl };
   const about = { name: who, log: join(folder, 'operator.log') };
   if (who !== 'ours') {
     const args = [`--lean=${who === 'go-lean'}`, ...options];
-    return processes.start({ ...about, file: program, args, env: environment });
+    return processes.start({ ...about, file: program, args, env: { ...environment, GOMEMLIMIT: `${memoryLimit}MiB` } });
   }
   const env = { ...environment, ...smallMalloc, NODE_COMPILE_CACHE: join(folder, 'compile-cache') };
   // An image has the bundle compiled.
@@ -32,7 +30,7 @@ export function startContestant(processes: Processes, who: Contestant, program: 
   return processes.start({
     ...about,
     file: process.execPath,
-    args: [...nodeFlags, program, '--leader-elect=false', memoryLimit, ...options],
+    args: [...nodeFlags, program, '--leader-elect=false', `--memory-limit=${memoryLimit}Mi`, ...options],
     env,
   });
 }

@@ -12,8 +12,9 @@ import { Lifetime } from '../../../test/testbed/lifetime.ts';
 import { Processes } from '../../../test/testbed/processes.ts';
 import { now } from '../clock.ts';
 import { ask, ports } from '../control.ts';
+import { defaultOpenSsl, isRestOnly } from '../settings.ts';
 import { contestants, startContestant } from './contestants.ts';
-import { atRest, probed, restored, scaledDown, scrape, untilAllLookedAt, untilTold } from './phases.ts';
+import { atRest, restored, scaledDown, scrape, untilAllLookedAt, untilSettled, untilTold } from './phases.ts';
 import type { Figures } from './phases.ts';
 
 const [name, program = '', store = '', size = '', data = '', frames = ''] = process.argv.slice(2);
@@ -22,8 +23,8 @@ if (who === undefined) throw new Error(`WHO is one of ${contestants.join(', ')}`
 const clusters = Number(size);
 const livezPath = who === 'ours' ? '/livez' : '/healthz';
 
-/** Seconds, in which /livez is asked, until each has been polled once more and nothing about it is new; then seconds at rest. */
-const [settling, rest] = [80, 60];
+/** Seconds at rest: one poll interval. */
+const rest = 60;
 /** How many are scaled down one after the other, and how many at once. */
 const [single, mass] = [200, 1000];
 
@@ -50,11 +51,13 @@ async function play(): Promise<{ readonly figures: Figures; readonly late: reado
   await serve('API server', 'api-server/main.ts', ports.api, [store, size, data, frames]);
   const operator = startContestant(processes, who ?? 'ours', program, folder);
   const begun = await untilAllLookedAt(operator, clusters, now());
-  const answering = await probed(livezPath, settling);
+  const answering = await untilSettled(livezPath);
   const resting = await atRest(operator, rest);
   // On an overloaded machine the later phases may never finish.
   console.error(`${who} at rest: ${JSON.stringify({ ...begun, ...resting, load: loadavg()[0] })}`);
   const scraped = await scrape(livezPath);
+  if (isRestOnly)
+    return { figures: { ...begun, ...resting, ...answering, ...scraped, load: loadavg()[1] ?? Number.NaN }, late: [] };
   const one = Array.from({ length: Math.min(single, clusters) }, (_, index) => index);
   const { late, figures } = await scaledDown(operator, { clusters: one, to: 4, every: 125 });
   await restored(one);
@@ -85,6 +88,7 @@ async function serve(what: string, file: string, port: number, args: readonly st
     name: what,
     file: process.execPath,
     args: ['--max-old-space-size=8000', join(import.meta.dirname, '..', file), ...args],
+    env: { ...process.env, ...defaultOpenSsl },
     log: join(folder, `${what}.log`),
   });
   while ((await ask(port, '/control/figures')).status !== 200) {

@@ -12,7 +12,7 @@ import { megabytes, processorSeconds } from './process-figures.ts';
 export type Figures = Readonly<Record<string, number>>;
 
 /** Milliseconds. */
-const patience = { start: 600_000, removals: 180_000, report: 90_000, events: 45_000 } as const;
+const patience = { start: 600_000, settling: 300_000, removals: 180_000, report: 90_000, events: 45_000 } as const;
 const pause = 100;
 
 /** From the start until every RaftCluster says that it is ready. */
@@ -46,11 +46,19 @@ export async function atRest(operator: Managed, seconds: number): Promise<Figure
   };
 }
 
-/** Whether it answers at once while it polls. Apart from the rest: so many questions take more of the processor than polls. */
-export async function probed(livezPath: string, seconds: number): Promise<Figures> {
+/**
+ * Waits until every member has been polled twice, so that all connections are open and all statuses are final. Probes
+ * /livez meanwhile, because at rest the probes would cost more CPU than the polls.
+ */
+export async function untilSettled(livezPath: string): Promise<Figures> {
   const slowest = watchLivez(livezPath);
-  await sleep(seconds * 1000);
-  return { livez: await slowest() };
+  const latest = now() + patience.settling;
+  while ((await store.fewestPolls()) < 2 && now() < latest) await sleep(500);
+  const livez = await slowest();
+  if (now() >= latest) throw new Error(`some members were not polled twice in ${patience.settling / 1000} s`);
+  // Otherwise the next poll of those members could fall on either side of the end of the measurement.
+  await sleep(2000);
+  return { livez };
 }
 
 export async function scrape(livezPath: string): Promise<Figures> {

@@ -27,6 +27,10 @@ export class Clusters {
     return this.#states.values().reduce((most, { longestPause }) => Math.max(most, longestPause), 0);
   }
 
+  get fewestPolls(): number {
+    return this.#states.values().reduce((least, { fewestPolls }) => Math.min(least, fewestPolls), Infinity);
+  }
+
   stateOf(cluster: number): ClusterState {
     const known = this.#states.get(cluster) ?? new ClusterState(cluster);
     this.#states.set(cluster, known);

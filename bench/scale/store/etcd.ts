@@ -7,7 +7,7 @@ import type { Certificates } from '../objects/secrets.ts';
 import type { Clusters } from './clusters.ts';
 import type { ClusterState } from './state.ts';
 
-/** About 200 kB, the size of the metrics of a real member. */
+/** About 200 kB, the size of the metrics of a real member. Like etcd 3.7, the fake omits them if the request has a filter. */
 const otherMetrics = 'grpc_server_handled_total{grpc_code="OK",grpc_method="Range",grpc_type="unary"} 0\n'.repeat(2400);
 
 /** etcd's JSON gateway with `--client-cert-auth`. Like etcd, it never closes an idle connection. */
@@ -23,13 +23,14 @@ function serve(clusters: Clusters, { socket, method, url }: IncomingMessage, bod
   const { cluster, ordinal: self } = nodeAt(socket.localAddress ?? '');
   const state = clusters.stateOf(cluster);
   if (state.isDead(self)) return void socket.destroy();
-  clusters.count(`${method} ${url}`);
+  const [path, filter] = (url ?? '').split('?');
+  clusters.count(`${method} ${path}`);
   state.ask(self);
   const respond = (code: number, content: object): void => {
     response.statusCode = code;
     response.setHeader('content-type', 'application/json').end(JSON.stringify(content));
   };
-  switch (url) {
+  switch (path) {
     case '/v3/maintenance/status':
       return respond(200, status(state, self));
     case '/v3/cluster/member/list':
@@ -37,7 +38,7 @@ function serve(clusters: Clusters, { socket, method, url }: IncomingMessage, bod
     case '/v3/maintenance/hashkv':
       return respond(400, { code: 11, message: 'etcdserver: mvcc: required revision is a future revision' });
     case '/metrics':
-      return void response.end(metrics(state, self));
+      return void response.end(metrics(state, self) + (filter === undefined ? otherMetrics : ''));
     case '/v3/cluster/member/remove': {
       const { ID } = JSON.parse(body) as { readonly ID: string };
       const target = state.voters.find((voter) => String(idOf(cluster, voter)) === ID);
@@ -67,14 +68,14 @@ function status(state: ClusterState, self: number): object {
   const { number, leader, term, lastIndex } = state;
   return {
     header: { ...header(state, self), revision: String(lastIndex) },
-    version: '3.6.5',
+    version: '3.7.3',
     dbSize: '20480',
     ...(leader !== undefined && { leader: String(idOf(number, leader)) }),
     raftIndex: String(lastIndex),
     raftTerm: String(term),
     raftAppliedIndex: String(lastIndex),
     dbSizeInUse: '16384',
-    storageVersion: '3.6.0',
+    storageVersion: '3.7.0',
     dbSizeQuota: '2147483648',
     downgradeInfo: {},
   };
@@ -97,5 +98,5 @@ function metrics(state: ClusterState, self: number): string {
     .map(
       (voter) => `etcd_network_active_peers{Local="${hex(self)}",Remote="${hex(voter)}"} ${+!state.isDead(voter)}\n`,
     );
-  return `${peers.join('')}etcd_server_has_leader 1\n${otherMetrics}`;
+  return `${peers.join('')}etcd_server_has_leader 1\n`;
 }

@@ -2,6 +2,8 @@ import { podsEach } from '../objects/numbering.ts';
 
 /** Without a leader until the others have chosen one. Milliseconds. */
 const election = 2000;
+/** A request after a longer silence begins a new poll. Milliseconds. */
+const betweenPolls = 2000;
 const heartbeatEvery = 5000;
 const everybody = Array.from({ length: podsEach }, (_, ordinal) => ordinal);
 const started = Date.now();
@@ -18,6 +20,7 @@ export class ClusterState {
   readonly #died = new Map<number, number>();
   /** When each was asked last. */
   readonly #asked = new Map<number, number>();
+  readonly #polls = everybody.map(() => 0);
   #longestPause = 0;
   #changes = 0;
 
@@ -36,8 +39,13 @@ export class ClusterState {
     return Math.max(this.#longestPause, Date.now() - Math.min(...this.#asked.values()));
   }
 
+  get fewestPolls(): number {
+    return Math.min(...this.#polls);
+  }
+
   ask(ordinal: number): void {
     const now = Date.now();
+    if (now - (this.#asked.get(ordinal) ?? 0) > betweenPolls) this.#polls[ordinal] = (this.#polls[ordinal] ?? 0) + 1;
     this.#longestPause = Math.max(this.#longestPause, now - (this.#asked.get(ordinal) ?? now));
     this.#asked.set(ordinal, now);
   }

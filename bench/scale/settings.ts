@@ -1,0 +1,8 @@
+/** MiB. It sizes this operator's connection budget and is the peer's GOMEMLIMIT. It is not enforced. */
+export const memoryLimit = Number(process.env['MEMORY'] ?? 512);
+
+/** Whether to skip the removals. */
+export const isRestOnly = process.env['REST'] === '1';
+
+/** A system's OpenSSL configuration may add key shares, which makes every handshake of Node.js more expensive. */
+export const defaultOpenSsl = { OPENSSL_CONF: '/dev/null' } as const;
