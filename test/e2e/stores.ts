@@ -81,7 +81,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
       ],
       extended: [
         ['alarm', 'otherKeys', 'admitted', 'addingThemselves', 'leaderLast', 'notPermitted', 'lostDiskAdmitted'],
-        ['lastOfTwo', 'foreignBudget', 'strayPod', 'slowWebhook', 'cannotJoin', 'turnsOnTls'],
+        ['atRest', 'lastOfTwo', 'foreignBudget', 'strayPod', 'slowWebhook', 'cannotJoin', 'turnsOnTls'],
       ],
       full: [
         ['fixByHand', 'recoverEtcd', 'newerPvc', 'quickstart', 'peerTls'],

@@ -1,6 +1,13 @@
-import { expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 
-import { bytesForConnections, containerMemoryLimit, MemoryBudget } from '../../src/http/memory-budget.ts';
+import { ConnectionPool } from '../../src/http/connection-pool.ts';
+import {
+  bytesForConnections,
+  containerMemoryLimit,
+  MemoryBudget,
+  memoryLimitFor,
+} from '../../src/http/memory-budget.ts';
+import { ManualClock } from '../kube/manual-clock.ts';
 
 const MiB = 2 ** 20;
 
@@ -32,4 +39,36 @@ test('a cgroup without a limit has none', () => {
     undefined,
     256 * MiB,
   ]);
+});
+
+describe('the demand for connections', () => {
+  function polled(scheme: string, pods: number, memoryLimit: number, clock = new ManualClock()): ConnectionPool {
+    const pool = new ConnectionPool(new MemoryBudget(() => bytesForConnections(memoryLimit, pods / 5)), clock);
+    for (let pod = 0; pod < pods; pod++) {
+      const origin = `${scheme}://pod-${pod}`;
+      pool.recordKept(origin, pool.budget.reserveSocket(origin, 'ifItFits'));
+    }
+    return pool;
+  }
+
+  test.each([
+    ['https', 512 * MiB],
+    ['http', 200 * MiB],
+  ])('over %s names the smallest limit that keeps them all', (scheme, limit) => {
+    const { overBudget, bytes } = polled(scheme, 5000, limit).demand();
+    expect(overBudget).toBe(5000 - socketsKept(scheme, limit, 1000));
+    const needed = memoryLimitFor(bytes, 1000);
+    expect(polled(scheme, 5000, needed).demand().overBudget).toBe(0);
+    expect(polled(scheme, 5000, needed - 64 * MiB).demand().overBudget).toBeGreaterThan(0);
+  });
+
+  test('leaves out plain connections that no limit would keep', () =>
+    expect(polled('http', 6000, 512 * MiB).demand().overBudget).toBe(0));
+
+  test('leaves out pods that are no longer polled', async () => {
+    const clock = new ManualClock();
+    const pool = polled('https', 5000, 512 * MiB, clock);
+    await clock.advance(151_000);
+    expect(pool.demand().overBudget).toBe(0);
+  });
 });

@@ -46,6 +46,7 @@ export {
   lostWhileScaling,
 } from './48-lost-disks.ts';
 export { alarm } from './etcd-alarm.ts';
+export { atRest } from './etcd-at-rest.ts';
 export { listFromReplicas, preStopHook, preUpgradeJob, readdingScript } from './etcd-charts.ts';
 export { fixByHand } from './etcd-fix-by-hand.ts';
 export { leftOverMember, lostDisk, lostDiskBySample, lostDiskByStatus, lostDiskFixedPeers } from './etcd-lost-disk.ts';

@@ -70,6 +70,7 @@ import { disturbed } from './operator-and-api-server/43-disturbed.ts';
 import { asked, askedAgainAndAgain } from './operator-and-api-server/43-asked.ts';
 import { clockJumps } from './views/44-clock-jumps.ts';
 import { wrongClock } from './views/44-wrong-clock.ts';
+import * as atRest from './views/45-at-rest.ts';
 import { cutOff } from './views/45-cut-off.ts';
 import { fullDisk } from './views/45-full-disk.ts';
 import { logBehind } from './views/45-log-behind.ts';
@@ -217,6 +218,7 @@ export const scenarios: readonly Scenario[] = [
   fullDisk,
   cutOff,
   logBehind,
+  ...Object.values(atRest),
   answersPassedOn,
   planned,
   plannedUp,

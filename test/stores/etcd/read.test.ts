@@ -47,6 +47,7 @@ describe('a view', () => {
         clusterName: '1000',
         version: '3.7.3',
         role: 'Follower',
+        digest: expect.any(String),
         leaderId: '2',
         term: 7n,
         lastLogTerm: null,
@@ -151,7 +152,7 @@ describe('a sign of life', () => {
   const ids = [self, '3b0f24a52be73d06', '8443d1bd8ff5cf19'].map((id) => BigInt(`0x${id}`).toString());
   const own = { ...header, member_id: ids[0] };
   const leader: Handler = (path) => {
-    if (path === '/metrics') return answered(200, metrics.join('\n'));
+    if (path.startsWith('/metrics')) return answered(200, metrics.join('\n'));
     const members = ids.map((id) => member(id));
     return answered(200, path === status ? { ...healthy, header: own, leader: ids[0] } : { header: own, members });
   };
@@ -171,7 +172,7 @@ describe('a sign of life', () => {
     const received = async (...senders: readonly string[]) => {
       const text = [...senders.map(from), ...metrics].join('\n');
       const play: Handler = (path, asked, request) =>
-        path === '/metrics' ? answered(200, text) : leader(path, asked, request);
+        path.startsWith('/metrics') ? answered(200, text) : leader(path, asked, request);
       const result = await read(play, true);
       return result.kind === 'view' ? [...result.view.records.values()] : [];
     };
@@ -181,6 +182,24 @@ describe('a sign of life', () => {
       gone,
     ]);
     expect(await received('0')).toEqual([{ isConnected: true, received: '0' }, gone]);
+  });
+
+  test('is read with a filter', async () => {
+    const etcd = new FakeEtcd(leader);
+    await driver.read(nodeOf(etcd), true);
+    expect(etcd.paths).toEqual([
+      status,
+      list,
+      expect.stringMatching(/^\/metrics\?name%5B%5D=etcd_network_active_peers&/),
+    ]);
+  });
+
+  test.each([
+    ['is refused', answered(400, 'etcd_server_has_leader is not allowed')],
+    ['drops a metric', answered(200, metrics.filter((line) => line.includes('active_peers')).join('\n'))],
+  ])('is read again without the filter if that %s', async (_, response) => {
+    const play: Handler = (path, ...rest) => (path.startsWith('/metrics?') ? response : leader(path, ...rest));
+    expect(await read(play, true)).toEqual(await read(leader, true));
   });
 
   test('costs no request without withLiveness', async () => {
@@ -201,7 +220,8 @@ describe('a sign of life', () => {
     ['another program’s metrics', answered(200, 'up 1\n')],
     ['a 404', answered(404, '404 page not found')],
   ])('is not offered, as shown by %s', async (_, answer) => {
-    const play: Handler = (path, asked, request) => (path === '/metrics' ? answer : leader(path, asked, request));
+    const play: Handler = (path, asked, request) =>
+      path.startsWith('/metrics') ? answer : leader(path, asked, request);
     const result = await read(play, true);
     expect(result).toMatchObject({ view: { confirmed: true, records: new Map() } });
     expect(result).not.toHaveProperty('view.recordsError');
@@ -214,7 +234,8 @@ describe('a sign of life', () => {
     ['an error page', answered(200, '<html>Try again later</html>'), 'the response holds no metrics'],
     ['a timeout', new HttpError('timeout', 'late'), 'late'],
   ])('is unknown after %s, and the view is kept', async (_, answer, cause) => {
-    const play: Handler = (path, asked, request) => (path === '/metrics' ? answer : leader(path, asked, request));
+    const play: Handler = (path, asked, request) =>
+      path.startsWith('/metrics') ? answer : leader(path, asked, request);
     const recordsError = `GET /metrics failed: ${cause}`;
     expect(await read(play, true)).toMatchObject({ view: { confirmed: true, records: new Map(), recordsError } });
   });
@@ -275,7 +296,7 @@ describe('properties', () => {
       fc.asyncProperty(text, async (metrics) => {
         const leader = follower({ status: { leader: '1' } });
         const play: Handler = (path, asked, request) =>
-          path === '/metrics' ? answered(200, metrics) : leader(path, asked, request);
+          path.startsWith('/metrics') ? answered(200, metrics) : leader(path, asked, request);
         const result = await read(play, true);
         const records = result.kind === 'view' ? [...result.view.records.keys()] : undefined;
         expect([[], ['2', '3']]).toContainEqual(records);

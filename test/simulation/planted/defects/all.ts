@@ -6,6 +6,7 @@ import { etcdDefects } from './etcd.ts';
 import { factDefects } from './facts.ts';
 import { minSafeReplicasDefects } from './min-safe-replicas.ts';
 import { lostDisks } from './lost-disks.ts';
+import { recheckDefects } from './rechecks.ts';
 import { recordDefects } from './records.ts';
 import { sendDefects } from './sends.ts';
 import { absenceTimerDefects } from './absence-timers.ts';
@@ -23,6 +24,7 @@ export const defects: readonly Defect[] = [
   ...factDefects,
   ...minSafeReplicasDefects,
   ...viewDefects,
+  ...recheckDefects,
   ...sendDefects,
   ...recordDefects,
   ...scalingDefects,
