@@ -46,11 +46,13 @@ export function printFigures(run: string, lanes: ReadonlyMap<Contestant, readonl
   const title = `${run}: ${[...lanes.keys()].join(' | ')}`;
   printTable(
     title,
-    rows.map(([name, of, unit]) => {
-      const each = [...lanes.values()].map((found) => said(found.map(of), unit)).join(' | ');
-      const ratio = peer ? median(ours.map(of)) / median(peer.map(of)) : Number.NaN;
-      return [name, Number.isFinite(ratio) ? `${each} | ratio ${ratio.toFixed(2)}` : each];
-    }),
+    rows
+      .filter(([, of]) => ours.some((lane) => !Number.isNaN(of(lane))))
+      .map(([name, of, unit]) => {
+        const each = [...lanes.values()].map((found) => said(found.map(of), unit)).join(' | ');
+        const ratio = peer ? median(ours.map(of)) / median(peer.map(of)) : Number.NaN;
+        return [name, Number.isFinite(ratio) ? `${each} | ratio ${ratio.toFixed(2)}` : each];
+      }),
   );
 }
 

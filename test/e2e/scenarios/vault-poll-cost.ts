@@ -42,8 +42,6 @@ export const pollCost = scenario(
       Math.min(...polls.map((each) => each.entries)),
       Math.min(...polls.map((each) => each.lines)),
     ];
-    expect(readFileSync(page, 'utf8')).toContain(
-      `three pods adds ${entries} Raft log entries and ${lines} audit lines`,
-    );
+    expect(readFileSync(page, 'utf8')).toContain(`three pods adds ${entries} Raft log entry and ${lines} audit lines`);
   },
 );

@@ -32,8 +32,9 @@ export const recheckDefects: readonly Defect[] = [
   },
   {
     name: 'recheck: changes in Kubernetes are ignored',
-    why: 'a scale-down goes unnoticed while its pods still respond',
+    why: 'a new spec is never acted on while the store stays the same',
     edits: [{ file: rechecker, find: 'this.#hasSameInputs(rest, inputs) && ', replace: '' }],
+    likely: '47',
   },
   {
     name: 'recheck: etcd lists its members without a quorum read',
