@@ -7,15 +7,15 @@ import type { Context } from './state/context.ts';
  * and timers.
  */
 export function isAtRest({ facts, memory }: Pick<Context, 'facts' | 'memory'>, status: RaftClusterStatus): boolean {
-  const { conditions = [], absentees = [], pendingRemovals, dataCheck } = status;
-  const isTrue = (type: string) => conditions.some((each) => each.type === type && each.status === 'True');
+  const { conditions, absentees, pendingRemovals, dataCheck } = status;
+  const isTrue = (type: string) => conditions?.find((each) => each.type === type)?.status === 'True';
   const open = [pendingRemovals, dataCheck, memory.unsettled, memory.scalingWait, memory.refusedBudget];
   return (
     facts.isSteady === true &&
     isTrue('Ready') &&
     !isTrue('Reconciling') &&
     !isTrue('Stalled') &&
-    absentees.length === 0 &&
+    absentees?.length === 0 &&
     memory.absenceTimers.size === 0 &&
     open.every((each) => each === undefined) &&
     memory.isWritingBudget !== true &&

@@ -10,7 +10,7 @@ type Result = 'unchanged' | 'changed';
 /** Gives the store a recheck, and polls until the cluster is at rest. */
 async function atRest(world = World.healthy()) {
   const rechecks: RecheckRequest[] = [];
-  const store = { respond: async (_: RecheckRequest): Promise<Result> => 'unchanged' };
+  const store: { respond: (request: RecheckRequest) => Promise<Result> } = { respond: async () => 'unchanged' };
   Object.assign(world.driver, {
     recheck: async (request: RecheckRequest) => {
       rechecks.push(request);

@@ -44,8 +44,8 @@ export const atRest = scenario(
     agent.thaw(store.pod(frozen));
     await raft.settledAs({ voters: ids(3) }, store);
 
-    const [{ id = '' } = {}] = await node.members();
-    const alarm = { memberID: BigInt(`0x${id}`).toString(), alarm: 'NOSPACE' };
+    const [first] = await node.members();
+    const alarm = { memberID: BigInt(`0x${first?.id}`).toString(), alarm: 'NOSPACE' };
     await noticedAfter(
       async () => node.call('/v3/maintenance/alarm', { ...alarm, action: 'ACTIVATE' }),
       'the alarm',
