@@ -17,7 +17,7 @@ export class ReconcileLogs {
   }
 
   begin(key: string): void {
-    this.#ids.set(key, `${this.#process}-${++this.#count}`);
+    this.#ids.set(key, this.#newId());
   }
 
   end(key: string): void {
@@ -26,7 +26,19 @@ export class ReconcileLogs {
 
   /** The log of the running reconcile. It keeps that ID after the reconcile has ended. */
   of(key: string): Log {
-    const id = this.#ids.get(key);
+    return this.#with(key, this.#ids.get(key));
+  }
+
+  /** The log of a status update that does not wait for a reconcile. It has its own ID if none is running. */
+  ofAmendment(key: string): Log {
+    return this.#with(key, this.#ids.get(key) ?? this.#newId());
+  }
+
+  #newId(): string {
+    return `${this.#process}-${++this.#count}`;
+  }
+
+  #with(key: string, id: string | undefined): Log {
     const about = { raftCluster: key, ...(id !== undefined && { pass: id }) };
     const at =
       (level: keyof Log) =>

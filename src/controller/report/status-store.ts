@@ -88,7 +88,7 @@ export class StatusStore {
   /** Writes a status that changes no removal, even during a reconcile, whose unconfirmed write stays tracked. */
   async amend(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<void> {
     this.#options.remember(await this.#replace(cluster, status, options));
-    this.#emitEvents(cluster, cluster.status, status);
+    this.#emitEvents(cluster, cluster.status, status, this.#options.logs.ofAmendment(keyOf(cluster)));
   }
 
   /** Caches a RaftCluster that was just read. */
@@ -136,11 +136,15 @@ export class StatusStore {
     this.#emitEvents(cluster, late.before, { ...late.before, removals });
   }
 
-  #emitEvents(cluster: CachedCluster, before: RaftClusterStatus, after: RaftClusterStatus): void {
+  #emitEvents(
+    cluster: CachedCluster,
+    before: RaftClusterStatus,
+    after: RaftClusterStatus,
+    log = this.#options.logs.of(keyOf(cluster)),
+  ): void {
     const { namespace, name, uid } = cluster;
     const regarding = { apiVersion, kind, namespace, name, uid };
     for (const { result } of removalsFinishedBetween(before, after)) this.#options.counts.count(cluster, result);
-    const log = this.#options.logs.of(keyOf(cluster));
     for (const { about, ...event } of statusEventsBetween(before, after)) {
       this.#options.recorder.record({ ...event, regarding });
       const fields = { reason: event.reason, ...about, cluster: summaryOf(after) };

@@ -146,6 +146,11 @@ describe('the name of a member', () => {
   ])('is %s', async (_, given, name) => expect(await nameOf(given)).toBe(name));
 });
 
+test('a refused linearizable list fails the read, with no fallback to the local list', async () => {
+  const linearizable = answered(403, { code: 7, message: 'etcdserver: permission denied' });
+  expect(await read(follower({ linearizable }))).toMatchObject({ failure: 'forbidden' });
+});
+
 describe('no view', () => {
   const empty = answered(400, { code: 3, message: 'etcdserver: user name is empty' });
   const broken = { code: 14, message: 'connection error: desc = "transport: write tcp: broken pipe"' };
