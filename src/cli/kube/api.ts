@@ -7,6 +7,7 @@ import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { KubeTransport } from '../../kube/kube-transport.ts';
 import type { KubeRequest } from '../../kube/kube-transport.ts';
+import { pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { noMetrics } from '../../ports/metrics.ts';
@@ -38,7 +39,7 @@ export function describePermission({ verb, resource, subresource, name, namespac
 /** Milliseconds for one request. */
 const timeout = 30_000;
 
-/** A read-only client for the API server. Throws `Forbidden` or `KubeError`. */
+/** A client for the API server. Throws `Forbidden` or `KubeError`. */
 export class Api {
   readonly #client: KubeClient;
   /** For responses that are not stored objects. */
@@ -77,6 +78,28 @@ export class Api {
     } catch (error) {
       throw translateError(error, { verb: 'list', resource, namespace: selection.namespace });
     }
+  }
+
+  /** A JSON merge patch. */
+  async patch(resource: Resource, key: ObjectKey, patch: object): Promise<KubeObject> {
+    return this.#client.patch(resource, key, patch, { timeout }).catch((error: unknown) => {
+      throw translateError(error, { verb: 'patch', resource, ...key });
+    });
+  }
+
+  /** Succeeds if the object is already gone. */
+  async delete(resource: Resource, { uid, ...key }: ObjectKey & { readonly uid: string }): Promise<void> {
+    await this.#client.delete(resource, { ...key, uid }, { timeout }).catch((error: unknown) => {
+      if (error instanceof KubeError && error.status === 404) return;
+      throw translateError(error, { verb: 'delete', resource, ...key });
+    });
+  }
+
+  /** Must never be retried, not even after HTTP 429: each attempt needs a fresh decision. */
+  async evict({ uid, ...key }: Required<ObjectKey> & { readonly uid: string }): Promise<void> {
+    await this.#client.evict({ ...key, uid }, { timeout }).catch((error: unknown) => {
+      throw translateError(error, { verb: 'create', resource: pods, subresource: 'eviction', ...key });
+    });
   }
 
   /** Such as `v1.34.1-eks-1`. */
