@@ -4,14 +4,17 @@ import manifest from '../../package.json' with { type: 'json' };
 import { storeTypes } from '../api/stores.ts';
 import { parseChoice, parseCount, parseName, parseSecret, parseTargets, splitShortFlags } from './io/arguments.ts';
 import type { StoreFlags } from './io/arguments.ts';
+import { addChangeCommands } from './change-commands.ts';
 import { check } from './commands/check.ts';
 import type { CheckFlags } from './commands/check.ts';
+import { complete, completionScript } from './commands/completion.ts';
 import { explain } from './commands/explain.ts';
 import { init } from './commands/init.ts';
 import { scan } from './commands/scan.ts';
 import type { ScanFlags } from './commands/scan.ts';
 import { status } from './commands/status.ts';
 import type { StatusFlags } from './commands/status.ts';
+import { version } from './commands/version.ts';
 import { exitCodes, messageOf } from './io/outcome.ts';
 import type { Verdict } from './io/outcome.ts';
 import { openSession } from './kube/session.ts';
@@ -30,8 +33,9 @@ Exit status: 0 healthy, 1 findings, 2 unknown or an error.`;
 export async function run(args: readonly string[], host: Host): Promise<number> {
   let verdict: Verdict = 'healthy';
   const program = createProgram(host);
+  const connect = async (): Promise<Session> => openSession(program.opts<GlobalFlags>(), host);
   const connected = async (command: (session: Session) => Promise<Verdict>): Promise<void> => {
-    verdict = await command(await openSession(program.opts<GlobalFlags>(), host));
+    verdict = await command(await connect());
   };
 
   program
@@ -76,6 +80,30 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .argument('[reason]', 'Such as QuorumLost (default: list all)')
     .action((reason: string | undefined) => explain(host.terminal, program.opts<GlobalFlags>().output, reason));
 
+  program
+    .command('version')
+    .description('Print the versions of the plugin and the operator')
+    .option('--client', 'Only that of the plugin')
+    .action(async ({ client }: { readonly client?: true }) => {
+      verdict = await version(host.terminal, program.opts<GlobalFlags>().output, client ? undefined : connect);
+    });
+
+  program
+    .command('completion')
+    .description('Print the script for shell completion. Save it as kubectl_complete-raft on your PATH')
+    .action(() => host.terminal.print(completionScript));
+
+  addChangeCommands(program.commandsGroup('Commands that change something:'), connected);
+
+  if (args[0] === '__complete') {
+    const lines = await complete(program, args.slice(1), async (flags) => {
+      program.parseOptions([...splitShortFlags(flags)]);
+      return connect();
+    });
+    host.terminal.print(lines);
+    return 0;
+  }
+
   try {
     await program.parseAsync(splitShortFlags(args), { from: 'user' });
     return exitCodes[verdict];
@@ -88,7 +116,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
 
 function createProgram({ terminal }: Host): Command {
   return new Command('kubectl raft')
-    .description('Find dead Raft voters. Never changes membership or workloads.')
+    .description('Find dead Raft voters, and restart stores without breaking quorum.')
     .option('-n, --namespace <name>', 'Namespace (default: from the context)', (text) => parseName(text, 'namespace'))
     .option('--context <name>', 'Context of the kubeconfig')
     .option('--kubeconfig <path>', 'Path of the kubeconfig')

@@ -16,6 +16,7 @@ import { crds, deployments } from './resources.ts';
 export interface Operator {
   readonly namespace: string;
   readonly name: string;
+  readonly image: string;
   readonly account: Required<ObjectKey>;
   /** Undefined if it watches all namespaces. */
   readonly watchedNamespace: string | undefined;
@@ -104,6 +105,7 @@ function operatorOf(deployment: KubeObject): Operator {
   return {
     namespace,
     name,
+    image: textAt(container, 'image') ?? '',
     account: { namespace, name: textAt(podSpec, 'serviceAccountName') ?? 'default' },
     watchedNamespace: setting('namespace'),
     leaseNamespace: setting('leader-elect') === 'false' ? undefined : (setting('leader-elect-namespace') ?? namespace),

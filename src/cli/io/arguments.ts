@@ -62,6 +62,15 @@ export function parseCount(text: string, flag: string): number {
   throw new CommandError(`${flag} takes a whole number, not "${text}".`);
 }
 
+const units = { h: 3_600_000, m: 60_000, s: 1000 };
+
+/** Reads `0`, `90s` or `1h30m` as milliseconds. */
+export function parseTimeout(text: string): number {
+  const parts = /^(?:0|(?=.)(?:(?<h>\d{1,3})h)?(?:(?<m>\d{1,5})m)?(?:(?<s>\d{1,6})s)?)$/.exec(text.trim())?.groups;
+  if (!parts) throw new CommandError(`--timeout takes a duration such as 90s or 10m, not "${text}".`);
+  return Object.entries(units).reduce((sum, [unit, length]) => sum + Number(parts[unit] ?? 0) * length, 0);
+}
+
 export function parseChoice<T extends string>(text: string, flag: string, choices: readonly T[]): T {
   const choice = choices.find((each) => each.toLowerCase() === text.trim().toLowerCase());
   if (choice === undefined) throw new CommandError(`${flag} takes one of ${choices.join(', ')}, not "${text}".`);

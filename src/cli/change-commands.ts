@@ -1,0 +1,38 @@
+import type { Command } from 'commander';
+
+import { select } from './change/raft-clusters.ts';
+import type { Selected, SelectionFlags, WaitFlags } from './change/raft-clusters.ts';
+import { liftGuard, restoreGuard } from './commands/guard.ts';
+import { reconcile } from './commands/reconcile.ts';
+import { resume, suspend } from './commands/suspend.ts';
+import { parseTimeout } from './io/arguments.ts';
+import type { Verdict } from './io/outcome.ts';
+import type { Session } from './kube/session.ts';
+
+/** Runs a command against the cluster, and keeps its verdict for the exit code. */
+type Connected = (command: (session: Session) => Promise<Verdict>) => Promise<void>;
+
+type Action = (session: Session, clusters: readonly Selected[], flags: WaitFlags) => Promise<Verdict>;
+
+/** Adds the commands that change RaftClusters. */
+export function addChangeCommands(program: Command, connected: Connected): void {
+  const add = (parent: Command, name: string, description: string, action: Action): Command =>
+    parent
+      .command(name)
+      .description(description)
+      .argument('[name...]', 'RaftClusters')
+      .option('--all', 'Every RaftCluster of the namespace')
+      .option('-A, --all-namespaces', 'With --all, those of every namespace')
+      .action(async (names: string[], flags: SelectionFlags & WaitFlags) =>
+        connected(async (session) => action(session, await select(session, names, flags), flags)),
+      );
+  const waiting = (command: Command): Command =>
+    command.option('--timeout <duration>', 'How long to wait for the operator, or 0 (default: 5m)', parseTimeout);
+
+  add(program, 'suspend', 'Stop the operator from polling and changing a store', suspend);
+  waiting(add(program, 'resume', 'Resume a suspended RaftCluster, and wait for its status', resume));
+  waiting(add(program, 'reconcile', 'Have the operator poll a store now, and wait for its status', reconcile));
+  const guard = program.command('guard').description('Lift or restore the disruption guard');
+  add(guard, 'lift', 'Let drains and rollouts proceed, at the risk of quorum', liftGuard);
+  waiting(add(guard, 'restore', 'Enable a lifted guard again, and wait until it is active', restoreGuard));
+}

@@ -1,0 +1,48 @@
+import { budgetNameOf, disruptionGuardKey, liftedValue } from '../../api/disruption-guard.ts';
+import { raftClusters } from '../../controller/cache/resource.ts';
+import { podDisruptionBudgets } from '../../kube/resource.ts';
+import { changeEach, conditionResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
+import type { Change, Selected, WaitFlags } from '../change/raft-clusters.ts';
+import type { Verdict } from '../io/outcome.ts';
+import { at } from '../kube/api.ts';
+import type { Session } from '../kube/session.ts';
+
+/** Needs no operator. The annotation comes first, or a running operator would create the budget again. */
+export async function liftGuard(session: Session, clusters: readonly Selected[]): Promise<Verdict> {
+  const { api } = session;
+  return changeEach(session, clusters, async ({ key }) => {
+    await api.patch(raftClusters, key, annotated(liftedValue));
+    const budgetKey = { ...key, name: budgetNameOf(key.name) };
+    const budget = await api.find(podDisruptionBudgets, budgetKey);
+    // A budget of that name without the label is the user's own.
+    if (budget?.metadata.labels?.[disruptionGuardKey] !== undefined)
+      await api.delete(podDisruptionBudgets, { ...budgetKey, uid: budget.metadata.uid });
+    const restore = `kubectl raft guard restore ${key.name} -n ${key.namespace}`;
+    return { verdict: 'healthy', message: `Guard lifted. Quorum is unprotected until you run \`${restore}\`.` };
+  });
+}
+
+export async function restoreGuard(
+  session: Session,
+  clusters: readonly Selected[],
+  flags: WaitFlags,
+): Promise<Verdict> {
+  const done = 'The guard is no longer lifted.';
+  const restore: Change = async ({ key }) => {
+    const object = await session.api.patch(raftClusters, key, annotated(null));
+    if (at(object, 'spec', 'disruptionGuard', 'evictions') !== true)
+      return { verdict: 'healthy', message: `${done} It stays off, because spec.disruptionGuard does not enable it.` };
+    if (isSuspended(object))
+      return { verdict: 'healthy', message: `${done} It becomes active once the RaftCluster is resumed.` };
+    return (current) => {
+      const result = conditionResult(current, 'DisruptionGuarded', done);
+      const isPending = ['', 'GuardLifted', 'BudgetPending'].includes(result.reason) || !isReconciled(current);
+      return isPending ? undefined : result;
+    };
+  };
+  return changeEach(session, clusters, restore, flags);
+}
+
+function annotated(value: string | null): object {
+  return { metadata: { annotations: { [disruptionGuardKey]: value } } };
+}

@@ -1,0 +1,25 @@
+import { requestAnnotation } from '../../api/annotations.ts';
+import { raftClusters } from '../../controller/cache/resource.ts';
+import { formatMilliTime } from '../../ports/wall-time.ts';
+import { changeEach, conditionResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
+import type { Change, Selected, WaitFlags } from '../change/raft-clusters.ts';
+import { CommandError } from '../io/outcome.ts';
+import type { Verdict } from '../io/outcome.ts';
+import { textAt } from '../kube/api.ts';
+import type { Session } from '../kube/session.ts';
+
+export async function reconcile(session: Session, clusters: readonly Selected[], flags: WaitFlags): Promise<Verdict> {
+  const request: Change = async ({ key, object }) => {
+    if (isSuspended(object))
+      throw new CommandError(`It is suspended. Run \`kubectl raft resume ${key.name} -n ${key.namespace}\`.`);
+    const annotations = { [requestAnnotation]: formatMilliTime(session.clock.now().wall) };
+    await session.api.patch(raftClusters, key, { metadata: { annotations } });
+    return (current) => {
+      // A later request by another client replaces this one.
+      const latest = current.metadata.annotations?.[requestAnnotation];
+      const isHandled = latest !== undefined && textAt(current, 'status', 'lastHandledReconcileAt') === latest;
+      return isHandled && isReconciled(current) ? conditionResult(current, 'Ready', 'Reconciled.') : undefined;
+    };
+  };
+  return changeEach(session, clusters, request, flags);
+}
