@@ -159,8 +159,10 @@ const texts = {
   },
   ...accessReasons,
   NotClustered: {
-    meaning: 'The pods respond, but report that clustering is not enabled.',
-    remedy: 'Check the clustering settings and licence of the store.',
+    meaning: 'The pods respond, but are not part of a Raft cluster.',
+    remedy:
+      'Vault and OpenBao: use Raft storage, initialize the first pod, and join the others to it. Arc: check the ' +
+      'clustering settings and the licence.',
   },
   StoreAlarm: {
     meaning: 'The store has raised an alarm and rejects requests, for example because it has run out of space.',
@@ -173,8 +175,8 @@ const texts = {
       'member is removed in the meantime.',
   },
   StoreUnsupported: {
-    meaning: 'This version of the store has no endpoint to remove members.',
-    remedy: 'Upgrade the store (Arc: v26.05.1 or newer).',
+    meaning: 'The operator does not support this version or configuration of the store.',
+    remedy: 'Change what the message names, or upgrade the store (Arc: v26.05.1 or newer).',
   },
   LeaderUnmanaged: {
     meaning: 'The leader is outside the StatefulSets in spec.members, so the operator cannot query it.',

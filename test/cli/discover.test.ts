@@ -54,6 +54,11 @@ test.each([
 test.each([
   [agent],
   [container('postgres:18')],
+  [container('etcd', ['sleep', 'infinity'])],
+  [container('etcd', ['sh', '-c', 'while true; do etcdctl --endpoints etcd snapshot save /var/lib/etcd ; done'])],
+  [container('etcd', ['/scripts/defrag.sh'], { ETCDCTL_ENDPOINTS: 'http://etcd:2379' })],
+  [container('rqlite', ['rqlite', '-H', 'db'])],
+  [container('weaviate', ['tail', '-f', '/dev/null'])],
   [container('etcd', ['etcd', 'grpc-proxy', 'start'])],
   [container('etcd-backup', [], { ETCD_ENDPOINTS: 'http://etcd:2379' })],
 ])('%j is not recognised as a store without --store', (other) => {
@@ -62,6 +67,21 @@ test.each([
   expect(() => groupOf([set('app', other)], target, undefined)).toThrow('pass --store=');
   expect(groupOf([set('app', other)], target, 'Etcd')).toMatchObject([{ type: 'Etcd' }]);
 });
+
+test.each([
+  [container('etcd', ['sleep', 'infinity'])],
+  [container('etcd', ['sh', '-c', 'etcdctl defrag'], { ETCD_ON_K8S: 'yes' })],
+  [container('backup', [], { ETCD_INITIAL_CLUSTER: 'a=http://a:2380' })],
+])('the sidecar %j does not hide the server', (sidecar) => {
+  const server = container('etcd', ['etcd', '--listen-client-urls=https://0.0.0.0:2479']);
+  expect(groupsIn([set('db', sidecar, server)])).toMatchObject([[{ hints: { port: 2479, isTls: true } }]]);
+});
+
+test.each([
+  [container('etcd', ['/bin/sh', '-ec', 'cd /data\nexec /usr/local/bin/etcd --name a'])],
+  [container('etcd', ['/scripts/run.sh'])],
+  [{ ...container('etcd', ['/launcher']), ports: [{ containerPort: 2379 }] }],
+])('%j is an etcd server', (server) => expect(groupsIn([set('db', server)])).toMatchObject([[{ type: 'Etcd' }]]));
 
 test('groups read-only rqlite nodes with their voters, and another release separately', () => {
   const rqlite = (release: string, ...args: readonly string[]) =>

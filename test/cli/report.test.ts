@@ -66,6 +66,8 @@ test.each<[string, Situation, string, string]>([
   ['is live', {}, 'live', 'healthy'],
   ['was not reached', down(), 'unknown', 'unknown'],
   ['responds without following', down({ version: '3.7.0' }), 'not live', 'findings'],
+  ['is sealed', down({ message: 'The pod is desired. The member is sealed.' }), 'sealed', 'findings'],
+  ['lost its data', down({ message: 'The member reports that it is not clustered.' }), 'not live', 'findings'],
   ['has no pod although it is desired', { pods: 2, ...down() }, 'not live', 'findings'],
   ['was scaled away and is gone', { replicas: 2, ...down({ reason: 'Settling' }) }, 'dead', 'findings'],
   ['was scaled away while the operator was down', { replicas: 2 }, 'dead', 'findings'],
@@ -87,6 +89,14 @@ test.each<[string, Situation]>([
   ],
 ])('a status with %s is not reported as healthy', (_, situation) =>
   expect(reportOf(situation).verdict).toBe('unknown'),
+);
+
+test.each([
+  [{ pod: 'db-3', why: 'NotClustered', message: 'Vault is not initialized' }, '1 pod not joined: db-3.'],
+  [{ pod: 'db-3', why: 'Unreachable', message: 'Vault is sealed' }, '1 pod sealed: db-3.'],
+  [{ pod: 'db-4', why: 'NotClustered', message: 'Vault is not initialized' }, 'Healthy.'],
+])('with 4 replicas, the absentee %j gives: %s', (absentee, summary) =>
+  expect(reportOf({ replicas: 4, status: { absentees: [absentee] } }).summary).toBe(`${summary} Tolerates 1 failure.`),
 );
 
 test('a pod that is not a member is named with its cause, once', () => {

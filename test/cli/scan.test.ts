@@ -11,7 +11,7 @@ import { screen } from './screen.ts';
 const stores = 30;
 
 /** A scan of one store per namespace, each of which waits for its entry in `waiting`. Every sleep ends at once. */
-function startScan() {
+function startScan(output: string | null = 'json') {
   const waiting: (() => void)[] = [];
   const sets = Array.from({ length: stores }, (_, index) => ({
     metadata: { name: 'db', namespace: `team-${index}`, uid: String(index), resourceVersion: '1' },
@@ -20,7 +20,12 @@ function startScan() {
   const list = async (resource: unknown) =>
     resource === statefulSets ? sets : new Promise((_, reject) => waiting.push(() => reject(new Error('no response'))));
   const { terminal, written } = screen();
-  const session = { api: { list }, terminal, clock: { sleep: async () => {} }, output: 'json' } as unknown as Session;
+  const session = {
+    api: { list },
+    terminal,
+    clock: { sleep: async () => {} },
+    output: output ?? undefined,
+  } as unknown as Session;
   return { waiting, written, verdict: scan(session, { allNamespaces: true }) };
 }
 
@@ -28,6 +33,17 @@ test('scan keeps its concurrency limit when stores are slow', async () => {
   const { waiting } = startScan();
   await setImmediate();
   expect(waiting).toHaveLength(8);
+});
+
+test('a row is printed, aligned, while other stores are still queried', async () => {
+  const { waiting, written } = startScan(null);
+  await setImmediate();
+  waiting[3]?.();
+  await setImmediate();
+  expect(written.out).toBe(
+    'NAMESPACE  NAME  STORE  VOTERS  LIVE  DEAD  TOLERANCE  STATUS\n' +
+      'team-3     db    etcd   -       -     -     -          Cannot query the pods.\n',
+  );
 });
 
 test('a store that hangs blocks no other store, and keeps its row', async () => {

@@ -6,8 +6,18 @@ import { isSelected } from './harness/store-versions.ts';
 import { credentialRules, likeKubectl } from './plugin/access.ts';
 import { beforeInstalling, broken, installed } from './plugin/check.ts';
 import { Site } from './plugin/site.ts';
-import { arc, etcdWithPassword, etcdWithTls, openBao, rqlite, vault, weaviate } from './plugin/stores.ts';
+import {
+  arc,
+  etcdWithCommonName,
+  etcdWithPassword,
+  etcdWithTls,
+  openBao,
+  rqlite,
+  vault,
+  weaviate,
+} from './plugin/stores.ts';
 import { User } from './plugin/user.ts';
+import { fromChartToReady, withoutRaftStorage } from './plugin/vault.ts';
 import { deadVoters, unreachable } from './plugin/verdicts.ts';
 
 type Case = readonly [title: string, namespace: string, play: (user: User) => Promise<void>];
@@ -19,8 +29,15 @@ const timeout = 3_000_000;
 
 const otherCharts: readonly Case[] = [
   ['chart: Bitnami etcd with a password', 'etcd', etcdWithPassword],
+  ['chart: Bitnami etcd with a common name in its certificate', 'etcd-name', etcdWithCommonName],
   ['chart: rqlite with users', 'rqlite', rqlite],
   ['chart: OpenBao', 'openbao', openBao],
+];
+
+const vaultCharts: readonly Case[] = [
+  ['chart: Vault', 'vault', vault],
+  ['chart: Vault from its first start to Ready', 'vault-new', fromChartToReady],
+  ['chart: Vault without Raft storage', 'vault-other', withoutRaftStorage],
 ];
 
 const cases: readonly Case[] = [
@@ -32,7 +49,7 @@ const cases: readonly Case[] = [
   ['chart: Arc with two roles', 'arc', arc],
   ['chart: Bitnami etcd with mutual TLS', 'etcd-tls', etcdWithTls],
   ...(playsAll ? otherCharts : []),
-  ...(isSelected('vault') ? [['chart: Vault', 'vault', vault] as const] : []),
+  ...(isSelected('vault') ? vaultCharts : []),
   ...(isSelected('weaviate') ? [['chart: Weaviate', 'weaviate', weaviate] as const] : []),
 ];
 

@@ -1,7 +1,6 @@
 import type { Condition } from '../../api/conditions.ts';
 import { rolloutPolicyName } from '../../api/disruption-guard.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { reasons, reasonTexts } from '../../api/reasons.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import {
   admissionPolicyBindings,
@@ -17,6 +16,7 @@ import { CommandError } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
 import { readRaftCluster } from '../report/from-raft-cluster.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
+import { needsAttention, remedyFor } from '../report/operation.ts';
 import { conditionOf } from '../report/report.ts';
 import type { Operator } from './installation.ts';
 import { checkPermissions, failed, passed, unlessForbidden, withVerbs } from './result.ts';
@@ -79,13 +79,13 @@ function checkReady(check: string, { generation, spec, status }: StoredCluster, 
   return spec.suspend ? passed(check, 'Suspended by spec.suspend.') : fromCondition(check, ready);
 }
 
-function fromCondition(check: string, { type, status, reason, message }: Condition): CheckResult {
-  if (status === 'True') return passed(check, `${type} (${reason}).`);
-  const known = reasons.find((each) => each === reason);
-  const fix = known && reasonTexts[known].remedy;
+function fromCondition(check: string, condition: Condition): CheckResult {
+  const { type, status, reason, message } = condition;
+  if (!needsAttention(condition)) return passed(check, `${type} (${reason}).`);
+  const fix = remedyFor(condition);
   return {
     check,
-    verdict: status === 'False' ? 'findings' : 'unknown',
+    verdict: status === 'Unknown' ? 'unknown' : 'findings',
     message: `${reason}: ${message}`,
     ...(fix && { fix }),
   };

@@ -1,38 +1,92 @@
 import { group, kind, version } from '../../api/raftcluster.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { secretKeyOf, specOf } from '../discover/manifest.ts';
+import { updatedManifest } from '../discover/existing.ts';
+import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
 import { describeSource } from '../discover/values.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { reportFromPods } from '../report/from-pods.ts';
+import type { Report } from '../report/report.ts';
+import { tokenCommands } from '../report/vault-setup.ts';
+import { Forbidden } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 
-/** Always prints the manifest. The verdict is healthy if its settings work, even if the store is unhealthy. */
-export async function init(session: Session, targets: Targets, flags: StoreFlags): Promise<Verdict> {
+/**
+ * Prints the manifest. The verdict is healthy if its settings work, even if the store is unhealthy. `cluster` holds the flags
+ * with which kubectl reaches the same cluster.
+ */
+export async function init(
+  session: Session,
+  targets: Targets,
+  flags: StoreFlags,
+  cluster: readonly string[] = [],
+): Promise<Verdict> {
   const { terminal, namespace, output = 'yaml' } = session;
   if (targets.kind !== 'StatefulSet') throw new CommandError('init needs a StatefulSet: write sts/NAME.');
   terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named: targets.names, flags, isForManifest: true });
+  const { discovered, context } = inspection;
   const report = reportFromPods(inspection);
-  const metadata = { name: report.name, namespace };
-  terminal.printData(
-    { apiVersion: `${group}/${version}`, kind, metadata, spec: specOf(inspection.discovered) },
-    output,
-  );
-
-  const missing = missingSecrets(inspection);
-  const { state, raft } = inspection.context;
-  const isVerified = state.quorumHealthy !== 'Unknown' && raft.views.length > 0 && raft.misnamed.length === 0;
-  const tested = `${raft.views.length} of ${podCount(inspection)} pods responded with these settings`;
+  if (report.usesRaft === false) throw new CommandError([...report.notes, raftStorageAdvice].join(' '));
   const note = (text: string) => terminal.note(`${namespace}/${report.name}: ${text}`);
-  note(`${tested}. ${report.summary}`);
+  const existing = await findExisting(session, report, note);
+  const { metadata, spec, untested } = existing
+    ? updatedManifest(existing, discovered, targets.names, flags)
+    : { metadata: { name: report.name, namespace }, spec: specOf(discovered), untested: [] };
+  terminal.printData({ apiVersion: `${group}/${version}`, kind, metadata, spec }, output);
+
+  const missing = existing ? [] : missingSecrets(inspection);
+  const { state, raft } = context;
+  const isVerified = state.quorumHealthy !== 'Unknown' && raft.views.length > 0 && raft.misnamed.length === 0;
+  const settings = untested.length > 0 ? 'the settings of the pod template' : 'these settings';
+  note(`${raft.views.length} of ${podCount(inspection)} pods responded with ${settings}. ${report.summary}`);
   const isComplete = isVerified && raft.views.length === podCount(inspection);
-  terminal.note(...(isComplete ? [] : report.notes), ...missing);
+  terminal.note(...(isComplete ? [] : report.notes), ...missing, ...ownerWarnings(inspection));
+  if (existing)
+    note(`RaftCluster ${metadata.name} exists. Its settings are kept, except those that you passed as flags.`);
+  if (untested.length > 0) {
+    const fields = untested.map((field) => `spec.admin.${field}`).join(', ');
+    terminal.note(
+      `Not tested as kept: ${fields}. \`kubectl raft status ${metadata.name} -n ${namespace}\` shows whether they work.`,
+    );
+    return 'unknown';
+  }
   if (isVerified && missing.length === 0) return 'healthy';
-  terminal.note('The manifest is not verified. Correct it before you apply it.');
+  const commands = discovered.credentials.token ? [] : tokenCommands(inspection, cluster, flags);
+  terminal.note(
+    'The manifest is not verified. Correct it before you apply it.',
+    ...(commands.length > 0 ? ['', ...commands] : []),
+  );
   return 'unknown';
+}
+
+const raftStorageAdvice =
+  'It has no voters to manage. For a new installation, set server.ha.enabled and server.ha.raft.enabled in the chart. ' +
+  'Existing data has to be migrated first.';
+
+/** The RaftCluster that already manages this store. Throws `CommandError` if the manifest would replace another store's. */
+async function findExisting({ api, namespace }: Session, { name, statefulSets }: Report, note: (text: string) => void) {
+  const objects = await raftClustersNear(api, namespace, statefulSets).catch((error: unknown) => {
+    if (!(error instanceof Forbidden)) throw error;
+    note(`${error.message} If a RaftCluster exists, applying this manifest replaces its settings.`);
+    return [];
+  });
+  const existing = objects.find((object) => managesAny(object, statefulSets));
+  if (existing || !objects.some(({ metadata }) => metadata.name === name)) return existing;
+  throw new CommandError(
+    `RaftCluster ${name} exists and manages other StatefulSets. Name one of those too, to add this one to it.`,
+  );
+}
+
+function ownerWarnings({ discovered }: Inspection): readonly string[] {
+  return discovered.group.flatMap(({ set, owner }) =>
+    owner === undefined
+      ? []
+      : `Warning: ${owner} controls StatefulSet ${set.name}. If its operator also changes members or replicas, keep the mode Observe and leave spec.replicas unset.`,
+  );
 }
 
 function podCount({ snapshot: { sets, pods } }: Inspection): number {

@@ -2,7 +2,7 @@ import { counted } from '../../api/text.ts';
 import { stores } from '../../api/stores.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { groupsIn } from '../discover/workloads.ts';
-import type { Group } from '../discover/workloads.ts';
+import type { Group, Workload } from '../discover/workloads.ts';
 import { messageOf, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspect } from '../inspect/inspect.ts';
@@ -22,6 +22,11 @@ export interface ScanFlags {
 /** Stores queried concurrently. With more, healthy stores would time out behind a slow API server. */
 const concurrency = 8;
 
+type Row = Parameters<typeof table>[0][number];
+
+const header = ['NAMESPACE', 'NAME', 'STORE', 'VOTERS', 'LIVE', 'DEAD', 'TOLERANCE', 'STATUS'];
+
+/** Text rows are printed as they arrive. JSON and YAML are one document, in the order of the StatefulSets. */
 export async function scan(session: Session, flags: ScanFlags): Promise<Verdict> {
   const { api, terminal, output } = session;
   const namespace = flags.allNamespaces ? undefined : session.namespace;
@@ -33,12 +38,16 @@ export async function scan(session: Session, flags: ScanFlags): Promise<Verdict>
     return pods.get(name) ?? new Map();
   };
 
+  const format = rowFormat(groups, namespace === undefined);
+  if (!output && groups.length > 0) terminal.print(format(header));
   const reports: Report[] = [];
   let done = 0;
   const queue = groups.entries();
   const work = async (): Promise<void> => {
     for (const [index, group] of queue) {
-      reports[index] = await reportOn(session, group, podsIn, flags);
+      const report = await reportOn(session, group, podsIn, flags);
+      reports[index] = report;
+      if (!output) terminal.print(format(rowOf(report)));
       terminal.progress(`Scanned ${++done} of ${counted(groups.length, 'store')}...`);
     }
   };
@@ -46,7 +55,7 @@ export async function scan(session: Session, flags: ScanFlags): Promise<Verdict>
 
   terminal.progress('');
   if (output) terminal.printData({ items: reports }, output);
-  else if (reports.length > 0) terminal.print(scanText(reports, namespace === undefined));
+  else if (reports.length > 0) terminal.print(footerOf(reports));
   else terminal.note(`No supported stores found${namespace ? ` in namespace ${namespace}. Pass -A to scan all` : ''}.`);
   return worstOf(reports.map(({ verdict }) => verdict));
 }
@@ -71,17 +80,41 @@ async function reportOn(
   }
 }
 
-function scanText(reports: readonly Report[], isAll: boolean): readonly Line[] {
-  const rows = reports.map((report) => [
-    report.namespace,
-    report.name,
-    stores[report.store].name,
-    ...[report.voters, report.liveVoters, report.deadVoters, report.faultTolerance].map((count) =>
-      String(count ?? '-'),
-    ),
-    { text: report.summary, tone: report.verdict },
-  ]);
-  const header = ['NAMESPACE', 'NAME', 'STORE', 'VOTERS', 'LIVE', 'DEAD', 'TOLERANCE', 'STATUS'];
+/** Returns a function that aligns a row. The widths do not depend on results, so each row can be printed as it arrives. */
+function rowFormat(groups: readonly Group[], isAll: boolean): (row: Row) => readonly Line[] {
+  const longest = (text: (workload: Workload) => string) =>
+    groups.reduce((found, [first]) => (text(first).length > found.length ? text(first) : found), '');
+  const widest = [
+    longest(({ set }) => set.namespace),
+    longest(({ set }) => set.name),
+    longest(({ type }) => stores[type].name),
+  ];
+  return (row) => table([header, widest, row].map((cells) => cells.slice(isAll ? 0 : 1))).slice(-1);
+}
+
+function rowOf({
+  namespace,
+  name,
+  store,
+  voters,
+  liveVoters,
+  deadVoters,
+  faultTolerance,
+  summary,
+  verdict,
+  usesRaft,
+}: Report): Row {
+  const counts = [voters, liveVoters, deadVoters, faultTolerance].map((count) => String(count ?? '-'));
+  return [
+    namespace,
+    name,
+    stores[store].name,
+    ...counts,
+    usesRaft === false ? summary : { text: summary, tone: verdict },
+  ];
+}
+
+function footerOf(reports: readonly Report[]): readonly Line[] {
   const causes = reports
     .filter(({ verdict }) => verdict === 'unknown')
     .map(({ namespace, name, notes }) => `${namespace}/${name}: ${notes.at(-1) ?? ''}`);
@@ -90,8 +123,5 @@ function scanText(reports: readonly Report[], isAll: boolean): readonly Line[] {
     ...causes,
     ...(finding ? [`Details: kubectl raft status sts/${finding.name} -n ${finding.namespace}`] : []),
   ];
-  return [
-    ...table([header, ...rows].map((row) => row.slice(isAll ? 0 : 1))),
-    ...(footer.length > 0 ? ['', ...footer] : []),
-  ];
+  return footer.length > 0 ? ['', ...footer] : [];
 }

@@ -3,6 +3,7 @@ import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { formatTime } from '../../ports/wall-time.ts';
+import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
@@ -11,6 +12,7 @@ import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-clus
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { reportText } from '../report/text.ts';
 import { reportFromPods } from '../report/from-pods.ts';
+import { operationOf } from '../report/operation.ts';
 import { previewOf } from '../report/preview.ts';
 import type { Report } from '../report/report.ts';
 import type { Session } from '../kube/session.ts';
@@ -43,8 +45,24 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   const scaling = replicas === undefined ? undefined : { statefulSet: named[0], replicas };
   session.terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named, flags, scaling });
-  const report = reportFromPods(inspection);
+  const found = reportFromPods(inspection);
+  const report = { ...found, ...(await managedBy(session, found)) };
   return scaling ? { ...report, preview: previewOf(inspection, report, named[0], scaling.replicas) } : report;
+}
+
+/** The verdict comes from the pods, so a RaftCluster that cannot be read is only left out. */
+async function managedBy(
+  { api, namespace }: Session,
+  { statefulSets: sets }: Report,
+): Promise<Pick<Report, 'operation'>> {
+  try {
+    const object = (await raftClustersNear(api, namespace, sets)).find((each) => managesAny(each, sets));
+    const cluster = object && readRaftCluster(object);
+    return cluster ? { operation: operationOf(cluster.name, cluster.spec, cluster.status) } : {};
+  } catch (error) {
+    if (error instanceof CommandError || error instanceof KubeError) return {};
+    throw error;
+  }
 }
 
 async function fromRaftCluster({ api, namespace }: Session, name: string): Promise<Report> {

@@ -19,12 +19,14 @@ export class Container {
   readonly spec: ContainerSpec;
   /** The last part of the image's repository: `db` for `registry.example.com/team/db:1.2`. */
   readonly image: string;
+  readonly name: string;
   readonly #container: unknown;
   readonly #volumes: readonly unknown[];
 
   constructor(container: unknown, podSpec: unknown) {
     this.spec = specOf(container);
     this.image = posix.basename((textAt(container, 'image') ?? '').replace(/@.*/s, '')).replace(/:.*/s, '');
+    this.name = textAt(container, 'name') ?? '';
     this.#container = container;
     this.#volumes = listAt(podSpec, 'volumes');
   }
@@ -36,6 +38,43 @@ export class Container {
   /** Whether the command line, including an inline script, matches. */
   runs(pattern: RegExp): boolean {
     return pattern.test(this.spec.argv.join(' '));
+  }
+
+  /** Whether the command line starts this program. An empty one, or one of only flags, goes to the image's entry point. */
+  starts(program: string): boolean {
+    const command = String.raw`(?:^|[;&|\n]|\bexec | -\w*c | -- )[ \t]*(?:[-\w./]*/)?${program}(?![^\s;])`;
+    return (this.spec.argv[0] ?? '-').startsWith('-') && !this.runs(/^-\w*c /) ? true : this.runs(new RegExp(command));
+  }
+
+  get hasPorts(): boolean {
+    return listAt(this.#container, 'ports').length > 0;
+  }
+
+  /** The ConfigMaps that provide variables. */
+  get configMaps(): readonly string[] {
+    return [
+      ...listAt(this.#container, 'envFrom').map((each) => textAt(each, 'configMapRef', 'name')),
+      ...listAt(this.#container, 'env').map((each) => textAt(each, 'valueFrom', 'configMapKeyRef', 'name')),
+    ].filter((name) => name !== undefined);
+  }
+
+  /** This container with the variables of these ConfigMaps as literals, in the kubelet's order of precedence. */
+  withVariablesOf(configMaps: ReadonlyMap<string | undefined, unknown>): Container {
+    const dataOf = (ref: unknown) => at(configMaps.get(textAt(ref, 'name')), 'data') ?? {};
+    const imported = listAt(this.#container, 'envFrom').flatMap((each) =>
+      Object.entries(dataOf(at(each, 'configMapRef'))).map(([key, value]: readonly [string, unknown]) => ({
+        name: (textAt(each, 'prefix') ?? '') + key,
+        value,
+      })),
+    );
+    const own = listAt(this.#container, 'env').map((each) => {
+      const ref = at(each, 'valueFrom', 'configMapKeyRef');
+      const value = textAt(dataOf(ref), textAt(ref, 'key') ?? '');
+      return value === undefined ? each : { name: at(each, 'name'), value };
+    });
+    const names = new Set(own.map((each) => at(each, 'name')));
+    const env = [...imported.filter(({ name }) => !names.has(name)), ...own];
+    return new Container(Object.assign({}, this.#container, { env }), { volumes: this.#volumes });
   }
 
   /** The last value of `-name` or `--name`, also in an inline script. `true` if it has none. */

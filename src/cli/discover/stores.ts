@@ -32,12 +32,15 @@ export interface UsersFile {
 interface Profile {
   /** Whether the container is a server of this store. */
   readonly matches: (container: Container) => boolean;
+  /** The server's executable. */
+  readonly program: string;
   readonly hints: (container: Container) => Hints;
 }
 
 /** How each store and its charts configure a pod. The first matching profile is used. */
 export const profiles: Readonly<Record<StoreType, Profile>> = {
   Arc: {
+    program: 'arc',
     matches: ({ spec }) => spec.env.keys().some((name) => name.startsWith('ARC_CLUSTER_')),
     hints: (container) => {
       const seeds = container.variable('ARC_CLUSTER_SEEDS');
@@ -53,8 +56,10 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
     },
   },
   Etcd: {
+    program: 'etcd',
     matches: (container) =>
-      (runsEtcd(container.spec) || container.image === 'etcd') && !container.runs(/(^|etcd )(gateway|grpc-proxy)\b/),
+      (runsEtcd(container.spec) || isServerImage(container, 'etcd', /\bETCD_(NAME|LISTEN_)|-listen-client-urls/)) &&
+      !container.runs(/(^|etcd )(gateway|grpc-proxy)\b/),
     hints: (container) => {
       const setting = (name: string) =>
         container.flag(name) ?? container.variable(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`);
@@ -83,7 +88,10 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
     },
   },
   Rqlite: {
-    matches: (container) => container.image === 'rqlite' || container.runs(/\brqlited\b/),
+    program: 'rqlited',
+    matches: (container) =>
+      isServerImage(container, 'rqlite', /-(disco-mode|join|(raft|http)-(adv-)?addr)\b/) ||
+      container.runs(/\brqlited\b/),
     hints: (container) => ({
       port: portIn(container.flag('http-addr') ?? container.variable('HTTP_ADDR')),
       isTls: container.flag('http-cert') !== undefined || undefined,
@@ -98,15 +106,20 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
     }),
   },
   OpenBao: {
+    program: 'bao',
     matches: (container) => isVaultServer(container, /^openbao\b/, 'BAO'),
     hints: (container) => vaultHints(container, ['BAO', 'VAULT']),
   },
   Vault: {
+    program: 'vault',
     matches: (container) => isVaultServer(container, /^vault(-enterprise)?$/, 'VAULT'),
     hints: (container) => vaultHints(container, ['VAULT']),
   },
   Weaviate: {
-    matches: ({ image, spec }) => image === 'weaviate' || spec.env.has('CLUSTER_GOSSIP_BIND_PORT'),
+    program: 'weaviate',
+    matches: (container) =>
+      isServerImage(container, 'weaviate', /\bCLUSTER_HOSTNAME\b/) ||
+      container.spec.env.has('CLUSTER_GOSSIP_BIND_PORT'),
     hints: (container) => {
       const gossip = portIn(container.variable('CLUSTER_GOSSIP_BIND_PORT'));
       return {
@@ -118,6 +131,17 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
     },
   },
 };
+
+/**
+ * Whether the container has this image and is not just a client, such as a sidecar for backups. `settings` matches a flag
+ * or variable that only a server has.
+ */
+function isServerImage(container: Container, image: string, settings: RegExp): boolean {
+  const { argv, env } = container.spec;
+  const isConfigured = settings.test([...argv, ...env.keys()].join(' '));
+  const hasStartScript = container.runs(/\b(start|run|entrypoint|launch|bootstrap)[-\w]{0,32}\.sh\b/);
+  return container.image === image && (container.starts(image) || container.hasPorts || isConfigured || hasStartScript);
+}
 
 /** Agent sidecars run the same image, with another subcommand. */
 function isVaultServer(container: Container, image: RegExp, prefix: string): boolean {

@@ -16,6 +16,8 @@ export interface ResolvedValue<S extends Source = Source> {
 export class ValueReader {
   /** Messages for the candidates that could not be read. */
   readonly readErrors = new Set<string>();
+  /** Messages for the ConfigMaps with variables that could not be read. */
+  readonly unreadSettings = new Set<string>();
   readonly #api: Pick<Api, 'find'>;
   readonly #namespace: string;
   readonly #mayUseSecrets: boolean;
@@ -53,6 +55,15 @@ export class ValueReader {
     throw new CommandError(
       `Key ${source.key} of Secret ${name} is missing or empty. Its keys: ${keys.join(', ') || 'none'}.`,
     );
+  }
+
+  /** Undefined if it does not exist or may not be read. */
+  async configMap(name: string): Promise<KubeObject | undefined> {
+    return this.#object({ kind: 'ConfigMap', name }).catch((error: unknown) => {
+      if (!(error instanceof Forbidden)) throw error;
+      this.unreadSettings.add(`${error.message} Its settings are ignored: pass --scheme and --port if it sets them.`);
+      return undefined;
+    });
   }
 
   async #tryToRead(source: Source): Promise<string | undefined> {

@@ -8,6 +8,7 @@ import { at } from '../kube/api.ts';
 import { Container } from './container.ts';
 import { profiles } from './stores.ts';
 import type { Hints } from './stores.ts';
+import type { ValueReader } from './values.ts';
 
 /** A StatefulSet that runs a supported store. */
 export interface Workload {
@@ -16,6 +17,8 @@ export interface Workload {
   readonly podSpec: unknown;
   readonly container: Container;
   readonly hints: Hints;
+  /** The object that controls the StatefulSet, such as `EtcdCluster main`. */
+  readonly owner: string | undefined;
 }
 
 /** The StatefulSets of one Raft cluster. The first one bootstraps it. */
@@ -72,8 +75,38 @@ function workloadOf(object: KubeObject, forced?: StoreType): Workload | undefine
       .map((type) => ({ type, container })),
   );
   const [first] = containers;
-  const found = matches[0] ?? (forced && first && { type: forced, container: first });
-  return found && { ...found, set: projectSet(object), podSpec, hints: profiles[found.type].hints(found.container) };
+  const [best] = matches.toSorted((a, b) => serverEvidence(b) - serverEvidence(a));
+  const found = best ?? (forced && first && { type: forced, container: first });
+  if (!found) return undefined;
+  const controller = object.metadata.ownerReferences?.find((each) => each.controller === true);
+  const owner = controller && `${controller.kind} ${controller.name}`;
+  return { ...found, set: projectSet(object), podSpec, hints: profiles[found.type].hints(found.container), owner };
+}
+
+/** A sidecar may share the server's image or variables. The server is the container that listens and starts the program. */
+function serverEvidence({ type, container }: Pick<Workload, 'type' | 'container'>): number {
+  const { program, hints } = profiles[type];
+  const signs = [container.starts(program), container.hasPorts, hints(container).port !== undefined];
+  return signs.filter(Boolean).length;
+}
+
+/**
+ * The workload with the connection settings that its container takes from ConfigMaps. Credentials still come only from
+ * the pod template.
+ */
+export async function withConfigMaps(workload: Workload, values: ValueReader): Promise<Workload> {
+  const { container, type, hints } = workload;
+  const found = await Promise.all(
+    container.configMaps.map(async (name) => [name, await values.configMap(name)] as const),
+  );
+  const {
+    port,
+    isTls,
+    restPort,
+    ca = [],
+    clientCertificates = [],
+  } = profiles[type].hints(container.withVariablesOf(new Map(found)));
+  return { ...workload, hints: { ...hints, port, isTls, restPort, ca, clientCertificates } };
 }
 
 function clusterKey({ set, type, hints }: Workload): string {

@@ -7,7 +7,7 @@ import { deriveMemberId, validSpecOf } from '../discover/manifest.ts';
 import type { DiscoveredStore } from '../discover/manifest.ts';
 import { isTrustAnchor, presentedChain, serverNameIn } from '../discover/tls.ts';
 import { describeSource, ValueReader } from '../discover/values.ts';
-import { groupOf } from '../discover/workloads.ts';
+import { groupOf, withConfigMaps } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
 import type { StoreFlags } from '../io/arguments.ts';
 import { CommandError } from '../io/outcome.ts';
@@ -41,12 +41,13 @@ export interface Inspection extends Observed {
 /** Derives how to reach a store from its pod template, and queries its pods through port forwarding. */
 export async function inspect(session: Session, options: InspectOptions): Promise<Inspection> {
   const { flags, named } = options;
-  const [workload] = options.group;
+  const [template, ...siblings] = options.group;
+  const values = new ValueReader(session.api, template.set.namespace, options.mayUseSecrets);
+  const workload = await withConfigMaps(template, values);
   const { set, type, hints, container } = workload;
   const port = flags.port ?? hints.port ?? stores[type].port;
   const isImplied = [flags.caSecret, flags.serverName, flags.clientCertSecret].some((flag) => flag !== undefined);
   const isTls = flags.scheme ? flags.scheme === 'HTTPS' : isImplied || (hints.isTls ?? container.isProbedWithTls(port));
-  const values = new ValueReader(session.api, set.namespace, options.mayUseSecrets);
   const credentials = await findCredentials({
     workload,
     flags,
@@ -56,8 +57,9 @@ export async function inspect(session: Session, options: InspectOptions): Promis
   });
   const namedCa = flags.caSecret && (await values.named(flags.caSecret, 'ca.crt'));
   const note = (text: string): void => session.terminal.note(`${set.namespace}/${set.name}: ${text}`);
+  for (const line of values.unreadSettings) note(line);
 
-  const group = eligibleSets(options, credentials, note);
+  const group = eligibleSets({ ...options, group: [workload, ...siblings] }, credentials, note);
   const snapshot = snapshotOf(
     set.namespace,
     group.map((each) => each.set),

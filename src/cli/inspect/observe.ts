@@ -13,6 +13,7 @@ import { settingsOf } from '../../membership/model/settings.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { StoreDriver } from '../../stores/common/driver.ts';
 import { drivers } from '../../stores/drivers.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
@@ -44,7 +45,7 @@ export interface Observed {
 export async function observe(query: Query): Promise<Observed> {
   const { spec, snapshot, scaling } = query;
   const clock = slowClock(query.clock);
-  const driver = drivers[spec.store.type];
+  const driver = withStorageCheck(drivers[spec.store.type]);
   const settings = settingsOf(snapshot.namespace, spec);
   const tooLarge = exceededReplicaLimit(settings, (name) => snapshot.sets.get(name));
   if (tooLarge) throw new CommandError(tooLarge.invalid);
@@ -87,6 +88,21 @@ export async function observe(query: Query): Promise<Observed> {
   } finally {
     await http.close();
   }
+}
+
+/** A scan also finds stores that are not meant to use Raft, so check those that are sealed or need a token too. */
+function withStorageCheck(driver: StoreDriver): StoreDriver {
+  return {
+    ...driver,
+    read: async (node, withLiveness) => {
+      const result = await driver.read(node, withLiveness);
+      const isUndetermined =
+        result.kind === 'failed'
+          ? ['sealed', 'unauthorized', 'leaderless'].includes(result.failure)
+          : result.kind === 'notClustered' && result.usesRaft === undefined;
+      return (isUndetermined ? await driver.checkStorage?.(node) : undefined) ?? result;
+    },
+  };
 }
 
 function tlsOf({ spec, credentials: { ca, client } }: Query) {

@@ -2,43 +2,73 @@ import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { dataLossAdvice } from '../../membership/assess/quorum-advice.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
+import type { ReadResult } from '../../membership/model/evidence.ts';
+import { podName } from '../../membership/model/observation.ts';
+import type { MemberRow } from '../../membership/status/status.ts';
+import { describeSource } from '../discover/values.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { byName, dataRisks, memberReport } from './members.ts';
-import type { MemberReport } from './members.ts';
+import { byName, dataRisks, memberReport, outdatedNotes } from './members.ts';
+import type { MemberReport, Response } from './members.ts';
 import { conclude, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
+import { startAdvice } from './vault-setup.ts';
 
 /** The report on a store that the plugin queried itself. */
 export function reportFromPods(inspection: Inspection): Report {
   const { status, context, snapshot, discovered } = inspection;
-  const responded = new Set(context.raft.views.map(({ view }) => view.memberId));
+  const [{ set, type }] = discovered.group;
+  const about = { namespace: set.namespace, name: set.name, store: type, statefulSets: [...snapshot.sets.keys()] };
+  const outOfScope = outOfScopeReport(inspection);
+  if (outOfScope) return { ...about, ...outOfScope };
   const members = (status.members ?? [])
-    .map((row) => memberReport(row, status, snapshot, responded.has(row.id)))
+    .map((row) => memberReport(row, status, snapshot, responseOf(row, inspection)))
     .toSorted(byName);
-  const conclusion = conclude(status, members);
+  const sealedPods = [...context.raft.newest].flatMap(([pod, { result }]) =>
+    failureOf(result) === 'sealed' ? pod : [],
+  );
+  const conclusion = conclude(status, members, snapshot, { sealedPods });
   const dead = members.filter(({ state }) => state === 'dead');
   const causes = podCauses(inspection, members);
   const notes = [
+    ...outdatedNotes(snapshot),
     ...faultsIn(status).map(({ message }) => message),
     ...(causes.length === 0 || context.raft.newest.values().some(({ result }) => result.kind === 'view')
       ? stateCause(inspection)
       : []),
     ...causes,
     ...lossNotes(inspection),
+    ...startAdvice(inspection),
     ...accessAdvice(inspection),
     ...toleranceGainNotes(conclusion),
     ...dataRisks(dead, context),
   ];
-  const [{ set, type }] = discovered.group;
-  return {
-    namespace: set.namespace,
-    name: set.name,
-    store: type,
-    statefulSets: [...snapshot.sets.keys()],
-    ...conclusion,
-    notes: notes.map(inTermsOfFlags),
-  };
+  return { ...about, ...conclusion, notes: notes.map(inTermsOfFlags) };
+}
+
+/** The report on a store whose pods all respond that they use no Raft, or use it in a way that is not supported. */
+function outOfScopeReport({
+  context,
+}: Inspection): Pick<Report, 'verdict' | 'summary' | 'members' | 'notes' | 'usesRaft'> | undefined {
+  const results = [...context.raft.newest.values()].map(({ result }) => result);
+  const [first] = results;
+  if (first === undefined || first.kind === 'view') return undefined;
+  const details = { members: [], notes: [`${inTermsOfFlags(first.message)}.`] };
+  if (results.every((result) => result.kind === 'notClustered' && result.usesRaft === false))
+    return { verdict: 'healthy', summary: 'Does not use Raft storage.', usesRaft: false, ...details };
+  const isUnsupported = results.every((result) => failureOf(result) === 'unsupported');
+  return isUnsupported ? { verdict: 'unknown', summary: 'Not supported (StoreUnsupported).', ...details } : undefined;
+}
+
+function responseOf({ id, statefulSet = '', ordinal = -1 }: MemberRow, { context: { raft } }: Inspection): Response {
+  const failure = failureOf(raft.newest.get(podName(statefulSet, ordinal))?.result) ?? '';
+  if (failure === 'sealed') return 'sealed';
+  const hasView = raft.views.some(({ view }) => view.memberId === id);
+  return hasView || ['removed', 'leaderless', 'notClustered'].includes(failure) ? 'not live' : 'none';
+}
+
+function failureOf(result: ReadResult | undefined) {
+  return result?.kind === 'failed' ? result.failure : result?.kind;
 }
 
 /** Why no leader is verified, unless the cause is a pod that `podCauses` names. */
@@ -59,6 +89,8 @@ function lossNotes({ context: { state, facts, settings, raft }, unreached }: Ins
   if (state.problem?.reason !== 'AdminUnreachable' || raft.claims.highest) return [];
   const loss = dataLossAdvice(facts, settings, raft);
   if (loss !== undefined) return [loss];
+  // Sealed pods have their data, and only need to be unsealed.
+  if (raft.newest.values().every(({ result }) => failureOf(result) === 'sealed')) return [];
   // If no pod was reached, the cause is more likely on the plugin's side.
   if (raft.newest.keys().every((pod) => unreached.has(pod))) return [];
   return [
@@ -96,7 +128,19 @@ function accessAdvice({ context, readErrors, discovered }: Inspection): readonly
   if (readErrors.length > 0) return isRefused || failures.has('tls') ? readErrors : [];
   if (!isRefused) return [];
   const [{ set, type }] = discovered.group;
+  const { certificate, token, password } = discovered.credentials;
+  const command = `kubectl raft status sts/${set.name} -n ${set.namespace}`;
+  const hasCommonName = context.raft.newest
+    .values()
+    .some(({ result }) => result.kind === 'failed' && result.message.includes('CommonName of client'));
+  if (certificate && hasCommonName)
+    return [
+      `The client certificate in ${describeSource(certificate.source)} has a common name, which etcd rejects whatever the ` +
+        `password. Issue one without a common name from the same CA, and name it: ${command} --client-cert-secret=NAME`,
+    ];
   const { auth }: Store = stores[type];
   const flag = auth.password ? '--password-secret' : '--token-secret';
-  return [`Name valid credentials: kubectl raft status sts/${set.name} -n ${set.namespace} ${flag}=NAME[:KEY]`];
+  const create =
+    auth.kubernetes === true && !token && !password ? ` (\`kubectl raft init\` prints how to create them)` : '';
+  return [`Name valid credentials${create}: ${command} ${flag}=NAME[:KEY]`];
 }

@@ -1,9 +1,13 @@
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
+import { failurePhrases, notClusteredPhrase } from '../../membership/assess/member-liveness.ts';
+import type { MemberRow } from '../../membership/status/status.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import { byName, memberReport } from './members.ts';
+import { byName, memberReport, outdatedNotes } from './members.ts';
+import type { Response } from './members.ts';
+import { operationOf } from './operation.ts';
 import { conclude, conditionOf, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
 
@@ -20,15 +24,19 @@ const shownRemovals = 5;
 export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot): Report {
   const { name, spec, status } = cluster;
   const rows = status.members ?? [];
-  // Only a member that responded has a version.
   const members = rows
     .map((row) => ({
-      ...memberReport(row, status, snapshot, row.version !== undefined),
+      ...memberReport(row, status, snapshot, responseIn(row)),
       ...(row.reason !== 'InRange' && { reason: row.reason }),
     }))
     .toSorted(byName);
-  const conclusion = conclude(status, members);
   const health = conditionOf(status, 'QuorumHealthy');
+  const operation = operationOf(name, spec, status);
+  const { state: guardState, problem } = operation.disruptionGuard;
+  const conclusion = conclude(status, members, snapshot, {
+    sealedPods: sealedPodsIn(status),
+    guard: problem && guardState,
+  });
   const notLive = members.flatMap(({ id, state, name: member }) => {
     const row = rows.find((each) => each.id === id);
     return row && !row.live && (health?.status === 'True' || state === 'dead') ? { member, message: row.message } : [];
@@ -46,6 +54,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
       ([message, alike]) => `${alike.map(({ member }) => member).join(', ')}: ${message}`,
     ),
     ...toleranceGainNotes(conclusion),
+    ...outdatedNotes(snapshot),
     ...(isBehind
       ? ['The status does not show the latest pod changes. If this persists, run `kubectl raft check`.']
       : []),
@@ -59,8 +68,24 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     ...conclusion,
     ...(stale !== undefined && { verdict: 'unknown', summary: stale }),
     notes,
+    operation,
     removals: (status.removals ?? []).slice(-shownRemovals).toReversed(),
   };
+}
+
+/** Only a member that returned a view has a version. Other responses are recorded only in the message. */
+function responseIn({ version, message }: MemberRow): Response {
+  const { sealed, removed, leaderless } = failurePhrases;
+  const says = (phrase: string) => message.includes(`The member ${phrase}.`);
+  if (says(sealed)) return 'sealed';
+  return version !== undefined || [removed, leaderless, notClusteredPhrase].some(says) ? 'not live' : 'none';
+}
+
+/** The sealed pods that are not members, or that the health message names while there is no leader. */
+function sealedPodsIn(status: RaftClusterStatus): readonly string[] {
+  const named = /^([-\w., ]+): \w+ is sealed\./.exec(conditionOf(status, 'QuorumHealthy')?.message ?? '')?.[1];
+  const absent = (status.absentees ?? []).filter(({ message }) => /^\w+ is sealed$/.test(message));
+  return [...(named?.split(', ') ?? []), ...absent.map(({ pod }) => pod)];
 }
 
 /** Why the status is stale, or undefined if it is current. */

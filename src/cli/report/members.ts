@@ -18,12 +18,20 @@ export interface MemberReport {
   /**
    * - `dead`: its pod was scaled away and is gone.
    * - `not live`: it responds without following the leader, or its desired pod does not exist.
+   * - `sealed`: it responds that it is sealed.
    * - `unknown`: its pod exists and was not reached, or it has no known pod.
    */
-  readonly state: 'live' | 'dead' | 'not live' | 'unknown';
+  readonly state: 'live' | 'dead' | 'not live' | 'sealed' | 'unknown';
+  /** Absent if the member did not report it. */
+  readonly version?: string;
+  /** Whether its pod has an older template than the StatefulSet. Absent without a pod, or until that is known. */
+  readonly isOutdated?: boolean;
   /** The member's reason in the status. Set only in a report on a RaftCluster. */
   readonly reason?: string;
 }
+
+/** What the pod of a member that is not live says about itself. */
+export type Response = 'sealed' | 'not live' | 'none';
 
 /** With these reasons, an absent pod does not show that the member is dead. */
 const inconclusiveReasons: ReadonlySet<string> = new Set([
@@ -33,34 +41,66 @@ const inconclusiveReasons: ReadonlySet<string> = new Set([
   'TargetReplaced',
 ]);
 
-/** Combines a member's status row with its current pod. `hasResponded` is true if the member itself returned a view. */
+/** Combines a member's status row with its current pod. */
 export function memberReport(
   row: MemberRow,
   status: RaftClusterStatus,
   snapshot: Snapshot,
-  hasResponded: boolean,
+  response: Response,
 ): MemberReport {
-  const { id, name = id, statefulSet, ordinal } = row;
+  const { id, name = id, statefulSet, ordinal, version } = row;
   const pod = statefulSet === undefined || ordinal === undefined ? undefined : podName(statefulSet, ordinal);
-  const { podStatus, state } = stateOf(row, status, snapshot, hasResponded);
+  const { podStatus, state } = stateOf(row, status, snapshot, response);
   const isVoter = row.suffrage === 'Voter';
   const liveRole = [id, name].includes(status.leader ?? '') ? 'leader' : 'follower';
   const voterRole = state === 'live' && status.leader !== undefined ? liveRole : 'voter';
-  return { name, id, isVoter, role: isVoter ? voterRole : 'non-voter', ...(pod && { pod }), podStatus, state };
+  const isOutdated = isPodOutdated(pod ?? '', snapshot);
+  return {
+    name,
+    id,
+    isVoter,
+    role: isVoter ? voterRole : 'non-voter',
+    ...(pod && { pod }),
+    podStatus,
+    state,
+    ...(version !== undefined && !['scaled away', 'missing'].includes(podStatus) && { version }),
+    ...(isOutdated !== undefined && { isOutdated }),
+  };
+}
+
+/** Undefined without such a pod, and until the StatefulSet controller has seen the latest template. */
+function isPodOutdated(name: string, { sets, pods }: Snapshot): boolean | undefined {
+  const pod = pods.get(name);
+  const set = sets.get(pod?.ownerName ?? '');
+  if (pod?.revision === undefined || set?.revision === undefined || set.observedGeneration < set.generation)
+    return undefined;
+  return pod.revision !== set.revision;
+}
+
+/** One line for each StatefulSet with outdated pods, which need not be members. */
+export function outdatedNotes(snapshot: Snapshot): readonly string[] {
+  return [...snapshot.sets.values()].flatMap(({ name: set, strategy }) => {
+    const pods = [...snapshot.pods.values()].filter(
+      ({ name, ownerName }) => ownerName === set && isPodOutdated(name, snapshot),
+    );
+    if (pods.length === 0) return [];
+    const names = pods.map(({ name }) => name).join(', ');
+    return `Outdated: ${names}.${strategy === 'OnDelete' ? ` StatefulSet ${set} uses OnDelete, so they stay until they are restarted.` : ''}`;
+  });
 }
 
 function stateOf(
   { statefulSet = '', ordinal, live, reason }: MemberRow,
   status: RaftClusterStatus,
   { sets, pods }: Snapshot,
-  hasResponded: boolean,
+  response: Response,
 ): Pick<MemberReport, 'podStatus' | 'state'> {
   const set = sets.get(statefulSet);
   if (!set || ordinal === undefined) return { podStatus: '-', state: live ? 'live' : 'unknown' };
   const pod = pods.get(podName(set.name, ordinal));
   if (pod) {
-    const isAssessed = hasResponded && status.liveVoters !== undefined;
-    return { podStatus: pod.phase, state: live ? 'live' : isAssessed ? 'not live' : 'unknown' };
+    const isAssessed = response === 'sealed' || (response === 'not live' && status.liveVoters !== undefined);
+    return { podStatus: pod.phase, state: live ? 'live' : isAssessed ? response : 'unknown' };
   }
   if (inRange(set, ordinal)) return { podStatus: 'missing', state: 'not live' };
   // A StatefulSet without pods cannot confirm its member IDs, and has no pod that could own this one either.

@@ -2,9 +2,13 @@ import type { Condition, ConditionType } from '../../api/conditions.ts';
 import { counted } from '../../api/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StoreType } from '../../api/stores.ts';
+import { inRange } from '../../membership/model/observation.ts';
+import { ordinalIn } from '../../membership/views/responses.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
 import type { Verdict } from '../io/outcome.ts';
+import type { Snapshot } from '../kube/snapshot.ts';
 import type { MemberReport } from './members.ts';
+import type { Operation } from './operation.ts';
 
 /** What `status` and `scan` print, and the schema of their JSON and YAML. A count that is not known is absent. */
 export interface Report extends Counts {
@@ -16,6 +20,10 @@ export interface Report extends Counts {
   readonly summary: string;
   readonly members: readonly MemberReport[];
   readonly notes: readonly string[];
+  /** Only for a store that is configured without Raft. Nothing can be wrong with its members, so its verdict is healthy. */
+  readonly usesRaft?: false;
+  /** Absent if no RaftCluster was found. */
+  readonly operation?: Operation;
   readonly removals?: NonNullable<RaftClusterStatus['removals']>;
   readonly preview?: Preview;
 }
@@ -42,17 +50,35 @@ export function conditionOf({ conditions = [] }: RaftClusterStatus, type: Condit
   return conditions.find((condition) => condition.type === type);
 }
 
+/** Findings that the member table cannot show, because they need no verified leader. */
+interface OtherFindings {
+  readonly sealedPods: readonly string[];
+  readonly guard?: string | undefined;
+}
+
 /** The verdict on a status and its members, with the counts behind it. */
 export function conclude(
   status: RaftClusterStatus,
   members: readonly MemberReport[],
+  snapshot: Snapshot,
+  { sealedPods, guard }: OtherFindings,
 ): Counts & Pick<Report, 'verdict' | 'summary' | 'members'> {
   const counts = countsOf(status, members);
-  const findings = [...memberFindings(members), ...clusterFindings(status)];
+  const sealed = [
+    ...new Set([...sealedPods, ...members.flatMap(({ state, pod = '' }) => (state === 'sealed' ? pod : []))]),
+  ];
+  const findings = [
+    ...memberFindings(members),
+    ...podFinding('sealed', sealed),
+    ...podFinding('not joined', unjoinedPods(status, snapshot)),
+    ...clusterFindings(status),
+    ...(guard === undefined ? [] : [`Disruption guard: ${guard}.`]),
+  ];
   const unknown = members.filter(({ state }) => state === 'unknown').length;
   // Such a pod may lead a second cluster.
-  const unqueried =
-    status.absentees?.filter(({ why }) => ['Unreachable', 'Unauthorized', 'NotAsked'].includes(why)) ?? [];
+  const unqueried = (status.absentees ?? []).filter(
+    ({ pod, why }) => ['Unreachable', 'Unauthorized', 'NotAsked'].includes(why) && !sealed.includes(pod),
+  );
   const health = conditionOf(status, 'QuorumHealthy');
   const isKnown = health !== undefined && health.status !== 'Unknown';
   const unknowns = [
@@ -97,6 +123,17 @@ function memberFindings(members: readonly MemberReport[]): readonly string[] {
     dead.length > deadVoters && `${counted(dead.length - deadVoters, 'dead non-voter')}.`,
     notLive > 0 && `${counted(notLive, 'member')} not live.`,
   ].filter((finding) => finding !== false);
+}
+
+/** Desired pods that are in no cluster. Each adds a replica, but no fault tolerance. */
+function unjoinedPods({ absentees = [] }: RaftClusterStatus, { sets }: Snapshot): readonly string[] {
+  const isDesired = (pod: string) => sets.values().some((set) => inRange(set, ordinalIn(set.name, pod) ?? -1));
+  return absentees.filter(({ pod, why }) => why === 'NotClustered' && isDesired(pod)).map(({ pod }) => pod);
+}
+
+function podFinding(what: string, pods: readonly string[]): readonly string[] {
+  const names = pods.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).join(', ');
+  return pods.length > 0 ? [`${counted(pods.length, 'pod')} ${what}: ${names}.`] : [];
 }
 
 const headlines: Readonly<Record<string, string>> = {

@@ -10,6 +10,7 @@ const tones: Readonly<Record<MemberReport['state'], Verdict>> = {
   live: 'healthy',
   dead: 'findings',
   'not live': 'findings',
+  sealed: 'findings',
   unknown: 'unknown',
 };
 
@@ -17,7 +18,7 @@ const tones: Readonly<Record<MemberReport['state'], Verdict>> = {
 export function reportText(report: Report, now: number): readonly Line[] {
   const { namespace, name, verdict, summary, members, notes, preview, removals = [] } = report;
   const paragraphs: readonly (readonly Line[])[] = [
-    [[`${namespace}/${name}: `, { text: summary, tone: verdict }], ...countsOf(report)],
+    [[`${namespace}/${name}: `, { text: summary, tone: verdict }], ...countsOf(report), ...operationLines(report)],
     members.length > 0 ? memberTable(members) : [],
     notes,
     removals.length > 0 ? removalTable(removals, now) : [],
@@ -30,15 +31,32 @@ function countsOf({ voters, liveVoters, quorum }: Report): readonly Line[] {
   return voters === undefined ? [] : [`Voters ${voters}, live ${liveVoters ?? 'unknown'}, quorum ${quorum}`];
 }
 
+function operationLines({ operation }: Report): readonly Line[] {
+  if (!operation) return [];
+  const { raftCluster, mode, isSuspended, scaleDownGuard, disruptionGuard: guard } = operation;
+  const settings = [
+    `mode ${mode}`,
+    ...(isSuspended ? ['suspended'] : []),
+    `scale-down guard ${scaleDownGuard}`,
+    `disruption guard ${guard.state}`,
+  ];
+  return [
+    `RaftCluster ${raftCluster}: ${settings.join(', ')}`,
+    ...(guard.problem === undefined ? [] : [[{ text: guard.state, tone: 'findings' } as const, `: ${guard.problem}`]]),
+  ];
+}
+
 function memberTable(members: readonly MemberReport[]): readonly Line[] {
   const hasReasons = members.some(({ reason }) => reason !== undefined);
   return table([
-    ['MEMBER', 'ROLE', 'POD', 'STATE', hasReasons ? 'REASON' : ''],
-    ...members.map(({ name, role, podStatus, state, reason = '' }) => [
+    ['MEMBER', 'ROLE', 'POD', 'STATE', 'VERSION', 'TEMPLATE', hasReasons ? 'REASON' : ''],
+    ...members.map(({ name, role, podStatus, state, version = '', isOutdated, reason = '' }) => [
       name,
       role,
       podStatus,
       { text: state, tone: tones[state] },
+      version,
+      isOutdated === undefined ? '' : isOutdated ? 'outdated' : 'current',
       reason,
     ]),
   ]);

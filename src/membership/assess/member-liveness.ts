@@ -60,17 +60,19 @@ export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'set
   switch (result?.kind) {
     // A pod without an IP was not queried. Any other did not respond before the poll ended.
     case undefined:
-      return known?.ip === null ? 'has a pod that has not started' : failures.timeout;
+      return known?.ip === null ? 'has a pod that has not started' : failurePhrases.timeout;
     case 'view':
       return `has a pod that reports the ID ${result.view.memberId}`;
     case 'notClustered':
-      return 'reports that it is not clustered';
+      return notClusteredPhrase;
     case 'failed':
-      return failures[result.failure];
+      return failurePhrases[result.failure];
   }
 }
 
-const failures: Readonly<Record<ReadFailure, string>> = {
+export const notClusteredPhrase = 'reports that it is not clustered';
+
+export const failurePhrases: Readonly<Record<ReadFailure, string>> = {
   unreachable: 'is unreachable',
   timeout: 'does not respond',
   tls: 'fails the TLS handshake',

@@ -127,8 +127,8 @@ export type ReadFailure =
 
 export type ReadResult =
   | { readonly kind: 'view'; readonly view: View }
-  /** The node responds that it is not part of any cluster. */
-  | { readonly kind: 'notClustered'; readonly message: string }
+  /** The node responds that it is not part of any cluster. With `usesRaft`, it is not configured to be. */
+  | { readonly kind: 'notClustered'; readonly message: string; readonly usesRaft?: false }
   | {
       readonly kind: 'failed';
       readonly failure: ReadFailure;

@@ -2,7 +2,7 @@ import type { Member, MemberRecord, RaftRole, ReadResult, Suffrage, View } from 
 import type { HttpResponse } from '../../ports/http.ts';
 import { checkMembers, parseLastContact } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { describeError, excerpt, failed, InvalidResponse } from '../common/errors.ts';
+import { describeError, excerpt, failed, InvalidResponse, noTokenAdvice } from '../common/errors.ts';
 import { clusterPath, decodeCluster, describeResponse, lacksRoute, toRequest } from './client.ts';
 import type { ClusteredResponse, RaftStatus } from './client.ts';
 
@@ -19,7 +19,10 @@ export function classifyRead(response: HttpResponse, token?: string): ReadResult
   const message = describeResponse(response, token);
   switch (response.status) {
     case 401:
-      return failed('unauthorized', `${message}. Check that the Secret holds a token of this cluster`);
+      return failed(
+        'unauthorized',
+        `${message}. ${token === undefined ? noTokenAdvice : 'Check that the Secret holds a token of this cluster'}`,
+      );
     case 403:
       return failed('forbidden', message);
     case 404:

@@ -26,6 +26,11 @@ export interface StoreDriver {
    * `traits.data` is `shards`. Without it, removals that could destroy data need the user's consent.
    */
   readonly readPlacement?: (leader: AdminNode, restApi: AdminNode) => Promise<DataPlacement>;
+  /**
+   * Why the node cannot be read, if the cause is a storage backend other than Raft. Sends no credentials. Never throws.
+   * Absent if the store has no other backend.
+   */
+  readonly checkStorage?: (node: AdminNode) => Promise<ReadResult | undefined>;
   /** Compares the data of `others` with that of `reference`. Expensive. Never throws. Absent if unsupported. */
   readonly compareData?: (reference: AdminNode, others: readonly AdminNode[]) => Promise<readonly DataMatch[]>;
   /** Checks without side effects whether the credentials may remove members. Never throws. */
@@ -188,7 +193,7 @@ export function createDriver<Type extends StoreType>(
     ...shared,
     traits: { data: { kind: 'raftLog' }, ...shared.traits, ...capabilities, removalRight: auth.removalRight },
     read: async (node, withLiveness) =>
-      isSendable(node) ? api.read(node, withLiveness).catch(classifyReadError) : failed('unauthorized', invalidToken),
+      isSendable(node) ? readNode(api, node, withLiveness) : failed('unauthorized', invalidToken),
     mayRemove: async (node) =>
       isSendable(node) ? api.mayRemove(node).catch(unknownOutcome) : { kind: 'unauthorized' },
     remove: async (node, memberId, mayStillSend) => {
@@ -199,6 +204,13 @@ export function createDriver<Type extends StoreType>(
       return sendOnce(node, request, mayStillSend, (response) => classifyRemoval(response, memberId, node));
     },
   };
+}
+
+/** A node with another storage backend lacks the endpoints and fields of Raft, or rejects requests for them. */
+async function readNode(api: AdminApi, node: AdminNode, withLiveness?: boolean): Promise<ReadResult> {
+  const result = await api.read(node, withLiveness).catch(classifyReadError);
+  const isUnexpected = result.kind === 'failed' && ['invalid', 'forbidden'].includes(result.failure);
+  return (isUnexpected ? await api.checkStorage?.(node) : undefined) ?? result;
 }
 
 /** Sends a change over an open connection, without a retry. After any error, part of the request may have arrived. */

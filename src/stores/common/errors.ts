@@ -37,6 +37,8 @@ export function describeStatus(status: number, reason: string, ...secrets: reado
   return text === '' ? `HTTP ${status}` : `HTTP ${status}: ${text}`;
 }
 
+export const noTokenAdvice = 'No token is configured. Set spec.admin.tokenSecretRef';
+
 export function failed(failure: ReadFailure, message: string): ReadResult & { readonly kind: 'failed' } {
   return { kind: 'failed', failure, message };
 }

@@ -38,7 +38,9 @@ const expiredTokenErrors: ReadonlySet<string> = new Set([
 async function authenticate(node: AdminNode, session: Session): Promise<void> {
   const { http, timeout } = node;
   const body = { name: session.username, password: session.password };
-  const call = { path: '/v3/auth/authenticate', body, deadline: timeout / 2, requireLeader: true };
+  // Hashing the password can take seconds. With an old token to fall back on, a shorter wait keeps the poll fast.
+  const deadline = session.token === undefined ? timeout : timeout / 2;
+  const call = { path: '/v3/auth/authenticate', body, deadline, requireLeader: true };
   try {
     const response = await http.send(toRequest(node, call, undefined));
     if (response.status === 200) session.setToken(decodeToken(response.body));
@@ -149,8 +151,8 @@ function remedyFor(response: HttpResponse): string | undefined {
 }
 
 const brokenGateway =
-  'The JSON gateway of etcd cannot connect to etcd. Add the clientAuth usage to the server certificate, which the ' +
-  'gateway uses as its client certificate';
+  'The JSON gateway of etcd cannot connect to etcd. It uses the server certificate as its client certificate: add the ' +
+  'clientAuth usage to that certificate, and its CA to --trusted-ca-file';
 
 /** Remedies by the prefix of the error message. */
 const remedies: readonly (readonly [string, string])[] = [

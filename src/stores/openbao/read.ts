@@ -4,7 +4,7 @@ import type { MemberRecord, ReadResult, View } from '../../membership/model/evid
 import type { HttpResponse } from '../../ports/http.ts';
 import { firstLabel, printableText } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { failed, InvalidResponse, StatusError } from '../common/errors.ts';
+import { failed, InvalidResponse, noTokenAdvice, StatusError } from '../common/errors.ts';
 import {
   apiErrorOf,
   configurationSchema,
@@ -39,7 +39,10 @@ export async function read(node: AdminNode, withLiveness = false): Promise<ReadR
     // A standby redirects requests that only the active node can serve, including any with an unknown token.
     const result =
       response.status === 307
-        ? failed('unauthorized', `${describeResponse(response, node)}. ${redirectAdvice}`)
+        ? failed(
+            'unauthorized',
+            `${describeResponse(response, node)}. ${node.token === undefined ? noTokenAdvice : redirectAdvice}`,
+          )
         : classifyReadFailure(response, node, 'OpenBao');
     return withClusterName(result, clusterName);
   }

@@ -5,7 +5,7 @@ import { HttpError } from '../../ports/http.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { checkMembers, firstLabel, parseGoDuration } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { failed, StatusError } from '../common/errors.ts';
+import { failed, noTokenAdvice, StatusError } from '../common/errors.ts';
 import {
   apiErrorOf,
   autopilotSchema,
@@ -19,6 +19,10 @@ import {
 } from './client.ts';
 import type { Indexes, RaftServer } from './client.ts';
 
+/** The server hides the cause from its clients. */
+const auditAdvice =
+  'Check the log of the pod for a failing audit device, such as a full disk: without a working one, every request fails';
+
 /** Classifies the error responses that mean the same in Vault and OpenBao. `store` is the name for messages. */
 export function classifyReadFailure(response: HttpResponse, node: AdminNode, store: string): ReadResult {
   const message = describeResponse(response, node);
@@ -29,6 +33,7 @@ export function classifyReadFailure(response: HttpResponse, node: AdminNode, sto
         ? failed('forbidden', `${message}. Use a renewable token`)
         : failed('invalid', `${message}. Check spec.admin.scheme`);
     case 403:
+      if (node.token === undefined && isApiError) return failed('unauthorized', `${message}. ${noTokenAdvice}`);
       return isUnknownToken(response)
         ? failed('unauthorized', message)
         : failed(
@@ -42,6 +47,7 @@ export function classifyReadFailure(response: HttpResponse, node: AdminNode, sto
       );
     case 500:
       if (isRenewalDenied(response)) return failed('unauthorized', message);
+      if (apiErrorOf(response) === 'internal error') return failed('unreachable', `${message}. ${auditAdvice}`);
       return failed(isApiError ? 'unreachable' : 'invalid', message);
     case 501:
       return { kind: 'notClustered', message: `${store} is not initialized` };

@@ -61,12 +61,12 @@ export async function installed(user: User): Promise<void> {
   const [, fix = ''] = /Fix: Run `(.*)`/.exec((await check(/has not opted in/)).stdout) ?? [];
   await user.run(fix, user.asAdmin);
   const ok = (what: string) => `^ok .*${what}: .*\n`;
+  // One voter cannot be spared.
+  const blocked = '^FAILED .*disruption guard: EvictionsBlocked: .*scale it up.* Fix: ';
   await check(
-    new RegExp(
-      ['to scale', 'guard disruptions', 'scale-down guard', 'rollout policy', 'disruption guard'].map(ok).join(''),
-      'm',
-    ),
+    new RegExp(['to scale', 'guard disruptions', 'scale-down guard', 'rollout policy'].map(ok).join('') + blocked, 'm'),
   );
+  await user.until('kubectl raft status arc', /^EvictionsBlocked: .*scale it up/m);
 }
 
 /** Breaks the installation for all namespaces. */

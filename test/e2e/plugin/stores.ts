@@ -88,6 +88,25 @@ export async function etcdWithTls(user: User): Promise<void> {
   expect(scan).toMatchObject({ code: 2, stdout: expect.stringContaining('--use-secrets') });
 }
 
+/** The server certificate, which the plugin borrows, has a common name. */
+export async function etcdWithCommonName(user: User): Promise<void> {
+  const authority = certificate();
+  const { cert, key } = certificate({ name: `*.etcd-headless.${user.namespace}.svc.cluster.local`, issuer: authority });
+  const client = certificate({ commonName: '', issuer: authority });
+  await user.apply([
+    secret('etcd-certs', { 'cert.pem': cert, 'key.pem': key, 'ca.crt': authority.cert }),
+    secret('client', { 'tls.crt': client.cert, 'tls.key': client.key }),
+    ...bitnamiChart(user.namespace, 1, 'etcd-certs'),
+  ]);
+  await user.ready('etcd', 1);
+  const tls = { cert: client.cert, key: client.key, ca: authority.cert };
+  await new EtcdNode(user.addressOf('etcd-0'), { tls }).requirePassword(credentials.etcd);
+  const { stdout } = await user.until('kubectl raft status sts/etcd', 'Secret etcd-certs has a common name');
+  expect(stdout).not.toContain('--password-secret');
+  const advised = /kubectl raft status .*--client-cert-secret=/.exec(stdout)?.[0];
+  await user.until(`${advised}client`, 'Healthy.');
+}
+
 export async function rqlite(user: User): Promise<void> {
   await user.apply(rqliteChart(user.namespace, 3));
   user.keepSecret(credentials.rqlite);

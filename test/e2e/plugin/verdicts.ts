@@ -30,8 +30,12 @@ export async function deadVoters(user: User): Promise<void> {
   await user.scale('etcd', 3);
   const found = await user.until('kubectl raft status sts/etcd', '2 dead voters. One more failure breaks quorum.');
   const shown = blocksOf('README.md').find(({ text }) => text.startsWith('$ kubectl raft status sts/etcd\n'));
-  // Under load, leadership may have moved.
-  const roles = (text: string) => text.replaceAll('leader  ', 'follower').trim();
+  // Under load, leadership may have moved. The version depends on the run.
+  const roles = (text: string) =>
+    text
+      .replaceAll('leader  ', 'follower')
+      .replaceAll(/3\.\d+\.\d+ +/g, '3.x ')
+      .trim();
   expect(roles(`$ kubectl raft status sts/etcd\n${found.stdout}`)).toBe(roles(shown?.text ?? ''));
   expect(found).toMatchObject({ code: 1, stderr: '' });
   expect(await node.voters()).toHaveLength(5);
@@ -78,7 +82,7 @@ export async function unreachable(user: User): Promise<void> {
   for (const ordinal of [0, 1, 2, 3, 4]) faults.set(`${namespace}/arc-${ordinal}`, { hangs: true });
   const scan = await user.until('kubectl raft scan', /^other +Arc +1 +1 +0 +0 +Healthy\./m);
   expect(scan.code).toBe(2);
-  expect(scan.stdout).toMatch(/^arc +Arc +- +- +- +- +Cannot verify.*\nother /m);
+  expect(scan.stdout).toMatch(/^other .*\narc +Arc +- +- +- +- +Cannot verify/m);
   expect(scan.stdout).toContain('Port forwarding failed');
   for (const ordinal of [0, 1, 2, 3, 4]) faults.delete(`${namespace}/arc-${ordinal}`);
 

@@ -54,6 +54,15 @@ const given = (token: string) => answered(200, { header: {}, token });
 const mayRemove = async (etcd: FakeEtcd, session: Session) => driver.mayRemove(nodeOf(etcd, { session }));
 
 describe('a user with a password', () => {
+  test.each([
+    ['without a token has the whole timeout', undefined, '4000m'],
+    ['with an old token has half the timeout', 'old.1', '2000m'],
+  ])('%s to sign in', async (_, token, deadline) => {
+    const etcd = etcdWith(given('new.1'), 'new.1');
+    await driver.mayRemove(nodeOf(etcd, { session: new PlainSession(token, true), timeout: 4000 }));
+    expect(etcd.sent[0]?.headers).toMatchObject({ 'grpc-timeout': deadline });
+  });
+
   test('gets a token first, and reuses it', async () => {
     const etcd = etcdWith(given('new.1'), 'new.1');
     const session = new PlainSession();

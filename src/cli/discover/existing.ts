@@ -1,0 +1,85 @@
+import { isDeepStrictEqual } from 'node:util';
+
+import type { KubeObject } from '../../kube/kube-object.ts';
+import type { StoreFlags } from '../io/arguments.ts';
+import { at, listAt, textAt } from '../kube/api.ts';
+import { specOf, validSpecOf } from './manifest.ts';
+import type { DiscoveredStore } from './manifest.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const login = ['tokenSecretRef', 'passwordSecretRef', 'kubernetesAuth', 'username'];
+const ca = ['caSecretRef', 'caConfigMapRef'];
+
+/** The fields of `spec.admin` that each flag replaces. */
+const replacedBy: readonly (readonly [keyof StoreFlags, readonly string[]])[] = [
+  ['port', ['port']],
+  ['scheme', ['scheme']],
+  ['serverName', ['scheme', 'serverName']],
+  ['caSecret', ['scheme', ...ca]],
+  ['clientCertSecret', ['scheme', 'clientCertificateSecretRef']],
+  ['tokenSecret', login],
+  ['passwordSecret', login],
+  ['username', ['username']],
+];
+
+/**
+ * The manifest of an existing RaftCluster, changed only by flags and by StatefulSets that the user named. `untested` lists
+ * the fields of `spec.admin` that differ from those with which the pods were queried.
+ */
+export function updatedManifest(
+  existing: KubeObject,
+  discovered: DiscoveredStore,
+  named: readonly string[],
+  flags: StoreFlags,
+) {
+  const tested: Fields = validSpecOf(discovered).admin;
+  const stored = fieldsAt(existing, 'spec', 'admin');
+  const replaced = [
+    ...replacedBy.flatMap(([flag, fields]) => (flags[flag] === undefined ? [] : fields)),
+    ...(flags.scheme === 'HTTP' ? [...ca, 'serverName', 'clientCertificateSecretRef'] : []),
+  ];
+  const apiKeySecretRef = at(tested, 'restApi', 'apiKeySecretRef');
+  const admin: Fields = {
+    ...stored,
+    ...Object.fromEntries(replaced.map((field) => [field, tested[field]])),
+    ...(flags.apiKeySecret && { restApi: { ...fieldsAt(stored, 'restApi'), apiKeySecretRef } }),
+  };
+  const compared = new Set(replacedBy.flatMap(([, fields]) => fields));
+  const defaults: Fields = { scheme: 'HTTP', port: specOf(discovered).admin?.port === undefined ? tested['port'] : 0 };
+  return {
+    metadata: metadataOf(existing),
+    spec: { ...fieldsAt(existing, 'spec'), members: membersOf(existing, discovered, named, flags), admin },
+    untested: [...compared].filter(
+      (field) => !isDeepStrictEqual(admin[field] ?? defaults[field], tested[field] ?? defaults[field]),
+    ),
+  };
+}
+
+function membersOf(
+  existing: KubeObject,
+  discovered: DiscoveredStore,
+  named: readonly string[],
+  { memberId }: StoreFlags,
+) {
+  const stored = listAt(existing, 'spec', 'members');
+  const nameOf = (member: unknown) => textAt(member, 'statefulSet') ?? '';
+  const added = specOf(discovered).members.filter(
+    ({ statefulSet }) => named.includes(statefulSet) && !stored.some((member) => nameOf(member) === statefulSet),
+  );
+  const kept = stored.map((member) =>
+    memberId !== undefined && named.includes(nameOf(member)) ? Object.assign({}, member, { memberId }) : member,
+  );
+  return [...kept, ...added];
+}
+
+/** `kubectl apply` deletes what it applied before and no longer finds. Other labels and annotations stay by themselves. */
+function metadataOf({ metadata: { name, namespace, labels, annotations = {} } }: KubeObject) {
+  const applied = annotations['kubectl.kubernetes.io/last-applied-configuration'] ?? '';
+  const kept = Object.entries(annotations).filter(([key]) => applied.includes(JSON.stringify(key)));
+  return { name, namespace, labels, annotations: kept.length > 0 ? Object.fromEntries(kept) : undefined };
+}
+
+function fieldsAt(value: unknown, ...path: readonly string[]): Fields {
+  return Object.fromEntries(Object.entries(at(value, ...path) ?? {}));
+}

@@ -1,0 +1,42 @@
+import type { Condition } from '../../api/conditions.ts';
+import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
+import { reasons, reasonTexts } from '../../api/reasons.ts';
+
+/** How the operator manages a store. */
+export interface Operation {
+  readonly raftCluster: string;
+  readonly mode: RaftClusterSpec['removal']['mode'];
+  readonly isSuspended: boolean;
+  readonly scaleDownGuard: RaftClusterSpec['scaleDownGuard'];
+  readonly disruptionGuard: Guard;
+}
+
+interface Guard {
+  /** `off`, `pending`, or the reason of the `DisruptionGuarded` condition. */
+  readonly state: string;
+  /** The cause and the remedy, if the guard is inactive or holds something up. */
+  readonly problem?: string;
+}
+
+export function operationOf(name: string, spec: RaftClusterSpec, { conditions }: RaftClusterStatus): Operation {
+  const guarded = conditions?.find(({ type }) => type === 'DisruptionGuarded');
+  const state = guarded?.reason ?? (spec.disruptionGuard?.evictions === true ? 'pending' : 'off');
+  const problem = guarded && needsAttention(guarded) && [guarded.message, remedyFor(guarded)].filter(Boolean).join(' ');
+  return {
+    raftCluster: name,
+    mode: spec.removal.mode,
+    isSuspended: spec.suspend,
+    scaleDownGuard: spec.scaleDownGuard,
+    disruptionGuard: { state, ...(problem && { problem }) },
+  };
+}
+
+/** `DisruptionGuarded` is also True while the guard blocks evictions or holds a rollout. */
+export function needsAttention({ status, reason }: Condition): boolean {
+  return status !== 'True' || reason === 'EvictionsBlocked' || reason === 'RolloutWaiting';
+}
+
+export function remedyFor({ reason }: Condition): string | undefined {
+  const known = reasons.find((each) => each === reason);
+  return known && reasonTexts[known].remedy;
+}

@@ -1,0 +1,109 @@
+/** The steps from a new installation of Vault or OpenBao to a RaftCluster that is Ready. */
+import { stores } from '../../api/stores.ts';
+import type { StoreType } from '../../api/stores.ts';
+import type { ReadResult } from '../../membership/model/evidence.ts';
+import type { Inspection } from '../inspect/inspect.ts';
+import type { SecretFlag, StoreFlags } from '../io/arguments.ts';
+import { shellFlags, shellWord } from '../io/shell.ts';
+
+const policyName = 'raftcluster-operator';
+
+/** The store's CLI, and the path with which a standby is identified. */
+const dialects: Partial<Record<StoreType, { readonly cli: string; readonly identityPath: string }>> = {
+  Vault: { cli: 'vault', identityPath: 'sys/ha-status' },
+  OpenBao: { cli: 'bao', identityPath: 'sys/config/state/sanitized' },
+};
+
+function policyOf(identityPath: string): readonly string[] {
+  const rule = (path: string, capability: string) =>
+    `path ${`"${path}"`.padEnd(34)} { capabilities = ["${capability}"] }`;
+  return [
+    ...['sys/storage/raft/configuration', 'sys/storage/raft/autopilot/state', identityPath].map((path) =>
+      rule(path, 'read'),
+    ),
+    rule('sys/storage/raft/remove-peer', 'update'),
+  ];
+}
+
+/**
+ * Shell commands that create the policy and the token's Secret, and apply the RaftCluster. Empty for other stores, and until
+ * a pod is unsealed. Tokens pass only through standard input, so they reach no process list and no audit log of Kubernetes.
+ * `cluster` holds the flags with which kubectl reaches the same cluster.
+ */
+export function tokenCommands(
+  inspection: Inspection,
+  cluster: readonly string[],
+  flags: StoreFlags,
+): readonly string[] {
+  const { group } = inspection.discovered;
+  const [{ set, type, container }] = group;
+  const [pod] = podsWhere(inspection, isUnsealed);
+  const dialect = dialects[type];
+  if (!dialect || pod === undefined) return [];
+  const { cli, identityPath } = dialect;
+  const variable = `${cli.toUpperCase()}_TOKEN`;
+  const scope = [...cluster, '-n', shellWord(set.namespace)].join(' ');
+  const run = (command: string) =>
+    `kubectl exec -i ${scope} ${shellWord(pod)} -c ${shellWord(container.name)} -- sh -c 'read -r ${variable}; export ${variable}; ${cli} ${command}'`;
+  const secret = shellWord(`${set.name}-operator`);
+  const targets = group.map((each) => shellWord(`sts/${each.set.name}`));
+  const init = ['kubectl raft init', ...targets, scope, ...overrides(flags), `--token-secret=${secret}`].join(' ');
+  return [
+    `# ${stores[type].name} needs a policy and a token for the operator. Set ${variable} to an administrator's token, and run:`,
+    `${run(`policy write ${policyName} -`)} <<EOF &&`,
+    `$${variable}`,
+    ...policyOf(identityPath),
+    'EOF',
+    `token=$(echo "$${variable}" | ${run(`token create -orphan -period=24h -policy=${policyName} -field=token`)}) &&`,
+    `printf %s "$token" | kubectl create secret generic ${secret} ${scope} --from-file=token=/dev/stdin &&`,
+    `${init} | kubectl apply ${scope} -f -`,
+  ];
+}
+
+function overrides({ store, port, scheme, serverName, memberId, caSecret, clientCertSecret }: StoreFlags) {
+  const text = (secret?: SecretFlag) => secret && [secret.name, secret.key].filter(Boolean).join(':');
+  return shellFlags({
+    store,
+    port,
+    scheme,
+    serverName,
+    memberId,
+    caSecret: text(caSecret),
+    clientCertSecret: text(clientCertSecret),
+  });
+}
+
+/** How to initialize, join and unseal the pods that need it. Empty for other stores. */
+export function startAdvice(inspection: Inspection): readonly string[] {
+  const { discovered, snapshot, context } = inspection;
+  const [{ set, type, container }] = discovered.group;
+  const cli = dialects[type]?.cli;
+  if (cli === undefined) return [];
+  const run = (pod: string, command: string) =>
+    `kubectl exec -it -n ${set.namespace} ${shellWord(pod)} -c ${shellWord(container.name)} -- ${cli} operator ${command}`;
+  const empty = podsWhere(inspection, (result) => result.kind === 'notClustered' && result.usesRaft === undefined);
+  const [sealed] = podsWhere(inspection, (result) => result.kind === 'failed' && result.failure === 'sealed');
+  const [unsealed] = podsWhere(inspection, isUnsealed);
+  const advice = sealed === undefined ? [] : [`Unseal each sealed pod: ${run(sealed, 'unseal')}`];
+  const [first] = empty;
+  if (first === undefined) return advice;
+  // A pod that did not respond may hold the data, and initializing another would start a second cluster.
+  if (empty.length === set.replicas && context.raft.newest.size === empty.length)
+    return [`If this is a new installation, initialize one pod only: ${run(first, 'init')}`];
+  if (unsealed === undefined) return advice;
+  const host = [unsealed, snapshot.pods.get(unsealed)?.subdomain].filter(Boolean).join('.');
+  const address = shellWord(`${discovered.isTls ? 'https' : 'http'}://${host}:${discovered.port}`);
+  return [
+    ...advice,
+    `Join each pod that is not initialized, unless it has retry_join: ${run(first, `raft join ${address}`)}`,
+    `Then unseal it with the keys of ${unsealed}: ${run(first, 'unseal')}`,
+  ];
+}
+
+function isUnsealed(result: ReadResult): boolean {
+  return result.kind === 'view' || (result.kind === 'failed' && ['unauthorized', 'forbidden'].includes(result.failure));
+}
+
+function podsWhere({ context }: Inspection, test: (result: ReadResult) => boolean): readonly string[] {
+  return [...context.raft.newest].flatMap(([pod, { result }]) => (test(result) ? pod : [])).toSorted();
+}
