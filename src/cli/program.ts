@@ -17,7 +17,7 @@ import type { StatusFlags } from './commands/status.ts';
 import { version } from './commands/version.ts';
 import { exitCodes, messageOf } from './io/outcome.ts';
 import type { Verdict } from './io/outcome.ts';
-import { shellFlags } from './io/shell.ts';
+import { clusterFlags } from './io/shell.ts';
 import { openSession } from './kube/session.ts';
 import type { GlobalFlags, Host, Session } from './kube/session.ts';
 
@@ -65,8 +65,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .argument('<target...>', 'sts/NAME');
   withStoreFlags(initCommand).action(async (targets: string[], flags: StoreFlags) => {
     const parsed = parseTargets(targets, 'StatefulSet');
-    const { kubeconfig, context } = program.opts<GlobalFlags>();
-    await connected(async (session) => init(session, parsed, flags, shellFlags({ kubeconfig, context })));
+    await connected(async (session) => init(session, parsed, flags, clusterFlags(program.opts())));
   });
 
   program

@@ -62,7 +62,7 @@ test('a flag replaces its setting, and those that exclude it', async () => {
   );
   expect([verdict, manifest.spec]).toEqual([
     'healthy',
-    { ...spec, admin: { ...spec.admin, port: 2379, tokenSecretRef: { name: 'new', key: 'token' } } },
+    { ...spec, admin: { ...spec.admin, tokenSecretRef: { name: 'new', key: 'token' } } },
   ]);
 });
 

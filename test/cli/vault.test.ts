@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { init } from '../../src/cli/commands/init.ts';
 import { scan } from '../../src/cli/commands/scan.ts';
 import { status } from '../../src/cli/commands/status.ts';
-import { shellWord } from '../../src/cli/io/shell.ts';
+import { clusterFlags, shellWord } from '../../src/cli/io/shell.ts';
 import { blocksOf } from '../documents/pages.ts';
 import { fakeCluster, metadataOf } from './fake-cluster.ts';
 import type { Responder } from './fake-cluster.ts';
@@ -121,6 +121,14 @@ test.each(['vault', 'openbao'] as const)(
     );
   },
 );
+
+test('printed commands repeat the connection flags, but no credential', () =>
+  expect(clusterFlags({ context: 'a b', server: 'https://u:canary@k', token: 'canary', asGroup: ['x', 'y'] })).toEqual([
+    "'--context=a b'",
+    '--server=https://k',
+    '--as-group=x',
+    '--as-group=y',
+  ]));
 
 test('any text is one word to the shell', () => {
   const words = fc.sample(fc.string({ unit: fc.constantFrom(...'a \'"\\$`;*~#(){}!=-\n'.split('')) }), {

@@ -76,7 +76,7 @@ function checkReady(check: string, { generation, spec, status }: StoredCluster, 
       'The operator has not reconciled its current spec.',
       'Check that the operator runs, and its logs.',
     );
-  return spec.suspend ? passed(check, 'Suspended by spec.suspend.') : fromCondition(check, ready);
+  return spec.suspend ? passed(check, 'Suspended until you run `kubectl raft resume`.') : fromCondition(check, ready);
 }
 
 function fromCondition(check: string, condition: Condition): CheckResult {

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 
+import { stores } from '../../api/stores.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { StoreFlags } from '../io/arguments.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
@@ -46,7 +47,7 @@ export function updatedManifest(
     ...(flags.apiKeySecret && { restApi: { ...fieldsAt(stored, 'restApi'), apiKeySecretRef } }),
   };
   const compared = new Set(replacedBy.flatMap(([, fields]) => fields));
-  const defaults: Fields = { scheme: 'HTTP', port: specOf(discovered).admin?.port === undefined ? tested['port'] : 0 };
+  const defaults: Fields = { scheme: 'HTTP', port: stores[discovered.group[0].type].port };
   return {
     metadata: metadataOf(existing),
     spec: { ...fieldsAt(existing, 'spec'), members: membersOf(existing, discovered, named, flags), admin },

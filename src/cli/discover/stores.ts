@@ -90,7 +90,7 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
   Rqlite: {
     program: 'rqlited',
     matches: (container) =>
-      isServerImage(container, 'rqlite', /-(disco-mode|join|(raft|http)-(adv-)?addr)\b/) ||
+      isServerImage(container, 'rqlite', /-(disco-mode|join|(raft|http)-(adv-)?addr)\b/, 'rqlited') ||
       container.runs(/\brqlited\b/),
     hints: (container) => ({
       port: portIn(container.flag('http-addr') ?? container.variable('HTTP_ADDR')),
@@ -136,11 +136,13 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
  * Whether the container has this image and is not just a client, such as a sidecar for backups. `settings` matches a flag
  * or variable that only a server has.
  */
-function isServerImage(container: Container, image: string, settings: RegExp): boolean {
+function isServerImage(container: Container, image: string, settings: RegExp, program = image): boolean {
   const { argv, env } = container.spec;
   const isConfigured = settings.test([...argv, ...env.keys()].join(' '));
   const hasStartScript = container.runs(/\b(start|run|entrypoint|launch|bootstrap)[-\w]{0,32}\.sh\b/);
-  return container.image === image && (container.starts(image) || container.hasPorts || isConfigured || hasStartScript);
+  return (
+    container.image === image && (container.starts(program) || container.hasPorts || isConfigured || hasStartScript)
+  );
 }
 
 /** Agent sidecars run the same image, with another subcommand. */

@@ -56,10 +56,12 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     ...toleranceGainNotes(conclusion),
     ...outdatedNotes(snapshot),
     ...(isBehind
-      ? ['The status does not show the latest pod changes. If this persists, run `kubectl raft check`.']
+      ? [
+          `The status does not show the latest pod changes. Run \`kubectl raft reconcile ${name} -n ${snapshot.namespace}\`.`,
+        ]
       : []),
   ];
-  const stale = staleness(cluster);
+  const stale = staleness(cluster, snapshot.namespace);
   return {
     namespace: snapshot.namespace,
     name,
@@ -89,10 +91,12 @@ function sealedPodsIn(status: RaftClusterStatus): readonly string[] {
 }
 
 /** Why the status is stale, or undefined if it is current. */
-function staleness({ generation, spec, status }: StoredCluster): string | undefined {
+function staleness({ name, generation, spec, status }: StoredCluster, namespace: string): string | undefined {
   if (status.observedGeneration !== generation)
     return 'The operator has not reconciled the current spec. If this persists, run `kubectl raft check`.';
-  return spec.suspend ? 'Suspended: the operator does not poll the store while spec.suspend is true.' : undefined;
+  return spec.suspend
+    ? `Suspended: the operator does not poll the store until you run \`kubectl raft resume ${name} -n ${namespace}\`.`
+    : undefined;
 }
 
 /** Throws `CommandError` for a RaftCluster that this version cannot read. */

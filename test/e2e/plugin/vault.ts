@@ -1,4 +1,8 @@
 /** A newcomer's first contact with real Vault. Commands that the plugin prints are run as they stand. */
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
+
 import { expect } from '@jest/globals';
 
 import { vaultCluster } from '../../testbed/vault-cluster.ts';
@@ -67,12 +71,22 @@ export async function fromChartToReady(user: User): Promise<void> {
   for (const line of [withToken, 'kubectl raft status vault'])
     expect((await user.until(line, /1 pod sealed: vault-2\.[^]*^vault-2 +voter +Running +sealed/m)).code).toBe(1);
 
-  // Every write to this device fails, as on a full disk.
-  const audit = { type: 'file', options: { file_path: '/dev/full', mode: '0000', skip_test: 'true' } };
-  await new VaultNode(user.addressOf('vault-0'), { scheme: 'http', token: root })
-    .call('POST', 'sys/audit/file', audit)
-    .catch(() => {});
+  await breakAuditDevice(new VaultNode(user.addressOf('vault-0'), { scheme: 'http', token: root }));
   for (const line of [withToken, 'kubectl raft status vault']) await user.until(line, 'failing audit device');
+}
+
+/** Enables one audit device, whose receiver then goes away. */
+async function breakAuditDevice(node: VaultNode): Promise<void> {
+  const sockets: Socket[] = [];
+  const receiver = createServer((socket) => sockets.push(socket.on('error', () => {}).resume()));
+  try {
+    await once(receiver.listen(0, '127.0.0.1'), 'listening');
+    const address = `127.0.0.1:${(receiver.address() as AddressInfo).port}`;
+    await node.call('POST', 'sys/audit/socket', { type: 'socket', options: { address, socket_type: 'tcp' } });
+  } finally {
+    receiver.close();
+    for (const socket of sockets) socket.destroy();
+  }
 }
 
 export async function withoutRaftStorage(user: User): Promise<void> {
