@@ -157,7 +157,12 @@ describe('no view', () => {
   test.each<[string, HttpResponse | Error, string, RegExp]>([
     ['authentication is required', empty, 'unauthorized', /set spec\.admin\.passwordSecretRef$/],
     ['the gateway is disabled', answered(404, '404 page not found\n'), 'unsupported', /--enable-grpc-gateway/],
-    ['the server certificate lacks clientAuth', answered(503, broken), 'tls', /the clientAuth usage/],
+    [
+      'the server certificate lacks clientAuth',
+      answered(503, broken),
+      'tls',
+      /the clientAuth usage.*--trusted-ca-file/,
+    ],
     ['a proxy has no upstream', answered(503, '<html>no healthy upstream'), 'unreachable', /^HTTP 503: <html>/],
     ['it hangs', new HttpError('timeout', 'no answer in time'), 'timeout', /^no answer in time$/],
     ['it is another program', answered(200, '<html>'), 'invalid', /not valid UTF-8 JSON/],
