@@ -49,7 +49,7 @@ export function tokenCommands(
   const targets = group.map((each) => shellWord(`sts/${each.set.name}`));
   const init = ['kubectl raft init', ...targets, scope, ...overrides(flags), `--token-secret=${secret}`].join(' ');
   return [
-    `# ${stores[type].name} needs a policy and a token for the operator. Set ${variable} to an administrator's token, and run:`,
+    `# ${stores[type].name} needs a policy and a token for the operator. Set ${variable} to the token of an administrator, and run:`,
     `${run(`policy write ${policyName} -`)} <<EOF &&`,
     `$${variable}`,
     ...policyOf(identityPath),
