@@ -72,9 +72,13 @@ function specObserved({ set }: RolloutStep): Wait | undefined {
 const unsettled = { message: 'The StatefulSet is still being scaled or updated.' };
 
 function updatedPodsReady(_: RolloutStep, guarded: GuardContext): Wait | undefined {
-  const { facts, raft } = guarded.context;
-  const pod = updatedPods(guarded).find((name) => runningPod(name, facts)?.ready !== true);
-  if (pod === undefined) return undefined;
+  return updatedPods(guarded)
+    .map((pod) => notReadyWait(pod, guarded))
+    .find((wait) => wait !== undefined);
+}
+
+export function notReadyWait(pod: string, { context: { facts, raft } }: GuardContext): Wait | undefined {
+  if (runningPod(pod, facts)?.ready === true) return undefined;
   const result = raft.newest.get(pod)?.result;
   const isSealed = result?.kind === 'failed' && result.failure === 'sealed';
   return { message: isSealed ? `Pod ${pod} is sealed. Unseal it.` : `Pod ${pod} is not Ready yet. ${fixOrRevert}` };
@@ -97,9 +101,14 @@ function budgetCurrent(_: RolloutStep, { own, desired }: GuardContext): Wait | u
 }
 
 function updatedPodsLive(_: RolloutStep, guarded: GuardContext): Wait | undefined {
-  const live = new Set(guarded.assessments.filter((member) => member.live).map(({ target }) => target.pod));
-  const pod = updatedPods(guarded).find((name) => !live.has(name));
-  return pod === undefined ? undefined : { message: `Pod ${pod} is not a live member yet. ${fixOrRevert}` };
+  return updatedPods(guarded)
+    .map((pod) => notLiveWait(pod, guarded))
+    .find((wait) => wait !== undefined);
+}
+
+export function notLiveWait(pod: string, { assessments }: GuardContext): Wait | undefined {
+  const isLive = assessments.some(({ live, target }) => live && target.pod === pod);
+  return isLive ? undefined : { message: `Pod ${pod} is not a live member yet. ${fixOrRevert}` };
 }
 
 function orderKept({ set }: RolloutStep, guarded: GuardContext): Wait | undefined {

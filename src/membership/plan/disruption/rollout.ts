@@ -36,7 +36,7 @@ export function planRollout(guarded: GuardContext): RolloutPlan | undefined {
   const next = nextVoter(replaceable, guarded);
   if (!next) return undefined;
   const stranded = releasesAmong(outdated, guarded).find(({ step }) => !replaceable.includes(step))?.step;
-  return { ...(planRelease(replaceable, guarded) ?? planEviction(next, guarded)), stranded };
+  return { ...(planRelease(replaceable, guarded, guarded.own) ?? planEviction(next, guarded)), stranded };
 }
 
 /** The pod that a user should evict next in a StatefulSet with the OnDelete strategy. */
@@ -53,7 +53,10 @@ export function heldSets(guarded: GuardContext): readonly SetFacts[] {
 }
 
 /** Highest ordinal first, down to the partition. */
-function outdatedPods(set: SetFacts, { context: { facts } }: GuardContext): readonly RolloutStep[] {
+export function outdatedPods(
+  set: SetFacts,
+  { context: { facts } }: Pick<GuardContext, 'context'>,
+): readonly RolloutStep[] {
   return desiredPodsOf(set)
     .slice(set.partition)
     .flatMap((name) => runningPod(name, facts) ?? [])
@@ -72,7 +75,10 @@ function nextVoter(steps: readonly RolloutStep[], guarded: GuardContext): Rollou
   return guarded.context.traits.transfersLeadership === true ? steps[0] : leaderLast(steps, guarded);
 }
 
-function leaderLast(steps: readonly RolloutStep[], { context: { state } }: GuardContext): RolloutStep | undefined {
+export function leaderLast(
+  steps: readonly RolloutStep[],
+  { context: { state } }: GuardContext,
+): RolloutStep | undefined {
   return steps.find(({ pod }) => pod.name !== state.leader?.pod) ?? steps[0];
 }
 
@@ -82,7 +88,7 @@ interface Candidate {
 }
 
 /** Lowest ordinal first, because with OrderedReady a broken pod keeps the higher ones from being recreated. */
-function releasesAmong(steps: readonly RolloutStep[], guarded: GuardContext): readonly Candidate[] {
+export function releasesAmong(steps: readonly RolloutStep[], guarded: GuardContext): readonly Candidate[] {
   return releaseChecks.flatMap((check) =>
     steps
       .toReversed()
@@ -95,7 +101,11 @@ function releasesAmong(steps: readonly RolloutStep[], guarded: GuardContext): re
 const recheckAfter = 500;
 
 /** One pod at a time. Undefined if no release check applies to any. */
-function planRelease(steps: readonly RolloutStep[], guarded: GuardContext): RolloutPlan | undefined {
+export function planRelease(
+  steps: readonly RolloutStep[],
+  guarded: GuardContext,
+  stored: GuardContext['own'],
+): RolloutPlan | undefined {
   const { memory, now } = guarded.context;
   const candidates = releasesAmong(steps, guarded).map(({ step, check }) => {
     return { step, check, wait: firstFailure(releaseWaits, { ...step, release: check.name }, guarded) };
@@ -115,7 +125,7 @@ function planRelease(steps: readonly RolloutStep[], guarded: GuardContext): Roll
       until,
       releaseTimer,
     };
-  const outcome = firstFailure(evictionChecks, step, guarded) ?? {
+  const outcome = firstFailure(evictionChecks, step, { ...guarded, own: stored }) ?? {
     action: { ...evictionOf(step), release: check.name },
   };
   // An eviction that is still in admission is cancelled if its evidence ends.
@@ -123,7 +133,7 @@ function planRelease(steps: readonly RolloutStep[], guarded: GuardContext): Roll
   return { step, message: evidence, ...outcome, ...recheck, isReleased: true, releaseTimer };
 }
 
-function planEviction(step: RolloutStep, guarded: GuardContext): RolloutPlan {
+export function planEviction(step: RolloutStep, guarded: GuardContext): RolloutPlan {
   const outcome = firstFailure(rolloutChecks, step, guarded) ?? planTransfer(step, guarded);
   return { step, ...(outcome ?? { action: evictionOf(step) }) };
 }
