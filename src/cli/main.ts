@@ -1,8 +1,10 @@
 #!/usr/bin/env node
 // oxlint-disable-next-line import/no-unassigned-import -- must run before the other imports
 import './node-version.ts';
+import { isatty } from 'node:tty';
 import { createClock } from '../ports/clock.ts';
 import { Terminal } from './io/terminal.ts';
+import { interruption, prompt } from './io/user.ts';
 import { run } from './program.ts';
 import { exitCodes } from './io/outcome.ts';
 
@@ -17,7 +19,9 @@ process.on('uncaughtException', (error) => {
 // The clock's timers do not keep the process alive.
 setInterval(() => {}, 60_000);
 
+const user = { interruption, prompt: isatty(0) && stderr.isTTY ? prompt : undefined };
+
 // The executable is CommonJS, which has no top-level await.
-void run(argv.slice(2), { terminal: new Terminal(stdout, stderr, env), clock: createClock(), env }).then((code) =>
-  stderr.write('', () => stdout.write('', () => process.exit(code))),
+void run(argv.slice(2), { terminal: new Terminal(stdout, stderr, env), clock: createClock(), env, ...user }).then(
+  (code) => stderr.write('', () => stdout.write('', () => process.exit(code))),
 );

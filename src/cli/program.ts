@@ -2,7 +2,15 @@ import { Command, CommanderError } from 'commander';
 
 import manifest from '../../package.json' with { type: 'json' };
 import { storeTypes } from '../api/stores.ts';
-import { parseChoice, parseCount, parseName, parseSecret, parseTargets, splitShortFlags } from './io/arguments.ts';
+import {
+  parseChoice,
+  parseCount,
+  parseName,
+  parseSecret,
+  parseTargets,
+  parseTimeout,
+  splitShortFlags,
+} from './io/arguments.ts';
 import type { StoreFlags } from './io/arguments.ts';
 import { addChangeCommands } from './change-commands.ts';
 import { check } from './commands/check.ts';
@@ -10,6 +18,8 @@ import type { CheckFlags } from './commands/check.ts';
 import { complete, completionScript } from './commands/completion.ts';
 import { explain } from './commands/explain.ts';
 import { init } from './commands/init.ts';
+import { restart } from './commands/restart.ts';
+import type { RestartFlags } from './commands/restart.ts';
 import { scan } from './commands/scan.ts';
 import type { ScanFlags } from './commands/scan.ts';
 import { status } from './commands/status.ts';
@@ -27,6 +37,7 @@ Examples:
   kubectl raft status sts/etcd
   kubectl raft status sts/etcd --replicas=3
   kubectl raft init sts/etcd | kubectl apply -f -
+  kubectl raft restart sts/etcd --outdated
 
 Exit status: 0 healthy, 1 findings, 2 unknown or an error.`;
 
@@ -94,7 +105,26 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .description('Print the script for shell completion. Save it as kubectl_complete-raft on your PATH')
     .action(() => host.terminal.print(completionScript));
 
-  addChangeCommands(program.commandsGroup('Commands that change something:'), connected);
+  const restartCommand = program
+    .commandsGroup('Commands that change something:')
+    .command('restart')
+    .description('Evict the pods of a store one at a time, without breaking quorum')
+    .argument('<target...>', 'sts/NAME')
+    .option('--outdated', 'Only the pods with an old template, as for an OnDelete upgrade')
+    .option('--pod <name>', 'Only this pod', (text) => parseName(text.replace(/^pods?\//, ''), 'pod'))
+    .option('--dry-run', 'Only print the plan')
+    .option('-y, --yes', 'Do not prompt for confirmation')
+    .option('--start-over', 'Do not continue an unfinished restart')
+    .option('--timeout <duration>', 'How long to wait for each pod, or 0 for no limit (default: 30m)', parseTimeout)
+    .option('--data-dir <directory>', 'Where a pod keeps its data, if the pod template does not show it');
+  withStoreFlags(restartCommand)
+    .option('--token-file <path>', 'File with a token')
+    .action(async (targets: string[], flags: RestartFlags) => {
+      const parsed = parseTargets(targets, 'StatefulSet');
+      await connected(async (session) => restart(session, parsed, flags));
+    });
+
+  addChangeCommands(program, connected);
 
   if (args[0] === '__complete') {
     const lines = await complete(program, args.slice(1), async (flags) => {

@@ -53,7 +53,7 @@ export async function complete(
   const { path, pending, globals } = parse(program, words.slice(0, -1));
   const [, flag, value = typed] = (pending ? undefined : /^(-[^=]+)=(.*)$/s.exec(typed)) ?? [];
   const option = pending ?? optionIn(path, flag);
-  if (option && /<(path|file|dir)\w*>/.test(option.flags)) return [directives.files];
+  if (option && option.flags.endsWith('<path>')) return [directives.files];
   const sources = option ? [valueSources[option.long ?? ''] ?? []] : sourcesFor(path, typed);
   let session: Promise<Session> | undefined;
   const found = await Promise.allSettled(

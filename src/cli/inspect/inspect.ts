@@ -15,7 +15,7 @@ import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
 import { observe } from './observe.ts';
-import type { Observed, Query } from './observe.ts';
+import type { Access, Observed, Query } from './observe.ts';
 import { Tunnels } from './tunnels.ts';
 
 interface InspectOptions {
@@ -32,6 +32,8 @@ interface InspectOptions {
 export interface Inspection extends Observed {
   readonly discovered: DiscoveredStore;
   readonly snapshot: Snapshot;
+  /** For further queries. It holds credentials. */
+  readonly access: Access;
   /** By pod name, why a pod was not reached, if the store is not the cause. */
   readonly unreached: ReadonlyMap<string, string>;
   /** Why credentials or certificates of the pod template were not used. */
@@ -81,13 +83,16 @@ export async function inspect(session: Session, options: InspectOptions): Promis
     const ca = namedCa ?? (server && (await values.first(candidates, (pem) => isTrustAnchor(pem, server.chain))));
     if (ca) note(`using the CA in ${describeSource(ca.source)}.`);
     const serverName = flags.serverName ?? (server && serverNameIn(server.certificate, server.pod));
+    const accessTo = (discovered: DiscoveredStore): Access => ({
+      spec: validSpecOf(discovered),
+      credentials: valuesOf(credentials, ca?.value),
+      username: credentials.username?.value,
+    });
     const query = async (discovered: DiscoveredStore): Promise<Observed> =>
       observe({
-        spec: validSpecOf(discovered),
+        ...accessTo(discovered),
         snapshot,
         api: session.api,
-        credentials: valuesOf(credentials, ca?.value),
-        username: credentials.username?.value,
         tunnels,
         clock: session.clock,
         scaling: options.scaling,
@@ -102,7 +107,14 @@ export async function inspect(session: Session, options: InspectOptions): Promis
       const failure = tunnels.failureOf(uid);
       if (failure !== undefined) unreached.set(name, failure);
     }
-    return { ...observed, discovered, snapshot, unreached, readErrors: [...values.readErrors] };
+    return {
+      ...observed,
+      discovered,
+      snapshot,
+      access: accessTo(discovered),
+      unreached,
+      readErrors: [...values.readErrors],
+    };
   } finally {
     tunnels.close();
   }
@@ -125,7 +137,7 @@ function eligibleSets(options: InspectOptions, credentials: StoreCredentials, no
   return [first, ...rest];
 }
 
-function eligiblePods({ sets, pods }: Snapshot, named: readonly string[], credentials: StoreCredentials) {
+export function eligiblePods({ sets, pods }: Snapshot, named: readonly string[], credentials: StoreCredentials) {
   const eligible: Pod[] = [];
   const unreached = new Map<string, string>();
   for (const pod of pods.values()) {

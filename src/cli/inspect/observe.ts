@@ -1,5 +1,6 @@
 import { limits } from '../../api/limits.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
+import { stores } from '../../api/stores.ts';
 import { AdminAccess, isPerPodName } from '../../controller/admin/admin-access.ts';
 import type { Credentials } from '../../controller/admin/credentials.ts';
 import { Caches } from '../../controller/cache/caches.ts';
@@ -8,12 +9,14 @@ import { Observer } from '../../controller/observe/observer.ts';
 import { ObjectStore } from '../../kube/watch/object-store.ts';
 import { buildContext } from '../../membership/assess/build-context.ts';
 import { decide } from '../../membership/decide.ts';
+import type { TransferLeadership } from '../../membership/model/action.ts';
 import { exceededReplicaLimit } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { StoreDriver } from '../../stores/common/driver.ts';
+import type { HttpClient } from '../../ports/http.ts';
+import type { StoreDriver, TransferResult } from '../../stores/common/driver.ts';
 import { drivers } from '../../stores/drivers.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
@@ -33,31 +36,30 @@ export interface Query {
   readonly clock: Clock;
   /** Also read what a scale-down to this size would put at risk. */
   readonly scaling: { readonly statefulSet: string; readonly replicas: number } | undefined;
+  /** The status after an earlier query. */
+  readonly status?: RaftClusterStatus;
 }
+
+export type Access = Pick<Query, 'spec' | 'credentials' | 'username'>;
 
 export interface Observed {
   /** What the operator would write for this spec at its first reconcile. */
   readonly status: RaftClusterStatus;
   readonly context: Context;
+  /** When the oldest response that counts was requested, in monotonic milliseconds of the real clock. */
+  readonly queriedAt: number;
 }
 
 /** Polls once with the operator's `Observer` and assesses the result with `decide`, whose action is discarded. */
 export async function observe(query: Query): Promise<Observed> {
   const { spec, snapshot, scaling } = query;
   const clock = slowClock(query.clock);
-  const driver = withStorageCheck(drivers[spec.store.type]);
+  const { traits } = drivers[spec.store.type];
   const settings = settingsOf(snapshot.namespace, spec);
   const tooLarge = exceededReplicaLimit(settings, (name) => snapshot.sets.get(name));
   if (tooLarge) throw new CommandError(tooLarge.invalid);
   const http = createTunnelClient(query.tunnels, tlsOf(query));
-  const access = new AdminAccess({
-    store: settings.store,
-    driver,
-    admin: { ...spec.admin, username: query.username ?? spec.admin.username },
-    credentials: query.credentials,
-    clients: { reads: http, removals: http },
-    clock,
-  });
+  const access = adminAccess(query, http, clock);
   const cluster = clusterOf(
     snapshot.namespace,
     scaling
@@ -67,6 +69,7 @@ export async function observe(query: Query): Promise<Observed> {
           scaling: { statefulSet: scaling.statefulSet },
         }
       : spec,
+    query.status ?? {},
   );
   const observer = new Observer({
     caches: cachesOf(snapshot),
@@ -79,11 +82,13 @@ export async function observe(query: Query): Promise<Observed> {
   try {
     const { observation } = await observer.cached(cluster, access, memory, new AbortController().signal);
     const facts = { ...observation, cluster: { ...observation.cluster, settings } };
-    const environment = { traits: driver.traits, holder: cluster.uid };
+    const environment = { traits, holder: cluster.uid };
     const now = clock.now();
+    const context = buildContext(facts, settings, memory, now, environment);
     return {
       status: decide(facts, memory, now, environment).status,
-      context: buildContext(facts, settings, memory, now, environment),
+      context,
+      queriedAt: Math.min(now.monotonic, ...context.raft.views.map(({ queriedAt }) => queriedAt)) * slowdown,
     };
   } finally {
     await http.close();
@@ -105,6 +110,40 @@ function withStorageCheck(driver: StoreDriver): StoreDriver {
   };
 }
 
+/** The only change that the plugin sends to a store. */
+export async function transferLeadership(query: Query, { leader, to }: TransferLeadership): Promise<TransferResult> {
+  const http = createTunnelClient(query.tunnels, tlsOf(query));
+  const sending: HttpClient = {
+    send: async (request) => http.send(request),
+    sendNow: async (request) => http.send(request),
+    stream: async (request) => http.stream(request),
+    close: async () => http.close(),
+  };
+  const access = adminAccess(query, sending, query.clock);
+  const pod = query.snapshot.pods.get(leader.pod);
+  try {
+    if (!pod || pod.ip === null) return { kind: 'notSent', message: 'The pod has no address.' };
+    const node = access.readNode({ ...pod, ip: pod.ip }, new AbortController().signal);
+    // The read signs in, if the store needs that.
+    await access.driver.read(node);
+    const result = await access.driver.transferLeadership?.(node, to, () => true);
+    return result ?? { kind: 'notSent', message: 'The store has no API for it.' };
+  } finally {
+    await http.close();
+  }
+}
+
+function adminAccess({ spec, username, credentials }: Access, http: HttpClient, clock: Clock): AdminAccess {
+  return new AdminAccess({
+    store: stores[spec.store.type],
+    driver: withStorageCheck(drivers[spec.store.type]),
+    admin: { ...spec.admin, username: username ?? spec.admin.username },
+    credentials,
+    clients: { reads: http, removals: http },
+    clock,
+  });
+}
+
 function tlsOf({ spec, credentials: { ca, client } }: Query) {
   const { scheme, serverName } = spec.admin;
   const isShared = serverName !== undefined && !isPerPodName(serverName);
@@ -113,10 +152,10 @@ function tlsOf({ spec, credentials: { ca, client } }: Query) {
     : undefined;
 }
 
-function clusterOf(namespace: string, spec: RaftClusterSpec): ReadableCluster {
+function clusterOf(namespace: string, spec: RaftClusterSpec, status: RaftClusterStatus): ReadableCluster {
   const identity = { namespace, name: spec.members[0]?.statefulSet ?? '', uid: 'kubectl-raft', resourceVersion: '1' };
   const metadata = { ...identity, generation: 1, creationTimestamp: '1970-01-01T00:00:00Z' };
-  return { ...identity, metadata, spec, status: {} };
+  return { ...identity, metadata, spec, status };
 }
 
 function cachesOf({ sets, pods }: Snapshot): Caches {

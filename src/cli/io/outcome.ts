@@ -12,6 +12,9 @@ export class CommandError extends Error {
   override readonly name = 'CommandError';
 }
 
+/** A command that would change something found a reason not to. It counts as a finding. */
+export class Refusal extends CommandError {}
+
 export function messageOf(error: unknown): string {
   return typeof error === 'object' && error !== null && 'message' in error ? String(error.message) : String(error);
 }

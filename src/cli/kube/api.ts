@@ -1,6 +1,6 @@
 import { createHttpClient } from '../../http/client.ts';
 import { KubeClient } from '../../kube/kube-client.ts';
-import type { ObjectKey, Selection } from '../../kube/kube-client.ts';
+import type { ObjectKey, Selection, Writable } from '../../kube/kube-client.ts';
 import type { KubeConnection } from '../../kube/kube-config.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
@@ -78,6 +78,23 @@ export class Api {
     } catch (error) {
       throw translateError(error, { verb: 'list', resource, namespace: selection.namespace });
     }
+  }
+
+  /** Whether the API group is installed. Unlike a list, this needs no permission. */
+  async serves({ group, version }: Resource): Promise<boolean> {
+    try {
+      await this.#send({ what: `GET ${group}`, method: 'GET', path: `/apis/${group}/${version}` });
+      return true;
+    } catch (error) {
+      if (error instanceof KubeError && error.status === 404) return false;
+      throw error;
+    }
+  }
+
+  async create(resource: Resource, object: Writable): Promise<KubeObject> {
+    return this.#client.create(resource, object, { timeout }).catch((error: unknown) => {
+      throw translateError(error, { verb: 'create', resource, namespace: object.metadata.namespace });
+    });
   }
 
   /** A JSON merge patch. */

@@ -19,6 +19,10 @@ export interface Host {
   readonly terminal: Terminal;
   readonly clock: Clock;
   readonly env: Environment;
+  /** Reads the user's reply to a question. Undefined without a terminal. */
+  readonly prompt?: ((question: string) => Promise<string>) | undefined;
+  /** From this call on, a termination signal aborts the result instead of ending the process. */
+  readonly interruption?: () => AbortSignal;
 }
 
 export interface GlobalFlags extends KubeconfigFlags {

@@ -125,7 +125,7 @@ export function isSteady(
 }
 
 /** Whether scaling is incomplete, or a learner is being added or promoted. */
-function isResizing(scaling: RaftClusterStatus['scaling']): boolean {
+export function isResizing(scaling: RaftClusterStatus['scaling']): boolean {
   if (!scaling) return false;
   const { wanted: desired, replicas, finishedAt, admission } = scaling;
   return replicas !== desired || finishedAt === undefined || admission !== undefined;

@@ -1,5 +1,6 @@
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { measurePause } from './measure-pause.ts';
 import { repeated } from './repeated.ts';
 import type { Scene } from './scene.ts';
 import type { Store } from './store.ts';
@@ -36,28 +37,8 @@ export class AcknowledgedWrites {
     });
   }
 
-  /**
-   * Starts a write every 50 ms without waiting for earlier ones, so that one stopped pod causes no pause. The returned
-   * function stops that, and returns the longest time without an acknowledgement, in milliseconds.
-   */
   measurePause(scene: Pick<Scene, 'afterwards'>): () => Promise<number> {
-    let [last, longest] = [performance.now(), 0];
-    const acknowledged = (): void => {
-      longest = Math.max(longest, performance.now() - last);
-      last = performance.now();
-    };
-    const writes: Promise<void>[] = [];
-    const stop = repeated(scene, () => {
-      writes.push(this.#write().then(acknowledged, () => undefined));
-      return Promise.resolve();
-    });
-    return async () => {
-      await stop();
-      acknowledged();
-      const result = longest;
-      await Promise.all(writes);
-      return result;
-    };
+    return measurePause(scene, () => this.#write());
   }
 
   /** Stops writing, and reads everything back from each running pod. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { VaultNode } from '../../testbed/vault-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { measurePause } from './measure-pause.ts';
 import { repeated } from './repeated.ts';
 import type { Scene } from './scene.ts';
 
@@ -28,6 +29,12 @@ export class VaultSecrets {
     const number = this.#tries++;
     await this.#node(number).call('POST', `secret/${number}`, { value: `value ${number}` });
     this.#acknowledged.push(number);
+  }
+
+  /** See `measurePause`. The result also has the number of all acknowledged writes. */
+  measurePause(scene: Pick<Scene, 'afterwards'>): () => Promise<{ readonly longest: number; readonly count: number }> {
+    const stop = measurePause(scene, () => this.write());
+    return async () => ({ longest: await stop(), count: this.#acknowledged.length });
   }
 
   /** Stops writing, and fails unless every acknowledged secret reads back. */

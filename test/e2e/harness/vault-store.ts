@@ -75,6 +75,11 @@ export class VaultStore extends Store {
     await this.crash(pod);
   }
 
+  measurePause(): ReturnType<VaultSecrets['measurePause']> {
+    if (!this.#secrets) throw new Error('the store has not started');
+    return this.#secrets.measurePause(this.#scene);
+  }
+
   /** From now on the store is idle. */
   async stopWriting(): Promise<void> {
     await this.#secrets?.stop();

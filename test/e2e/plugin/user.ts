@@ -140,7 +140,12 @@ export class User {
   }
 }
 
-async function account({ bed }: Site, namespace: string, name: string, granted: readonly object[]): Promise<string> {
+export async function account(
+  { bed }: Pick<Site['suite'], 'bed'>,
+  namespace: string,
+  name: string,
+  granted: readonly object[],
+): Promise<string> {
   const metadata = { name, namespace };
   const apiVersion = 'rbac.authorization.k8s.io/v1';
   const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name };

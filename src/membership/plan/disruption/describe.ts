@@ -154,7 +154,9 @@ function describeOnDelete(guarded: GuardContext, canEvict: boolean): string | un
   const bypass = `StatefulSet ${names} uses OnDelete, and deleting a pod bypasses the guard.`;
   const [next] = sets.flatMap((set) => nextByHand(set, guarded) ?? []);
   if (!next || (!canEvict && guarded.own?.pods.has(next.pod.name) === true)) return bypass;
-  return `${bypass} To update the next pod, evict it (${evictCommand(next.pod.name, guarded.context.settings.namespace)}).`;
+  const { namespace } = guarded.context.settings;
+  const restart = `kubectl raft restart sts/${next.set.name} -n ${namespace} --outdated`;
+  return `${bypass} Run \`${restart}\`. To update the next pod without the plugin, evict it (${evictCommand(next.pod.name, namespace)}).`;
 }
 
 /**

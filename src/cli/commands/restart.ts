@@ -1,0 +1,146 @@
+import { planRestart } from '../../membership/plan/disruption/restart.ts';
+import type { RestartPlan } from '../../membership/plan/disruption/restart.ts';
+import { inspectNamed } from '../inspect/inspect.ts';
+import { inTermsOfFlags } from '../io/arguments.ts';
+import type { StoreFlags, Targets } from '../io/arguments.ts';
+import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
+import type { Verdict } from '../io/outcome.ts';
+import { table } from '../io/terminal.ts';
+import type { Session } from '../kube/session.ts';
+import type { Snapshot } from '../kube/snapshot.ts';
+import { RestartLease } from '../restart/lease.ts';
+import { Restarter } from '../restart/restarter.ts';
+import { selectPods } from '../restart/selection.ts';
+import type { SelectionFlags } from '../restart/selection.ts';
+import { checkStorage } from '../restart/storage.ts';
+import { Store } from '../restart/store.ts';
+import type { Poll } from '../restart/store.ts';
+
+export interface RestartFlags extends StoreFlags, SelectionFlags {
+  readonly yes?: true;
+  readonly dryRun?: true;
+  readonly startOver?: true;
+  readonly dataDir?: string;
+  /** Milliseconds. Zero means no limit. */
+  readonly timeout?: number;
+}
+
+const defaultTimeout = 1_800_000;
+
+/** What `-o json` prints. */
+interface Report {
+  plan: readonly (RestartPlan['order'][number] & { readonly outdated: boolean })[];
+  evicted: readonly string[];
+}
+
+export async function restart(session: Session, { kind, names }: Targets, flags: RestartFlags): Promise<Verdict> {
+  const { terminal, output, prompt } = session;
+  if (kind !== 'StatefulSet') throw new CommandError('restart needs a StatefulSet, such as sts/NAME.');
+  if (!flags.yes && !flags.dryRun && !prompt)
+    throw new CommandError('There is no terminal to confirm the plan. Pass --yes, or --dry-run to see it.');
+  const report: Report = { plan: [], evicted: [] };
+  const { verdict, message } = await planAndRun(session, names, flags, report).then(
+    (text) => ({ verdict: 'healthy', message: text }) as const,
+    (error: unknown) => {
+      const evicted = report.evicted.length > 0 ? ` Evicted so far: ${report.evicted.join(', ')}.` : '';
+      return {
+        verdict: error instanceof Refusal ? 'findings' : 'unknown',
+        message: messageOf(error) + evicted,
+      } as const;
+    },
+  );
+  if (output) terminal.printData({ ...report, verdict, message }, output);
+  else if (verdict === 'healthy') terminal.print([{ text: message, tone: verdict }]);
+  else terminal.error(message);
+  return verdict;
+}
+
+async function planAndRun(
+  session: Session,
+  named: readonly string[],
+  flags: RestartFlags,
+  report: Report,
+): Promise<string> {
+  const { terminal, output, api, clock } = session;
+  const log = (line: string): void => (output ? terminal.note(line) : terminal.print([line]));
+  terminal.progress('Querying pods...');
+  const inspection = await inspectNamed(session, { named, flags });
+  const store = new Store(session, inspection, named);
+  const poll = await firstPoll(session, store);
+  // In the same order for every user, so that one of two gets them all.
+  const sets = [...poll.snapshot.sets.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const leases = sets.map((set) => new RestartLease(session, set));
+  const earlier = await Promise.all(leases.map(async (lease) => ({ set: lease.set.name, ...(await lease.read()) })));
+  const unfinished = new Map(flags.startOver ? [] : earlier.map((each) => [each.set, each.unfinished]));
+  const selection = selectPods(poll.snapshot, named, flags, unfinished);
+  const { order, next } = planRestart(poll.cluster, {
+    ...selection,
+    ...poll,
+    releaseTimer: undefined,
+    now: clock.now(),
+  });
+
+  report.plan = order.map((step) => ({ ...step, outdated: isOutdated(step.pod, poll.snapshot) }));
+  if (selection.progress.keys().some((set) => unfinished.get(set)))
+    log('Continuing an unfinished restart. To restart every pod again, pass --start-over.');
+  if (!output && order.length > 0) terminal.print(planTable(report.plan));
+  if (next.kind === 'refused') throw new Refusal(next.message);
+  const checkPod = async (uid: string): Promise<void> => {
+    const pod = selection.pods.find((each) => each.uid === uid);
+    const workload = inspection.discovered.group.find(({ set }) => set.uid === pod?.ownerUid);
+    if (!pod || !workload) throw new CommandError('The plan names a pod that was not selected.');
+    await checkStorage(api, workload, pod, flags.dataDir);
+  };
+  for (const uid of selection.selected) await checkPod(uid);
+
+  if (flags.dryRun) {
+    if (earlier.some(({ isHeld }) => isHeld)) throw new Refusal('Another restart is running, or was killed.');
+    if (next.kind === 'waiting') throw new Refusal(`The restart would wait first: ${inTermsOfFlags(next.message)}`);
+    return order.length > 0 ? 'Dry run: nothing was changed.' : 'No pod needs a restart.';
+  }
+  if (order.length > 0 && !flags.yes) await confirm(session, named);
+  const timeout = flags.timeout === 0 ? Infinity : (flags.timeout ?? defaultTimeout);
+  const interrupted = session.interruption?.() ?? new AbortController().signal;
+  const options = { session, store, leases, selection, checkStorage: checkPod, timeout, interrupted, log };
+  const restarter = new Restarter(options);
+  report.evicted = restarter.evicted;
+  await restarter.run().catch((error: unknown) => {
+    terminal.note('The restart is not finished. Run the same command again to continue it.');
+    throw error;
+  });
+  return restarter.evicted.length > 0 ? 'Done. Every restarted pod is a live member.' : 'No pod needs a restart.';
+}
+
+/** Right after an upgrade, the controller may not have reported the new revision yet. */
+async function firstPoll({ clock }: Session, store: Store): Promise<Poll> {
+  for (let attempt = 0; attempt < 10; attempt++, await clock.sleep(1000)) {
+    const poll = await store.poll();
+    const {
+      state: { problem },
+      settings,
+    } = poll.cluster.context;
+    const credentialFlag = settings.store.auth.password ? '--password-secret' : '--token-secret';
+    if (problem?.reason === 'AdminUnauthorized' || problem?.reason === 'AdminForbidden')
+      throw new CommandError(
+        `The store needs valid credentials: pass ${credentialFlag}. \`kubectl raft status\` has the details.`,
+      );
+    const sets = [...poll.snapshot.sets.values()];
+    if (sets.every((set) => set.observedGeneration >= set.generation && set.revision !== undefined)) return poll;
+  }
+  throw new CommandError('The StatefulSet controller has not processed the latest spec.');
+}
+
+async function confirm({ prompt, namespace }: Session, named: readonly string[]): Promise<void> {
+  const reply = await prompt?.(`Restart these pods of ${named.join(', ')} in namespace ${namespace}? [y/N] `);
+  if (!/^y(es)?$/i.test(reply?.trim() ?? '')) throw new Refusal('Not confirmed. Nothing was changed.');
+}
+
+function isOutdated(name: string, { sets, pods }: Snapshot): boolean {
+  const pod = pods.get(name);
+  return pod?.revision !== sets.get(pod?.ownerName ?? '')?.revision;
+}
+
+function planTable(plan: Report['plan']) {
+  const rows = plan.map(({ pod, role, outdated }, index) => [`${index + 1}`, pod, role, outdated ? 'yes' : 'no']);
+  return [...table([['STEP', 'POD', 'ROLE', 'OUTDATED'], ...rows]), ''];
+}

@@ -1,0 +1,102 @@
+import { randomUUID } from 'node:crypto';
+
+import type { CachedSet } from '../../controller/cache/projections.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import { leases } from '../../kube/resource.ts';
+import { formatMilliTime } from '../../ports/wall-time.ts';
+import { Refusal } from '../io/outcome.ts';
+import { textAt } from '../kube/api.ts';
+import type { Session } from '../kube/session.ts';
+
+/** What an unfinished restart of all pods began with: the template's revision, and the UIDs of the pods. */
+const progressAnnotation = 'raftcluster.dev/restart';
+
+/** Longer than an eviction can take effect after the last renewal. Milliseconds. */
+const duration = 90_000;
+const retryInterval = 1000;
+
+/** Lets one restart at a time work on a StatefulSet, and keeps its progress for the next run. */
+export class RestartLease {
+  readonly set: CachedSet;
+  readonly #session: Pick<Session, 'api' | 'clock' | 'terminal'>;
+  readonly #key: { readonly namespace: string; readonly name: string };
+  readonly #holder = `kubectl-raft-${randomUUID()}`;
+
+  constructor(session: Pick<Session, 'api' | 'clock' | 'terminal'>, set: CachedSet) {
+    this.set = set;
+    this.#session = session;
+    this.#key = { namespace: set.namespace, name: `raft-restart-${set.name}` };
+  }
+
+  /** `unfinished` are the pods that an earlier restart selected. A new template makes them meaningless. */
+  async read(): Promise<{ readonly isHeld: boolean; readonly unfinished: readonly string[] | undefined }> {
+    const lease = await this.#find();
+    const [uid, revision, ...pods] = lease?.metadata.annotations?.[progressAnnotation]?.split(',') ?? [];
+    const isCurrent = uid === this.set.uid && revision === this.set.revision;
+    return { isHeld: holderOf(lease) !== undefined, unfinished: isCurrent ? pods : undefined };
+  }
+
+  /** Takes over only after it has seen no renewal for the whole duration, because the clocks of two users may differ. */
+  async acquire(signal: AbortSignal): Promise<void> {
+    const { clock, terminal } = this.#session;
+    const first = await this.#find();
+    const expiresAt = clock.now().monotonic + duration;
+    if (holderOf(first) !== undefined)
+      terminal.note(
+        `Another restart holds Lease ${this.#key.name}. Waiting up to ${duration / 1000}s to see if it runs.`,
+      );
+    let lease = first;
+    while (holderOf(lease) !== undefined) {
+      if (lease?.metadata.resourceVersion !== first?.metadata.resourceVersion) throw this.#taken();
+      if (clock.now().monotonic >= expiresAt) break;
+      await clock.sleep(retryInterval, signal);
+      lease = await this.#find();
+    }
+    await this.#hold(lease);
+  }
+
+  /** Throws `Refusal` if the Lease was lost. With `selected`, it also records the pods of a restart. */
+  async renew(selected?: readonly string[]): Promise<void> {
+    const lease = await this.#find();
+    if (holderOf(lease) !== this.#holder) throw this.#taken();
+    await this.#hold(lease, selected && [this.set.uid, this.set.revision, ...selected].join(','));
+  }
+
+  /** Deletes the Lease, unless it has progress to keep. */
+  async release(isFinished: boolean): Promise<void> {
+    const { api } = this.#session;
+    const lease = await this.#find();
+    if (!lease || holderOf(lease) !== this.#holder) return;
+    const { uid, resourceVersion, annotations } = lease.metadata;
+    if (isFinished || annotations?.[progressAnnotation] === undefined) await api.delete(leases, { ...this.#key, uid });
+    else await api.patch(leases, this.#key, { metadata: { resourceVersion }, spec: { holderIdentity: null } });
+  }
+
+  async #find(): Promise<KubeObject | undefined> {
+    return this.#session.api.find(leases, this.#key);
+  }
+
+  async #hold(lease: KubeObject | undefined, progress?: string): Promise<void> {
+    const { api, clock } = this.#session;
+    const renewTime = formatMilliTime(clock.now().wall).replace('Z', '000Z');
+    const spec = { holderIdentity: this.#holder, leaseDurationSeconds: duration / 1000, renewTime };
+    const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'StatefulSet', name: this.set.name, uid: this.set.uid }];
+    const annotations = progress === undefined ? {} : { [progressAnnotation]: progress };
+    const metadata = { ...this.#key, ownerReferences, annotations, resourceVersion: lease?.metadata.resourceVersion };
+    try {
+      if (lease) await api.patch(leases, this.#key, { metadata, spec });
+      else await api.create(leases, { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
+    } catch (error) {
+      throw error instanceof KubeError && error.status === 409 ? this.#taken() : error;
+    }
+  }
+
+  #taken(): Refusal {
+    return new Refusal(`Another restart of StatefulSet ${this.set.name} is running (Lease ${this.#key.name}).`);
+  }
+}
+
+function holderOf(lease: KubeObject | undefined): string | undefined {
+  return textAt(lease, 'spec', 'holderIdentity');
+}

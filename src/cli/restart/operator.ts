@@ -1,0 +1,39 @@
+import { isGuardLifted } from '../../api/annotations.ts';
+import { budgetNameOf } from '../../api/disruption-guard.ts';
+import { projectBudget, usesBudgets } from '../../controller/budgets/budget.ts';
+import { projectCluster } from '../../controller/cache/projections.ts';
+import { raftClusters } from '../../controller/cache/resource.ts';
+import { podDisruptionBudgets } from '../../kube/resource.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
+import type { OperatorFacts } from '../../membership/plan/disruption/restart.ts';
+import { isResizing } from '../../membership/state/memory.ts';
+import { Refusal } from '../io/outcome.ts';
+import { listAt, textAt } from '../kube/api.ts';
+import type { Api } from '../kube/api.ts';
+import type { Snapshot } from '../kube/snapshot.ts';
+import { readRaftCluster } from '../report/from-raft-cluster.ts';
+
+/** What the operator does with these StatefulSets. Undefined only if it is verified that no RaftCluster names one. */
+export async function readOperator(api: Api, { namespace, sets }: Snapshot): Promise<OperatorFacts | undefined> {
+  const objects = (await api.serves(raftClusters)) ? await api.list(raftClusters, { namespace }) : [];
+  const [object, rival] = objects.filter((each) =>
+    listAt(each, 'spec', 'members').some((member) => sets.has(textAt(member, 'statefulSet') ?? '')),
+  );
+  if (!object) return undefined;
+  const { name, spec, status } = readRaftCluster(object);
+  if (rival) throw new Refusal(`RaftClusters ${name} and ${rival.metadata.name} both cover the store. Delete one.`);
+  const cluster = projectCluster(object);
+  const stored =
+    usesBudgets(cluster) && (await api.find(podDisruptionBudgets, { namespace, name: budgetNameOf(name) }));
+  const budget = stored ? projectBudget(stored) : undefined;
+  const { size, disruptionGuard, suspend } = settingsOf(namespace, spec);
+  const isScaling =
+    size !== undefined && (sets.get(size.set)?.replicas !== size.replicas || isResizing(status.scaling));
+  return {
+    name,
+    budget: budget?.ownerUid === cluster.uid ? budget.budget : undefined,
+    spareVoters: isGuardLifted(cluster.metadata.annotations) ? 0 : (disruptionGuard?.spareVoters ?? 0),
+    isSuspended: suspend,
+    isChanging: status.removal !== undefined || (status.pendingRemovals ?? []).length > 0 || (isScaling && !suspend),
+  };
+}

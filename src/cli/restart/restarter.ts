@@ -1,0 +1,137 @@
+import { KubeError } from '../../kube/kube-error.ts';
+import type { EvictPod, TransferLeadership } from '../../membership/model/action.ts';
+import { labelIn } from '../../membership/model/identity.ts';
+import { planRestart } from '../../membership/plan/disruption/restart.ts';
+import type { RestartPlan } from '../../membership/plan/disruption/restart.ts';
+import { inTermsOfFlags } from '../io/arguments.ts';
+import { CommandError, Refusal } from '../io/outcome.ts';
+import type { Session } from '../kube/session.ts';
+import type { RestartLease } from './lease.ts';
+import type { Selection } from './selection.ts';
+import type { Poll, Store } from './store.ts';
+
+export interface RestarterOptions {
+  readonly session: Pick<Session, 'api' | 'clock' | 'namespace'>;
+  readonly store: Pick<Store, 'poll' | 'isUnchanged' | 'transfer'>;
+  readonly leases: readonly Pick<RestartLease, 'set' | 'acquire' | 'renew' | 'release'>[];
+  readonly selection: Selection;
+  /** Throws unless the data of this pod survives. */
+  readonly checkStorage: (uid: string) => Promise<void>;
+  /** Milliseconds to wait after the last eviction. */
+  readonly timeout: number;
+  readonly interrupted: AbortSignal;
+  readonly log: (line: string) => void;
+}
+
+/** Milliseconds between two polls. */
+const pollInterval = 1500;
+/** No action rests on an older response. It leaves time for one pod that hangs until its request times out. Milliseconds. */
+const maxAge = 10_000;
+const maxTransfers = 3;
+
+/** Executes a restart. Each round polls, plans and takes at most one action. */
+export class Restarter {
+  readonly evicted: string[] = [];
+  readonly #options: RestarterOptions;
+  #releaseTimer: RestartPlan['releaseTimer'];
+  #transfers = 0;
+  #deadline = Infinity;
+  /** An eviction without a definite response may still take effect. */
+  #isInDoubt = false;
+
+  constructor(options: RestarterOptions) {
+    this.#options = options;
+  }
+
+  /** Returns once every pod is back. Throws `Refusal` if it must not continue. */
+  async run(): Promise<void> {
+    const { leases, selection, interrupted } = this.#options;
+    let isFinished = false;
+    try {
+      for (const lease of leases) await lease.acquire(interrupted);
+      for (const lease of leases) await lease.renew(selection.progress.get(lease.set.name));
+      await this.#repeat();
+      isFinished = true;
+    } catch (error) {
+      throw interrupted.aborted && error === interrupted.reason ? new CommandError('Interrupted.') : error;
+    } finally {
+      // A Lease that is not released expires, which makes the next restart wait.
+      const releasable = this.#isInDoubt ? [] : leases;
+      await Promise.allSettled(
+        releasable.map(async (lease) => lease.release(isFinished && selection.progress.has(lease.set.name))),
+      );
+    }
+  }
+
+  async #repeat(): Promise<void> {
+    const { session, timeout, interrupted, log } = this.#options;
+    const { clock } = session;
+    this.#deadline = clock.now().monotonic + timeout;
+    for (let shown: string | undefined; ; await clock.sleep(pollInterval, interrupted)) {
+      const outcome = await this.#round().catch((error: unknown) => {
+        if (!(error instanceof KubeError)) throw error;
+        this.#releaseTimer = undefined;
+        return { wait: error.message };
+      });
+      if (outcome === 'done') return;
+      const wait = outcome === 'acted' ? undefined : inTermsOfFlags(outcome.wait);
+      if (wait !== undefined && wait !== shown) log(`Waiting: ${wait}`);
+      if (wait !== undefined && clock.now().monotonic >= this.#deadline) throw new Refusal(`Timed out. ${wait}`);
+      shown = wait;
+    }
+  }
+
+  async #round(): Promise<'done' | 'acted' | { readonly wait: string }> {
+    const { session, store, selection, checkStorage, interrupted } = this.#options;
+    await this.#renew();
+    const poll = await store.poll();
+    const restart = { ...selection, ...poll, releaseTimer: this.#releaseTimer, now: session.clock.now() };
+    const { next, releaseTimer } = planRestart(poll.cluster, restart);
+    this.#releaseTimer = releaseTimer;
+    if (next.kind === 'done') return 'done';
+    if ('message' in next) {
+      if (next.kind === 'refused') throw new Refusal(next.message);
+      return { wait: next.message };
+    }
+    await checkStorage(next.kind === 'EvictPod' ? next.podUid : next.leader.podUid);
+    const [isUnchanged] = await Promise.all([store.isUnchanged(poll), this.#renew()]);
+    if (!isUnchanged) return { wait: 'A pod changed during the last poll.' };
+    if (poll.age() > maxAge) return { wait: `Reading the store took more than ${maxAge / 1000}s.` };
+    interrupted.throwIfAborted();
+    return next.kind === 'EvictPod' ? this.#evict(next) : this.#transfer(poll, next);
+  }
+
+  async #renew(): Promise<void> {
+    await Promise.all(this.#options.leases.map(async (lease) => lease.renew()));
+  }
+
+  async #evict({ pod, podUid }: EvictPod): Promise<'acted' | { readonly wait: string }> {
+    const { session, timeout, log } = this.#options;
+    try {
+      await session.api.evict({ namespace: session.namespace, name: pod, uid: podUid });
+    } catch (error) {
+      if (!(error instanceof KubeError)) throw error;
+      // A budget refuses, or the pod was replaced.
+      if ([404, 409, 429].includes(error.status ?? 0)) return { wait: `Pod ${pod} was not evicted. ${error.message}` };
+      this.#isInDoubt = error.code !== 'invalid';
+      throw new CommandError(`The eviction of pod ${pod} failed or has no known outcome. ${error.message}`);
+    }
+    this.evicted.push(pod);
+    this.#transfers = 0;
+    this.#deadline = session.clock.now().monotonic + timeout;
+    log(`Evicted pod ${pod}.`);
+    return 'acted';
+  }
+
+  /** The next poll shows whether leadership moved. */
+  async #transfer(poll: Poll, action: TransferLeadership): Promise<'acted' | { readonly wait: string }> {
+    const { store, log } = this.#options;
+    const { pod } = action.leader;
+    if (++this.#transfers > maxTransfers)
+      throw new Refusal(`Pod ${pod} is still the leader after ${maxTransfers} attempts to transfer leadership.`);
+    const { kind, message } = await store.transfer(poll, action);
+    if (kind !== 'done') return { wait: `Pod ${pod} did not transfer leadership: ${message}` };
+    log(`Transferred leadership from ${pod} to ${labelIn(poll.cluster.context.raft.configuration, action.to)}.`);
+    return 'acted';
+  }
+}

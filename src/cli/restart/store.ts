@@ -1,0 +1,109 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { projectSet } from '../../controller/cache/projections.ts';
+import { statefulSets } from '../../kube/resource.ts';
+import { assess } from '../../membership/assess/assess.ts';
+import type { ClusterAssessment } from '../../membership/assess/assess.ts';
+import type { TransferLeadership } from '../../membership/model/action.ts';
+import type { OperatorFacts } from '../../membership/plan/disruption/restart.ts';
+import type { TransferResult } from '../../stores/common/driver.ts';
+import { eligiblePods } from '../inspect/inspect.ts';
+import type { Inspection } from '../inspect/inspect.ts';
+import { observe, transferLeadership } from '../inspect/observe.ts';
+import type { Query } from '../inspect/observe.ts';
+import { Tunnels } from '../inspect/tunnels.ts';
+import { Refusal } from '../io/outcome.ts';
+import type { Session } from '../kube/session.ts';
+import { listPods, snapshotOf } from '../kube/snapshot.ts';
+import type { Pod, Snapshot } from '../kube/snapshot.ts';
+import { readOperator } from './operator.ts';
+
+/** One poll of the store, with what Kubernetes showed before it. */
+export interface Poll {
+  readonly snapshot: Snapshot;
+  readonly cluster: ClusterAssessment;
+  readonly unreached: ReadonlyMap<string, string>;
+  /** Read after the store. */
+  readonly operator: OperatorFacts | undefined;
+  /** Milliseconds since the oldest response was requested. */
+  readonly age: () => number;
+}
+
+/** The store that a restart works on. Nothing is cached between two polls. */
+export class Store {
+  readonly #session: Session;
+  readonly #inspection: Inspection;
+  readonly #named: readonly string[];
+  /** Kept as the operator keeps it: it shows a leader with another history, and spares etcd repeated comparisons. */
+  #status: RaftClusterStatus;
+
+  constructor(session: Session, inspection: Inspection, named: readonly string[]) {
+    this.#session = session;
+    this.#inspection = inspection;
+    this.#named = named;
+    this.#status = inspection.status;
+  }
+
+  async poll(): Promise<Poll> {
+    const { api, clock } = this.#session;
+    const snapshot = await this.#snapshot();
+    const { eligible, unreached } = eligiblePods(snapshot, this.#named, this.#inspection.discovered.credentials);
+    const start = clock.now();
+    const { status, context, queriedAt } = await this.#connected(snapshot, eligible, async (query) => {
+      // Without its generation the status is never steady, so no earlier read counts as evidence.
+      const { observedGeneration: _, ...earlier } = this.#status;
+      const observed = await observe({ ...query, status: earlier });
+      for (const { name, uid } of eligible) {
+        const failure = query.tunnels.failureOf(uid);
+        if (failure !== undefined) unreached.set(name, failure);
+      }
+      return observed;
+    });
+    this.#status = status;
+    // The monotonic clock stops while a laptop sleeps.
+    const age = (): number => {
+      const { monotonic, wall } = clock.now();
+      return Math.max(monotonic - start.monotonic, wall - start.wall) - (queriedAt - start.monotonic);
+    };
+    return { snapshot, cluster: assess(context), unreached, operator: await readOperator(api, snapshot), age };
+  }
+
+  /** Whether Kubernetes still shows the pods as they were before the poll. */
+  async isUnchanged({ snapshot }: Poll): Promise<boolean> {
+    return stateOf(await this.#snapshot()) === stateOf(snapshot);
+  }
+
+  async transfer({ snapshot }: Poll, action: TransferLeadership): Promise<TransferResult> {
+    const leader = [...snapshot.pods.values()].filter(({ uid }) => uid === action.leader.podUid);
+    return this.#connected(snapshot, leader, async (query) => transferLeadership(query, action));
+  }
+
+  /** The user confirmed a plan for the StatefulSets as they were, so any change of a spec ends the restart. */
+  async #snapshot(): Promise<Snapshot> {
+    const { api, namespace } = this.#session;
+    const [objects, pods] = await Promise.all([api.list(statefulSets, { namespace }), listPods(api, namespace)]);
+    const sets = [...this.#inspection.snapshot.sets.values()].map(({ name, uid, generation }) => {
+      const object = objects.find(({ metadata }) => metadata.uid === uid);
+      const set = object && projectSet(object);
+      if (set?.generation === generation && !set.deleting) return set;
+      throw new Refusal(`StatefulSet ${name} was changed or deleted during the restart.`);
+    });
+    return snapshotOf(namespace, sets, pods);
+  }
+
+  async #connected<T>(snapshot: Snapshot, pods: readonly Pod[], use: (query: Query) => Promise<T>): Promise<T> {
+    const { api, clock, forward } = this.#session;
+    const { access, discovered } = this.#inspection;
+    const tunnels = new Tunnels(forward);
+    try {
+      await tunnels.prepare(pods, discovered.port);
+      return await use({ ...access, snapshot, api, tunnels, clock, scaling: undefined });
+    } finally {
+      tunnels.close();
+    }
+  }
+}
+
+function stateOf({ sets, pods }: Snapshot): string {
+  const own = [...pods.values()].filter(({ name }) => sets.has(name.replace(/-\d+$/, '')));
+  return JSON.stringify(own.map(({ uid, terminating, ready, stopped }) => [uid, terminating, ready, stopped]));
+}

@@ -1,0 +1,37 @@
+/** `kubectl raft restart` and the other commands that change something, on real stores. SHOW=1 prints every command. */
+import { afterAll, beforeAll, test } from '@jest/globals';
+
+import { installPlugin } from '../testbed/build/plugin-bundle.ts';
+import { Scene } from './harness/scene.ts';
+import { isSelected } from './harness/store-versions.ts';
+import { Suite } from './harness/suite.ts';
+import { Admin } from './restart/admin.ts';
+import { guardedEtcd, plainEtcd, sealedVault, volatileEtcd } from './restart/cases.ts';
+
+/** Milliseconds. The first run on a machine builds the bed's binaries, and every wait has its own deadline. */
+const timeout = 1_500_000;
+
+const cases = [
+  ['etcd without the operator: one restart at a time, which a second run continues', 'etcd', plainEtcd],
+  ['etcd under the guard: an OnDelete upgrade that begins with a broken pod', 'etcd', guardedEtcd],
+  ['etcd on emptyDir is refused', 'etcd', volatileEtcd],
+  ...(isSelected('vault') ? [['Vault: an upgrade waits for each unseal', 'vault', sealedVault] as const] : []),
+] as const;
+
+let suite: Suite;
+let plugin: string;
+
+beforeAll(async () => {
+  suite = await Suite.start();
+  plugin = await installPlugin(suite.bed.run.folder('plugin'));
+}, timeout);
+afterAll(async () => suite.stop());
+
+for (const [index, [title, store, run]] of cases.entries()) {
+  const play = async (scene: Scene) => run(scene, new Admin(scene, plugin));
+  test(
+    title,
+    async () => Scene.play(suite, `restart-${index}`, { title, store, play, isSeenElsewhere: true }),
+    timeout,
+  );
+}

@@ -1,0 +1,144 @@
+import { expect } from '@jest/globals';
+
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { bothGuards, Guard } from '../disruption/guarded.ts';
+import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import { repeated } from '../harness/repeated.ts';
+import { ids } from '../harness/scene.ts';
+import type { Scene } from '../harness/scene.ts';
+import type { Store } from '../harness/store.ts';
+import { asVault, operatorToken } from '../harness/vault-store.ts';
+import type { Admin } from './admin.ts';
+
+const restart = 'kubectl raft restart sts/arc';
+const onDelete = { updateStrategy: { type: 'OnDelete', rollingUpdate: null } };
+
+/** Returns a function that gives the fewest pods that ran at once. */
+function fewestRunning(scene: Scene, store: Store): () => number {
+  let fewest = Infinity;
+  repeated(scene, async () => void (fewest = Math.min(fewest, store.running.length)));
+  return () => fewest;
+}
+
+function show(title: string, pause: number, count: number): void {
+  if (process.env['SHOW']) process.stderr.write(`\n${title}: longest pause ${Math.round(pause)} ms, ${count} writes\n`);
+}
+
+export async function plainEtcd(scene: Scene, admin: Admin): Promise<void> {
+  const store = await scene.store(3, { leave: 'none' });
+  await store.leadBy('arc-2');
+  await admin.expect(restart, 2, 'Pass --yes');
+  await admin.expect(`${restart} --dry-run`, 0, /1 +arc-1 +follower.*\n2 +arc-0 +follower.*\n3 +arc-2 +leader/);
+  await admin.expect(`sh -c "echo n | script -qec '${restart}' /dev/null"`, 1, 'Not confirmed');
+  await admin.expect(`${restart} --outdated --yes`, 0, 'No pod needs a restart.');
+  expect(admin.evicted).toEqual([]);
+
+  const writes = new AcknowledgedWrites(scene, store);
+  await writes.reach(100);
+  const [pause, fewest] = [writes.measurePause(scene), fewestRunning(scene, store)];
+  const first = await admin.start(`${restart} --yes`);
+  await first.prints('Evicted pod arc-1.');
+  first.interrupt();
+  expect(await first.result).toMatchObject({ code: 2, stderr: expect.stringContaining('Interrupted.') });
+  const results = await Promise.all([admin.run(`${restart} --yes`), admin.run(`${restart} --yes`)]);
+  expect(results.toSorted((a, b) => Number(a.code) - Number(b.code))).toMatchObject([
+    { code: 0, stdout: expect.stringMatching(/^Continuing[^]*Transferred leadership from arc-2.*\nEvicted pod arc-2/) },
+    { code: 1, stderr: expect.stringContaining('Another restart of StatefulSet arc is running') },
+  ]);
+  const longest = await pause();
+  const readBack = await writes.end();
+  show('etcd', longest, readBack.count);
+  expect(readBack).toMatchObject({ lost: [], members: 3 });
+  expect([admin.evicted, fewest()]).toEqual([['arc-1', 'arc-0', 'arc-2'], 2]);
+  expect(await new Guard(scene).kubectl('get', 'leases', '-o=name')).toBe('');
+
+  await scene.suite.bed.agent.killAndStayDown(store.pod('arc-0'));
+  await admin.expect(`${restart} --pod=arc-1 --yes --timeout=2s`, 1, /Timed out. Pod arc-0 is not/);
+  await store.restartAll();
+  await admin.expect(`${restart} --yes`, 1, 'is in a rollout');
+  expect(admin.evicted).toHaveLength(3);
+}
+
+export async function guardedEtcd(scene: Scene, admin: Admin): Promise<void> {
+  const { agent } = scene.suite.bed;
+  await scene.suite.crds();
+  await scene.suite.permit('rbac-disruption');
+  const { store, raft } = await scene.healthy(3, bothGuards, { leave: 'none' });
+  const guard = new Guard(scene);
+  raft.changedByOthers();
+  await guard.patchSet(onDelete);
+  await guard.needs(2, ids(3));
+
+  await admin.expect('kubectl raft suspend arc', 0, 'Suspended. Its budget is frozen');
+  await admin.expect(`${restart} --yes`, 1, 'kubectl raft resume arc');
+  await admin.expect('kubectl raft resume arc', 0, 'Resumed. Ready is True');
+  await admin.expect('kubectl raft reconcile --all', 0, 'Reconciled. Ready is True');
+  await admin.expect('kubectl raft guard lift arc', 0, 'Guard lifted.');
+  await guard.budgetsAre();
+  await admin.expect('kubectl raft guard restore arc', 0, 'DisruptionGuarded is True');
+  await admin.run(`sh -c 'kubectl raft completion > kubectl_complete-raft && chmod +x kubectl_complete-raft'`);
+  await admin.expect(`kubectl __complete raft status -n ${scene.namespace} ''`, 0, /^sts\/arc\narc\n:4\n/);
+
+  await store.leadBy('arc-2');
+  const writes = new AcknowledgedWrites(scene, store);
+  await writes.reach(100);
+  const [pause, fewest] = [writes.measurePause(scene), fewestRunning(scene, store)];
+  await agent.killAndStayDown(store.pod('arc-0'));
+  await guard.needs(2, ['arc-1', 'arc-2']);
+  await store.restartAll();
+  const running = await admin.start(`${await guard.advised(raft, /`(kubectl raft restart .*?)`/)} --yes`);
+  await running.prints('Waiting: Pod arc-0 is not Ready');
+  agent.release(store.pod('arc-0'));
+  expect(await running.result).toMatchObject({ code: 0, stdout: expect.stringMatching(/1 +arc-0 +broken +yes/) });
+  const longest = await pause();
+  const readBack = await writes.end();
+  show('guarded etcd', longest, readBack.count);
+  expect(readBack).toMatchObject({ lost: [], members: 3 });
+  expect([admin.evicted, guard.evicted, fewest()]).toEqual([['arc-0', 'arc-1', 'arc-2'], [], 2]);
+  await guard.rolledOut();
+}
+
+export async function volatileEtcd(scene: Scene, admin: Admin): Promise<void> {
+  await (await scene.store(3, { leave: 'none', etcd: { storage: 'emptyDir' } })).leader();
+  await admin.expect(`${restart} --yes`, 1, 'is not on a PVC');
+  expect(admin.evicted).toEqual([]);
+}
+
+export async function sealedVault(scene: Scene, admin: Admin): Promise<void> {
+  const store = asVault(await scene.store(3));
+  const guard = new Guard(scene);
+  await guard.patchSet(onDelete);
+  await store.restartAll();
+  await admin.expect(`${restart} --outdated --yes`, 2, '--token-secret');
+  const leader = await store.leader();
+  const order = [
+    ...ids(3)
+      .filter((pod) => pod !== leader)
+      .toReversed(),
+    leader,
+  ];
+  const [first = ''] = order;
+  const [pause, fewest] = [store.measurePause(), fewestRunning(scene, store)];
+  const command = `${restart} --outdated --yes --token-secret=${operatorToken.secret}`;
+
+  store.keptSealed.add(first);
+  const interrupted = await admin.start(command);
+  await interrupted.prints(`Waiting: Pod ${first} is sealed. Unseal it.`);
+  interrupted.interrupt();
+  await interrupted.result;
+  const continued = await admin.start(command);
+  await continued.prints(`Waiting: Pod ${first} is sealed. Unseal it.`);
+  expect(admin.evicted).toEqual([first]);
+  store.keptSealed.clear();
+  expect(await continued.result).toMatchObject({ code: 0 });
+
+  const { longest, count } = await pause();
+  show('Vault', longest, count);
+  expect([admin.evicted, fewest()]).toEqual([order, 2]);
+  await waitUntil(
+    'every pod to be updated',
+    { timeout: 60_000 },
+    async () => (await store.object()).status?.updatedReplicas === 3,
+  );
+  await store.verifyData();
+}
