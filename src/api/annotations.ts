@@ -10,7 +10,7 @@ const fluxAnnotation = 'reconcile.fluxcd.io/requestedAt';
 
 /** The command that requests a reconcile. */
 export function requestCommand({ name }: { readonly name: string }, namespace: string): string {
-  return `kubectl annotate --overwrite raft/${name} -n ${namespace} ${requestAnnotation}="$(date +%s)"`;
+  return `kubectl raft reconcile ${name} -n ${namespace}`;
 }
 
 /** The only annotations that decoding keeps. */

@@ -34,6 +34,6 @@ export const disruptionReasons = {
   },
   GuardLifted: {
     meaning: 'The annotation raftcluster.dev/disruption-guard=disabled overrides spec.disruptionGuard.',
-    remedy: 'Remove the annotation to enable the guard again.',
+    remedy: 'Run kubectl raft guard restore NAME, or remove the annotation.',
   },
 } as const;

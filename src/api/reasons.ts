@@ -280,7 +280,7 @@ const texts = {
   },
   Suspended: {
     meaning: 'spec.suspend is true, so the operator neither polls nor changes the store.',
-    remedy: 'Set spec.suspend to false.',
+    remedy: 'Run kubectl raft resume NAME, or set spec.suspend to false.',
   },
 } as const satisfies Record<string, ReasonText>;
 

@@ -15,7 +15,7 @@ const cases = [
   ['etcd without the operator: one restart at a time, which a second run continues', 'etcd', plainEtcd],
   ['etcd under the guard: an OnDelete upgrade that begins with a broken pod', 'etcd', guardedEtcd],
   ['etcd on emptyDir is refused', 'etcd', volatileEtcd],
-  ...(isSelected('vault') ? [['Vault: an upgrade waits for each unseal', 'vault', sealedVault] as const] : []),
+  ...(isSelected('vault') ? [['chart: an upgrade of Vault waits for each unseal', 'vault', sealedVault] as const] : []),
 ] as const;
 
 let suite: Suite;

@@ -21,7 +21,7 @@ test('rejected credentials are reported with when the Secrets are reread, and ho
   const world = await lockedOut();
   expect(ready(world)).toMatchObject({ status: 'Unknown', reason: 'AdminUnauthorized' });
   expect(ready(world)?.message).toMatch(
-    / HTTP 401\. The operator re-reads the Secrets within 10s\. To re-read them now, run: kubectl annotate --overwrite raft\/arc -n store raftcluster\.dev\/requestedAt="\$\(date \+%s\)"$/,
+    / HTTP 401\. The operator re-reads the Secrets within 10s\. To re-read them now, run: kubectl raft reconcile arc -n store$/,
   );
   world.stopping.abort();
 });

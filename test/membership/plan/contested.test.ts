@@ -27,7 +27,7 @@ const warning = (world: Cluster) => {
 test('a release that would restore a size without quorum causes a warning, and the cluster stays Ready', () => {
   const world = grownFrom(3);
   expect(warning(world)).toBe(
-    'True SizeOwnedElsewhere: helm previously scaled StatefulSet arc to 3 replicas and may do so again in one step. That would leave 3 of 7 voters, and quorum needs 4. Install the scale-down guard and set spec.scaleDownGuard to Enforce, or configure that tool with the value of spec.replicas and run: kubectl annotate --overwrite raft/arc -n db raftcluster.dev/requestedAt="$(date +%s)"',
+    'True SizeOwnedElsewhere: helm previously scaled StatefulSet arc to 3 replicas and may do so again in one step. That would leave 3 of 7 voters, and quorum needs 4. Install the scale-down guard and set spec.scaleDownGuard to Enforce, or configure that tool with the value of spec.replicas and run: kubectl raft reconcile arc -n db',
   );
   const ready = world.status.conditions?.filter(({ type }) => ['Ready', 'Scaled'].includes(type));
   expect(ready?.map(({ status, reason }) => `${status} ${reason}`)).toEqual(['True Healthy', 'True SizeReached']);

@@ -10,7 +10,7 @@ import type { Finding } from '../../model/records.ts';
 import { futureQuorum, joiningPods, strayedPods } from './desired-budget.ts';
 import { evictionsAllowed, isVoter, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
-import { liftAdvice } from './guard-state.ts';
+import { liftAdvice, plainLiftAdvice } from './guard-state.ts';
 import type { Enabled } from './guard-state.ts';
 import type { RolloutStep } from './rollout-checks.ts';
 import { heldSets, nextByHand } from './rollout.ts';
@@ -26,14 +26,16 @@ interface Situation {
   readonly rollout: RolloutPlan | undefined;
 }
 
-type Sentence = string | false | undefined;
+/** Of several forms, the first that fits is used. */
+type Sentence = string | readonly string[] | false | undefined;
 
 /** The `DisruptionGuarded` condition of a cluster whose guard is enabled. It is True only if the stored budget is the safe one. */
 export function describeGuard(situation: Situation, guarded: GuardContext, { budgets, conflict }: Enabled): Finding {
   const { stored, safe, failure, rollout } = situation;
   const { facts, settings } = guarded.context;
   const name = `PodDisruptionBudget ${budgetNameOf(facts.cluster.name)}`;
-  const lift = guarded.isActive && liftAdvice(facts, settings);
+  const liftForms = [liftAdvice(facts, settings), plainLiftAdvice(facts, settings)];
+  const lift = guarded.isActive && liftForms;
   const isStale = !isSameBudget(stored, safe);
   const stale = isStale && `${name} is ${stored ? 'out of date' : 'missing'}, so an eviction can break quorum.`;
   if (failure !== undefined) return inactive('BudgetUnavailable', failure, stale, lift);
@@ -50,7 +52,7 @@ export function describeGuard(situation: Situation, guarded: GuardContext, { bud
     `${name} ${allowed > 0 ? `allows ${counted(allowed, 'eviction')}` : 'refuses to evict a live voter'}: ${counts(stored, guarded)}`,
     ...(allowed > 0 ? [] : whyBlocked(rollout, guarded)),
     guarded.guard.rollouts && describeOnDelete(guarded, allowed > 0),
-    (allowed === 0 || rollout !== undefined) && liftAdvice(facts, settings),
+    (allowed === 0 || rollout !== undefined) && liftForms,
   ];
   if (budgets.policyProblem !== undefined) return inactive('RolloutsUnprotected', budgets.policyProblem, ...details);
   const reason = allowed > 0 ? 'EvictionsAllowed' : 'EvictionsBlocked';
@@ -63,9 +65,11 @@ function inactive(reason: Finding['reason'], ...sentences: readonly Sentence[]):
 
 /** Leaves out what does not fit, because half a command is worse than none. */
 function joined(sentences: readonly Sentence[]): string {
-  return sentences
-    .filter((sentence) => typeof sentence === 'string')
-    .reduce((text, sentence) => (text.length + sentence.length < limits.text ? `${text} ${sentence}` : text));
+  const [first, ...rest] = sentences.filter((sentence) => sentence !== false && sentence !== undefined);
+  return rest.reduce<string>((text, forms) => {
+    const sentence = [forms].flat().find((form) => text.length + form.length < limits.text);
+    return sentence === undefined ? text : `${text} ${sentence}`;
+  }, String(first));
 }
 
 function counts({ pods, minAvailable }: Budget, { desired, context: { raft } }: GuardContext): string {

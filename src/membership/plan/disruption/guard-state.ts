@@ -1,4 +1,4 @@
-import { budgetNameOf, disruptionGuardKey, liftCommand } from '../../../api/disruption-guard.ts';
+import { budgetNameOf, liftCommand } from '../../../api/disruption-guard.ts';
 import type { RaftClusterStatus } from '../../../api/raftcluster.ts';
 import { knownSet } from '../../assess/min-safe-replicas.ts';
 import { conflictIn } from '../../checks/identity-checks.ts';
@@ -46,7 +46,7 @@ export function guardState(
   const { disruptionGuard: guard, namespace } = settings;
   if (!guard) return withdrawn(undefined, facts);
   if (cluster.isGuardLifted === true) {
-    const restore = `kubectl -n ${namespace} annotate raft ${cluster.name} ${disruptionGuardKey}-`;
+    const restore = `kubectl raft guard restore ${cluster.name} -n ${namespace}`;
     const message = `The guard was lifted by an annotation. To enable it again: ${restore}`;
     return withdrawn({ status: 'False', reason: 'GuardLifted', message }, facts);
   }
@@ -104,7 +104,13 @@ export function statusOf(
   };
 }
 
-export function liftAdvice({ cluster }: Pick<Facts, 'cluster'>, { namespace }: Settings): string {
+export function liftAdvice({ cluster: { name } }: Pick<Facts, 'cluster'>, { namespace }: Settings): string {
+  const command = `kubectl raft guard lift ${name} -n ${namespace}`;
+  return `To lift the guard and risk quorum, run \`${command}\`. Without the plugin: ${liftCommand(name, namespace)}`;
+}
+
+/** For a message that has room for one command only. */
+export function plainLiftAdvice({ cluster }: Pick<Facts, 'cluster'>, { namespace }: Settings): string {
   return `To lift the guard and risk quorum: ${liftCommand(cluster.name, namespace)}`;
 }
 

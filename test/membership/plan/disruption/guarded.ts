@@ -81,5 +81,6 @@ export const updated = (ordinal: number) => ({ uid: `new-${ordinal}`, revision: 
 export const failure = (kind: ReadFailure) => ({ kind: 'failed', failure: kind, message: kind }) as const;
 
 export const lift =
-  'To lift the guard and risk quorum: kubectl -n db annotate raft arc --overwrite raftcluster.dev/disruption-guard=disabled && ' +
+  'To lift the guard and risk quorum, run `kubectl raft guard lift arc -n db`. Without the plugin: ' +
+  'kubectl -n db annotate raft arc --overwrite raftcluster.dev/disruption-guard=disabled && ' +
   'kubectl -n db delete pdb raftcluster-arc --ignore-not-found';

@@ -30,7 +30,7 @@ describe.each([false, true])('with suspend %s', (suspend) => {
     [
       'lifted',
       (world) => world.facts({ isGuardLifted: true }),
-      'False GuardLifted: The guard was lifted by an annotation. To enable it again: kubectl -n db annotate raft arc raftcluster.dev/disruption-guard-',
+      'False GuardLifted: The guard was lifted by an annotation. To enable it again: kubectl raft guard restore arc -n db',
     ],
   ])('a guard that is %s holds no pod, and is in the status until its budget is gone', (_, change, condition) => {
     const guard = guarded(3, { rollouts: true });

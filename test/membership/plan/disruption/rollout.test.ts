@@ -118,7 +118,8 @@ describe('with OnDelete', () => {
     guard.world.leader('arc-2');
     expect(guard.settle()).toBeUndefined();
     expect(guard.condition).toMatch(/^True EvictionsAllowed/);
-    expect(guard.condition).toContain(`${bypass} To update the next pod, evict it (echo '{`);
+    expect(guard.condition).toContain(`${bypass} Run \`kubectl raft restart sts/arc -n db --outdated\`.`);
+    expect(guard.condition).toContain(`without the plugin, evict it (echo '{`);
     expect(guard.condition).toContain('| kubectl create --raw /api/v1/namespaces/db/pods/arc-1/eviction -f -).');
   });
 

@@ -1,0 +1,173 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { assess } from '../../../../src/membership/assess/assess.ts';
+import type { SetFacts } from '../../../../src/membership/model/observation.ts';
+import { planRestart } from '../../../../src/membership/plan/disruption/restart.ts';
+import type { OperatorFacts, Restart, RestartPlan } from '../../../../src/membership/plan/disruption/restart.ts';
+import { cluster } from '../../cluster.ts';
+import type { Cluster } from '../../cluster.ts';
+import { failure } from './guarded.ts';
+
+type Change = (world: Cluster) => unknown;
+
+const all = ['arc-0', 'arc-1', 'arc-2'];
+const replaced = { uid: 'replaced' };
+const stop = (world: Cluster, pod: string) =>
+  world.pod(pod, { ready: false, stopped: 'all' }).answers(pod, failure('unreachable'));
+
+function store(voters = 3, set: Partial<SetFacts> = {}, transfersLeadership = false): Cluster {
+  const world = cluster()
+    .set('arc', { replicas: voters, revision: 'old', claims: ['data'], ...set })
+    .voters(voters);
+  world.environment = { ...world.environment, traits: { ...world.environment.traits, transfersLeadership } };
+  return world;
+}
+
+/** A restart of the pods in `scope` as the world first had them. */
+function plan(world: Cluster, restart: Partial<Restart> = {}): RestartPlan {
+  const { scope = [...world.observe().pods.keys()] } = restart;
+  const selected = new Set(scope.map((pod) => `${pod}-uid`));
+  const usual = { scope, selected, unreached: new Map(), operator: undefined, releaseTimer: undefined };
+  return planRestart(assess(world.context()), { ...usual, now: world.now(), ...restart });
+}
+
+/** The first action within a minute, or else the last message. */
+function outcome(world: Cluster, restart: Partial<Restart> = {}): string {
+  for (let seconds = 0, timer: Restart['releaseTimer']; ; seconds += 10, world.after(10_000)) {
+    const { next, releaseTimer } = plan(world, { ...restart, releaseTimer: timer });
+    if (next.kind === 'EvictPod') return `evict ${next.podUid} after ${seconds}s`;
+    if (next.kind === 'TransferLeadership') return `transfer from ${next.leader.pod}`;
+    if (next.kind === 'done') return 'done';
+    if (next.kind === 'refused' || seconds === 60) return `${next.kind}: ${next.message}`;
+    timer = releaseTimer;
+  }
+}
+
+function operator(facts: Partial<OperatorFacts> = {}, minAvailable = 2, healthy = 3): Pick<Restart, 'operator'> {
+  const budget = { pods: new Map(all.map((pod) => [pod, `${pod}-uid`])), minAvailable, labels: 'a=b', healthy };
+  return { operator: { name: 'db', budget, spareVoters: 0, isSuspended: false, isChanging: false, ...facts } };
+}
+
+describe('the order', () => {
+  test('is broken pods, followers, then the leader', () => {
+    const world = stop(store(5, {}, true).leader('arc-4'), 'arc-1');
+    expect(plan(world).order.map(({ pod, role }) => `${pod} ${role}`)).toEqual([
+      'arc-1 broken',
+      'arc-3 follower',
+      'arc-2 follower',
+      'arc-0 follower',
+      'arc-4 leader',
+    ]);
+    expect(outcome(world)).toBe('evict arc-1-uid after 0s');
+  });
+
+  test.each([
+    [true, 'transfer from arc-2'],
+    [false, 'evict arc-2-uid after 0s'],
+  ])('ends with the leader (transfer: %s)', (transfers, last) => {
+    const world = store(3, {}, transfers).leader('arc-2');
+    expect(outcome(world)).toBe('evict arc-1-uid after 0s');
+    expect(outcome(world.pod('arc-1', replaced))).toBe('evict arc-0-uid after 0s');
+    expect(outcome(world.pod('arc-0', replaced))).toBe(last);
+    expect(outcome(world.pod('arc-2', replaced))).toBe('done');
+  });
+
+  test('includes live non-voters, which are not broken', () => {
+    const world = store().set('read', { replicas: 1, revision: 'old' }).member('read-0', 'Nonvoter');
+    expect(plan(world, { scope: ['read-0'] })).toMatchObject({
+      order: [{ role: 'follower' }],
+      next: { pod: 'read-0' },
+    });
+    expect(outcome(world.pod('read-0', replaced), { scope: ['read-0'] })).toBe('done');
+  });
+});
+
+describe('the previous pod is awaited, although another voter could be spared', () => {
+  test.each<[string, Change, string]>([
+    ['terminating', (world) => world.terminating('arc-4'), 'is not Ready yet'],
+    ['missing', (world) => world.pod('arc-4', 'absent'), 'is not Ready yet'],
+    [
+      'sealed',
+      (world) => world.pod('arc-4', { ...replaced, ready: false }).answers('arc-4', failure('sealed')),
+      'is sealed. Unseal it.',
+    ],
+    ['Ready but silent', (world) => world.pod('arc-4', replaced).hangs('arc-4'), 'is not a live member yet'],
+    ['a learner', (world) => world.pod('arc-4', replaced).member('arc-4', 'Nonvoter'), 'is not a voter yet'],
+  ])('if it is %s', (_, change, message) => {
+    for (const isNextBroken of [false, true]) {
+      const world = store(7, { isParallel: true });
+      world.environment = { ...world.environment, traits: { ...world.environment.traits, promotesLearners: true } };
+      change(isNextBroken ? stop(world, 'arc-2') : world);
+      expect(outcome(world)).toContain(`waiting: Pod arc-4 ${message}`);
+    }
+  });
+
+  test('unless OrderedReady keeps it missing until a broken pod is replaced', () => {
+    expect(outcome(store(5).pod('arc-4', 'absent'))).toContain('Pod arc-4 is not Ready');
+    expect(outcome(stop(store(5), 'arc-1').pod('arc-4', 'absent'))).toBe('evict arc-1-uid after 0s');
+  });
+
+  test('unless it needs the next broken pod for a quorum', () => {
+    const world = store(3, { isParallel: true })
+      .leader(undefined)
+      .pod('arc-0', { ...replaced, ready: false });
+    expect(outcome(stop(stop(world, 'arc-1'), 'arc-2'))).toBe('evict arc-1-uid after 0s');
+  });
+
+  test('until a quorum is verified', () => {
+    expect(outcome(store().commitsNothing(), { scope: [] })).toContain('waiting: No quorum is verified.');
+  });
+});
+
+describe('a running pod is evicted as broken', () => {
+  test('once it has not been live for 30 s', () => {
+    expect(outcome(store().hangs('arc-1'))).toBe('evict arc-1-uid after 30s');
+  });
+
+  test('but not if only the plugin cannot reach it', () => {
+    const unreached = new Map([['arc-1', 'Port forwarding failed.']]);
+    expect(outcome(store().hangs('arc-1'), { unreached })).toContain('Pod arc-1 is Ready, but its state is unknown.');
+  });
+
+  test('but not in favour of a stray cluster, while the real one is out of reach', () => {
+    const world = store().notMember('arc-1').notMember('arc-2').hangs('arc-1', 'arc-2');
+    expect(outcome(world)).toMatch(/^waiting: .*No quorum is verified/);
+  });
+});
+
+describe('nothing is evicted', () => {
+  test.each<[string, Cluster, Partial<Restart>, RegExp]>([
+    ['without a verified quorum', store().hangs(...all), {}, /^waiting: .*No quorum is verified/],
+    ['while another pod is down', stop(store(), 'arc-1'), { scope: ['arc-2'] }, /^waiting: Pod arc-1 is not Ready/],
+    ['while another pod terminates', stop(store(5), 'arc-1').terminating('arc-4'), { scope: ['arc-1'] }, /terminating/],
+    [
+      'while a live voter is not Ready',
+      store(3, { isParallel: true }).pod('arc-1', { ready: false }),
+      {},
+      /No voter can/,
+    ],
+    ['of two voters', store(2), {}, /^refused: The store cannot spare a voter/],
+    ['beside two dead voters', store(5, { replicas: 3 }), {}, /^refused: .*3 must stay available/],
+    ['during a rollout', store(3, { revision: 'new' }), {}, /^refused: StatefulSet arc is in a rollout/],
+    [
+      'during a rollout of a sibling',
+      store().set('read', { replicas: 1 }),
+      { scope: all },
+      /^refused: StatefulSet read/,
+    ],
+    ['with the Recreate strategy', store(3, { strategy: 'Recreate' }), {}, /Recreate/],
+    ['against spareVoters', store(), operator({ spareVoters: 1 }), /^refused: The store cannot spare/],
+    ['while the operator changes members', store(), operator({ isChanging: true }), /^waiting: The operator is/],
+    ['under a frozen budget', store(), operator({ isSuspended: true }), /^refused: .*kubectl raft resume db -n db/],
+    ['under an outdated budget', store(), operator({}, 3), /does not match the live voters.*guard lift db/],
+    ['while the budget counts an eviction', store(), operator({}, 2, 2), /^waiting: No voter can be spared/],
+    ['that a closed budget selects', stop(store(), 'arc-1'), operator({}, 3), /still protects pod arc-1.*guard lift/],
+  ])('%s', (_, world, restart, expected) => expect(outcome(world, restart)).toMatch(expected));
+});
+
+test.each<[string, Cluster, Partial<Restart>]>([
+  ['under a current budget', store(), operator()],
+  ['of a suspended RaftCluster without a budget', store(), operator({ budget: undefined, isSuspended: true })],
+  ['with outdated pods under OnDelete', store(3, { revision: 'new', strategy: 'OnDelete' }), {}],
+  ['with outdated pods below the partition', store(3, { revision: 'new', partition: 3 }), {}],
+])('a restart proceeds %s', (_, world, restart) => expect(outcome(world, restart)).toBe('evict arc-2-uid after 0s'));
