@@ -1,5 +1,5 @@
 /** `kubectl raft restart` and the other commands that change something, on real stores. SHOW=1 prints every command. */
-import { afterAll, beforeAll, test } from '@jest/globals';
+import { afterAll, beforeAll, describe, test } from '@jest/globals';
 
 import { installPlugin } from '../testbed/build/plugin-bundle.ts';
 import { Scene } from './harness/scene.ts';
@@ -27,11 +27,13 @@ beforeAll(async () => {
 }, timeout);
 afterAll(async () => suite.stop());
 
-for (const [index, [title, store, run]] of cases.entries()) {
-  const play = async (scene: Scene) => run(scene, new Admin(scene, plugin));
-  test(
-    title,
-    async () => Scene.play(suite, `restart-${index}`, { title, store, play, isSeenElsewhere: true }),
-    timeout,
-  );
-}
+describe('the plugin', () => {
+  for (const [index, [title, store, run]] of cases.entries()) {
+    const play = async (scene: Scene) => run(scene, new Admin(scene, plugin));
+    test(
+      title,
+      async () => Scene.play(suite, `restart-${index}`, { title, store, play, isSeenElsewhere: true }),
+      timeout,
+    );
+  }
+});

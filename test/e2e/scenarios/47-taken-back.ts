@@ -1,9 +1,11 @@
 import { expect } from '@jest/globals';
 
+import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { enforced, guard, scaled } from '../guard/scaling.ts';
 import { EtcdUser } from '../harness/etcd-user.ts';
 import type { RaftCluster, SpecOptions } from '../harness/raft-cluster.ts';
+import { runAsUser } from '../harness/runbook.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
@@ -18,7 +20,8 @@ export const overruledAndRestored = scenario(
     await store.scaleTo(2);
     await raft.conditionIs('Scaled', { status: 'False', reason: 'ScalingOverruled' });
     await raft.verdictIs('arc-2', 'Waiting', 'Settling');
-    await user.run(commandIn(raft, /`(kubectl annotate [^`]+)`/));
+    const plugin = `${await installPlugin(scene.suite.bed.run.folder('plugin', scene.namespace))}/kubectl-raft`;
+    await runAsUser(scene, `${commandIn(raft, /`(kubectl raft reconcile [^`]+)`/)} --timeout=0`, [plugin]);
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     await user.expectNoLoss(3);
     scene.expectDeletes([]);

@@ -67,7 +67,7 @@ describe('a pod without a member below a surplus pod, with addMembers,', () => {
   ])('is Stalled with the commands that undo the scale-down if it %s', (_, given) => {
     const world = given().pod('arc-1', { ready: false });
     expect(world.pass().learner).toBeUndefined();
-    expect(stalled(world)?.message).toMatch(/scale statefulset\/arc -n db --replicas=3`.*annotate .*requestedAt/);
+    expect(stalled(world)?.message).toMatch(/scale statefulset\/arc -n db --replicas=3`.*kubectl raft reconcile/);
   });
 
   test.each([

@@ -23,7 +23,7 @@ const overruledAndRestored = scenario(
     await stage.healthy();
     stage.store.ungraceful();
     stage.scale(3);
-    await stage.condition('Scaled', { status: 'False', reason: 'ScalingOverruled', message: /kubectl annotate/ });
+    await stage.condition('Scaled', { status: 'False', reason: 'ScalingOverruled', message: /kubectl raft reconcile/ });
     await stage.until('both pods are gone', () => stage.pods.all.length === 3);
     stage.users.request(cluster, 'scale back up');
     await reaches(stage, 5);

@@ -21,7 +21,7 @@ interface Scaled {
   readonly desire: (replicas: number) => void;
 }
 
-/** Another actor scales down, and the user runs the `kubectl annotate` command from the status. */
+/** Another actor scales down, and the user runs the `kubectl raft reconcile` command from the status. */
 function overrule({ world, random, later }: Stage, { set, replicas, desire }: Scaled): string {
   const { users } = world.kubernetes;
   desire(replicas);
