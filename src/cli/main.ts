@@ -19,7 +19,10 @@ process.on('uncaughtException', (error) => {
 // The clock's timers do not keep the process alive.
 setInterval(() => {}, 60_000);
 
-const user = { interruption, prompt: isatty(0) && stderr.isTTY ? prompt : undefined };
+const user = {
+  interruption: () => interruption(process),
+  prompt: isatty(0) && stderr.isTTY ? async (question: string) => prompt(process, question) : undefined,
+};
 
 // The executable is CommonJS, which has no top-level await.
 void run(argv.slice(2), { terminal: new Terminal(stdout, stderr, env), clock: createClock(), env, ...user }).then(

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { groupOf } from '../../src/cli/discover/workloads.ts';
 import type { Api } from '../../src/cli/kube/api.ts';
 import type { Pod, Snapshot } from '../../src/cli/kube/snapshot.ts';
-import { readOperator } from '../../src/cli/restart/operator.ts';
+import { readOperator } from '../../src/cli/restart/operator-facts.ts';
 import { selectPods } from '../../src/cli/restart/selection.ts';
 import { checkStorage } from '../../src/cli/restart/storage.ts';
 

@@ -15,7 +15,7 @@ import { Refusal } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
-import { readOperator } from './operator.ts';
+import { readOperator } from './operator-facts.ts';
 
 /** One poll of the store, with what Kubernetes showed before it. */
 export interface Poll {

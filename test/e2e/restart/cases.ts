@@ -41,7 +41,7 @@ export async function plainEtcd(scene: Scene, admin: Admin): Promise<void> {
   first.interrupt();
   expect(await first.result).toMatchObject({ code: 2, stderr: expect.stringContaining('Interrupted.') });
   const results = await Promise.all([admin.run(`${restart} --yes`), admin.run(`${restart} --yes`)]);
-  expect(results.toSorted((a, b) => Number(a.code) - Number(b.code))).toMatchObject([
+  expect(results.toSorted((a, b) => a.code - b.code)).toMatchObject([
     { code: 0, stdout: expect.stringMatching(/^Continuing[^]*Transferred leadership from arc-2.*\nEvicted pod arc-2/) },
     { code: 1, stderr: expect.stringContaining('Another restart of StatefulSet arc is running') },
   ]);

@@ -1,8 +1,7 @@
 import { isGuardLifted } from '../../api/annotations.ts';
-import { budgetNameOf } from '../../api/disruption-guard.ts';
-import { projectBudget, usesBudgets } from '../../controller/budgets/budget.ts';
 import { projectCluster } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
+import { readOwnBudget } from '../../controller/observe/own-budget.ts';
 import { podDisruptionBudgets } from '../../kube/resource.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { OperatorFacts } from '../../membership/plan/disruption/restart.ts';
@@ -23,15 +22,12 @@ export async function readOperator(api: Api, { namespace, sets }: Snapshot): Pro
   const { name, spec, status } = readRaftCluster(object);
   if (rival) throw new Refusal(`RaftClusters ${name} and ${rival.metadata.name} both cover the store. Delete one.`);
   const cluster = projectCluster(object);
-  const stored =
-    usesBudgets(cluster) && (await api.find(podDisruptionBudgets, { namespace, name: budgetNameOf(name) }));
-  const budget = stored ? projectBudget(stored) : undefined;
   const { size, disruptionGuard, suspend } = settingsOf(namespace, spec);
   const isScaling =
     size !== undefined && (sets.get(size.set)?.replicas !== size.replicas || isResizing(status.scaling));
   return {
     name,
-    budget: budget?.ownerUid === cluster.uid ? budget.budget : undefined,
+    budget: await readOwnBudget(cluster, async (key) => api.find(podDisruptionBudgets, key)),
     spareVoters: isGuardLifted(cluster.metadata.annotations) ? 0 : (disruptionGuard?.spareVoters ?? 0),
     isSuspended: suspend,
     isChanging: status.removal !== undefined || (status.pendingRemovals ?? []).length > 0 || (isScaling && !suspend),

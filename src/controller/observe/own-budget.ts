@@ -1,0 +1,16 @@
+import { budgetNameOf } from '../../api/disruption-guard.ts';
+import type { ObjectKey } from '../../kube/kube-client.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import type { OwnBudget } from '../../membership/model/budget.ts';
+import { knownBudgets, projectBudget, usesBudgets } from '../budgets/budget.ts';
+import type { CachedCluster } from '../cache/projections.ts';
+
+/** Reads the budget that a RaftCluster owns, without a cache. `find` returns undefined only if the budget does not exist. */
+export async function readOwnBudget(
+  cluster: CachedCluster,
+  find: (key: ObjectKey) => Promise<KubeObject | undefined>,
+): Promise<OwnBudget | undefined> {
+  if (!usesBudgets(cluster)) return undefined;
+  const object = await find({ namespace: cluster.namespace, name: budgetNameOf(cluster.name) });
+  return object && knownBudgets(cluster, [], [projectBudget(object)]).own;
+}
