@@ -146,6 +146,7 @@ describe('nothing is evicted', () => {
       {},
       /No voter can/,
     ],
+    ['if the StatefulSet is gone', store().missing('arc'), {}, /^waiting: /],
     ['of two voters', store(2), {}, /^refused: The store cannot spare a voter/],
     ['beside two dead voters', store(5, { replicas: 3 }), {}, /^refused: .*3 must stay available/],
     ['during a rollout', store(3, { revision: 'new' }), {}, /^refused: StatefulSet arc is in a rollout/],

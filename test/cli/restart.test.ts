@@ -1,0 +1,177 @@
+import { createServer } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { Duplex } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
+
+import { expect, test } from '@jest/globals';
+
+import { restart } from '../../src/cli/commands/restart.ts';
+import type { RestartFlags } from '../../src/cli/commands/restart.ts';
+import { Tunnel } from '../../src/cli/kube/port-forward.ts';
+import type { Session } from '../../src/cli/kube/session.ts';
+import { createClock } from '../../src/ports/clock.ts';
+import { screen } from './screen.ts';
+
+const ordinals = [0, 1, 2];
+const container = {
+  name: 'etcd',
+  image: 'etcd',
+  command: ['etcd', '--data-dir=/data'],
+  volumeMounts: [{ name: 'data', mountPath: '/data' }],
+};
+const metadataOf = (name: string, uid = name) => ({ name, uid, namespace: 'db', resourceVersion: '1' });
+
+/** Three etcd pods that return as soon as they are evicted, behind an API server without the operator. */
+class Site {
+  /** Evictions and leadership transfers. */
+  readonly changes: string[] = [];
+  leader = 2;
+  generation = 1;
+  lease: { readonly metadata: { readonly annotations?: object } } | undefined;
+  onEviction = (_: AbortController): unknown => undefined;
+
+  async restart(flags: RestartFlags, reply?: string) {
+    const { terminal, written } = screen();
+    const interruption = new AbortController();
+    const clock = createClock();
+    clock.sleep = async (_, signal) => setImmediate().then(() => signal?.throwIfAborted());
+    const write = ({ metadata, ...rest }: NonNullable<Site['lease']>): void => {
+      const annotations = { ...this.lease?.metadata.annotations, ...metadata.annotations };
+      this.lease = { ...rest, metadata: { annotations } };
+    };
+    const api = {
+      serves: async () => false,
+      list: async ({ plural }: { plural: string }) => (plural === 'pods' ? this.#pods() : [this.#set()]),
+      get: async () => ({ metadata: { ...metadataOf('pvc'), creationTimestamp: '2020-01-01T00:00:00Z' } }),
+      find: async ({ plural }: { plural: string }) => (plural === 'leases' ? this.lease : api.get()),
+      create: async (_: unknown, lease: never) => write(lease),
+      patch: async (_: unknown, __: unknown, patch: never) => write(patch),
+      delete: async () => (this.lease = undefined),
+      evict: async ({ uid }: { uid: string }) => {
+        this.changes.push(`evict ${uid}`);
+        this.onEviction(interruption);
+      },
+    };
+    const session = {
+      api,
+      terminal,
+      clock,
+      namespace: 'db',
+      forward: async ({ pod }: { pod: string }) => this.#tunnel(Number(pod.at(-1))),
+      prompt: reply === undefined ? undefined : async () => reply,
+      interruption: () => interruption.signal,
+    } as unknown as Session;
+    return { verdict: await restart(session, { kind: 'StatefulSet', names: ['db'] }, flags), ...written };
+  }
+
+  #set() {
+    const template = { spec: { containers: [container] } };
+    return {
+      metadata: { ...metadataOf('db'), generation: this.generation },
+      spec: { replicas: 3, template, volumeClaimTemplates: [{ metadata: { name: 'data' } }] },
+      status: { observedGeneration: this.generation, replicas: 3, updateRevision: 'one' },
+    };
+  }
+
+  #pods() {
+    return ordinals.map((ordinal) => {
+      const name = `db-${ordinal}`;
+      return {
+        metadata: {
+          ...metadataOf(name, this.changes.includes(`evict ${name}`) ? `new-${name}` : name),
+          labels: { 'controller-revision-hash': 'one' },
+          ownerReferences: [{ kind: 'StatefulSet', name: 'db', uid: 'db', controller: true }],
+        },
+        spec: {
+          containers: [container],
+          volumes: [{ name: 'data', persistentVolumeClaim: { claimName: `data-${name}` } }],
+        },
+        status: { phase: 'Running', podIP: `127.0.0.${ordinal + 1}`, conditions: [{ type: 'Ready', status: 'True' }] },
+      };
+    });
+  }
+
+  #tunnel(ordinal: number): Tunnel {
+    const tunnel = new Tunnel();
+    const socket = new Duplex({
+      read: () => {},
+      write: (chunk, _, done) => void setImmediate().then(() => [tunnel.push(chunk), done()]),
+    });
+    tunnel._write = (chunk, _, done) => void setImmediate().then(() => [socket.push(chunk), done()]);
+    tunnel.on('close', () => socket.destroy());
+    createServer((request, response) => {
+      void json(request).then(
+        (body) => response.end(JSON.stringify(this.#respond(ordinal, String(request.url), body))),
+        () => response.end(),
+      );
+    }).emit('connection', socket);
+    return tunnel;
+  }
+
+  #respond(ordinal: number, path: string, body: unknown): object {
+    if (path.endsWith('/transfer-leadership')) {
+      this.leader = Number((body as { targetID: string }).targetID) - 1;
+      this.changes.push(`transfer from db-${ordinal} to db-${this.leader}`);
+    }
+    const term = `${2 + this.changes.filter((change) => change.startsWith('transfer')).length}`;
+    return {
+      header: { cluster_id: '9', member_id: `${ordinal + 1}`, raft_term: term, revision: '5' },
+      version: '3.6.0',
+      leader: `${this.leader + 1}`,
+      raftTerm: term,
+      raftIndex: '20',
+      raftAppliedIndex: '20',
+      hash: 1,
+      members: ordinals.map((each) => ({
+        ID: `${each + 1}`,
+        name: `db-${each}`,
+        peerURLs: [`http://db-${each}:2380`],
+      })),
+    };
+  }
+}
+
+const whole = ['evict db-1', 'evict db-0', 'transfer from db-2 to db-0', 'evict db-2'];
+
+test('a confirmed restart evicts the followers, transfers leadership, and evicts the former leader', async () => {
+  const site = new Site();
+  expect(await site.restart({}, 'y')).toMatchObject({ verdict: 'healthy', err: '' });
+  expect([site.changes, site.lease]).toEqual([whole, undefined]);
+});
+
+test('a second run continues an interrupted restart', async () => {
+  const site = new Site();
+  site.onEviction = (interruption) => interruption.abort();
+  expect(await site.restart({ yes: true })).toMatchObject({
+    verdict: 'unknown',
+    err: expect.stringContaining('Interrupted. Evicted so far: db-1.'),
+  });
+  site.onEviction = () => undefined;
+  expect((await site.restart({ dryRun: true, startOver: true })).out).toContain('db-1');
+  expect(await site.restart({ yes: true })).toMatchObject({
+    verdict: 'healthy',
+    out: expect.stringMatching(/^Continuing/),
+  });
+  expect(site.changes).toEqual(whole);
+});
+
+test('a change of the StatefulSet stops the restart', async () => {
+  const site = new Site();
+  site.onEviction = () => site.generation++;
+  expect(await site.restart({ yes: true })).toMatchObject({
+    verdict: 'findings',
+    err: expect.stringContaining('was changed'),
+  });
+  expect(site.changes).toEqual(['evict db-1']);
+});
+
+test('a dry run, a declined plan and a missing terminal change nothing', async () => {
+  const site = new Site();
+  expect(await site.restart({ dryRun: true })).toMatchObject({
+    verdict: 'healthy',
+    out: expect.stringMatching(/1 +db-1 +follower +no\n2 +db-0 +follower +no\n3 +db-2 +leader +no\n/),
+  });
+  for (const reply of ['', 'n', 'yes?']) expect((await site.restart({}, reply)).verdict).toBe('findings');
+  await expect(site.restart({})).rejects.toThrow('Pass --yes');
+  expect([site.changes, site.lease]).toEqual([[], undefined]);
+});
