@@ -21,6 +21,12 @@ const container = {
 };
 const metadataOf = (name: string, uid = name) => ({ name, uid, namespace: 'db', resourceVersion: '1' });
 
+const forwardTo = (peer: Duplex) => (chunk: Buffer, _: BufferEncoding, done: () => void) =>
+  void globalThis.setImmediate(() => {
+    peer.push(chunk);
+    done();
+  });
+
 /** Three etcd pods that return as soon as they are evicted, behind an API server without the operator. */
 class Site {
   /** Evictions and leadership transfers. */
@@ -28,7 +34,7 @@ class Site {
   leader = 2;
   generation = 1;
   lease: { readonly metadata: { readonly annotations?: object } } | undefined;
-  onEviction = (_: AbortController): unknown => undefined;
+  onEviction: (interruption: AbortController) => unknown = () => undefined;
 
   async restart(flags: RestartFlags, reply?: string) {
     const { terminal, written } = screen();
@@ -95,9 +101,9 @@ class Site {
     const tunnel = new Tunnel();
     const socket = new Duplex({
       read: () => {},
-      write: (chunk, _, done) => void setImmediate().then(() => [tunnel.push(chunk), done()]),
+      write: forwardTo(tunnel),
     });
-    tunnel._write = (chunk, _, done) => void setImmediate().then(() => [socket.push(chunk), done()]);
+    tunnel._write = forwardTo(socket);
     tunnel.on('close', () => socket.destroy());
     createServer((request, response) => {
       void json(request).then(
