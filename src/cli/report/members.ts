@@ -85,7 +85,8 @@ export function outdatedNotes(snapshot: Snapshot): readonly string[] {
     );
     if (pods.length === 0) return [];
     const names = pods.map(({ name }) => name).join(', ');
-    return `Outdated: ${names}.${strategy === 'OnDelete' ? ` StatefulSet ${set} uses OnDelete, so they stay until they are restarted.` : ''}`;
+    const restart = `kubectl raft restart sts/${set} -n ${snapshot.namespace} --outdated`;
+    return `Outdated: ${names}.${strategy === 'OnDelete' ? ` With OnDelete they stay until you run: ${restart}` : ''}`;
   });
 }
 
