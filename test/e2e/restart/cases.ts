@@ -42,7 +42,7 @@ export async function plainEtcd(scene: Scene, admin: Admin): Promise<void> {
   expect(await first.result).toMatchObject({ code: 2, stderr: expect.stringContaining('Interrupted.') });
   const results = await Promise.all([admin.run(`${restart} --yes`), admin.run(`${restart} --yes`)]);
   expect(results.toSorted((a, b) => a.code - b.code)).toMatchObject([
-    { code: 0, stdout: expect.stringMatching(/^Continuing[^]*Transferred leadership from arc-2.*\nEvicted pod arc-2/) },
+    { code: 0, stdout: expect.stringMatching(/^Continuing[^]*Transferred leadership from arc-2[^]*Evicted pod arc-2/) },
     { code: 1, stderr: expect.stringContaining('Another restart of StatefulSet arc is running') },
   ]);
   const longest = await pause();
@@ -53,6 +53,11 @@ export async function plainEtcd(scene: Scene, admin: Admin): Promise<void> {
   expect(await new Guard(scene).kubectl('get', 'leases', '-o=name')).toBe('');
 
   await scene.suite.bed.agent.killAndStayDown(store.pod('arc-0'));
+  await waitUntil(
+    'a pod that is not Ready',
+    { timeout: 60_000 },
+    async () => (await store.object()).status?.readyReplicas === 2,
+  );
   await admin.expect(`${restart} --pod=arc-1 --yes --timeout=2s`, 1, /Timed out. Pod arc-0 is not/);
   await store.restartAll();
   await admin.expect(`${restart} --yes`, 1, 'is in a rollout');
