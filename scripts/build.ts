@@ -1,50 +1,17 @@
 import { appendFileSync, mkdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
-import { dirname, join } from 'node:path';
 
 import { build } from 'esbuild';
 import type { Plugin } from 'esbuild';
 
 import { bundledPackages } from './bundle/packages.ts';
 
-/**
- * client-node's index re-exports every typed client of Kubernetes, 60 MB of them: here is what reads a kubeconfig alone. It
- * takes two names from the generated part, whose index is left out as well.
- */
-const onlyTheKubeconfig: Plugin = {
-  name: 'only-the-kubeconfig-of-client-node',
-  setup({ onResolve, onLoad, resolve }) {
-    onResolve({ filter: /^@kubernetes\/client-node$/ }, async ({ path, kind, importer, resolveDir, pluginData }) => {
-      if (pluginData === 'resolved') return undefined;
-      const index = await resolve(path, { kind, importer, resolveDir, pluginData: 'resolved' });
-      return { path: join(dirname(index.path), 'config.js') };
-    });
-    onResolve({ filter: /^\.\/gen\/index\.js$/ }, ({ importer, resolveDir }) =>
-      importer.endsWith('/client-node/dist/config.js')
-        ? { path: 'generated', namespace: 'client-node', pluginData: resolveDir }
-        : undefined,
-    );
-    onLoad({ filter: /./, namespace: 'client-node' }, ({ pluginData }: { pluginData?: unknown }) => ({
-      resolveDir: String(pluginData),
-      contents: `
-        export { createConfiguration } from './gen/configuration.js';
-        export { ServerConfiguration } from './gen/servers.js';
-      `,
-    }));
-  },
-};
-
-/**
- * undici's index loads fetch, caches, mocks and WebSockets as well: here is what it does for its dispatchers alone. So
- * it is for client-node, which names two of them for clients that are never made here.
- */
+/** undici's index loads fetch, caches, mocks and WebSockets as well: here is what it does for its dispatchers alone. */
 const onlyTheDispatchers: Plugin = {
   name: 'only-the-dispatchers-of-undici',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^undici$/ }, ({ importer }) =>
-      /[/]src[/]http[/]|@kubernetes[/]client-node/.test(importer)
-        ? { path: 'dispatchers', namespace: 'undici' }
-        : undefined,
+      /[/]src[/]http[/]/.test(importer) ? { path: 'dispatchers', namespace: 'undici' } : undefined,
     );
     // A second parser, for whoever asks for it.
     onResolve({ filter: /^[.][.][/]milo[/]/ }, ({ path }) => ({ path, namespace: 'unused' }));
@@ -78,20 +45,6 @@ const onlyTheMetrics: Plugin = {
         module.exports.Counter = require('prom-client/lib/counter.js');
         module.exports.Gauge = require('prom-client/lib/gauge.js');
         module.exports.Histogram = require('prom-client/lib/histogram.js');
-      `,
-    }));
-  },
-};
-
-/** Drops client-node's proxy agents. They are never used: requests to the API server take a proxy through `src/http`. */
-const noProxies: Plugin = {
-  name: 'no-proxies-of-client-node',
-  setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^(socks|socks-proxy-agent|hpagent)$/ }, () => ({ path: 'proxies', namespace: 'none' }));
-    onLoad({ filter: /./, namespace: 'none' }, () => ({
-      contents: `
-        class Proxy { constructor() { throw new Error('proxies are not supported'); } }
-        export { Proxy as SocksProxyAgent, Proxy as SocksClient, Proxy as HttpProxyAgent, Proxy as HttpsProxyAgent };
       `,
     }));
   },
@@ -157,7 +110,7 @@ const { outputFiles } = await build({
   // Packages that are CommonJS call require() for Node's own modules.
   banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
   define: { 'process.env.UNDICI_USE_MILO': 'undefined' },
-  plugins: [builtinsAsNeeded, onlyTheKubeconfig, onlyTheDispatchers, onlyTheMetrics, noProxies, onlyEnglish],
+  plugins: [builtinsAsNeeded, onlyTheDispatchers, onlyTheMetrics, onlyEnglish],
 });
 // V8 would keep every character in two bytes.
 const strange = /[^\n]{0,40}[^\0-\x7f]/.exec(outputFiles.find(({ path }) => path.endsWith('operator.js'))?.text ?? '');

@@ -28,6 +28,7 @@ import { version } from './commands/version.ts';
 import { exitCodes, messageOf } from './io/outcome.ts';
 import type { Verdict } from './io/outcome.ts';
 import { clusterFlags } from './io/shell.ts';
+import { addConnectionFlags, completeBooleanFlags } from './kube/connection-flags.ts';
 import { openSession } from './kube/session.ts';
 import type { GlobalFlags, Host, Session } from './kube/session.ts';
 
@@ -39,12 +40,14 @@ Examples:
   kubectl raft init sts/etcd | kubectl apply -f -
   kubectl raft restart sts/etcd --outdated
 
+The connection flags of \`kubectl options\`, such as --as and --token, also apply.
+
 Exit status: 0 healthy, 1 findings, 2 unknown or an error.`;
 
 /** Runs one command line and returns its exit code. Never throws. */
 export async function run(args: readonly string[], host: Host): Promise<number> {
   let verdict: Verdict = 'healthy';
-  const program = createProgram(host);
+  const program = addConnectionFlags(createProgram(host));
   const connect = async (): Promise<Session> => openSession(program.opts<GlobalFlags>(), host);
   const connected = async (command: (session: Session) => Promise<Verdict>): Promise<void> => {
     verdict = await command(await connect());
@@ -128,7 +131,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
 
   if (args[0] === '__complete') {
     const lines = await complete(program, args.slice(1), async (flags) => {
-      program.parseOptions([...splitShortFlags(flags)]);
+      program.parseOptions([...completeBooleanFlags(splitShortFlags(flags))]);
       return connect();
     });
     host.terminal.print(lines);
@@ -136,7 +139,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
   }
 
   try {
-    await program.parseAsync(splitShortFlags(args), { from: 'user' });
+    await program.parseAsync(completeBooleanFlags(splitShortFlags(args)), { from: 'user' });
     return exitCodes[verdict];
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : exitCodes.unknown;
@@ -148,7 +151,11 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
 function createProgram({ terminal }: Host): Command {
   return new Command('kubectl raft')
     .description('Find dead Raft voters, and restart stores without breaking quorum.')
-    .option('-n, --namespace <name>', 'Namespace (default: from the context)', (text) => parseName(text, 'namespace'))
+    .option(
+      '-n, --namespace <name>',
+      'Namespace (default: from the context)',
+      (text) => text && parseName(text, 'namespace'),
+    )
     .option('--context <name>', 'Context of the kubeconfig')
     .option('--kubeconfig <path>', 'Path of the kubeconfig')
     .option('-o, --output <format>', 'json or yaml', (text) => parseChoice(text, '--output', ['json', 'yaml']))
@@ -160,6 +167,8 @@ function createProgram({ terminal }: Host): Command {
     .configureOutput({
       writeOut: (text) => terminal.print(text.trimEnd().split('\n')),
       writeErr: (text) => terminal.note(...text.trimEnd().split('\n')),
+      // The value of a mistyped flag may be a credential.
+      outputError: (text, write) => write(text.replace(/(unknown option '[^=]*)=.*'/s, "$1'")),
     })
     .exitOverride();
 }

@@ -32,7 +32,7 @@ class UndiciClient implements HttpClient {
 
   async send(request: HttpRequest): Promise<HttpResponse> {
     this.#checkUsable(request);
-    if (!this.#pool) return this.#run(new Exchange(request), this.#sharedAgent(), request.timeout);
+    if (!this.#pool) return this.#run(new Exchange(request), this.#sharedAgent(request), request.timeout);
     const connection = this.#pool.connectionFor(this.#connector, request);
     const isReplayable = connection.socket !== undefined && this.#isReadOnly(request);
     const deadline = clock.now().monotonic + request.timeout;
@@ -102,8 +102,8 @@ class UndiciClient implements HttpClient {
     return this.#connector.options.forPolls === true && (method === 'GET' || method === 'POST');
   }
 
-  #sharedAgent(): Dispatcher {
-    return (this.#agent ??= createAgent(this.#connector));
+  #sharedAgent({ origin }: HttpRequest): Dispatcher {
+    return (this.#agent ??= createAgent(this.#connector, origin));
   }
 
   async #run(exchange: Exchange, dispatcher: Pick<Dispatcher, 'dispatch'>, timeout: number): Promise<HttpResponse> {
@@ -129,7 +129,7 @@ class UndiciClient implements HttpClient {
     const aborted = Promise.withResolvers<never>();
     const watch = new AbortWatch(signal, () => aborted.reject(signal.reason));
     try {
-      const response = this.#sharedAgent().request({ ...toDispatchOptions(request), signal });
+      const response = this.#sharedAgent(request).request({ ...toDispatchOptions(request), signal });
       return await Promise.race([response, aborted.promise]);
     } catch (error) {
       throw toHttpError(error, this.#described(request), false);
@@ -166,10 +166,12 @@ async function* chunksOf(body: AsyncIterable<Uint8Array>, request: HttpRequest):
 const keepAliveTimeout = 10_000;
 
 /** A dispatcher with several connections per origin, direct or through a proxy. The API server is reached this way. */
-function createAgent(connector: Connector): Dispatcher {
+function createAgent(connector: Connector, firstOrigin: string): Dispatcher {
   const { proxy, connections, connectTimeout } = connector.options;
   const pool = { pipelining: 1, keepAliveTimeout, connections };
-  if (proxy === undefined) return new Agent({ ...pool, connect: (to, callback) => connector.connect(to, callback) });
+  // The connector tunnels through a proxy. As in Go, an HTTP proxy gets plain requests without a tunnel.
+  if (proxy === undefined || proxy.startsWith('socks5:') || firstOrigin.startsWith('https:'))
+    return new Agent({ ...pool, connect: (to, callback) => connector.connect(to, callback) });
   return new ProxyAgent({
     ...pool,
     uri: proxy,

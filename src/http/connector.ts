@@ -1,6 +1,8 @@
-import { createSecureContext, type SecureContext } from 'node:tls';
+import { isIP, type Socket } from 'node:net';
+import { checkServerIdentity, createSecureContext, type PeerCertificate, type SecureContext } from 'node:tls';
 import { buildConnector, type ProxyAgent } from 'undici';
 import type { HttpClientOptions, TlsOptions } from '../ports/http.ts';
+import { tunnelThrough } from './proxy-tunnel.ts';
 
 /** Milliseconds of silence before TCP keep-alive probes begin. Ten lost probes, 1 s apart, close the socket. */
 const probeAfter = 30_000;
@@ -20,17 +22,49 @@ export class Connector {
 
   /** Resumes `session` if the server agrees. A resumed session skips certificate checks: pass only this server's own. */
   connect(to: buildConnector.Options, callback: buildConnector.Callback, session?: Buffer): void {
+    const { proxy } = this.options;
+    if (proxy === undefined) return this.#connectDirectly(to, callback, session);
+    void this.#connectThrough(new URL(proxy), to).then(
+      // oxlint-disable-next-line promise/no-callback-in-promise -- undici takes a callback
+      (socket) => callback(null, socket),
+      // oxlint-disable-next-line promise/no-callback-in-promise -- as above
+      (error: Error) => callback(error, null),
+    );
+  }
+
+  /** A socket to the server of `url`, through the proxy if there is one. */
+  async open(url: URL): Promise<Socket> {
+    return socketOf((callback) => this.connect(endpointOf(url), callback));
+  }
+
+  async #connectThrough(proxy: URL, to: buildConnector.Options): Promise<Socket> {
+    const connect = buildConnector(this.proxyOptions().proxyTls);
+    const socket = await socketOf((callback) => connect(endpointOf(proxy), callback));
+    const destination = { hostname: to.hostname, port: Number(to.port || defaultPorts[to.protocol]) };
+    await tunnelThrough(proxy, socket, destination, this.options.connectTimeout);
+    if (to.protocol !== 'https:') return socket;
+    return socketOf((callback) => this.#connectDirectly({ ...to, httpSocket: socket }, callback)).catch(
+      (error: unknown) => {
+        socket.destroy();
+        throw error;
+      },
+    );
+  }
+
+  #connectDirectly(to: buildConnector.Options, callback: buildConnector.Callback, session?: Buffer): void {
     if (to.protocol !== 'https:') return (this.#plain ??= buildConnector(this.#socketOptions()))(to, callback);
     const { serverName, insecureSkipVerify } = this.options.tls ?? {};
     const connect = buildConnector({
       ...this.#socketOptions(),
-      ...defined({ servername: serverName, session }),
+      ...identity(serverName),
+      ...defined({ session }),
       rejectUnauthorized: insecureSkipVerify !== true,
       secureContext: this.#secureContext(),
       // undici's cache is keyed by server name alone.
       maxCachedSessions: 0,
     });
-    connect(to, (...result) => {
+    // undici would take the server name from `host`.
+    connect(isIP(serverName ?? '') === 0 ? to : { ...to, host: '' }, (...result) => {
       result[1]?.on('error', closeOnAlert);
       callback(...result);
     });
@@ -41,7 +75,7 @@ export class Connector {
     const { tls = {} } = this.options;
     const { cert, key, serverName, insecureSkipVerify } = tls;
     const proxyTls = { ...this.#socketOptions(), ...trust(tls), rejectUnauthorized: insecureSkipVerify !== true };
-    return { proxyTls, requestTls: { ...proxyTls, ...defined({ cert, key, servername: serverName }) } };
+    return { proxyTls, requestTls: { ...proxyTls, ...defined({ cert, key }), ...identity(serverName) } };
   }
 
   #socketOptions(): buildConnector.BuildOptions {
@@ -57,6 +91,22 @@ export class Connector {
     contexts.set(tls, new WeakRef(context));
     return context;
   }
+}
+
+const defaultPorts: Readonly<Record<string, string>> = { 'http:': '80', 'https:': '443', 'socks5:': '1080' };
+
+function endpointOf({ protocol, host, hostname, port }: URL): buildConnector.Options {
+  return { protocol, host, hostname: hostname.replace(/^\[|\]$/g, ''), port: port || (defaultPorts[protocol] ?? '') };
+}
+
+async function socketOf(connect: (callback: buildConnector.Callback) => void): Promise<Socket> {
+  return new Promise((resolve, reject) => connect((...[error, socket]) => (error ? reject(error) : resolve(socket))));
+}
+
+/** An IP address is verified, but TLS does not allow it as a server name. */
+function identity(serverName: string | undefined): object {
+  if (serverName === undefined || isIP(serverName) === 0) return defined({ servername: serverName });
+  return { checkServerIdentity: (_: string, peer: PeerCertificate) => checkServerIdentity(serverName, peer) };
 }
 
 /**

@@ -1,5 +1,6 @@
 import { HttpError } from '../ports/http.ts';
 import type { HttpErrorCode, HttpRequest, TlsProblem } from '../ports/http.ts';
+import { proxyRefusal } from './proxy-tunnel.ts';
 
 /**
  * Converts whatever a request threw into an `HttpError`. Only this file knows the codes of Node.js, OpenSSL and undici.
@@ -17,6 +18,7 @@ export function toHttpError(thrown: unknown, request: HttpRequest, written: bool
 function classify(code: string, written: boolean): HttpErrorCode | undefined {
   const known = errorCodes[code] ?? (written ? undefined : codesBeforeWrite[code]);
   if (known !== undefined) return known;
+  if (code.startsWith(proxyRefusal)) return 'refused';
   if (/^HPE_|^UND_ERR_(INVALID_ARG|HEADERS_OVERFLOW|RE[QS]_CONTENT_LENGTH)/.test(code)) return 'protocol';
   // A TLS 1.3 server verifies the client certificate after the client has written its request.
   if (tlsProblemOf(code)?.startsWith('clientCertificate') === true) return 'tls';

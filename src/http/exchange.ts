@@ -75,7 +75,10 @@ export class Exchange implements Dispatcher.DispatchHandler {
 }
 
 /** undici's own timeouts are off: the request's deadline covers the whole exchange. */
-export function toDispatchOptions({ origin, path, method, headers, body }: HttpRequest): Dispatcher.DispatchOptions {
+export function toDispatchOptions(request: HttpRequest): Dispatcher.DispatchOptions {
+  const { origin, path, method, repeatedHeaders, body } = request;
+  const repeated = Object.entries(repeatedHeaders ?? {}).map(([name, all]): [string, string[]] => [name, [...all]]);
+  const headers = repeatedHeaders ? { ...request.headers, ...Object.fromEntries(repeated) } : request.headers;
   return { origin, path, method, headers: headers ?? null, body: body ?? null, headersTimeout: 0, bodyTimeout: 0 };
 }
 

@@ -1,7 +1,16 @@
-import { KubeConfig } from '@kubernetes/client-node';
-import type { TlsOptions } from '../ports/http.ts';
+import { statSync } from 'node:fs';
+
 import { proxyFromEnvironment } from '../http/proxy-from-environment.ts';
 import type { Environment } from '../http/proxy-from-environment.ts';
+import { createClock } from '../ports/clock.ts';
+import type { Launcher } from './config/credential-programs.ts';
+import { Credentials } from './config/credentials.ts';
+import type { Authorization } from './config/credentials.ts';
+import { KubeconfigError } from './config/files.ts';
+import { select } from './config/select.ts';
+import type { Overrides, Selected } from './config/select.ts';
+
+export type { Authorization };
 
 /** The address and credentials of an API server. */
 export interface KubeConnection {
@@ -20,124 +29,78 @@ export interface KubeConnection {
   readonly authorize: (fresh: boolean) => Promise<Authorization>;
 }
 
-/** The headers and TLS options that authenticate a request. Certificates may be renewed at any time. */
-export interface Authorization {
-  readonly headers: Readonly<Record<string, string>>;
-  readonly tls?: TlsOptions | undefined;
+export const serviceAccountFolder = '/var/run/secrets/kubernetes.io/serviceaccount';
+/** Milliseconds that the operator gives an exec plugin. */
+const programTimeout = 60_000;
+
+/**
+ * The operator's connection. Unlike kubectl, it never falls back from a kubeconfig that was named to the pod's service
+ * account, which may belong to another cluster.
+ */
+export async function loadKubeConfig(file?: string, env: Environment = {}): Promise<KubeConnection> {
+  const launcher = { env, clock: createClock(), timeout: programTimeout };
+  const serviceAccount = file || env['KUBECONFIG'] ? undefined : serviceAccountFolder;
+  return connect({ kubeconfig: file }, launcher, serviceAccount);
 }
 
 /**
- * Finds the API server as kubectl does: in `file`, `$KUBECONFIG`, `~/.kube/config` or the pod's service account, in
- * that order. The proxy comes from `proxy-url`, or else from `env`. Throws an error with the remedy if no server is
- * configured or the configuration is unsupported.
+ * Finds the API server and the credentials that kubectl would use with these flags: in `--kubeconfig`, `$KUBECONFIG`,
+ * `~/.kube/config` or the folder `serviceAccount`, in that order. Errors name the field at fault.
  */
-export async function loadKubeConfig(file?: string, env: Environment = {}): Promise<KubeConnection> {
-  return connectionOf(() => load(file), env);
+export async function connect(flags: Overrides, launcher: Launcher, serviceAccount?: string): Promise<KubeConnection> {
+  try {
+    return await open(flags, launcher, serviceAccount);
+  } catch (error) {
+    throw error instanceof KubeconfigError ? new Error(`Cannot load the kubeconfig: ${error.message}`) : error;
+  }
 }
 
-/** Like `loadKubeConfig`, for the current context of the configuration that `read` returns. */
-export async function connectionOf(read: () => KubeConfig, env: Environment): Promise<KubeConnection> {
-  let config = withPlainHttp(read());
-  const { server, namespace, proxyUrl } = describe(config);
-  const proxy = validateProxy(proxyUrl ?? proxyFromEnvironment(server, env));
+async function open(flags: Overrides, launcher: Launcher, serviceAccount: string | undefined): Promise<KubeConnection> {
+  let selected = select(flags, launcher.env, serviceAccount);
+  const url = parseServer(selected.cluster.server);
+  const server = url.origin + url.pathname.replace(/\/+$/, '');
+  const proxy = validateProxy(selected.cluster['proxy-url'] || proxyFromEnvironment(server, launcher.env));
+  let credentials = new Credentials(selected, url, launcher);
+
+  const load = async (fresh: boolean): Promise<Authorization> => {
+    if (fresh) {
+      const { context } = selected.names;
+      selected = reread(selected, () => select({ ...flags, context }, launcher.env, serviceAccount));
+      credentials = new Credentials(selected, url, launcher);
+    }
+    return credentials.authorize();
+  };
+  // Concurrent requests share one run of an exec plugin, and so one prompt.
+  let pending: { readonly fresh: boolean; readonly result: Promise<Authorization> } | undefined;
   const authorize = async (fresh: boolean): Promise<Authorization> => {
-    // client-node caches tokens for a minute, and those in a kubeconfig indefinitely. Only a new instance drops them.
-    if (fresh) config = withPlainHttp(read());
-    const filled = await options(config);
-    return { headers: toHeaders(filled), tls: toTls(filled) };
+    while (fresh && pending?.fresh === false) await Promise.allSettled([pending.result]);
+    pending ??= { fresh, result: load(fresh).finally(() => (pending = undefined)) };
+    return pending.result;
   };
   // Unreadable credentials are a configuration error at startup. Later they are retried.
   await authorize(false);
-  return { server, ...(proxy && { proxy }), ...(namespace !== undefined && { namespace }), authorize };
+  const { namespace } = selected;
+  return { server, ...(proxy && { proxy }), ...(namespace && { namespace }), authorize };
 }
 
-/** The part of the options of `node:https` that client-node fills in. */
-interface Options {
-  readonly ca?: string | Buffer;
-  readonly cert?: string | Buffer;
-  readonly key?: string | Buffer;
-  readonly servername?: string;
-  readonly rejectUnauthorized?: boolean;
-  readonly auth?: string;
-  readonly headers?: Readonly<Record<string, string>>;
+/** Keeps `known` if a file is a pipe or now names another server, whose credentials must not go to this one. */
+function reread(known: Selected, read: () => Selected): Selected {
+  if (!known.files.every((file) => statSync(file, { throwIfNoEntry: false })?.isFile())) return known;
+  const current = read();
+  return current.cluster.server === known.cluster.server ? current : known;
 }
 
-function load(file: string | undefined): KubeConfig {
-  const config = new KubeConfig();
-  if (file === undefined) config.loadFromDefault();
-  else config.loadFromFile(file);
-  return config;
-}
-
-/**
- * client-node refuses plain HTTP unless TLS verification is off. That is harmless, because there is no TLS to verify.
- */
-function withPlainHttp(config: KubeConfig): KubeConfig {
-  config.clusters = config.clusters.map((cluster) =>
-    cluster.server.startsWith('http:') ? { ...cluster, skipTLSVerify: true } : cluster,
-  );
-  return config;
-}
-
-function describe(config: KubeConfig): {
-  server: string;
-  namespace: string | undefined;
-  proxyUrl: string | undefined;
-} {
-  const cluster = config.getCurrentCluster();
-  if (cluster === null) throw new Error(`kubeconfig: context "${config.currentContext}" has no cluster`);
-  // client-node falls back to these values if it finds no configuration.
-  if (config.currentContext === 'loaded-context' && cluster.server === 'http://localhost:8080') {
-    throw new Error(
-      'No API server configured: pass --kubeconfig, set KUBECONFIG, or run in a pod with a service account',
-    );
-  }
-  // The credentials would appear in every message that names the server.
-  if (/^[^/]*\/\/[^/]*@/.test(cluster.server)) {
-    throw new Error(
-      'kubeconfig: the server URL contains a username or password: move the credentials to the users section',
-    );
-  }
-  return {
-    server: cluster.server,
-    namespace: config.getContextObject(config.currentContext)?.namespace,
-    proxyUrl: cluster.proxyUrl || undefined,
-  };
+/** As in kubectl, `host:port` means plain HTTP. The error does not quote the URL, which may contain a password. */
+function parseServer(server: string): URL {
+  const url = URL.parse(server.includes('://') ? server : `http://${server}`);
+  if (url?.protocol === 'https:' || url?.protocol === 'http:') return url;
+  throw new KubeconfigError('server must be a URL such as https://10.0.0.1:6443');
 }
 
 /** The error does not quote the URL, which may contain a password. */
 function validateProxy(proxy: string | undefined): string | undefined {
   if (proxy === undefined) return undefined;
-  const scheme = URL.canParse(proxy) ? new URL(proxy).protocol : '';
-  if (['http:', 'https:', 'socks5:', 'socks5h:'].includes(scheme)) return proxy.replace(/^socks5h:/i, 'socks5:');
-  throw new Error(
-    'The proxy for the API server (proxy-url, HTTPS_PROXY) must begin with http://, https:// or socks5://',
-  );
-}
-
-async function options(config: KubeConfig): Promise<Options> {
-  const filled: object = {};
-  // client-node would create a proxy agent, but it does not send the requests.
-  for (const cluster of config.clusters) Reflect.deleteProperty(cluster, 'proxyUrl');
-  await config.applyToHTTPSOptions(filled);
-  return filled;
-}
-
-function toTls({ ca, cert, key, servername, rejectUnauthorized }: Options): TlsOptions | undefined {
-  const tls = {
-    ...(ca === undefined ? {} : { ca: ca.toString() }),
-    ...(cert === undefined ? {} : { cert: cert.toString() }),
-    ...(key === undefined ? {} : { key: key.toString() }),
-    ...(servername === undefined ? {} : { serverName: servername }),
-    ...(rejectUnauthorized === false ? { insecureSkipVerify: true } : {}),
-  };
-  return Object.keys(tls).length === 0 ? undefined : tls;
-}
-
-function toHeaders({ auth, headers = {} }: Options): Record<string, string> {
-  const basic: [string, string][] =
-    auth === undefined ? [] : [['authorization', `Basic ${Buffer.from(auth).toString('base64')}`]];
-  // A token file may end in a newline, which no header may contain.
-  const given = Object.entries(headers).map(([name, value]): [string, string] => [name.toLowerCase(), value.trim()]);
-  return Object.fromEntries([...basic, ...given]);
+  const scheme = URL.parse(proxy)?.protocol ?? '';
+  if (['http:', 'https:', 'socks5:', 'socks5h:'].includes(scheme)) return proxy.replace(/^socks5h?:/i, 'socks5:');
+  throw new KubeconfigError('the proxy (proxy-url, HTTPS_PROXY) must begin with http://, https:// or socks5://');
 }

@@ -105,7 +105,7 @@ function fromStatus(status: Status | undefined, http: number, what: string, retr
 function explainHttpStatus(http: number): string {
   if (http === 404)
     return 'the API server does not serve this kind: check that its CustomResourceDefinition is installed';
-  if (http === 429) return 'the API server is overloaded or shutting down, will retry';
+  if (http === 429) return 'the API server is overloaded or shutting down';
   if (http === 500) return 'internal API server error: check the API server logs';
   if (http > 500) return 'the API server is overloaded, or its proxy or load balancer cannot reach it';
   if (http === 400) return 'bad request: check that the server address starts with https://';

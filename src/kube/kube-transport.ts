@@ -89,9 +89,9 @@ export class KubeTransport {
 
   /** `fresh` reloads cached credentials. */
   async #try<A extends { readonly status: number }>(request: KubeRequest, send: Send<A>, fresh: boolean): Promise<A> {
-    const { headers, tls } = await this.#credentials(request, fresh);
+    const authorization = await this.#credentials(request, fresh);
     try {
-      const response = await send(this.#clients.with(tls), this.#toHttp(request, headers));
+      const response = await send(this.#clients.with(authorization.tls), this.#toHttp(request, authorization));
       this.#count(request, String(response.status));
       this.#hasTlsFailed = false;
       return response;
@@ -106,7 +106,7 @@ export class KubeTransport {
     this.#metrics.count('rest_client_requests_total', { code, method, host: this.#host });
   }
 
-  #toHttp(request: KubeRequest, authorization: Authorization['headers']): HttpRequest {
+  #toHttp(request: KubeRequest, { headers, repeatedHeaders }: Authorization): HttpRequest {
     const { method, timeout, body, signal } = request;
     const { userAgent } = this.#connection;
     return {
@@ -118,8 +118,9 @@ export class KubeTransport {
         accept: 'application/json',
         ...(userAgent !== undefined && { 'user-agent': userAgent }),
         ...request.headers,
-        ...authorization,
+        ...headers,
       },
+      ...(repeatedHeaders && { repeatedHeaders }),
       maxBytes,
       ...(body !== undefined && { body }),
       ...(signal === undefined ? {} : { signal }),

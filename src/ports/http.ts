@@ -26,6 +26,8 @@ export interface HttpRequest {
   readonly path: string;
   /** A `host` header also overrides the client's `serverName` for verifying the server's certificate. */
   readonly headers?: Readonly<Record<string, string>>;
+  /** Headers that are sent once for each value. */
+  readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>>;
   readonly body?: string;
   /** Milliseconds for the whole exchange, connecting included. */
   readonly timeout: number;

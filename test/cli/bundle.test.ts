@@ -9,7 +9,7 @@ async function importsOf(entry: string): Promise<readonly string[]> {
 }
 
 test('the operator’s bundle contains no plugin code', async () => {
-  const isOfPlugin = (path: string) => /^(src\/cli\/|(commander|yaml|ws)$)/.test(path);
+  const isOfPlugin = (path: string) => /^(src\/cli\/|(commander|@kubernetes\/client-node|ws)$)/.test(path);
   expect((await importsOf('src/cli/main.ts')).filter(isOfPlugin)).toContain('commander');
   expect((await importsOf('src/main.ts')).filter(isOfPlugin)).toEqual([]);
 });

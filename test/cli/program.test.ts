@@ -45,7 +45,8 @@ test.each([
   ['status sts/a --store=consul', '--store takes one of Arc, '],
   ['scan -o wide', '--output takes one of json, yaml'],
   ['scan --token-secret=a', "unknown option '--token-secret"],
-  ['scan', 'No kubeconfig found'],
+  ['scan', 'no file was found'],
+  ['status sts/a --request-timeout=1d', '--request-timeout takes a duration'],
   ['', 'Usage: kubectl raft'],
 ])('"%s" exits with 2 and names the cause', async (line, cause) => {
   expect(await plugin(...line.split(' ').filter(Boolean))).toEqual({

@@ -79,7 +79,7 @@ export function parseChoice<T extends string>(text: string, flag: string, choice
 
 /** kubectl also accepts `-n=demo`, which the argument parser would read as the value `=demo`. */
 export function splitShortFlags(args: readonly string[]): readonly string[] {
-  return args.flatMap((word) => (/^-[no]=/.test(word) ? [word.slice(0, 2), word.slice(3)] : word));
+  return args.flatMap((word) => (/^-[nosv]=/.test(word) ? [word.slice(0, 2), word.slice(3)] : word));
 }
 
 /** Connection flags. Each overrides the value derived from the pod template. */

@@ -11,7 +11,8 @@ import { pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { noMetrics } from '../../ports/metrics.ts';
-import { CommandError } from '../io/outcome.ts';
+import { CommandError, messageOf } from '../io/outcome.ts';
+import { withRetries } from './retry.ts';
 
 export interface Permission {
   readonly verb: string;
@@ -37,22 +38,28 @@ export function describePermission({ verb, resource, subresource, name, namespac
 }
 
 /** Milliseconds for one request. */
-const timeout = 30_000;
+const defaultTimeout = 30_000;
 
 /** A client for the API server. Throws `Forbidden` or `KubeError`. */
 export class Api {
   readonly #client: KubeClient;
   /** For responses that are not stored objects. */
   readonly #transport: KubeTransport;
+  readonly #connection: KubeConnection;
+  readonly #clock: Clock;
+  readonly #timeout: number;
 
-  constructor(connection: KubeConnection, clock: Clock) {
+  constructor(connection: KubeConnection, clock: Clock, timeout = defaultTimeout) {
+    this.#connection = connection;
+    this.#clock = clock;
+    this.#timeout = timeout;
     this.#client = new KubeClient(connection, createHttpClient, clock);
     this.#transport = new KubeTransport(connection, createHttpClient, clock, noMetrics);
   }
 
   /** Throws `KubeError` for any failure, a denial included. */
   async get(resource: Resource, key: ObjectKey): Promise<KubeObject> {
-    return this.#client.get(resource, key, { timeout });
+    return this.#call('read', async (options) => this.#client.get(resource, key, options));
   }
 
   /** Undefined if the object does not exist, or its kind is not installed. */
@@ -70,7 +77,8 @@ export class Api {
     let from: string | undefined;
     try {
       do {
-        const page = await this.#client.list(resource, { ...selection, limit: 500, from }, { timeout });
+        const query = { ...selection, limit: 500, from };
+        const page = await this.#call('read', async (options) => this.#client.list(resource, query, options));
         items.push(...page.items);
         from = page.continue;
       } while (from !== undefined);
@@ -92,28 +100,35 @@ export class Api {
   }
 
   async create(resource: Resource, object: Writable): Promise<KubeObject> {
-    return this.#client.create(resource, object, { timeout }).catch((error: unknown) => {
-      throw translateError(error, { verb: 'create', resource, namespace: object.metadata.namespace });
-    });
+    return this.#call('write', async (options) => this.#client.create(resource, object, options)).catch(
+      (error: unknown) => {
+        throw translateError(error, { verb: 'create', resource, namespace: object.metadata.namespace });
+      },
+    );
   }
 
   /** A JSON merge patch. */
   async patch(resource: Resource, key: ObjectKey, patch: object): Promise<KubeObject> {
-    return this.#client.patch(resource, key, patch, { timeout }).catch((error: unknown) => {
-      throw translateError(error, { verb: 'patch', resource, ...key });
-    });
+    return this.#call('write', async (options) => this.#client.patch(resource, key, patch, options)).catch(
+      (error: unknown) => {
+        throw translateError(error, { verb: 'patch', resource, ...key });
+      },
+    );
   }
 
   /** Succeeds if the object is already gone. */
   async delete(resource: Resource, { uid, ...key }: ObjectKey & { readonly uid: string }): Promise<void> {
-    await this.#client.delete(resource, { ...key, uid }, { timeout }).catch((error: unknown) => {
-      if (error instanceof KubeError && error.status === 404) return;
-      throw translateError(error, { verb: 'delete', resource, ...key });
-    });
+    await this.#call('write', async (options) => this.#client.delete(resource, { ...key, uid }, options)).catch(
+      (error: unknown) => {
+        if (error instanceof KubeError && error.status === 404) return;
+        throw translateError(error, { verb: 'delete', resource, ...key });
+      },
+    );
   }
 
   /** Must never be retried, not even after HTTP 429: each attempt needs a fresh decision. */
   async evict({ uid, ...key }: Required<ObjectKey> & { readonly uid: string }): Promise<void> {
+    const timeout = Math.min(this.#timeout, defaultTimeout);
     await this.#client.evict({ ...key, uid }, { timeout }).catch((error: unknown) => {
       throw translateError(error, { verb: 'create', resource: pods, subresource: 'eviction', ...key });
     });
@@ -149,14 +164,26 @@ export class Api {
   }
 
   async #send(request: Omit<KubeRequest, 'timeout'>): Promise<unknown> {
-    const { body } = await this.#transport.send({ ...request, timeout });
+    const { body } = await this.#call('read', async (options) => this.#transport.send({ ...request, ...options }));
     return JSON.parse(new TextDecoder().decode(body));
+  }
+
+  async #call<T>(kind: 'read' | 'write', send: (options: { readonly timeout: number }) => Promise<T>): Promise<T> {
+    return withRetries(this.#clock, kind, async () => {
+      // An exec plugin may prompt for a login, which must not count against the timeout.
+      await this.#connection.authorize(false).catch((cause: unknown) => {
+        throw new KubeError('unauthorized', `Cannot load the credentials: ${messageOf(cause)}`);
+      });
+      return send({ timeout: this.#timeout });
+    });
   }
 }
 
 function translateError(error: unknown, permission: Permission): unknown {
   if (!(error instanceof KubeError)) return error;
   if (error.status === 401) return new CommandError('The API server rejected your credentials. Log in again.');
+  // With --as, the missing permission may be the one to impersonate.
+  if (error.message.includes(' cannot impersonate ')) return error;
   return error.code === 'forbidden' ? new Forbidden(permission) : error;
 }
 

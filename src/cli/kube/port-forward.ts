@@ -1,12 +1,18 @@
 import type { RequestOptions } from 'node:https';
+import type { Socket } from 'node:net';
 import { Duplex, PassThrough, Writable } from 'node:stream';
+import { isDeepStrictEqual } from 'node:util';
 
 import { KubeConfig, PortForward } from '@kubernetes/client-node';
 
-import type { Authorization, KubeConnection } from '../../kube/kube-config.ts';
+import { Connector } from '../../http/connector.ts';
+import type { KubeConnection } from '../../kube/kube-config.ts';
+import { KubeError } from '../../kube/kube-error.ts';
 import { pods } from '../../kube/resource.ts';
+import type { Clock } from '../../ports/clock.ts';
 import { CommandError, messageOf } from '../io/outcome.ts';
 import { Forbidden } from './api.ts';
+import { withRetries } from './retry.ts';
 
 export interface PodPort {
   readonly namespace: string;
@@ -18,27 +24,42 @@ export interface PodPort {
 export type Forward = (to: PodPort) => Promise<Tunnel>;
 
 /** Milliseconds for the WebSocket handshake, which passes the API server, the kubelet and the container runtime. */
-const handshakeTimeout = 10_000;
+const defaultTimeout = 10_000;
 
-export function portForwarder(connection: KubeConnection): Forward {
-  return async (to) => {
-    const forwarder = new PortForward(new AuthorizedConfig(connection, await connection.authorize(false)));
+export function portForwarder(connection: KubeConnection, clock: Clock, timeout = defaultTimeout): Forward {
+  const { server, proxy, userAgent = '' } = connection;
+  const url = new URL(server);
+  let connector: Connector | undefined;
+
+  const open = async (to: PodPort, fresh: boolean): Promise<Tunnel> => {
+    const { headers, repeatedHeaders, tls } = await connection.authorize(fresh);
+    const options = { ...(tls && { tls }), ...(proxy && { proxy }), connections: 1, connectTimeout: timeout };
+    if (!connector || !isDeepStrictEqual(connector.options, options)) connector = new Connector(options);
+    const socket = await connector.open(url);
+    const deadline = clock.after(timeout, () => socket.destroy(new Error('the handshake timed out')));
     const tunnel = new Tunnel();
     try {
-      await tunnel.attach(forwarder, to);
+      const all = { ...headers, ...repeatedHeaders, host: url.host, 'user-agent': userAgent };
+      await tunnel.attach(new PortForward(new OverSocket(server, socket, all)), to);
       return tunnel;
     } catch (error) {
-      const cause = messageOf(error);
-      if (!cause.endsWith('response: 403')) throw new CommandError(`Port forwarding failed: ${cause}.`);
-      // A WebSocket starts with GET. Kubernetes 1.35 and newer also require create.
-      throw new Forbidden({
-        verb: 'get and create',
-        resource: pods,
-        subresource: 'portforward',
-        namespace: to.namespace,
-      });
+      socket.destroy();
+      const status = Number(/response: (\d+)$/.exec(messageOf(error))?.[1]);
+      if (status === 401 && !fresh) return open(to, true);
+      throw new KubeError('network', messageOf(error), { status: status || undefined });
+    } finally {
+      deadline.cancel();
     }
   };
+
+  return async (to) =>
+    withRetries(clock, 'read', async () => open(to, false)).catch((error: unknown) => {
+      if (!(error instanceof KubeError && error.status === 403))
+        throw new CommandError(`Port forwarding failed: ${messageOf(error)}.`);
+      // A WebSocket starts with GET. Kubernetes 1.35 and newer also require create.
+      const { namespace } = to;
+      throw new Forbidden({ verb: 'get and create', resource: pods, subresource: 'portforward', namespace });
+    });
 }
 
 /** A forwarded connection. */
@@ -88,29 +109,17 @@ function sink(take: (chunk: Buffer) => void): Writable {
   });
 }
 
-/** Gives `PortForward` the proxy and credentials of all other requests, so that an exec plugin runs only once. */
-class AuthorizedConfig extends KubeConfig {
-  readonly #headers: Authorization['headers'];
+/** Gives `PortForward` an open socket, so that tunnels have the proxy, TLS and credentials of all other requests. */
+class OverSocket extends KubeConfig {
+  readonly #options: object;
 
-  constructor({ server, proxy, userAgent = '' }: KubeConnection, { headers, tls = {} }: Authorization) {
+  constructor(server: string, socket: Socket, headers: object) {
     super();
-    this.#headers = { ...headers, 'user-agent': userAgent };
-    const { ca, cert, key, serverName, insecureSkipVerify = false } = tls;
-    const base64 = (pem: string) => Buffer.from(pem).toString('base64');
-    const cluster = {
-      name: 'cluster',
-      server: server.replace(/\/$/, ''),
-      skipTLSVerify: insecureSkipVerify || server.startsWith('http:'),
-      ...(ca !== undefined && { caData: base64(ca) }),
-      ...(serverName !== undefined && { tlsServerName: serverName }),
-      ...(proxy !== undefined && { proxyUrl: proxy }),
-    };
-    const pair = cert !== undefined && key !== undefined && { certData: base64(cert), keyData: base64(key) };
-    this.loadFromClusterAndUser(cluster, { name: 'user', ...pair });
+    this.#options = { headers, createConnection: () => socket };
+    this.loadFromClusterAndUser({ name: 'cluster', server, skipTLSVerify: false }, { name: 'user' });
   }
 
   override async applyToHTTPSOptions(options: RequestOptions): Promise<void> {
-    await super.applyToHTTPSOptions(options);
-    Object.assign(options, { headers: this.#headers, handshakeTimeout });
+    Object.assign(options, this.#options);
   }
 }
