@@ -99,6 +99,18 @@ test.each([
   expect(reportOf({ replicas: 4, status: { absentees: [absentee] } }).summary).toBe(`${summary} Tolerates 1 failure.`),
 );
 
+test('a sealed member is shown as such without a leader', () => {
+  const health = {
+    type: 'QuorumHealthy',
+    status: 'Unknown',
+    reason: 'AdminUnreachable',
+    message: 'db-2: Vault is sealed.',
+  };
+  const conditions = [{ ...health, observedGeneration: 1, lastTransitionTime: time }];
+  const report = reportOf({ ...down(), status: { leader: undefined, liveVoters: undefined, conditions } });
+  expect([report.members[2]?.state, report.verdict]).toEqual(['sealed', 'findings']);
+});
+
 test('a pod that is not a member is named with its cause, once', () => {
   const absentees = [
     { pod: 'db-3', why: 'OldData', message: 'Its member was removed.' },

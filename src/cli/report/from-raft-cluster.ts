@@ -2,6 +2,7 @@ import { decodeRaftCluster } from '../../api/decode.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { failurePhrases, notClusteredPhrase } from '../../membership/assess/member-liveness.ts';
+import { podName } from '../../membership/model/observation.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
@@ -24,9 +25,10 @@ const shownRemovals = 5;
 export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot): Report {
   const { name, spec, status } = cluster;
   const rows = status.members ?? [];
+  const sealedPods = sealedPodsIn(status);
   const members = rows
     .map((row) => ({
-      ...memberReport(row, status, snapshot, responseIn(row)),
+      ...memberReport(row, status, snapshot, responseIn(row, sealedPods)),
       ...(row.reason !== 'InRange' && { reason: row.reason }),
     }))
     .toSorted(byName);
@@ -34,7 +36,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
   const operation = operationOf(name, spec, status);
   const { state: guardState, problem } = operation.disruptionGuard;
   const conclusion = conclude(status, members, snapshot, {
-    sealedPods: sealedPodsIn(status),
+    sealedPods,
     guard: problem && guardState,
   });
   const notLive = members.flatMap(({ id, state, name: member }) => {
@@ -76,10 +78,13 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
 }
 
 /** Only a member that returned a view has a version. Other responses are recorded only in the message. */
-function responseIn({ version, message }: MemberRow): Response {
+function responseIn(
+  { version, message, statefulSet = '', ordinal = -1 }: MemberRow,
+  sealedPods: readonly string[],
+): Response {
   const { sealed, removed, leaderless } = failurePhrases;
   const says = (phrase: string) => message.includes(`The member ${phrase}.`);
-  if (says(sealed)) return 'sealed';
+  if (says(sealed) || sealedPods.includes(podName(statefulSet, ordinal))) return 'sealed';
   return version !== undefined || [removed, leaderless, notClusteredPhrase].some(says) ? 'not live' : 'none';
 }
 

@@ -91,7 +91,11 @@ export async function etcdWithTls(user: User): Promise<void> {
 /** The server certificate, which the plugin borrows, has a common name. */
 export async function etcdWithCommonName(user: User): Promise<void> {
   const authority = certificate();
-  const { cert, key } = certificate({ name: `*.etcd-headless.${user.namespace}.svc.cluster.local`, issuer: authority });
+  const { cert, key } = certificate({
+    name: `*.etcd-headless.${user.namespace}.svc.cluster.local`,
+    commonName: 'etcd',
+    issuer: authority,
+  });
   const client = certificate({ commonName: '', issuer: authority });
   await user.apply([
     secret('etcd-certs', { 'cert.pem': cert, 'key.pem': key, 'ca.crt': authority.cert }),

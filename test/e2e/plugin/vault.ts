@@ -71,6 +71,8 @@ export async function fromChartToReady(user: User): Promise<void> {
   for (const line of [withToken, 'kubectl raft status vault'])
     expect((await user.until(line, /1 pod sealed: vault-2\.[^]*^vault-2 +voter +Running +sealed/m)).code).toBe(1);
 
+  await succeed(`${await printed('Unseal each')} ${key}`);
+  await user.until('kubectl raft status vault', 'Healthy. Tolerates 1 failure.');
   await breakAuditDevice(new VaultNode(user.addressOf('vault-0'), { scheme: 'http', token: root }));
   for (const line of [withToken, 'kubectl raft status vault']) await user.until(line, 'failing audit device');
 }
