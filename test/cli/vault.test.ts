@@ -130,6 +130,16 @@ test('printed commands repeat the connection flags, but no credential', () =>
     '--as-group=y',
   ]));
 
+test('printed commands repeat the proxy without its password, and boolean and key-value flags', () =>
+  expect(
+    clusterFlags({ proxyUrl: 'socks5://u:canary@p', insecureSkipTlsVerify: true, asUserExtra: { k: ['a', 'b'] } }),
+  ).toEqual([
+    '--insecure-skip-tls-verify=true',
+    '--proxy-url=socks5://p',
+    '--as-user-extra=k=a',
+    '--as-user-extra=k=b',
+  ]));
+
 test('any text is one word to the shell', () => {
   const words = fc.sample(fc.string({ unit: fc.constantFrom(...'a \'"\\$`;*~#(){}!=-\n'.split('')) }), {
     seed: 1,

@@ -18,23 +18,31 @@ const repeatable = [
   'user',
   'server',
   'tlsServerName',
+  'insecureSkipTlsVerify',
   'certificateAuthority',
+  'proxyUrl',
   'clientCertificate',
   'clientKey',
   'as',
   'asUid',
   'asGroup',
+  'asUserExtra',
 ];
 
 /** The flags with which a printed kubectl command reaches the same cluster as this run. */
 export function clusterFlags(given: Readonly<Record<string, unknown>>): readonly string[] {
   return repeatable.flatMap((name) =>
-    [given[name]]
-      .flat()
-      .flatMap((value) => (typeof value === 'string' ? shellFlags({ [name]: withoutPassword(value) }) : [])),
+    valuesOf(given[name]).flatMap((value) => shellFlags({ [name]: withoutPassword(value) })),
   );
 }
 
+/** One value for each time that the flag was given. */
+function valuesOf(parsed: unknown): readonly string[] {
+  if (typeof parsed === 'string' || typeof parsed === 'boolean') return [String(parsed)];
+  if (Array.isArray(parsed)) return parsed.flatMap(valuesOf);
+  return Object.entries(parsed ?? {}).flatMap(([key, values]) => valuesOf(values).map((value) => `${key}=${value}`));
+}
+
 function withoutPassword(text: string): string {
-  return text.replace(/^(https?:\/\/)[^/]*@/i, '$1');
+  return text.replace(/^(\w+:\/\/)[^/]*@/, '$1');
 }
