@@ -35,12 +35,17 @@ interface Profile {
   /** The server's executable. */
   readonly program: string;
   readonly hints: (container: Container) => Hints;
+  /** The directory with the store's data. Where the pod spec cannot show it, that of its chart. */
+  readonly dataDirectory: (container: Container) => string | undefined;
+  /** For stores with Vault's API: the path with which a standby is identified. Their `program` is also their CLI. */
+  readonly identityPath?: string;
 }
 
 /** How each store and its charts configure a pod. The first matching profile is used. */
 export const profiles: Readonly<Record<StoreType, Profile>> = {
   Arc: {
     program: 'arc',
+    dataDirectory: (container) => container.variable('ARC_CLUSTER_RAFT_DATA_DIR') ?? '/app/data',
     matches: ({ spec }) => spec.env.keys().some((name) => name.startsWith('ARC_CLUSTER_')),
     hints: (container) => {
       const seeds = container.variable('ARC_CLUSTER_SEEDS');
@@ -57,6 +62,7 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
   },
   Etcd: {
     program: 'etcd',
+    dataDirectory: (container) => container.variable('ETCD_DATA_DIR'),
     matches: (container) =>
       (runsEtcd(container.spec) || isServerImage(container, 'etcd', /\bETCD_(NAME|LISTEN_)|-listen-client-urls/)) &&
       !container.runs(/(^|etcd )(gateway|grpc-proxy)\b/),
@@ -89,6 +95,7 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
   },
   Rqlite: {
     program: 'rqlited',
+    dataDirectory: (container) => container.variable('DATA_DIR') ?? '/rqlite/file/data',
     matches: (container) =>
       isServerImage(container, 'rqlite', /-(disco-mode|join|(raft|http)-(adv-)?addr)\b/, 'rqlited') ||
       container.runs(/\brqlited\b/),
@@ -107,16 +114,22 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
   },
   OpenBao: {
     program: 'bao',
+    dataDirectory: (container) =>
+      container.variable('BAO_RAFT_PATH') ?? container.variable('VAULT_RAFT_PATH') ?? '/openbao/data',
+    identityPath: 'sys/config/state/sanitized',
     matches: (container) => isVaultServer(container, /^openbao\b/, 'BAO'),
     hints: (container) => vaultHints(container, ['BAO', 'VAULT']),
   },
   Vault: {
     program: 'vault',
+    dataDirectory: (container) => container.variable('VAULT_RAFT_PATH') ?? '/vault/data',
+    identityPath: 'sys/ha-status',
     matches: (container) => isVaultServer(container, /^vault(-enterprise)?$/, 'VAULT'),
     hints: (container) => vaultHints(container, ['VAULT']),
   },
   Weaviate: {
     program: 'weaviate',
+    dataDirectory: (container) => container.variable('PERSISTENCE_DATA_PATH') ?? '/var/lib/weaviate',
     matches: (container) =>
       isServerImage(container, 'weaviate', /\bCLUSTER_HOSTNAME\b/) ||
       container.spec.env.has('CLUSTER_GOSSIP_BIND_PORT'),

@@ -1,18 +1,12 @@
 /** The steps from a new installation of Vault or OpenBao to a RaftCluster that is Ready. */
 import { stores } from '../../api/stores.ts';
-import type { StoreType } from '../../api/stores.ts';
 import type { ReadResult } from '../../membership/model/evidence.ts';
+import { profiles } from '../discover/stores.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import type { SecretFlag, StoreFlags } from '../io/arguments.ts';
 import { shellFlags, shellWord } from '../io/shell.ts';
 
 const policyName = 'raftcluster-operator';
-
-/** The store's CLI, and the path with which a standby is identified. */
-const dialects: Partial<Record<StoreType, { readonly cli: string; readonly identityPath: string }>> = {
-  Vault: { cli: 'vault', identityPath: 'sys/ha-status' },
-  OpenBao: { cli: 'bao', identityPath: 'sys/config/state/sanitized' },
-};
 
 function policyOf(identityPath: string): readonly string[] {
   const rule = (path: string, capability: string) =>
@@ -38,9 +32,8 @@ export function tokenCommands(
   const { group } = inspection.discovered;
   const [{ set, type, container }] = group;
   const [pod] = podsWhere(inspection, isUnsealed);
-  const dialect = dialects[type];
-  if (!dialect || pod === undefined) return [];
-  const { cli, identityPath } = dialect;
+  const { program: cli, identityPath } = profiles[type];
+  if (identityPath === undefined || pod === undefined) return [];
   const variable = `${cli.toUpperCase()}_TOKEN`;
   const scope = [...cluster, '-n', shellWord(set.namespace)].join(' ');
   const run = (command: string) =>
@@ -77,8 +70,8 @@ function overrides({ store, port, scheme, serverName, memberId, caSecret, client
 export function startAdvice(inspection: Inspection): readonly string[] {
   const { discovered, snapshot, context } = inspection;
   const [{ set, type, container }] = discovered.group;
-  const cli = dialects[type]?.cli;
-  if (cli === undefined) return [];
+  const { program: cli, identityPath } = profiles[type];
+  if (identityPath === undefined) return [];
   const run = (pod: string, command: string) =>
     `kubectl exec -it -n ${set.namespace} ${shellWord(pod)} -c ${shellWord(container.name)} -- ${cli} operator ${command}`;
   const empty = podsWhere(inspection, (result) => result.kind === 'notClustered' && result.usesRaft === undefined);

@@ -4,22 +4,12 @@ import { isDeepStrictEqual } from 'node:util';
 import type { StoreType } from '../../api/stores.ts';
 import { persistentVolumeClaims } from '../../kube/resource.ts';
 import { Container } from '../discover/container.ts';
+import { profiles } from '../discover/stores.ts';
 import type { Workload } from '../discover/workloads.ts';
 import { Refusal } from '../io/outcome.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Pod } from '../kube/snapshot.ts';
-
-/** The directory with a store's data. Where the pod spec cannot show it, that of its chart. */
-const dataDirectory: Readonly<Record<StoreType, (container: Container) => string | undefined>> = {
-  Arc: (container) => container.variable('ARC_CLUSTER_RAFT_DATA_DIR') ?? '/app/data',
-  Etcd: (container) => container.variable('ETCD_DATA_DIR'),
-  Rqlite: (container) => container.variable('DATA_DIR') ?? '/rqlite/file/data',
-  OpenBao: (container) =>
-    container.variable('BAO_RAFT_PATH') ?? container.variable('VAULT_RAFT_PATH') ?? '/openbao/data',
-  Vault: (container) => container.variable('VAULT_RAFT_PATH') ?? '/vault/data',
-  Weaviate: (container) => container.variable('PERSISTENCE_DATA_PATH') ?? '/var/lib/weaviate',
-};
 
 /** Throws `Refusal` unless the pod that replaces this one will find its data: at the same place on a PVC that stays. */
 export async function checkStorage(
@@ -59,7 +49,7 @@ export async function checkStorage(
 }
 
 function directoriesOf(type: StoreType, container: Container, named: string | undefined) {
-  const data = named ?? container.flag('data-dir') ?? dataDirectory[type](container);
+  const data = named ?? container.flag('data-dir') ?? profiles[type].dataDirectory(container);
   const wal = container.flag('wal-dir') ?? container.variable('ETCD_WAL_DIR');
   return wal === undefined ? [data] : [data, wal];
 }
