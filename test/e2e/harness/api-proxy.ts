@@ -31,6 +31,7 @@ export class ApiProxy {
   readonly #server: Server;
   readonly #access: KubeAccess;
   #trap: Trap | undefined;
+  #token = '';
 
   private constructor(access: KubeAccess) {
     this.#access = access;
@@ -59,6 +60,11 @@ export class ApiProxy {
     return new Promise((sprung) => (this.#trap = { withholds, holds, sprung }));
   }
 
+  /** Clients send no credentials over plain HTTP, so the proxy adds this token to every request. */
+  authenticateWith(token: string): void {
+    this.#token = token;
+  }
+
   /** Intercepts nothing any more. */
   disarm(): void {
     this.#trap = undefined;
@@ -75,7 +81,7 @@ export class ApiProxy {
     const write = method === 'GET' ? undefined : { method, path, body: parsed(content) };
     await this.#pass('request', write);
     const { ca, server } = this.#access;
-    const headers = { ...request.headers, host: new URL(server).host };
+    const headers = { ...request.headers, host: new URL(server).host, authorization: `Bearer ${this.#token}` };
     const onward = httpsRequest(new URL(path, server), { method, ca, headers }, (answer) => {
       void this.#answer(answer, response, write);
     });
