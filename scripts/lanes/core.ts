@@ -23,7 +23,7 @@ const scenarios = [
   '^etcd 3.7, 6: ',
   '^etcd 3.7, 47f: ',
   '^etcd 3.7, 48: ',
-  '^etcd 3.7, old data: 5→3→5 with data, following the status',
+  '^etcd 3.7, secured: ',
   '^etcd 3.7, disruption guard: a rollout waits ',
 ];
 

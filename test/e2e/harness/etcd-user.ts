@@ -59,7 +59,11 @@ export class EtcdUser {
         const due = this.#applicable(message, performance.now() >= aMinuteLater);
         for (const command of commandsIn(due)) {
           if (done.has(command)) continue;
-          await this.run(command, 'status');
+          await this.run(command, 'status').catch((error: unknown) => {
+            // The wait hides this error if the cluster recovers anyway.
+            console.log(`${command} failed:`, error);
+            throw error;
+          });
           done.add(command);
         }
       }
