@@ -11,7 +11,7 @@ const manifest = JSON.parse(readFileSync('package.json', 'utf8')) as {
 
 test('the dependencies are exactly the packages that src imports', () => {
   const imported = globSync('src/**/*.ts').flatMap((file) =>
-    [...readFileSync(file, 'utf8').matchAll(/\bfrom '(?!\.|node:)((?:@[^/]+\/)?[^/']+)[^']*';/g)].map(
+    [...readFileSync(file, 'utf8').matchAll(/\b(?:from |import\()'(?!\.|node:)((?:@[^/]+\/)?[^/']+)[^']*'\)?;/g)].map(
       ([, name]) => name,
     ),
   );

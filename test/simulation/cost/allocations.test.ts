@@ -8,7 +8,7 @@ const repeatable = ['--no-opt', '--no-maglev', '--no-sparkplug', '--sampling-hea
 test('a poll at rest allocates little', () => {
   const program = fileURLToPath(new URL('allocations.ts', import.meta.url));
   const bytes = Number(execFileSync(process.execPath, [...repeatable, program], { encoding: 'utf8' }));
-  // 283 kB, with a full assessment of every poll. The lower bound shows that something was counted.
-  expect(bytes).toBeGreaterThan(200_000);
-  expect(bytes).toBeLessThan(300_000);
+  // 164 kB with rechecks. A full poll takes about 280 kB. The lower bound shows that something was counted.
+  expect(bytes).toBeGreaterThan(100_000);
+  expect(bytes).toBeLessThan(180_000);
 });
