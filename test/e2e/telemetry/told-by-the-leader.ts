@@ -10,8 +10,8 @@ import { shownOnBoth } from './shown-on-both.ts';
 
 const token = 'the-right-token-of-at-least-32-characters';
 const master = 'leader_election_master_status{name="raftcluster-operator"}';
-/** Not what a process says of itself, whoever leads. */
-const ofClusters = /^raftcluster_(?!watch|admin|events)/;
+/** Excludes the metrics of the process itself, which every replica exports. */
+const ofClusters = /^raftcluster_(?!watch|admin|events|connections|needed_memory)/;
 
 /** `told` gets what the leader told after two removals. */
 export function toldByTheLeader(told: (text: string) => void) {
