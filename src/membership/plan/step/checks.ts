@@ -148,7 +148,7 @@ export const stepDownChecks = [
   ['hourlyLimit', withinHourlyLimit],
 ] as const satisfies StepChecks;
 
-/** Below `minVoters`, `minSafeReplicas` keeps every pod, even one without a vote. */
+/** Below `minVoters`, `minSafeReplicas` keeps every pod, even that of a non-voter. */
 function minVotersMet(_: Step, { context: { raft, settings } }: ScalingContext): Refusal | undefined {
   const { length: voters } = raft.voters;
   if (voters >= settings.minVoters) return undefined;
