@@ -114,6 +114,26 @@ export const stores = {
       promotesLearners: false,
     },
   },
+  Nats: {
+    name: 'NATS',
+    port: 8222,
+    data: 'replicas',
+    versions: { oldest: '2.14', newest: '2.15', servers: ['2.14.10', '2.15.3'], recordings: ['2.14.10', '2.15.3'] },
+    auth: {
+      token: false,
+      password: true,
+      removalRight: 'publish on $JS.API.SERVER.REMOVE and $JS.API.SERVER.EVACUATE in the system account of NATS',
+    },
+    chartBudget: 'In the chart, set podDisruptionBudget.enabled to false.',
+    capabilities: {
+      rejoins: true,
+      exitsWhenRemoved: false,
+      addsLearners: false,
+      idBoundToVolume: false,
+      transfersLeadership: false,
+      promotesLearners: false,
+    },
+  },
 } as const satisfies Readonly<Record<string, Store>>;
 
 export type StoreType = keyof typeof stores;
@@ -123,8 +143,8 @@ export interface Store {
   readonly name: string;
   /** The default port of the admin API. */
   readonly port: number;
-  /** Whether all data is in the Raft log, or members also hold shards or files that a removal can lose. */
-  readonly data: 'raftLog' | 'shards' | 'files';
+  /** Whether all data is in the Raft log, or members also hold shards, files or replicas that a removal can lose. */
+  readonly data: 'raftLog' | 'shards' | 'files' | 'replicas';
   /** The tested range as `major.minor`, and the releases in it that tests run or replay. The rest is known from source. */
   readonly versions: {
     readonly oldest: string;

@@ -71,6 +71,10 @@ export interface View {
   readonly recordsError?: string;
   /** IDs of the members that may hold files which the store deletes some time after their removal. Absent: none. */
   readonly mayHoldUnpublished?: ReadonlySet<string>;
+  /** The node's part in the replica groups. Present if the store's data kind is `replicas`. */
+  readonly replicas?: HeldReplicas;
+  /** Why no member may be removed or evacuated with this node's version or configuration, and the remedy, as sentences. */
+  readonly unsupported?: string;
   /** What the driver's recheck finds while this view holds. Not evidence. */
   readonly digest?: string;
 }
@@ -84,8 +88,56 @@ export type RemovalEffect = 'keeps' | 'destroys' | 'mayDestroy' | 'unknown';
 /** Which members hold shards, according to the leader. */
 export type DataPlacement =
   /** The number of shards by member ID, inactive ones included. A member that is not listed holds none. */
-  | { readonly kind: 'known'; readonly shards: ReadonlyMap<string, number> }
-  | { readonly kind: 'unknown'; readonly cause: string; readonly isUnauthorized?: boolean };
+  { readonly kind: 'known'; readonly shards: ReadonlyMap<string, number> } | UnknownPlacement;
+
+export interface HeldReplicas {
+  /** The number of groups of which the node holds a replica. */
+  readonly count: number;
+  /** The node reports that it has caught up in every one of them. */
+  readonly isCurrent: boolean;
+  /** Its version can evacuate a member. */
+  readonly canEvacuate: boolean;
+}
+
+/** The replica groups of a store, as its responding members report them. Members are given by ID. */
+export type ReplicaPlacement =
+  | {
+      readonly kind: 'known';
+      /** The members that listed all their groups, while they were current in the store's metadata. */
+      readonly reporters: readonly string[];
+      /** Every group that a reporter holds. */
+      readonly groups: readonly ReplicaGroup[];
+      readonly hidden: HiddenGroups;
+    }
+  | UnknownPlacement;
+
+/** The names of the groups that exist although no reporter holds them. */
+export type HiddenGroups = { readonly kind: 'known'; readonly names: readonly string[] } | UnknownPlacement;
+
+export interface UnknownPlacement {
+  readonly kind: 'unknown';
+  /** A clause without a final full stop, which includes the remedy if there is one. */
+  readonly cause: string;
+  readonly isUnauthorized?: boolean;
+}
+
+/** Data that is replicated by a Raft group of its own. Where reporters disagree, the driver reports the union. */
+export interface ReplicaGroup {
+  /** Unique in the store. Printable and short enough for messages. */
+  readonly name: string;
+  /** The configured number of replicas. */
+  readonly replicas: number;
+  /** The members that hold a replica, or are receiving one. */
+  readonly members: readonly string[];
+  /** The members that hold a replica once the move in progress is complete. Without a move, `members`. */
+  readonly assigned: readonly string[];
+  /** The reporters that accept new replicas and have room for this one. */
+  readonly receivers: readonly string[];
+  /** The setting that restricts where its replicas go, if any. Completes "… is restricted by". */
+  readonly pinnedBy?: string;
+  /** What the move in progress waits for, in the store's words. */
+  readonly progress?: string;
+}
 
 /** Whether the live voters hold the same data. Members are given by ID. */
 export type DataComparison =

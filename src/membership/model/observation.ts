@@ -2,7 +2,7 @@ import { limits } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StoreCapabilities } from '../../api/stores.ts';
 import type { BudgetFacts } from './budget.ts';
-import type { DataComparison, DataPlacement, Reading, RemovalEffect } from './evidence.ts';
+import type { DataComparison, DataPlacement, Reading, RemovalEffect, ReplicaPlacement } from './evidence.ts';
 import type { Settings } from './settings.ts';
 
 /**
@@ -42,6 +42,8 @@ export interface Facts {
   readonly disks?: DiskFacts | undefined;
   /** Read for this observation only, and only when a removal could destroy data. */
   readonly placement?: DataPlacement | undefined;
+  /** Read for this observation only, before `readings`, and only when a member is leaving. */
+  readonly replicaPlacement?: ReplicaPlacement | undefined;
   /** Absent if the store cannot compare its members' data. */
   readonly comparison?: DataComparison | undefined;
   /** The PVCs of `pvcsOfInterest` and `pvcsOfVoters`, by name. They decide what advice is given, and when data is compared. */
@@ -184,6 +186,8 @@ export interface StoreTraits extends Partial<StoreCapabilities> {
   /** Whether its other records may keep a member that left the configuration, until another removal cleans them up. */
   readonly leavesRecords: boolean;
   readonly data: DataLocation;
+  /** How long after its removal a member is refused when it tries to join again. */
+  readonly rejoinDelay?: number;
   /** The permission that removals need. Completes "Grant them …". */
   readonly removalRight: string;
   /** Why it may lack an endpoint to remove members, and the remedy. The default blames an old version. */
@@ -201,7 +205,9 @@ export type DataLocation =
   /** Members hold shards outside the log, and in some versions the removal itself destroys them. */
   | { readonly kind: 'shards'; readonly removalEffect: (version: string) => RemovalEffect }
   /** Members write files outside the log. Files that a removed member had not published are kept for `retention` ms. */
-  | { readonly kind: 'files'; readonly retention: number };
+  | { readonly kind: 'files'; readonly retention: number }
+  /** Members hold replicas of other Raft groups, and a removal drops them. `noun` is the store's word for a group. */
+  | { readonly kind: 'replicas'; readonly noun: string };
 
 /** One ordinal of a StatefulSet, whether or not its pod exists. */
 export interface PodOrdinal {

@@ -1,8 +1,15 @@
 import { stores } from '../../api/stores.ts';
 import type { StoreCapabilities, StoreType } from '../../api/stores.ts';
-import type { DataComparison, DataPlacement, ReadResult, RemovalResponse } from '../../membership/model/evidence.ts';
+import type {
+  DataComparison,
+  DataPlacement,
+  ReadResult,
+  RemovalResponse,
+  ReplicaPlacement,
+} from '../../membership/model/evidence.ts';
 import type { DataLocation, StoreTraits } from '../../membership/model/observation.ts';
 import type { HttpClient, HttpRequest, HttpResponse } from '../../ports/http.ts';
+import type { MessagingConnection, MessagingUser } from '../../ports/messaging.ts';
 import { classifyReadError, describeError, failed } from './errors.ts';
 
 /**
@@ -26,6 +33,16 @@ export interface StoreDriver {
    * `traits.data` is `shards`. Without it, removals that could destroy data need the user's consent.
    */
   readonly readPlacement?: (leader: AdminNode, restApi: AdminNode) => Promise<DataPlacement>;
+  /**
+   * Reads the replica groups from all pods. A pod that fails or exceeds its `timeout` is left out of the reporters. Never
+   * throws. Applies only if `traits.data` is `replicas`.
+   */
+  readonly readReplicas?: (nodes: readonly AdminNode[]) => Promise<ReplicaPlacement>;
+  /**
+   * Requests that the store move every replica off `memberId`, which stays a member. Sent once, like `remove`. Only
+   * `readReplicas` shows when it is complete. Never throws.
+   */
+  readonly evacuate?: (node: AdminNode, memberId: string, mayStillSend: () => boolean) => Promise<TransferResult>;
   /**
    * Why the node cannot be read, if the cause is a storage backend other than Raft. Sends no credentials. Never throws.
    * Absent if the store has no other backend.
@@ -102,10 +119,20 @@ export interface AdminNode {
   readonly onRenewal?: (ttl: number) => void;
   /** For a store that authenticates with a username and password. Takes precedence over `token`. */
   readonly session?: Session;
+  /** For a store that takes changes on a messaging port. */
+  readonly messaging?: MessagingEndpoint;
   /** Timeout of a read or a removal, in milliseconds. */
   readonly timeout: number;
   /** Cancels the request, which leaves its outcome unknown. */
   readonly signal?: AbortSignal;
+}
+
+/** One pod's messaging port. The admin user is in `AdminNode.session`. */
+export interface MessagingEndpoint {
+  /** Connects as `user`, or anonymously. Rejects with `MessagingError`. */
+  readonly connect: (user: MessagingUser | undefined) => Promise<MessagingConnection>;
+  /** Users that may list the data of one account each. */
+  readonly accountUsers: readonly MessagingUser[];
 }
 
 export type RemovalPermission =
