@@ -143,6 +143,12 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
       };
     },
   },
+  Nats: {
+    program: 'nats-server',
+    dataDirectory: (container) => container.flag('store_dir') ?? container.flag('sd') ?? '/data',
+    matches: (container) => isServerImage(container, 'nats', /\bSERVER_NAME\b/, 'nats-server'),
+    hints: (container) => ({ port: portIn(container.flag('http_port') ?? container.flag('m')) }),
+  },
 };
 
 /**
