@@ -87,8 +87,8 @@ spec:
                 - rule: "!(self.store.type in ['Arc', 'OpenBao', 'Vault']) || !has(self.admin.passwordSecretRef)"
                   message: 'is not supported for Arc, OpenBao, Vault, which authenticate with tokens: use tokenSecretRef'
                   fieldPath: .admin.passwordSecretRef
-                - rule: "!(self.store.type in ['Rqlite', 'Weaviate']) || !has(self.admin.tokenSecretRef)"
-                  message: 'is not supported for Rqlite and Weaviate, which authenticate with passwords: use passwordSecretRef'
+                - rule: "!(self.store.type in ['Rqlite', 'Weaviate', 'Nats']) || !has(self.admin.tokenSecretRef)"
+                  message: 'is not supported for Rqlite and Weaviate and Nats, which authenticate with passwords: use passwordSecretRef'
                   fieldPath: .admin.tokenSecretRef
                 - rule: self.store.type in ['OpenBao', 'Vault'] || !has(self.admin.kubernetesAuth)
                   message: is only supported for OpenBao and Vault
@@ -126,6 +126,7 @@ spec:
                         - OpenBao
                         - Vault
                         - Weaviate
+                        - Nats
                       x-kubernetes-validations:
                         - rule: self == oldSelf
                           message: 'is immutable: delete and recreate the RaftCluster, which does not affect any member'
@@ -226,8 +227,8 @@ spec:
                     port:
                       description:
                         'Port of the admin API on each pod. The operator connects to pod IPs, never through a Service. Defaults by
-                        store: Arc 8000, Etcd 2379, Rqlite 4001, OpenBao 8200, Vault 8200, Weaviate 7001. From 1 to
-                        65535.'
+                        store: Arc 8000, Etcd 2379, Rqlite 4001, OpenBao 8200, Vault 8200, Weaviate 7001, Nats 8222.
+                        From 1 to 65535.'
                       type: integer
                       minimum: 1
                       maximum: 65535
@@ -420,8 +421,8 @@ spec:
                           message: must be a username without spaces, such as root
                     passwordSecretRef:
                       description:
-                        Password for stores that authenticate users (Etcd, Rqlite, Weaviate). The password is only sent to pods of
-                        the StatefulSets in spec.members.
+                        Password for stores that authenticate users (Etcd, Rqlite, Weaviate, Nats). The password is only sent to
+                        pods of the StatefulSets in spec.members.
                       type: object
                       required:
                         - name

@@ -82,9 +82,9 @@ priorityClass:
 networkPolicy:
   # -- Create a NetworkPolicy that allows the traffic of the operator, for default-deny networks.
   enabled: false
-  # -- The `spec.admin.port` values of your RaftClusters. Defaults to the ports of Arc, etcd, rqlite, OpenBao, Vault and
-  # Weaviate.
-  storePorts: [8000, 2379, 4001, 8200, 7001]
+  # -- The `spec.admin.port` and `spec.admin.nats.port` values of your RaftClusters. Defaults to the ports of the
+  # supported stores.
+  storePorts: [8000, 2379, 4001, 8200, 7001, 8222, 4222]
   # -- Service port and target port of the API server. minikube: 8443, k3s: 6444, MicroK8s: 16443.
   apiServerPorts: [443, 6443]
   # -- Peers that may scrape metrics, as a NetworkPolicy `from` list: `[{namespaceSelector: …}]`. Default: all.

@@ -42,3 +42,8 @@ spec:
           port: 8200
         - protocol: TCP
           port: 7001
+        - protocol: TCP
+          port: 8222
+        # spec.admin.nats.port
+        - protocol: TCP
+          port: 4222

@@ -1,6 +1,6 @@
 # For a store namespace with default-deny ingress: allows the operator to reach the admin API. Use it together with
 # config/network-policy, which allows the egress. Set your pod labels, your port (etcd: 2379, rqlite: 4001, OpenBao:
-# 8200, Weaviate: 7001) and the operator namespace.
+# 8200, Weaviate: 7001, NATS: 8222 and 4222) and the operator namespace.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -16,4 +16,5 @@ resources:
   - kubernetes-login.yaml
   - weaviate.yaml
   - weaviate-network-policy.yaml
+  - nats.yaml
   - ingress.yaml

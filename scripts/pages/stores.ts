@@ -33,6 +33,12 @@ const sources: Readonly<Record<StoreType, { readonly read: string; readonly diff
       'In newer versions, a removal [reassigns shards](weaviate.md#scaling-down), so the operator checks for data first, ' +
       'and [needs the password](weaviate.md#authentication).',
   },
+  Nats: {
+    read: 'none',
+    differences:
+      '2.14 (chart default: 2.14.2) cannot evacuate, so only servers that hold no stream are removed. Nothing is removed ' +
+      '[outside the range](nats.md#unsupported-setups).',
+  },
 };
 
 const yesNo = (holds: boolean): string => (holds ? 'yes' : 'no');

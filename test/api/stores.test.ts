@@ -39,7 +39,8 @@ describe('a new store touches only its folder, the table, the list of drivers an
 });
 
 describe('the default ports of all stores are open in the network policy', () => {
-  const ports = [...new Set(storeTypes.map((type) => stores[type].port))];
+  const natsClientPort = 4222;
+  const ports = [...new Set(storeTypes.map((type) => stores[type].port)), natsClientPort];
 
   test('of the chart', () =>
     expect(parse(read('charts/raftcluster-operator/values.yaml'))).toMatchObject({

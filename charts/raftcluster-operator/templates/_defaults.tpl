@@ -41,6 +41,8 @@ networkPolicy:
     - 4001
     - 8200
     - 7001
+    - 8222
+    - 4222
   apiServerPorts:
     - 443
     - 6443
