@@ -1,9 +1,12 @@
 import { group } from '../../src/api/raftcluster.ts';
+import { storesWith } from '../../src/api/stores.ts';
 import { rollout } from './rollout.ts';
 import type { Variable } from './variable.ts';
 
 /** With the value `true` on a suspended RaftCluster, its StatefulSets may be scaled to 0. */
 export const hibernationAnnotation = `${group}/allow-hibernation`;
+
+const withReplicas = storesWith(({ data }) => data === 'replicas');
 
 /**
  * What a request asks for and what the RaftCluster `params` knows of it. A Scale without `replicas` means zero (the field is
@@ -50,6 +53,11 @@ const sizes: readonly Variable[] = [
       'variables.rows[0].liveVoters == variables.before',
     ].join('\n'),
   },
+  // Any pod below the floor may hold replicas, so the pods are not alike.
+  {
+    name: 'hasReplicas',
+    expression: `params.spec.store.type in [${withReplicas.map((type) => `'${type}'`).join(', ')}]`,
+  },
   { name: 'protected', expression: protectedOrdinals() },
   // A Scale shows no ordinals, so that nobody can tell there whether the status knows the newest: with a start that was
   // lowered it would name other pods than the floor is about. So the start is lowered only together with more replicas.
@@ -62,7 +70,7 @@ const sizes: readonly Variable[] = [
       '  variables.before - variables.top >= variables.floor &&',
       '  (variables.startAfter >= variables.startBefore || variables.floor == 0) :',
       "  variables.unknown == '' && variables.rows[0].replicas == variables.before && variables.floor == 0 ||",
-      '  variables.isWhole &&',
+      '  variables.isWhole && !variables.hasReplicas &&',
       '  variables.before - variables.top - variables.bottom >= variables.floor &&',
       '  !variables.protected.exists(o, o >= variables.startBefore && o < variables.startBefore + variables.bottom)',
     ].join('\n'),

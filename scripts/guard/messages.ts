@@ -21,6 +21,16 @@ const request: readonly Variable[] = [
     ].join('\n'),
   },
   { name: 'summary', expression: "variables.change + ', floor ' + string(variables.floor)" },
+  // Empty if quorum is the cause.
+  {
+    name: 'dataCause',
+    expression: [
+      "variables.unknown != '' || variables.isSafeSize ? '' :",
+      "variables.bottom > 0 && variables.hasReplicas ? 'Raising ordinals.start stops pods that may hold data.' :",
+      'variables.startAfter >= variables.startBefore && has(variables.rows[0].minSafeCause) ?',
+      "  string(variables.rows[0].minSafeCause) : ''",
+    ].join('\n'),
+  },
   {
     name: 'cause',
     expression: [
@@ -109,8 +119,20 @@ export const scalingMessage: readonly Variable[] = [
     ].join('\n'),
   },
   {
+    name: 'evacuationAdvice',
+    expression: [
+      "!variables.isPlannable || variables.after == 0 || variables.bottom > 0 ? '' :",
+      "  ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +",
+      "  ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'",
+    ].join('\n'),
+  },
+  {
     name: 'message',
     expression: [
+      "variables.dataCause != '' ?",
+      "  'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the data of RaftCluster ' +",
+      "  params.metadata.name + '. ' + variables.dataCause + ' The lowest safe replica count is now ' +",
+      "  string(variables.floor) + '.' + variables.evacuationAdvice + variables.hibernationAdvice :",
       "'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the quorum of RaftCluster ' +",
       "params.metadata.name + ': ' + (variables.isSafeSize ?",
       "  'the same update starts a rollout, which stops ' + string(variables.restarted) + ' of the remaining pods at a ' +",

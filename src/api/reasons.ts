@@ -20,7 +20,7 @@ const texts = {
   Settling: {
     meaning:
       'The pod is gone. The operator is waiting for spec.removal.delay to elapse, or for the store to report the ' +
-      'member as silent for long enough.',
+      'member as silent for long enough. Or a pod is back, and waits until the store accepts its removed member again.',
     remedy: '',
   },
   RemovingVoter: { meaning: 'The member is being removed, or is next to be removed.', remedy: '' },
@@ -125,7 +125,8 @@ const texts = {
     remedy: 'Lower spec.removal.minVoters, or scale up.',
   },
   DataAtRisk: {
-    meaning: 'Removing the member could destroy data that is stored outside the Raft log.',
+    meaning:
+      'Removing the member could destroy data that is stored outside the Raft log. With the verdict Waiting, the operator is moving that data.',
     remedy:
       'Scale back up with the member’s PVC, move its replicas to other members, then scale down again. To accept the loss instead, add the member’s status.members[].departure to spec.removal.acceptDataLoss.',
   },

@@ -45,7 +45,7 @@ const member = z.object({
     .optional()
     .meta({
       description:
-        'Weaviate only. Identifies the current absence of the member’s pod, for spec.removal.acceptDataLoss. It changes ' +
+        'NATS and Weaviate only. Identifies the current absence of the member’s pod, for spec.removal.acceptDataLoss. It changes ' +
         'when the pod returns, the StatefulSet’s spec changes or the RaftCluster is recreated.',
     }),
   message: message.meta({ description: 'Human-readable state, cause and suggested action.' }),
@@ -78,7 +78,10 @@ const statefulSet = z.object({
   minSafeReplicas: count.meta({
     description:
       'The lowest replica count that this StatefulSet alone can be scaled to now, in one step, without risking ' +
-      'quorum. If it equals replicas, no scale-down is safe.',
+      'quorum or stopping a pod that holds replicas of streams. If it equals replicas, no scale-down is safe.',
+  }),
+  minSafeCause: message.optional().meta({
+    description: 'Present if data sets minSafeReplicas: names the last pod that holds replicas of streams.',
   }),
   scaleDownWarning: message.optional().meta({
     description:

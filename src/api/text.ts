@@ -8,6 +8,11 @@ export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+/** The first three names and how many more there are, which leaves room in a message for its commands. */
+export function someOf(names: readonly string[]): string {
+  return `${names.slice(0, 3).join(', ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`;
+}
+
 const start = 'The token in spec.admin.tokenSecretRef cannot be renewed beyond';
 
 /** The last sentences of the Ready message while a static token nears its maximum TTL. */

@@ -1,6 +1,7 @@
 import type { KubeClient } from '../kube/kube-client.ts';
 import type { BudgetSource } from './budgets/budget.ts';
 import { BudgetWriter } from './execute/budget-writer.ts';
+import { Evacuator } from './execute/evacuator.ts';
 import { Evictor } from './execute/evictor.ts';
 import { Executor } from './execute/executor.ts';
 import { Fence } from './execute/fence.ts';
@@ -36,6 +37,7 @@ export function createReconciler(dependencies: Dependencies): Reconciler {
     budgetWriter,
     learners: new LearnerManager(memories, clock),
     leadership: new LeadershipTransferrer(memories, clock),
+    evacuator: new Evacuator(memories, clock),
     scaler: new Scaler(dependencies),
     evictor,
   });

@@ -200,7 +200,7 @@ export class Reconciler {
       throw new StaleReadError(`RaftCluster ${key}: uncached reads call for ${confirmed}, not ${intent.key}`);
     }
     await executor.execute(action, status, observed, access, signal);
-    // Every other action has written the status with its record.
+    // An evacuation is reported with its result by the next reconcile. Every other action has written the status.
     if (action.kind === 'TransferLeadership') await this.#report(observed.cluster, decision, signal);
     return { requeueAt: clock.now().monotonic + verifyAfter };
   }
@@ -225,11 +225,13 @@ export class Reconciler {
     return !isPaused && this.#options.budgetWriter.tighten(cluster, change);
   }
 
-  #reviewCredentials(key: string, { readings, mayRemove, placement }: Observation): void {
+  #reviewCredentials(key: string, { readings, mayRemove, placement, replicaPlacement }: Observation): void {
     const { accesses } = this.#options;
     accesses.recordReadings(key, readings);
-    const isKeyRejected = placement?.kind === 'unknown' && placement.isUnauthorized === true;
-    if (mayRemove === 'forbidden' || isKeyRejected) accesses.markSuspect(key);
+    const list = replicaPlacement?.kind === 'known' ? replicaPlacement.hidden : (replicaPlacement ?? placement);
+    // An updated Secret may fix that.
+    const isRejected = list?.kind === 'unknown' && list.isUnauthorized === true;
+    if (mayRemove === 'forbidden' || isRejected) accesses.markSuspect(key);
   }
 
   async #report(cluster: ReportableCluster, decision: Decision, signal: AbortSignal): Promise<ReconcileResult> {

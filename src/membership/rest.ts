@@ -24,6 +24,7 @@ export function isAtRest({ facts, memory }: Pick<Context, 'facts' | 'memory'>, s
 }
 
 /** These can change without a watch event, and a recheck does not read them. */
-function hasUnwatchedFacts({ pvcs, disks, placement, comparison, tokenExpiresAt }: Facts): boolean {
-  return (pvcs ?? disks ?? placement ?? tokenExpiresAt) !== undefined || (comparison?.kind ?? 'skipped') !== 'skipped';
+function hasUnwatchedFacts({ pvcs, disks, placement, replicaPlacement, comparison, tokenExpiresAt }: Facts): boolean {
+  const unwatched = pvcs ?? disks ?? placement ?? replicaPlacement ?? tokenExpiresAt;
+  return unwatched !== undefined || (comparison?.kind ?? 'skipped') !== 'skipped';
 }

@@ -10,7 +10,13 @@ import { parseTime } from '../../ports/wall-time.ts';
 import { changeOf } from './caches.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 
-type RequestOutcome = 'refusedStep' | 'leadershipTransfer' | 'isWritingBudget' | 'refusedBudget' | 'refusedEviction';
+type RequestOutcome =
+  | 'refusedStep'
+  | 'leadershipTransfer'
+  | 'lastEvacuation'
+  | 'isWritingBudget'
+  | 'refusedBudget'
+  | 'refusedEviction';
 
 /**
  * The in-memory state of every RaftCluster, bound to its UID. Watch events cancel absence timers here immediately, so

@@ -10,6 +10,7 @@ import { keyOf } from '../cache/resource.ts';
 import type { FreshState } from '../observe/observer.ts';
 import type { ReconcileLogs } from '../report/reconcile-logs.ts';
 import type { BudgetWriter } from './budget-writer.ts';
+import type { Evacuator } from './evacuator.ts';
 import type { Evictor } from './evictor.ts';
 import type { Fence } from './fence.ts';
 import type { LeadershipTransferrer } from './leadership-transferrer.ts';
@@ -24,6 +25,7 @@ export interface ExecutorOptions {
   readonly remover: Remover;
   readonly learners: LearnerManager;
   readonly leadership: LeadershipTransferrer;
+  readonly evacuator: Evacuator;
   readonly scaler: Scaler;
   readonly budgetWriter: BudgetWriter;
   readonly evictor: Evictor;
@@ -48,7 +50,8 @@ export class Executor {
     access: AdminAccess,
     signal: AbortSignal,
   ): Promise<void> {
-    const { fence, caches, logs, remover, learners, leadership, scaler, budgetWriter, evictor } = this.#options;
+    const { fence, caches, logs, remover, learners, leadership, evacuator, scaler, budgetWriter, evictor } =
+      this.#options;
     if (!(await scaler.preflight(observed, action))) return;
     if (action.reservation) await budgetWriter.reserve(observed.cluster, action.reservation);
     const cluster = await this.#record(action, status, observed);
@@ -70,12 +73,14 @@ export class Executor {
         return learners.change({ ...request, action });
       case 'TransferLeadership':
         return leadership.transfer({ ...request, action });
+      case 'Evacuate':
+        return evacuator.evacuate({ ...request, action });
     }
   }
 
   async #record(action: Confirmed, status: RaftClusterStatus, { cluster }: FreshState): Promise<ReportableCluster> {
     const { fence, remover } = this.#options;
-    if (action.kind === 'TransferLeadership') return cluster;
+    if (action.kind === 'TransferLeadership' || action.kind === 'Evacuate') return cluster;
     // A write that fails may still have happened, or happen later.
     if (action.kind === 'RemoveMember') remover.markUnsent(cluster, action);
     return fence.writeRecord(cluster, action, withRecord(status, action));

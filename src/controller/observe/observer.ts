@@ -27,6 +27,7 @@ import { raftClusters } from '../cache/resource.ts';
 import { DataReader } from './data-reader.ts';
 import { factsOf } from './facts.ts';
 import { StorePoller } from './poller.ts';
+import { ReplicaReader } from './replica-reader.ts';
 
 export interface CachedState {
   readonly observation: CachedObservation;
@@ -65,6 +66,7 @@ export class Observer {
   readonly #clock: Clock;
   readonly #data: DataReader;
   readonly #poller: StorePoller;
+  readonly #replicas: ReplicaReader;
   readonly #budgets: BudgetSource | undefined;
 
   constructor({ caches, client, clock, isBusy, budgets }: ObserverOptions) {
@@ -74,6 +76,7 @@ export class Observer {
     this.#clock = clock;
     this.#poller = new StorePoller(caches, clock, isBusy);
     this.#data = new DataReader(caches, client, clock, this.#poller);
+    this.#replicas = new ReplicaReader(caches, clock, this.#poller);
   }
 
   /** Observes the caches only, without querying the store. */
@@ -91,7 +94,9 @@ export class Observer {
     const current = { status, generation: metadata.generation, requestedAt: requestedAt(metadata.annotations) };
     const steady = isSteady(current, memory, this.#poller.podsToQuery(cluster));
     const request = { cluster, access, memory, signal };
-    const first = await this.#poller.poll(request, steady);
+    const { readings: first, replicaPlacement } = await this.#replicas.beforePoll(request, () =>
+      this.#poller.poll(request, steady),
+    );
     const polledAt = this.#clock.now().monotonic;
     const history = await this.#data.readHistory(cluster, access, first, signal);
     const isStale = history.comparison !== undefined && this.#clock.now().monotonic - polledAt > longestComparison;
@@ -104,6 +109,7 @@ export class Observer {
       ...facts,
       ...(disks && { disks }),
       ...(placement && { placement }),
+      ...(replicaPlacement && { replicaPlacement }),
       ...history,
       tokenExpiresAt: access.tokenExpiresAt,
       freshness: 'cached',
@@ -124,8 +130,10 @@ export class Observer {
     signal: AbortSignal,
   ): Promise<FreshState> {
     const { namespace, name } = cluster;
-    const firstReadAt = this.#clock.now().monotonic;
-    const readings = await this.#poller.pollToConfirm({ cluster, access, memory, signal });
+    const request = { cluster, access, memory, signal };
+    const { readings, replicaPlacement, firstReadAt } = await this.#replicas.beforePoll(request, () =>
+      this.#poller.pollToConfirm(request),
+    );
     const names = [...setsOfInterest(settingsOf(namespace, cluster.spec), cluster.status)];
     const [history, disks, placement, object, pod, ...sets] = await Promise.all([
       this.#data.readHistory(cluster, access, readings, signal),
@@ -146,6 +154,7 @@ export class Observer {
       isSteady: false,
       ...(disks && { disks }),
       ...(placement && { placement }),
+      ...(replicaPlacement && { replicaPlacement }),
       ...history,
       tokenExpiresAt: access.tokenExpiresAt,
       freshness: 'fresh',

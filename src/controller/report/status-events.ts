@@ -95,14 +95,14 @@ function removalBegun({ removal: before }: RaftClusterStatus, status: RaftCluste
 /** Reasons that produce a warning even if the verdict is not Blocked. */
 const warningReasons: ReadonlySet<Reason> = new Set(['RemovalUnconfirmed', 'BudgetSpent', 'MayHaveLostDisk']);
 
-/** Reports a member whose removal delay begins, or whose removal is held up for a reason that needs attention. */
+/** Reports a member whose removal delay or evacuation begins, or whose removal is held up for a reason that needs attention. */
 function verdictsChanged(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
   const known = new Map(before.members?.map(({ id, reason }) => [id, reason]));
   return (after.members ?? [])
     .filter(({ id, reason }) => known.get(id) !== reason)
     .flatMap(({ id, reason, verdict, message }): StatusEvent[] => {
       const note = `${memberLabel(id, after)}: ${message}`;
-      if (reason === 'Settling' || reason === 'ObserveOnly')
+      if (reason === 'Settling' || reason === 'ObserveOnly' || (reason === 'DataAtRisk' && verdict === 'Waiting'))
         return [
           {
             type: 'Normal',

@@ -1,3 +1,4 @@
+import { formatTime, parseTime } from '../../ports/wall-time.ts';
 import { expectedNames, ordinalIn } from '../views/responses.ts';
 import type { Reading } from '../model/evidence.ts';
 import { isCrashLooping, isDesired, podName } from '../model/observation.ts';
@@ -20,7 +21,9 @@ export interface Absentee {
     | 'NotAsked'
     | 'OldData'
     | 'CrashLooping'
-    | 'Leaving';
+    | 'Leaving'
+    | 'Removed'
+    | 'RejoinDelay';
   readonly message: string;
   readonly inRange: boolean;
 }
@@ -39,7 +42,9 @@ export function absenteesIn(context: Context, members: ReadonlySet<string>): rea
     const inRange = isDesired(podOrdinal, facts);
     absentees.push({
       pod,
-      ...(podOrdinal && inRange && !isMember ? withAdvice(found, podOrdinal, context) : found),
+      ...(podOrdinal && inRange && !isMember
+        ? (afterRemoval(pod, context) ?? withAdvice(found, podOrdinal, context))
+        : found),
       inRange,
     });
   });
@@ -64,6 +69,29 @@ function whyAbsent(name: string, reading: Reading | undefined): Found {
   return result.view.name === name
     ? { why: 'Joining', message: 'The pod has clustering enabled, but the leader does not list it as a member.' }
     : { why: 'OtherId', message: `The pod reports the ID ${result.view.name}, not ${name}.` };
+}
+
+/** How long a member takes to join once the store accepts it again. Milliseconds. */
+const joinTime = 30_000;
+
+/** What keeps a pod out of a store that accepts removed members again. */
+function afterRemoval(pod: string, { facts, settings, raft, traits, now }: Context): Found | undefined {
+  const result = raft.newest.get(pod)?.result;
+  if (traits.rejoins && result?.kind === 'failed' && result.failure === 'removed') {
+    const restart = `kubectl delete pod ${pod} -n ${settings.namespace}`;
+    return {
+      why: 'Removed',
+      message: `The member was removed while it was running. To let it join again, run \`${restart}\`.`,
+    };
+  }
+  if (traits.rejoinDelay === undefined || result?.kind !== 'view') return undefined;
+  const removal = facts.cluster.status.removals?.findLast(
+    ({ member, result: outcome }) => member === result.view.memberId && outcome === 'Removed',
+  );
+  const from = Number(removal && parseTime(removal.finishedAt)) + traits.rejoinDelay;
+  if (!(now.wall < from + joinTime)) return undefined;
+  const refusal = `${settings.store.name} refuses a removed member for ${traits.rejoinDelay / 60_000} minutes.`;
+  return { why: 'RejoinDelay', message: `${refusal} The pod joins by itself at about ${formatTime(from)}.` };
 }
 
 /** A desired pod that does not respond may be unable to start. One that responds may be running on a removed member's data. */

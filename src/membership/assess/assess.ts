@@ -9,6 +9,7 @@ import type { Unsettled } from '../state/memory.ts';
 import { isBeingRemoved, isVerified } from '../state/removal-progress.ts';
 import { byRemovalOrder, leftoverTargets, memberTargets } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
+import { laggingVoters } from '../views/replicas.ts';
 import { absenteesIn } from './absentees.ts';
 import type { Absentee } from './absentees.ts';
 import type { Assessment } from './assessment.ts';
@@ -72,7 +73,7 @@ const desiredReasons: ReadonlySet<Reason> = new Set(['InRange', 'MayHaveLostDisk
  * pace: a silent member that starts to respond may be live a moment later.
  */
 function unsettledIn(
-  { state, raft, pendingRemovals, memory, now }: Context,
+  { state, raft, settings, traits, pendingRemovals, memory, now }: Context,
   assessments: readonly Assessment[],
   absentees: readonly Absentee[],
 ): Unsettled | undefined {
@@ -83,7 +84,11 @@ function unsettledIn(
     .filter(({ inRange, why }) => inRange && !['NotClustered', 'OtherId', 'Leaving'].includes(why))
     .map(({ pod, why }) => `${pod} ${why}`);
   const pending = pendingRemovals.map(({ member }) => `${member} pending`);
-  const wrong = [state.problem?.reason, state.disagreement?.reason, ...notLive, ...mayJoin, ...pending].filter(Boolean);
+  const moving = [...(memory.evacuations ?? [])].map(([id, { fewest }]) => `${id} holds ${fewest}`);
+  // The disruption budget opens when they have caught up.
+  const lagging = traits.data.kind === 'replicas' && settings.disruptionGuard ? laggingVoters(raft) : [];
+  const problems = [state.problem?.reason, state.disagreement?.reason];
+  const wrong = [...problems, ...notLive, ...mayJoin, ...pending, ...moving, ...lagging].filter(Boolean);
   if (wrong.length === 0) return undefined;
   const what = wrong.join(', ');
   return memory.unsettled?.what === what ? memory.unsettled : { what, since: now.monotonic };

@@ -14,6 +14,7 @@ import { countsBytes, longestSilence, recordHeartbeats } from '../state/heartbea
 import { absencesIn } from './absences.ts';
 import { continueAbsenceTimers } from '../state/absence-timers.ts';
 import { acceptStatefulSet } from '../state/accepted-statefulset.ts';
+import { evacuationsIn } from '../state/evacuations.ts';
 import { addFailure } from '../state/memory.ts';
 import { hasLostDisk } from '../checks/disk-checks.ts';
 import { memberTarget } from '../state/target.ts';
@@ -70,6 +71,7 @@ export function buildContext(
     quietUntil: Math.max(before.quietUntil, quietAfter(removalProgress)),
     learnerChange: learnerChangeIn(context, before),
     unstartedLearners: orNothing(unstartedLearnersIn(context, before)),
+    evacuations: evacuationsIn(context, { ...before, absenceTimers }),
     predictedRemoval: undefined,
   };
   const inFlight = removalProgress.kind === 'inFlight';

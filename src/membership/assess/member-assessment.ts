@@ -7,7 +7,7 @@ import type { Member } from '../model/evidence.ts';
 import { viewLabel } from '../model/identity.ts';
 import type { Moment } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
-import { describePending } from '../state/pending-removals.ts';
+import { describePending, lateRemovalAdvice } from '../state/pending-removals.ts';
 import { isBeingRemoved } from '../state/removal-progress.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
@@ -64,7 +64,7 @@ function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
   if (!removalProgress.overdue)
     return refuse('Removing', 'RemovingVoter', `Removal started at ${startedAt} and is being verified.`);
   const message = `The removal request sent at ${startedAt} cannot be verified yet: ${whyUnverified(id, context)}`;
-  return refuse('Removing', 'RemovalUnconfirmed', message);
+  return refuse('Removing', 'RemovalUnconfirmed', message + lateRemovalAdvice(removalProgress.record, context));
 }
 
 /** Adds that an earlier request may still remove the member. */

@@ -66,7 +66,9 @@ export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'set
     case 'notClustered':
       return notClusteredPhrase;
     case 'failed':
-      return failurePhrases[result.failure];
+      return result.failure === 'removed' && settings.store.capabilities.rejoins
+        ? 'reports that it was removed, and needs a restart'
+        : failurePhrases[result.failure];
   }
 }
 

@@ -7,6 +7,7 @@ import type { Context } from '../state/context.ts';
 import { leavingPod } from '../state/planned-removal.ts';
 import { quorumOf } from '../views/quorum.ts';
 import { ordinalIn } from '../views/responses.ts';
+import { lastHolder } from './last-holder.ts';
 import { liveMembers } from './member-liveness.ts';
 import { scaleDownWarning } from './rejoin-advice.ts';
 
@@ -156,6 +157,8 @@ export function setRows(context: Context): readonly SetRow[] {
     const size = set ? sizeOf(set) : lastKnownSize(memberSet, context);
     const { replicas } = size;
     const warning = set && scaleDownWarning(set, context);
+    const forQuorum = set && margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : replicas;
+    const forData = set && margin && lastHolder(set, context);
     const row = {
       name: memberSet.set,
       ...(known?.uid !== undefined && { uid: known.uid }),
@@ -163,7 +166,8 @@ export function setRows(context: Context): readonly SetRow[] {
       ...size,
       voters: own.length,
       liveVoters: own.filter(({ id }) => live.has(id)).length,
-      minSafeReplicas: set && margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : replicas,
+      minSafeReplicas: forQuorum,
+      ...(forData && forData.minSafeReplicas >= forQuorum && forData),
       ...(warning !== undefined && { scaleDownWarning: warning }),
     };
     return {

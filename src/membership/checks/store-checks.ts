@@ -1,4 +1,5 @@
 import { isTerminating } from '../views/raft-state.ts';
+import { unsupportedIn } from '../views/replicas.ts';
 import { refuse } from './check.ts';
 import type { Refusal } from './check.ts';
 import type { Context } from '../state/context.ts';
@@ -77,13 +78,15 @@ export const cannotRemoveMessages = {
 } as const;
 
 /** Passes if `clusterState` has a verified leader that is not terminating and would accept the request. */
-export function leaderAccepts(_: Target, { state, facts, traits }: Context): Refusal | undefined {
+export function leaderAccepts(_: Target, { state, raft, facts, traits }: Context): Refusal | undefined {
   const { leader, problem } = state;
   if (problem) return refuse('Blocked', problem.reason, problem.message);
   if (leader && isTerminating(facts, leader.pod)) {
     const message = `The leader ${viewLabel(leader.view)} is terminating. Waiting for a new leader.`;
     return refuse('Blocked', 'ViewsDisagree', message);
   }
+  const unsupported = unsupportedIn(raft);
+  if (unsupported !== undefined) return refuse('Blocked', 'StoreUnsupported', unsupported);
   if (facts.mayRemove === 'forbidden') {
     return refuse('Blocked', 'AdminForbidden', cannotRemoveMessages.forbidden(traits));
   }

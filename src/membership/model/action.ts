@@ -4,7 +4,7 @@ import type { FreshObservation } from './observation.ts';
 import type { RemovalRecord, ScalingRecord } from './records.ts';
 
 /** Every change that the operator can make to a store or a workload. A decision holds at most one. */
-export type Action = (RecordedAction | TransferLeadership | UpdateBudget | EvictPod) & {
+export type Action = (RecordedAction | TransferLeadership | Evacuate | UpdateBudget | EvictPod) & {
   /** What the action takes from the disruption budget. It is written before anything else. */
   readonly reservation?: Reservation;
 };
@@ -36,6 +36,17 @@ export interface PromoteLearner extends LearnerChange {
 export interface TransferLeadership extends LeaderRequest {
   readonly kind: 'TransferLeadership';
   readonly to: string;
+}
+
+/** Moves a member's replicas to other members. Has no record: a repeated or late request only moves replicas. */
+export interface Evacuate extends LeaderRequest {
+  readonly kind: 'Evacuate';
+  readonly id: string;
+  /** A dead member's pod, which confirmation reads uncached. */
+  readonly pod: string | undefined;
+  /** The member and its groups, for the log. */
+  readonly label: string;
+  readonly groups: number;
 }
 
 /** Creates or loosens the PodDisruptionBudget. */
@@ -125,6 +136,8 @@ export function intentOf(action: Action): Intent {
       return { key: `${action.kind} ${action.pod}` };
     case 'TransferLeadership':
       return { key: `${action.kind} ${action.leader.memberId} ${action.to}` };
+    case 'Evacuate':
+      return { key: `${action.kind} ${action.id}`, pod: action.pod };
     case 'Scale':
       return { key: `${action.kind} ${action.set} ${action.to}` };
     case 'UpdateBudget':

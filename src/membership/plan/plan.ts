@@ -2,6 +2,7 @@ import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Action } from '../model/action.ts';
 import { planGuard } from './disruption/guard.ts';
 import type { GuardPlan } from './disruption/guard.ts';
+import { planDeadEvacuation } from './actions/evacuate.ts';
 import { planRemoval } from './actions/remove-member.ts';
 import { planScaling } from './scaling.ts';
 import type { ScalingPlan } from './scaling.ts';
@@ -14,14 +15,16 @@ export interface Plan {
 }
 
 /**
- * Chooses at most one action: restoring a member's pod, else removing a dead member, else what the disruption guard allows
- * of a scaling step and of its own actions. The first two only improve fault tolerance, so they need no budget.
+ * Chooses at most one action: restoring a member's pod, else removing or evacuating a dead member, else what the disruption
+ * guard allows of a scaling step and of its own actions. The first two only improve fault tolerance, so they need no budget.
  */
 export function plan(cluster: ClusterAssessment, holder: string): Plan {
   const { next, context } = cluster;
   const scaling = planScaling(cluster, holder);
   if (scaling?.isUrgent) return { action: scaling.action, scaling, guard: planGuard(cluster, undefined) };
   if (next) return { action: planRemoval(next, context, holder), scaling, guard: planGuard(cluster, undefined) };
+  const evacuation = planDeadEvacuation(context);
+  if (evacuation) return { action: evacuation, scaling, guard: planGuard(cluster, undefined) };
   const guard = planGuard(cluster, scaling?.action);
   const { action, stepWaits } = guard;
   if (!scaling?.action || stepWaits === undefined) return { action, scaling, guard };

@@ -34,6 +34,10 @@ export interface Memory {
   readonly scalingWait?: { readonly desired: number; readonly since: number } | undefined;
   /** The last request to transfer leadership. */
   readonly leadershipTransfer?: { readonly from: string; readonly at: number } | undefined;
+  /** The leaving members that may still hold replicas, by ID. */
+  readonly evacuations?: ReadonlyMap<string, Evacuation> | undefined;
+  /** The last request to evacuate a member, and why it failed. */
+  readonly lastEvacuation?: { readonly member: string; readonly at: number; readonly failure?: string } | undefined;
   /** A write of the PodDisruptionBudget has not ended yet. */
   readonly isWritingBudget?: boolean | undefined;
   /** The last write of the PodDisruptionBudget failed. */
@@ -45,6 +49,17 @@ export interface Memory {
   readonly unsettled: Unsettled | undefined;
   /** The next removal, as the last decision predicted it. It only schedules a confirmation, and no check reads it. */
   readonly predictedRemoval: PredictedRemoval | undefined;
+}
+
+export interface Evacuation {
+  /** When its absence timer started. Undefined while its pod runs. */
+  readonly absentSince: number | undefined;
+  readonly startedAt: number;
+  /** The last progress: the end of the removal delay, the first request, or a group that left the member. */
+  readonly since: number;
+  /** The lowest number of groups that it has been in. */
+  readonly fewest: number;
+  readonly wasRequested: boolean;
 }
 
 interface RefusedRequest {

@@ -65,17 +65,35 @@ function mayHoldRequest(request: PendingRemoval, { facts, raft }: Inputs): boole
   return reading === undefined || reading.result.kind === 'failed';
 }
 
-function receiverOf({ receiverUid }: PendingRemoval, { pods }: Context['facts']): string | undefined {
+function receiverOf(
+  { receiverUid }: { readonly receiverUid?: string | undefined },
+  { pods }: Context['facts'],
+): string | undefined {
   return [...pods].find(([, pod]) => pod !== 'absent' && pod.uid === receiverUid)?.[0];
 }
 
 /** The message for a member that a late request may still remove. */
-export function describePending(request: PendingRemoval, { facts, settings, traits }: Inputs): string {
+export function describePending(request: PendingRemoval, context: Inputs): string {
+  const { facts, settings, traits } = context;
   const pod = receiverOf(request, facts);
   const timeout = `${maxRequestLifetime(settings, traits) / 1000}s (spec.admin.removeTimeout)`;
   const until =
     pod === undefined
       ? `The pod that received it is gone. Waiting ${timeout} to verify the result.`
       : `Waiting until pod ${pod}, which received it, has been responding or deleted for ${timeout}.`;
-  return `The removal request of ${request.startedAt} got no response and may still take effect. ${until}`;
+  return `The removal request of ${request.startedAt} got no response and may still take effect. ${until}${lateRemovalAdvice(request, context)}`;
+}
+
+/** No request can be recalled, so only the user can keep a returning member from losing its replicas. Starts with a space. */
+export function lateRemovalAdvice(
+  request: { readonly receiverUid?: string | undefined },
+  { facts, settings, traits: { data } }: Inputs,
+): string {
+  if (data.kind !== 'replicas') return '';
+  const pod = receiverOf(request, facts);
+  const remedy =
+    pod === undefined
+      ? 'Do not scale up until then.'
+      : `Before you scale up, run \`kubectl delete pod ${pod} -n ${settings.namespace}\` and wait until this message clears.`;
+  return ` A member that returns would lose its ${data.noun}s. ${remedy}`;
 }

@@ -39,7 +39,7 @@ export function provisionalStatus(
     if (!set) return row;
     const minSafe = margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : set.replicas;
     if (minSafe <= row.minSafeReplicas) return row;
-    const { start: _start, ...rest } = row;
+    const { start: _start, minSafeCause: _cause, ...rest } = row;
     return { ...rest, ...sizeOf(set), minSafeReplicas: minSafe };
   });
   if (raised.every((row, index) => row === rows[index]))

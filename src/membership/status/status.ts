@@ -7,7 +7,7 @@ import { memberAdvice } from '../assess/member-advice.ts';
 import { describeVerdict } from '../assess/member-assessment.ts';
 import { liveMembers, whyNotLive } from '../assess/member-liveness.ts';
 import { disksAfter } from '../assess/storage.ts';
-import { departureId } from '../checks/data-checks.ts';
+import { departureId } from '../checks/departure.ts';
 import { knownMembers, matchesEntry, nameOf, podOfMember } from '../model/identity.ts';
 import type { Facts } from '../model/observation.ts';
 import type { FinishedRemoval } from '../model/records.ts';

@@ -6,7 +6,7 @@ import { isDeletedByLastStep } from '../../state/planned-removal.ts';
 import { volumeOf } from '../../views/volumes.ts';
 import { nextPodOf, waiting } from '../step/context.ts';
 import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
-import { nothingInFlight, permissionChecks } from '../step/checks.ts';
+import { noLateRemoval, nothingInFlight, permissionChecks } from '../step/checks.ts';
 import { oldPvcs } from './scale-up.ts';
 import { stepTo } from '../step/record.ts';
 
@@ -23,6 +23,7 @@ export const restorableChecks = [
 export const restorePodChecks = [
   ...permissionChecks,
   ['nothingInFlight', nothingInFlight],
+  ['noLateRemoval', noLateRemoval],
 ] as const satisfies StepChecks;
 
 /** Scales up to bring back the pod of a member that is still listed. Undefined if there is no such member. */

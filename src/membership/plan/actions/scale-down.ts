@@ -1,11 +1,13 @@
 import { labelOf } from '../../../api/text.ts';
 import { firstFailure } from '../../checks/check.ts';
 import type { Refusal } from '../../checks/check.ts';
+import { replicaRisk } from '../../checks/replica-risk.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
 import { blocked, lastMember, lastPodOf, waiting } from '../step/context.ts';
 import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
 import { allLive, stepDownChecks } from '../step/checks.ts';
 import { stepTo } from '../step/record.ts';
+import { planStepEvacuation } from './evacuate.ts';
 
 export interface PodStep extends Step {
   /** Why the pod's member, if it has one, cannot be removed first. */
@@ -20,9 +22,22 @@ export const scaleDownChecks = [
   ['minSafePublished', minSafePublished],
 ] as const satisfies StepChecks<PodStep>;
 
-/** Deletes the last pod. If it still has a member, that is removed afterwards like any dead member. */
+/** The checks that cannot pass before the member is evacuated. */
+const afterEvacuation = new Set(['dataKept', 'minSafeReplicas', 'minSafePublished']);
+
+/** Replicas move only for a step that could follow, and only while every pod can take part. */
+export const stepEvacuationChecks: StepChecks<PodStep> = [
+  ...scaleDownChecks.filter(([name]) => !afterEvacuation.has(name)),
+  ['allLive', allLive],
+];
+
+/** Deletes the last pod, once it holds no replicas. If it still has a member, that is removed afterwards like any dead member. */
 export function planScaleDown(step: PodStep, scaling: ScalingContext): Outcome {
   const { to } = step;
+  const member = scaling.context.traits.data.kind === 'replicas' ? lastMember(scaling) : undefined;
+  const risk = member && replicaRisk(member.target, scaling.context);
+  if (member && risk !== undefined)
+    return firstFailure(stepEvacuationChecks, step, scaling) ?? planStepEvacuation({ to, member }, risk, scaling);
   return (
     firstFailure(scaleDownChecks, step, scaling) ?? {
       action: stepTo(to, scaling),
@@ -54,9 +69,12 @@ function notJoining(step: Step, scaling: ScalingContext): Refusal | undefined {
 }
 
 /** The limit that the guard enforces for others applies to the operator too. */
-function minSafeReplicas({ to }: Step, { set, setRows }: ScalingContext): Refusal | undefined {
-  const isKept = setRows.some(({ row }) => row.name === set.name && to >= row.minSafeReplicas);
-  return isKept ? undefined : waiting(`Too few voters are live to delete pod ${lastPodOf(set)} safely.`);
+function minSafeReplicas({ to }: Step, { set, setRows, context }: ScalingContext): Refusal | undefined {
+  const row = setRows.find((each) => each.row.name === set.name)?.row;
+  if (row && to >= row.minSafeReplicas) return undefined;
+  // The member took on a group after the placement was read.
+  if (row?.minSafeCause !== undefined) return waiting(row.minSafeCause, context.now.monotonic + guardLag);
+  return waiting(`Too few voters are live to delete pod ${lastPodOf(set)} safely.`);
 }
 
 /** How long the guard takes to see a new status. Milliseconds. */
@@ -64,8 +82,9 @@ const guardLag = 100;
 
 /** The guard checks the operator's request by the stored status, so the lower limit must be stored first. */
 function minSafePublished({ to }: Step, { set, context }: ScalingContext): Refusal | undefined {
-  const { facts, settings, now } = context;
+  const { facts, settings, traits, now } = context;
+  const hasJustDropped = leavingPod(facts, settings) !== undefined || traits.data.kind === 'replicas';
   const stored = facts.cluster.status.statefulSets?.find(({ name }) => name === set.name);
-  if (leavingPod(facts, settings) === undefined || !stored || stored.minSafeReplicas <= to) return undefined;
+  if (!hasJustDropped || !stored || stored.minSafeReplicas <= to) return undefined;
   return waiting('The lower minSafeReplicas must reach the scale-down guard first.', now.monotonic + guardLag);
 }

@@ -6,12 +6,20 @@ import type { OldPvcs } from '../../model/action.ts';
 import { pvcsOf } from '../../views/volumes.ts';
 import { blocked, nextPodOf } from '../step/context.ts';
 import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
-import { allLive, leaderVerified, permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
+import {
+  allLive,
+  leaderVerified,
+  noLateRemoval,
+  permissionChecks,
+  quorumAfterJoin,
+  stabilityChecks,
+} from '../step/checks.ts';
 import { stepTo } from '../step/record.ts';
 
 export const scaleUpChecks = [
   ...permissionChecks,
   ['leaderVerified', leaderVerified],
+  ['noLateRemoval', noLateRemoval],
   ...stabilityChecks,
   ['allLive', allLive],
   ['quorumAfterJoin', quorumAfterJoin],

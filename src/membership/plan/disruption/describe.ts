@@ -1,4 +1,4 @@
-import { counted, labelOf } from '../../../api/text.ts';
+import { counted, labelOf, someOf } from '../../../api/text.ts';
 import { budgetNameOf, evictCommand } from '../../../api/disruption-guard.ts';
 import { limits } from '../../../api/limits.ts';
 import type { Assessment } from '../../assess/assessment.ts';
@@ -12,6 +12,7 @@ import { evictionsAllowed, isVoter, runningPod, votingSets } from './guard-conte
 import type { GuardContext } from './guard-context.ts';
 import { liftAdvice, plainLiftAdvice } from './guard-state.ts';
 import type { Enabled } from './guard-state.ts';
+import { describeLagging, unverifiedPods } from './replica-groups.ts';
 import type { RolloutStep } from './rollout-checks.ts';
 import { heldSets, nextByHand } from './rollout.ts';
 import type { RolloutPlan } from './rollout.ts';
@@ -80,7 +81,7 @@ function counts({ pods, minAvailable }: Budget, { desired, context: { raft } }: 
 /** Each cause with a remedy that keeps quorum. */
 function whyBlocked(rollout: RolloutPlan | undefined, guarded: GuardContext): readonly Sentence[] {
   const { desired, guard, assessments, context } = guarded;
-  const { facts, settings, raft } = context;
+  const { facts, settings, raft, traits } = context;
   if (!desired) return whyClosed(rollout, guarded);
   const isAvailable = ({ target: { pod } }: Assessment) =>
     desired.pods.has(String(pod)) && runningPod(String(pod), facts)?.ready === true;
@@ -93,7 +94,8 @@ function whyBlocked(rollout: RolloutPlan | undefined, guarded: GuardContext): re
   return [
     listed('Not live or not Ready, and to be restored first', missingWhere(true)),
     listed(`Scaled away, but counted toward quorum until removed${remedy}`, missingWhere(false)),
-    ...(futureQuorum(guarded) > raft.quorum ? describeJoining(guarded) : []),
+    describeLagging(guarded),
+    ...(futureQuorum(guarded) > raft.quorum || traits.data.kind === 'replicas' ? describeJoining(guarded) : []),
     guard.spareVoters > 0 && `spec.disruptionGuard.spareVoters is ${guard.spareVoters}: lower it, or add voters.`,
     raft.voters.length < 3 && 'A cluster needs three voters to spare one: scale it up.',
   ];
@@ -101,6 +103,9 @@ function whyBlocked(rollout: RolloutPlan | undefined, guarded: GuardContext): re
 
 function whyClosed(rollout: RolloutPlan | undefined, guarded: GuardContext): readonly Sentence[] {
   const strayed = guarded.context.state.committed ? strayedPods(guarded) : [];
+  const unverified = guarded.context.state.committed ? unverifiedPods(guarded) : [];
+  if (strayed.length === 0 && unverified.length > 0)
+    return [listed('Several voters are impaired. Restore these first, which are running but not live', unverified)];
   return [
     strayed.length > 0
       ? listed('The leader may belong to a stray cluster. Check these protected pods, which it does not list', strayed)
@@ -130,10 +135,8 @@ function describeJoining(guarded: GuardContext): readonly Sentence[] {
   ];
 }
 
-/** Short enough to leave room in the message for the commands. */
 function listed(what: string, names: readonly string[]): string | undefined {
-  const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
-  return names.length > 0 ? `${what}: ${names.slice(0, 3).join(', ')}${more}.` : undefined;
+  return names.length > 0 ? `${what}: ${someOf(names)}.` : undefined;
 }
 
 /** What a rolling update waits for, in sentences. */

@@ -12,6 +12,7 @@ import { isVoter, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { isScaledAway, podsOfMembers, protectedPods, voterPods } from './protected-pods.ts';
 import { isStopped } from './release-checks.ts';
+import { impairedVoters, unverifiedPods } from './replica-groups.ts';
 
 type Undecided = Omit<GuardContext, 'desired' | 'held'>;
 
@@ -24,6 +25,7 @@ export function desiredBudget(guarded: Undecided): Budget | undefined {
   const { guard, own, labels, isActive, assessments, context } = guarded;
   const { facts, state, raft } = context;
   if (!state.committed || state.disagreement || strayedPods(guarded).length > 0) return undefined;
+  if (unverifiedPods(guarded).length > 0) return undefined;
   const pods = new Map(
     assessments.flatMap(({ target: { id, pod: name, podOrdinal } }) => {
       const pod = raft.stayingVoters.has(id) && isDesired(podOrdinal, facts) && runningPod(String(name), facts);
@@ -32,7 +34,17 @@ export function desiredBudget(guarded: Undecided): Budget | undefined {
   );
   const selected = [...pods.keys()].filter((name) => !isActive || own?.pods.has(name));
   if (selected.length < raft.quorum) return undefined;
-  return { pods, minAvailable: futureQuorum(guarded) + guard.spareVoters, labels };
+  return {
+    pods,
+    minAvailable: Math.max(futureQuorum(guarded) + guard.spareVoters, neededByGroups(pods.size, guarded)),
+    labels,
+  };
+}
+
+/** How many of the selected pods the replica groups need. A joining pod may take on replicas before it is selected. */
+function neededByGroups(selected: number, cluster: ClusterAssessment): number {
+  if (cluster.context.traits.data.kind !== 'replicas') return 0;
+  return impairedVoters(cluster).length + joiningPods(cluster).length === 0 ? selected - 1 : selected;
 }
 
 /**

@@ -6,9 +6,10 @@ import type { OwnBudget } from '../../model/budget.ts';
 import { desiredPodsOf } from '../../model/observation.ts';
 import type { Moment, PodFacts, SetFacts } from '../../model/observation.ts';
 import type { Memory } from '../../state/memory.ts';
-import { desiredBudget, joiningPods } from './desired-budget.ts';
+import { desiredBudget, futureQuorum, joiningPods } from './desired-budget.ts';
 import { isVoter, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
+import { describeLagging, unverifiedPods } from './replica-groups.ts';
 import { notLiveWait, notReadyWait } from './rollout-checks.ts';
 import type { RolloutStep } from './rollout-checks.ts';
 import { leaderLast, outdatedPods, planEviction, planRelease, releasesAmong } from './rollout.ts';
@@ -158,9 +159,10 @@ function refusalOf(
     return `RaftCluster ${operator.name} is suspended, so its budget is not updated. Run \`${resume}\`.`;
   }
   const pods = votingSets(guarded).flatMap(desiredPodsOf).length;
-  if (!desired || pods > desired.minAvailable || steps.length === suspects.length) return undefined;
+  const needed = futureQuorum(guarded) + guarded.guard.spareVoters;
+  if (!desired || pods > needed || steps.length === suspects.length) return undefined;
   return (
-    `The store cannot spare a voter: ${desired.minAvailable} must stay available, and it has pods for ${pods}. ` +
+    `The store cannot spare a voter: ${needed} must stay available, and it has pods for ${pods}. ` +
     'Add voters, remove dead ones, or name every StatefulSet of the store.'
   );
 }
@@ -178,10 +180,11 @@ function previousPod(steps: readonly RolloutStep[], guarded: GuardContext, { sco
     !steps.some((step) => step.pod.name === name || (!runningPod(name, context.facts) && mayBlock(step, name)));
   const notVoter = (name: string) =>
     joiningPods(guarded).includes(name) ? { message: `Pod ${name} is not a voter yet.` } : undefined;
-  return scope
-    .filter(isAwaited)
+  const awaited = scope.filter(isAwaited);
+  const wait = awaited
     .map((name) => notReadyWait(name, guarded) ?? notLiveWait(name, guarded) ?? notVoter(name))
-    .find((wait) => wait !== undefined)?.message;
+    .find((each) => each !== undefined);
+  return wait?.message ?? describeLagging(guarded, awaited);
 }
 
 /** Something else is changing the store, or a pod that may be a live voter could not be queried. */
@@ -201,7 +204,10 @@ function nextIn(plan: RolloutPlan, guarded: GuardContext, { operator }: Restart)
   if (action) return action;
   if (isReleased !== true && message !== undefined) return waiting(message, !desired && unverified(guarded));
   if (!operator?.budget || (isReleased !== true && isSameBudget(operator.budget, desired)))
-    return waiting('No voter can be spared: too few are live and Ready, or the budget does not count them yet.');
+    return waiting(
+      describeLagging(guarded) ??
+        'No voter can be spared: too few are live and Ready, or the budget does not count them yet.',
+    );
   const target = `${operator.name} -n ${context.settings.namespace}`;
   return waiting(
     isReleased === true
@@ -211,7 +217,10 @@ function nextIn(plan: RolloutPlan, guarded: GuardContext, { operator }: Restart)
   );
 }
 
-function unverified({ context: { state } }: GuardContext): string {
+function unverified(guarded: GuardContext): string {
+  const { state } = guarded.context;
+  const [pod] = state.committed ? unverifiedPods(guarded) : [];
+  if (pod !== undefined) return `Pod ${pod} is running but not live, and another voter is impaired too.`;
   const cause = (state.problem ?? state.disagreement)?.message ?? 'The leader does not list most pods as members.';
   return `No quorum is verified. ${cause}`;
 }

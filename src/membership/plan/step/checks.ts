@@ -7,11 +7,14 @@ import { dataBlocksScaleDown } from '../../checks/data-checks.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { conflictIn } from '../../checks/identity-checks.ts';
 import { hourlyLimit, waitForInFlight } from '../../checks/pace-checks.ts';
+import { leaderAccepts } from '../../checks/store-checks.ts';
 import { desiredPodsOf } from '../../model/observation.ts';
 import type { SetFacts } from '../../model/observation.ts';
+import { describePending } from '../../state/pending-removals.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
 import type { Target } from '../../state/target.ts';
 import { quorumOf } from '../../views/quorum.ts';
+import { notReadYet } from '../../views/replicas.ts';
 import { blocked, fromRemoval, lastMember, lastPodOf, nextPodOf, podsNotLive, waiting } from './context.ts';
 import type { ScalingContext, Step, StepChecks } from './context.ts';
 
@@ -143,6 +146,7 @@ export const stepDownChecks = [
   ['minVotersMet', minVotersMet],
   ['unprotected', unprotected],
   ['minVotersKept', minVotersKept],
+  ['removable', removable],
   ['dataKept', dataKept],
   ['leaderCanStop', leaderCanStop],
   ['hourlyLimit', withinHourlyLimit],
@@ -169,6 +173,27 @@ function minVotersKept(_: Step, scaling: ScalingContext): Refusal | undefined {
   if (member?.suffrage !== 'Voter' || left >= settings.minVoters) return undefined;
   const label = labelOf(member.target);
   return blocked(`Removing ${label} would leave ${left} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
+}
+
+/**
+ * A store with replica groups must be able to remove the member afterwards. That takes a supported version, the permission,
+ * and a list of all groups, without which those of a stopped member are unknown.
+ */
+function removable(_: Step, scaling: ScalingContext): Refusal | undefined {
+  const { context } = scaling;
+  const member = lastMember(scaling);
+  if (!member || context.traits.data.kind !== 'replicas') return undefined;
+  const { replicaPlacement: placement = notReadYet } = context.facts;
+  const list = placement.kind === 'known' ? placement.hidden : placement;
+  const refusal = fromRemoval(leaderAccepts(member.target, context));
+  if (refusal || list.kind === 'known') return refusal;
+  return blocked(`No pod is stopped until every ${context.traits.data.noun} can be listed: ${list.cause}.`);
+}
+
+/** A late request would drop the replicas that the member takes on after its return. */
+export function noLateRemoval(_: Step, { context }: ScalingContext): Refusal | undefined {
+  const request = context.traits.data.kind === 'replicas' ? context.pendingRemovals.at(-1) : undefined;
+  return request && waiting(describePending(request, context));
 }
 
 /** A step down whose removal would be blocked must not start. */

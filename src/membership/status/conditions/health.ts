@@ -11,6 +11,7 @@ import type { Finding } from '../../model/records.ts';
 import type { Context } from '../../state/context.ts';
 import { isBeingRemoved } from '../../state/removal-progress.ts';
 import type { Findings } from './findings.ts';
+import { rejoining } from './progress.ts';
 
 interface Parts {
   readonly health: Finding;
@@ -85,7 +86,7 @@ function adviceOn(reason: Reason, { facts, settings, raft }: Context): string {
 }
 
 /** The causes for which a desired pod is still joining, or cannot join without help. */
-const strayReasons: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldData', 'CrashLooping']);
+const strayReasons: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldData', 'CrashLooping', 'Removed']);
 
 /** True if no member is dead, and every desired pod that reports being clustered is a member. */
 export function membersSync({ context, assessments, absentees }: Findings): Finding {
@@ -103,12 +104,10 @@ export function membersSync({ context, assessments, absentees }: Findings): Find
   const causes = [...Map.groupBy(strays, ({ message }) => message)].map(
     ([message, alike]) => `${alike.map(({ pod }) => pod).join(', ')}: ${message}`,
   );
-  return causes.length > 0
-    ? {
-        status: 'False',
-        reason: 'MemberMissing',
-        message: causes.join(' '),
-      }
+  if (causes.length > 0) return { status: 'False', reason: 'MemberMissing', message: causes.join(' ') };
+  const wait = rejoining(absentees);
+  return wait
+    ? { ...wait, status: 'False' }
     : { status: 'True', reason: 'InSync', message: 'There are no dead members, and every clustered pod is a member.' };
 }
 
@@ -141,6 +140,9 @@ export function scaleDownSafety({ context: { state, raft }, setRows }: Findings)
           reason: 'ScaleDownPossible',
           message: 'Every StatefulSet can be scaled down by one pod safely.',
         };
-  const warnings = setRows.flatMap(({ row }) => row.scaleDownWarning ?? []);
+  const warnings = [
+    ...tight.flatMap(({ row }) => row.minSafeCause ?? []),
+    ...setRows.flatMap(({ row }) => row.scaleDownWarning ?? []),
+  ];
   return { ...finding, message: [finding.message, ...warnings].join(' ') };
 }

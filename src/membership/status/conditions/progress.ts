@@ -4,6 +4,8 @@ import type { StalledReason } from '../../../api/stalled-reasons.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { cannotRemoveMessages } from '../../checks/store-checks.ts';
 import { ordinalIn } from '../../views/responses.ts';
+import { unsupportedIn } from '../../views/replicas.ts';
+import { describePending } from '../../state/pending-removals.ts';
 import type { Findings } from './findings.ts';
 import { isDesired } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
@@ -41,6 +43,8 @@ export function stall(context: Context): Finding | undefined {
   if (conflict !== undefined) return stalled('TargetConflict', conflict);
   const alarm = context.state.leader?.view.alarm;
   if (alarm !== undefined) return stalled('StoreAlarm', alarm);
+  const unsupported = unsupportedIn(context.raft);
+  if (unsupported !== undefined) return stalled('StoreUnsupported', unsupported);
   if (facts.mayRemove === 'unsupported') {
     return stalled('StoreUnsupported', cannotRemoveMessages.unsupported(traits));
   }
@@ -79,7 +83,7 @@ export function disksUnseen({ facts: { disks } }: Context): Finding | undefined 
 
 /** A dead member stays until a user brings its pod back or accepts the loss of its data. */
 export function dataAtRisk({ assessments }: Findings): Finding | undefined {
-  const blocked = assessments.find(({ refusal }) => refusal.reason === 'DataAtRisk');
+  const blocked = assessments.find(({ refusal }) => refusal.reason === 'DataAtRisk' && refusal.verdict === 'Blocked');
   return blocked && stalled('DataAtRisk', blocked.refusal.message);
 }
 
@@ -88,7 +92,8 @@ function stalled(reason: StalledReason, message: string): Finding {
 }
 
 /** Work in progress that completes without a user. */
-export function reconciliation({ context: { removalProgress, facts }, assessments }: Findings): Finding | undefined {
+export function reconciliation({ context, assessments, absentees }: Findings): Finding | undefined {
+  const { removalProgress, facts } = context;
   const having = (verdict: Verdict) => assessments.filter(({ refusal }) => refusal.verdict === verdict);
   const [first, ...others] = [...having('Removing'), ...having('Waiting')];
   if (first) {
@@ -96,9 +101,21 @@ export function reconciliation({ context: { removalProgress, facts }, assessment
     const message = `${labelOf(first.target)}: ${describeVerdict(first)}${more}`;
     return { status: 'True', reason: first.refusal.reason, message };
   }
-  if (removalProgress.kind !== 'inFlight') return undefined;
+  if (removalProgress.kind !== 'inFlight') return lateRemoval(context) ?? rejoining(absentees);
   const member = labelIn(knownMembers(facts, []), removalProgress.record.member);
   return { status: 'True', reason: 'RemovingVoter', message: describeInFlight(removalProgress, member) };
+}
+
+/** A request for a member that is no longer listed can still hit it after a scale-up, and drop its replicas. */
+function lateRemoval(context: Context): Finding | undefined {
+  const request = context.traits.data.kind === 'replicas' ? context.pendingRemovals.at(-1) : undefined;
+  return request && { status: 'True', reason: 'RemovalUnconfirmed', message: describePending(request, context) };
+}
+
+/** A pod that only waits until the store accepts its removed member again. */
+export function rejoining(absentees: Findings['absentees']): Finding | undefined {
+  const waiting = absentees.find(({ why }) => why === 'RejoinDelay');
+  return waiting && { status: 'True', reason: 'Settling', message: `${waiting.pod}: ${waiting.message}` };
 }
 
 function describeInFlight(removalProgress: InFlight, member: string): string {

@@ -1,0 +1,33 @@
+import type { Context } from '../state/context.ts';
+import type { Target } from '../state/target.ts';
+
+type DepartureInputs = Pick<Context, 'facts' | 'memory' | 'traits'>;
+
+/**
+ * Identifies one absence of a member's pod, so that accepting its data loss cannot apply to a later one. The ID has the form
+ * `<pod>:<nonce><checksum>`. Undefined while the pod is not gone, and for stores whose removal cannot destroy data.
+ *
+ * The status keeps the nonce across operator restarts, and drops it when the pod is seen again. The checksum covers a return
+ * that no operator saw: the pod only comes back through a change of its StatefulSet, which raises the generation.
+ */
+export function departureId(target: Target, { facts, memory, traits }: DepartureInputs): string | undefined {
+  const timer = memory.absenceTimers.get(target.absenceKey);
+  if (!['shards', 'replicas'].includes(traits.data.kind) || !timer) return undefined;
+  const set = target.podOrdinal && facts.sets.get(target.podOrdinal.set);
+  // Without a StatefulSet, nothing but this process's own timer shows that the pod stayed away.
+  const witness = typeof set === 'object' ? `${set.uid}/${set.generation}` : timer.since;
+  const scope = JSON.stringify([facts.cluster.uid, target.id, witness]);
+  const idWith = (nonce: string) => `${target.pod ?? 'member'}:${nonce}${shortHash(scope + nonce)}`;
+  const published = facts.cluster.status.members?.find(({ id }) => id === target.id)?.departure;
+  const isCurrent = published !== undefined && published === idWith(published.slice(-2 * digits, -digits));
+  return isCurrent ? published : idWith(shortHash(String(timer.since)));
+}
+
+const digits = 8;
+
+/** FNV-1a. The ID guards against stale entries, not against a user who may edit the spec anyway. */
+function shortHash(text: string): string {
+  const bytes = new TextEncoder().encode(text);
+  const hash = bytes.reduce((sum, byte) => Math.imul(sum ^ byte, 0x1000193) >>> 0, 0x811c9dc5);
+  return hash.toString(16).padStart(digits, '0');
+}

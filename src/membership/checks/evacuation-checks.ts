@@ -1,0 +1,125 @@
+import { counted, labelOf, someOf } from '../../api/text.ts';
+import type { ReplicaGroup } from '../model/evidence.ts';
+import { isDesired } from '../model/observation.ts';
+import type { Context } from '../state/context.ts';
+import { memberTarget } from '../state/target.ts';
+import type { Target } from '../state/target.ts';
+import { holdingsOf, notReadYet } from '../views/replicas.ts';
+import { refuse } from './check.ts';
+import type { CheckTable, Refusal } from './check.ts';
+
+export type ReplicaInputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits'>;
+
+/**
+ * When a member's replicas may be moved, whether it is dead or its pod stops next. The store silently drops a replica for
+ * which it finds no other member, so every group must have somewhere to go.
+ */
+export const evacuationChecks = [
+  ['versionEvacuates', versionEvacuates],
+  ['noneHidden', noneHidden],
+  ['notPinned', notPinned],
+  ['enoughMembers', enoughMembers],
+  ['receiverAvailable', receiverAvailable],
+] as const satisfies CheckTable<Target, ReplicaInputs>;
+
+/** The store's word for a replica group. */
+export function nounOf({ traits: { data } }: Pick<Context, 'traits'>): string {
+  return data.kind === 'replicas' ? data.noun : 'group';
+}
+
+/** The groups that an evacuation would start to move. The others are moving already. */
+export function groupsToMove({ id }: Target, { facts }: Pick<Context, 'facts'>): readonly ReplicaGroup[] {
+  const holdings = holdingsOf(id, facts);
+  return holdings.kind === 'known' ? holdings.groups.filter(({ assigned }) => assigned.includes(id)) : [];
+}
+
+export function versionEvacuates(_: Target, context: ReplicaInputs): Refusal | undefined {
+  const { raft, settings } = context;
+  const old = raft.views.find(({ view }) => view.replicas?.canEvacuate !== true);
+  if (!old) return undefined;
+  const { name, versions } = settings.store;
+  return blocked(
+    `${name} ${old.view.version} cannot evacuate a member, so only one without ${nounOf(context)}s is removed. ` +
+      `Upgrade to ${versions.newest}, or move them yourself.`,
+  );
+}
+
+/** A group that only stopped members hold can move only once they are back. Unknown placement may hide any. */
+function noneHidden(target: Target, context: ReplicaInputs): Refusal | undefined {
+  const { replicaPlacement: placement = notReadYet } = context.facts;
+  if (placement.kind === 'unknown') return blocked('Nothing is moved while the placement is unknown.');
+  const { hidden } = placement;
+  if (hidden.kind === 'known' && hidden.names.length === 0) return undefined;
+  const silent = silentMember([target, ...stayingMembers(target, context)], context);
+  if (silent) return silent;
+  const noun = nounOf(context);
+  if (hidden.kind === 'known') return blocked(`A ${noun} cannot move while all its members are stopped.`);
+  // Otherwise the description of the risk has the cause.
+  const cause = placement.reporters.includes(target.id) ? `: ${hidden.cause}` : '';
+  return blocked(`Nothing is moved until every ${noun} can be listed${cause}.`);
+}
+
+function notPinned(target: Target, context: ReplicaInputs): Refusal | undefined {
+  const pinned = groupsToMove(target, context).filter(({ pinnedBy }) => pinnedBy !== undefined);
+  const [first] = pinned;
+  if (!first) return undefined;
+  return blocked(
+    `The placement of ${namesOf(pinned)} is restricted by ${first.pinnedBy}, so a move could drop a replica. ` +
+      'Remove the restriction, or move the replicas yourself.',
+  );
+}
+
+function enoughMembers(target: Target, context: ReplicaInputs): Refusal | undefined {
+  const staying = stayingMembers(target, context).length;
+  const large = groupsToMove(target, context).filter(({ replicas }) => replicas > staying);
+  if (large.length === 0) return undefined;
+  return blocked(
+    `Only ${counted(staying, 'member')} would remain, which is too few for the replicas of ${namesOf(large)}. ` +
+      `Lower their replicas to ${staying} or fewer, and the operator continues.`,
+  );
+}
+
+/** A group that has more members than replicas is shrinking, and needs no replacement. */
+function receiverAvailable(target: Target, context: ReplicaInputs): Refusal | undefined {
+  const staying = stayingMembers(target, context);
+  const live = new Set(staying.map(({ id }) => id)).intersection(context.raft.stayingVoters);
+  const stranded = groupsToMove(target, context).filter(
+    ({ assigned, replicas, receivers }) =>
+      assigned.length <= replicas && !receivers.some((id) => live.has(id) && !assigned.includes(id)),
+  );
+  if (stranded.length === 0) return undefined;
+  return (
+    silentMember(staying, context) ??
+    blocked(
+      `No remaining member can take a replica of ${namesOf(stranded)}. ` +
+        'Give one more storage, or allow it to take new replicas.',
+    )
+  );
+}
+
+function stayingMembers(target: Target, { facts, settings, raft }: ReplicaInputs): readonly Target[] {
+  return raft.configuration
+    .map((member) => memberTarget(member, facts, settings))
+    .filter(({ id, podOrdinal }) => id !== target.id && isDesired(podOrdinal, facts));
+}
+
+/** A member that is expected back may resolve the refusal by itself. */
+function silentMember(members: readonly Target[], context: ReplicaInputs): Refusal | undefined {
+  const { facts, raft } = context;
+  const { replicaPlacement: placement } = facts;
+  const hasReported = (id: string) => placement?.kind === 'known' && placement.reporters.includes(id);
+  const silent = members.find(
+    ({ id, podOrdinal }) => isDesired(podOrdinal, facts) && !(hasReported(id) && raft.stayingVoters.has(id)),
+  );
+  if (!silent) return undefined;
+  const message = `Waiting for ${labelOf(silent)} to be live and list its ${nounOf(context)}s.`;
+  return refuse('Waiting', 'DataAtRisk', message);
+}
+
+function namesOf(groups: readonly ReplicaGroup[]): string {
+  return someOf(groups.map(({ name }) => name));
+}
+
+function blocked(message: string): Refusal {
+  return refuse('Blocked', 'DataAtRisk', message);
+}

@@ -1,0 +1,71 @@
+import { labelOf } from '../../../api/text.ts';
+import { firstFailure } from '../../checks/check.ts';
+import type { CheckTable, Refusal } from '../../checks/check.ts';
+import { dataSafe } from '../../checks/data-checks.ts';
+import { evacuationChecks, groupsToMove } from '../../checks/evacuation-checks.ts';
+import { removalChecks } from '../../checks/removal-checks.ts';
+import { evacuationState } from '../../checks/replica-risk.ts';
+import type { Evacuate } from '../../model/action.ts';
+import type { Context } from '../../state/context.ts';
+import { evacuationDueAt } from '../../state/evacuations.ts';
+import { byRemovalOrder, memberTargets } from '../../state/target.ts';
+import type { Target } from '../../state/target.ts';
+import { recipient } from '../../views/leadership.ts';
+import { blocked, waiting } from '../step/context.ts';
+import type { MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+
+/** A dead member is evacuated only if nothing but its replicas keeps it from being removed. */
+const deadMemberChecks: CheckTable<Target, Context> = [
+  ...removalChecks.filter(([, check]) => check !== dataSafe),
+  ...evacuationChecks,
+];
+
+/** Evacuates the first dead member that has replicas to move. */
+export function planDeadEvacuation(context: Context): Evacuate | undefined {
+  if (!context.facts.replicaPlacement) return undefined;
+  const target = memberTargets(context)
+    .toSorted(byRemovalOrder(context))
+    .find((each) => groupsToMove(each, context).length > 0 && !firstFailure(deadMemberChecks, each, context));
+  return target && evacuationOf(target, { pod: target.pod }, context);
+}
+
+/** Evacuates the member whose pod stops next. The step has passed its own checks, and `risk` names what the member holds. */
+export function planStepEvacuation(
+  { to, member: { target } }: MemberStep,
+  risk: string,
+  scaling: ScalingContext,
+): Outcome {
+  const { context, set } = scaling;
+  const obstacle = firstFailure(evacuationChecks, target, context);
+  if (obstacle?.verdict === 'Blocked') return blocked(`${risk} ${obstacle.message}`);
+  const state = evacuationState(target, obstacle, context);
+  const message = `${risk} ${state.message}`;
+  const isDue = !obstacle && groupsToMove(target, context).length > 0;
+  const action = isDue && evacuationOf(target, { pod: undefined, preflight: { set: set.name, to } }, context);
+  return action ? { action, message } : asStepRefusal({ ...state, message }, evacuationDueAt(target, context.memory));
+}
+
+function asStepRefusal({ verdict, message }: Refusal, due: number): Refusal {
+  return verdict === 'Blocked' ? blocked(message) : waiting(message, due);
+}
+
+/** Milliseconds between two requests. A group that is created meanwhile may be placed on the member again. */
+const repeatAfter = 5000;
+
+function evacuationOf(
+  target: Target,
+  details: Pick<Evacuate, 'pod' | 'preflight'>,
+  context: Context,
+): Evacuate | undefined {
+  const { state, memory, now } = context;
+  if (!state.leader || now.monotonic < (memory.lastEvacuation?.at ?? -Infinity) + repeatAfter) return undefined;
+  const groups = groupsToMove(target, context).length;
+  return {
+    kind: 'Evacuate',
+    id: target.id,
+    label: labelOf(target),
+    groups,
+    leader: recipient(state.leader),
+    ...details,
+  };
+}

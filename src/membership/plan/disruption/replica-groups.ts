@@ -1,0 +1,52 @@
+import { labelOf, someOf } from '../../../api/text.ts';
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import type { Assessment } from '../../assess/assessment.ts';
+import { nounOf } from '../../checks/evacuation-checks.ts';
+import { isDesired } from '../../model/observation.ts';
+import { laggingVoters } from '../../views/replicas.ts';
+import { isDown, isVoter, runningPod } from './guard-context.ts';
+
+// One budget cannot describe the quorum of each replica group. It allows a single eviction instead, and only while every group
+// is at full strength. For other stores, every function here returns nothing.
+
+/** The voters that are not live, are leaving, or have not caught up in all their groups. */
+export function impairedVoters(cluster: ClusterAssessment): readonly Assessment[] {
+  const { facts, raft, traits } = cluster.context;
+  if (traits.data.kind !== 'replicas') return [];
+  const lagging = laggingVoters(raft);
+  return cluster.assessments
+    .filter(isVoter)
+    .filter(
+      ({ target: { id, podOrdinal } }) =>
+        !raft.stayingVoters.has(id) || !isDesired(podOrdinal, facts) || lagging.includes(id),
+    );
+}
+
+/**
+ * The pods that may be serving their groups although they are not live voters, if another voter is impaired too. The budget
+ * must keep selecting them, or their eviction could be the second loss in a group.
+ */
+export function unverifiedPods(cluster: ClusterAssessment): readonly string[] {
+  const { facts, raft } = cluster.context;
+  const impaired = impairedVoters(cluster);
+  if (impaired.length < 2) return [];
+  return impaired.flatMap(({ target: { id, pod: name, podOrdinal } }) => {
+    const pod = !raft.live.has(id) && isDesired(podOrdinal, facts) && runningPod(String(name), facts);
+    return pod && !isDown(pod, facts) ? pod.name : [];
+  });
+}
+
+/** Names the live voters among `pods` that are still catching up. */
+export function describeLagging(
+  { assessments, context }: ClusterAssessment,
+  pods?: readonly string[],
+): string | undefined {
+  if (context.traits.data.kind !== 'replicas') return undefined;
+  const ids = laggingVoters(context.raft);
+  const lagging = assessments.filter(
+    ({ target: { id, pod } }) => ids.includes(id) && pods?.includes(String(pod)) !== false,
+  );
+  if (lagging.length === 0) return undefined;
+  const names = someOf(lagging.map(({ target }) => labelOf(target)));
+  return `Not yet current in all their ${nounOf(context)}s: ${names}. If this lasts, check their logs.`;
+}

@@ -1,0 +1,54 @@
+import { podName } from '../model/observation.ts';
+import { groupCountOf } from '../views/replicas.ts';
+import type { Context } from './context.ts';
+import type { Evacuation, Memory } from './memory.ts';
+import { memberTarget } from './target.ts';
+import type { Target } from './target.ts';
+
+type Inputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits' | 'now'>;
+
+/** How long an evacuation may go without moving a group before it is reported as blocked. Milliseconds. */
+export const evacuationDeadline = 600_000;
+
+/** Tracks the progress of every leaving member that may hold replicas. Undefined if there is none. */
+export function evacuationsIn(
+  context: Inputs,
+  { absenceTimers, evacuations: before, lastEvacuation }: Memory,
+): Memory['evacuations'] {
+  const { facts, settings, raft, traits, now } = context;
+  if (traits.data.kind !== 'replicas' || !settings.automatic) return undefined;
+  // An outage hides the members, but does not restart their deadlines.
+  if (raft.configuration.length === 0) return before;
+  const entries = raft.configuration.flatMap((member): [string, Evacuation][] => {
+    const target = memberTarget(member, facts, settings);
+    const absentSince = absenceTimers.get(target.absenceKey)?.since;
+    const count = groupCountOf(member.id, facts);
+    if (count === 0 || (absentSince === undefined && !stopsNext(target, context))) return [];
+    const known = before?.get(member.id);
+    const same = known?.absentSince === absentSince ? known : undefined;
+    const wasRequested = same !== undefined && (same.wasRequested || isRequested(member.id, same, lastEvacuation));
+    if (same && count >= same.fewest && wasRequested === same.wasRequested) return [[member.id, same]];
+    const since = Math.max(now.monotonic, (absentSince ?? -Infinity) + settings.delay);
+    const startedAt = same?.startedAt ?? now.monotonic;
+    return [
+      [member.id, { absentSince, startedAt, since, fewest: Math.min(count, same?.fewest ?? count), wasRequested }],
+    ];
+  });
+  return entries.length > 0 ? new Map(entries) : undefined;
+}
+
+function isRequested(id: string, { startedAt }: Evacuation, last: Memory['lastEvacuation']): boolean {
+  return last?.member === id && last.at >= startedAt;
+}
+
+/** Whether the next step towards `spec.replicas` deletes the member's pod. */
+function stopsNext({ pod }: Target, { facts, settings: { size } }: Inputs): boolean {
+  const set = size && facts.sets.get(size.set);
+  if (!size || typeof set !== 'object' || size.replicas >= set.replicas) return false;
+  return pod === podName(set.name, set.start + set.replicas - 1);
+}
+
+/** When the member's evacuation counts as stuck, in monotonic milliseconds. Infinity if none is tracked. */
+export function evacuationDueAt({ id }: Target, { evacuations }: Memory): number {
+  return (evacuations?.get(id)?.since ?? Infinity) + evacuationDeadline;
+}

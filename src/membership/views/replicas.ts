@@ -1,0 +1,46 @@
+import type { HeldReplicas, ReplicaGroup, UnknownPlacement } from '../model/evidence.ts';
+import type { Facts } from '../model/observation.ts';
+import type { RaftState } from './raft-state.ts';
+
+/** The replica groups that a member belongs to, or may belong to. */
+export interface Holdings {
+  readonly kind: 'known';
+  readonly groups: readonly ReplicaGroup[];
+  /** The names of the groups that no reporter holds, if the member is not a reporter itself. */
+  readonly hidden: readonly string[];
+}
+
+export const notReadYet: UnknownPlacement = { kind: 'unknown', cause: 'it has not been read yet' };
+
+/** Only this observation's placement counts as evidence. */
+export function holdingsOf(
+  id: string,
+  { replicaPlacement: placement = notReadYet }: Pick<Facts, 'replicaPlacement'>,
+): Holdings | UnknownPlacement {
+  if (placement.kind === 'unknown') return placement;
+  const groups = placement.groups.filter(({ members }) => members.includes(id));
+  if (placement.reporters.includes(id)) return { kind: 'known', groups, hidden: [] };
+  const { hidden } = placement;
+  return hidden.kind === 'unknown' ? hidden : { kind: 'known', groups, hidden: hidden.names };
+}
+
+/** How many groups a removal of the member could affect. Infinity if that is unknown. */
+export function groupCountOf(id: string, facts: Pick<Facts, 'replicaPlacement'>): number {
+  const holdings = holdingsOf(id, facts);
+  return holdings.kind === 'unknown' ? Infinity : holdings.groups.length + holdings.hidden.length;
+}
+
+/** What the member itself reported in this poll. */
+export function replicasOf(id: string, { views }: Pick<RaftState, 'views'>): HeldReplicas | undefined {
+  return views.find(({ view }) => view.memberId === id)?.view.replicas;
+}
+
+/** The live voters that do not report being current in all their groups. Only for stores with replica groups. */
+export function laggingVoters(raft: RaftState): readonly string[] {
+  return raft.liveVoters.filter((id) => replicasOf(id, raft)?.isCurrent !== true);
+}
+
+/** Why no member may be removed or evacuated, according to any pod that responded. */
+export function unsupportedIn({ views }: Pick<RaftState, 'views'>): string | undefined {
+  return views.map(({ view }) => view.unsupported).find((cause) => cause !== undefined);
+}
