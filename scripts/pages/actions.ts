@@ -9,8 +9,8 @@ import { withTable } from './generated-table.ts';
 /** One situation in which the operator takes an action. */
 interface Use {
   readonly what: string;
-  /** What a store must be capable of, or that it keeps its data in shards. Undefined: every store. */
-  readonly needs?: keyof StoreCapabilities | 'shards';
+  /** What a store must be capable of, or where it keeps its data. Undefined: every store. */
+  readonly needs?: keyof StoreCapabilities | 'shards' | 'replicas';
   /** The spec fields that enable it, each with its value if only one will do. */
   readonly fields: readonly string[];
   /** The chart value that grants its extra permission. */
@@ -36,6 +36,11 @@ const uses: Record<Action['kind'], readonly [Use, ...Use[]]> = {
       fields: ['spec.removal.acceptDataLoss'],
     },
     {
+      what: 'Remove a member although it could not be evacuated',
+      needs: 'replicas',
+      fields: ['spec.removal.acceptDataLoss'],
+    },
+    {
       what: 'Remove the member of a desired pod that lost its volume',
       needs: 'idBoundToVolume',
       fields: ['spec.removal.lostDisks: Remove'],
@@ -43,6 +48,10 @@ const uses: Record<Action['kind'], readonly [Use, ...Use[]]> = {
     },
     { what: 'Remove a live member before its pod is scaled away', needs: 'exitsWhenRemoved', ...scaling },
     { what: 'Remove a learner whose pod never started', ...addingMembers },
+  ],
+  Evacuate: [
+    { what: 'Move the replicas of a dead member to other members', needs: 'replicas', fields: [] },
+    { what: 'Move the replicas of a member before its pod is scaled away', needs: 'replicas', ...scaling },
   ],
   Scale: [
     { what: 'Scale a StatefulSet up or down by one pod', ...scaling },
@@ -83,7 +92,7 @@ export function conceptsPage(page: string, chartValues: string): string {
 function storesThat(capability: Use['needs']): string {
   if (capability === undefined) return 'All';
   const capable = Object.values(stores).filter(({ capabilities, data }) =>
-    capability === 'shards' ? data === 'shards' : capabilities[capability],
+    capability === 'shards' || capability === 'replicas' ? data === capability : capabilities[capability],
   );
   return capable.map(({ name }) => name).join(', ');
 }

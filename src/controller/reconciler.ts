@@ -227,11 +227,12 @@ export class Reconciler {
 
   #reviewCredentials(key: string, { readings, mayRemove, placement, replicaPlacement }: Observation): void {
     const { accesses } = this.#options;
+    const list = replicaPlacement?.kind === 'known' ? replicaPlacement.hidden : replicaPlacement;
+    // Before the readings, which need no credentials there and must not reset the backoff.
+    if (list?.kind === 'unknown' && list.isUnauthorized === true) accesses.markSuspect(key);
     accesses.recordReadings(key, readings);
-    const list = replicaPlacement?.kind === 'known' ? replicaPlacement.hidden : (replicaPlacement ?? placement);
-    // An updated Secret may fix that.
-    const isRejected = list?.kind === 'unknown' && list.isUnauthorized === true;
-    if (mayRemove === 'forbidden' || isRejected) accesses.markSuspect(key);
+    const isKeyRejected = placement?.kind === 'unknown' && placement.isUnauthorized === true;
+    if (mayRemove === 'forbidden' || isKeyRejected) accesses.markSuspect(key);
   }
 
   async #report(cluster: ReportableCluster, decision: Decision, signal: AbortSignal): Promise<ReconcileResult> {

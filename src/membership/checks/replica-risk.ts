@@ -5,7 +5,7 @@ import type { Target } from '../state/target.ts';
 import { holdingsOf } from '../views/replicas.ts';
 import { refuse } from './check.ts';
 import type { Refusal } from './check.ts';
-import { nounOf } from './evacuation-checks.ts';
+import { groupsToMove, nounOf } from './evacuation-checks.ts';
 import type { ReplicaInputs } from './evacuation-checks.ts';
 
 /** Names the replica groups that removing this member puts at risk. Undefined if it is verified to be in none. */
@@ -34,9 +34,13 @@ export function evacuationState(target: Target, wait: Refusal | undefined, conte
   return refuse('Blocked', 'DataAtRisk', `${message} ${stuck}`);
 }
 
-function describeMoves({ id }: Target, { facts, memory: { lastEvacuation } }: Context): string {
-  if (lastEvacuation?.member === id && lastEvacuation.failure !== undefined)
-    return `The request to evacuate it failed: ${lastEvacuation.failure}.`;
+function describeMoves(target: Target, context: Context): string {
+  const { id } = target;
+  const { facts, memory } = context;
+  const failure = memory.lastEvacuation?.member === id ? memory.lastEvacuation.failure : undefined;
+  // A request without a response may have taken effect.
+  if (failure !== undefined && groupsToMove(target, context).length > 0)
+    return `The request to evacuate it failed: ${failure}.`;
   const holdings = holdingsOf(id, facts);
   const moving = holdings.kind === 'known' && holdings.groups.find(({ progress }) => progress !== undefined);
   return `Evacuating them to other members${moving ? ` (${moving.name}: ${moving.progress})` : ''}.`;
