@@ -870,9 +870,9 @@ spec:
                         type: string
                         format: date-time
                       departure:
-                        description:
-                          Weaviate only. Identifies the current absence of the member’s pod, for spec.removal.acceptDataLoss. It
-                          changes when the pod returns, the StatefulSet’s spec changes or the RaftCluster is recreated.
+                        description: NATS and Weaviate only. Identifies the current absence of the member’s pod, for
+                          spec.removal.acceptDataLoss. It changes when the pod returns, the StatefulSet’s spec changes
+                          or the RaftCluster is recreated.
                         type: string
                         maxLength: 270
                       message:
@@ -937,11 +937,16 @@ spec:
                       minSafeReplicas:
                         description:
                           The lowest replica count that this StatefulSet alone can be scaled to now, in one step, without risking
-                          quorum. If it equals replicas, no scale-down is safe.
+                          quorum or stopping a pod that holds replicas of streams. If it equals replicas, no scale-down
+                          is safe.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int32
+                      minSafeCause:
+                        description: 'Present if data sets minSafeReplicas: names the last pod that holds replicas of streams.'
+                        type: string
+                        maxLength: 1024
                       scaleDownWarning:
                         description: Present if a pod could not join again after its member is removed, or its pod template does not show it.
                         type: string

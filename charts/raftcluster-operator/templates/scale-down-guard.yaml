@@ -78,6 +78,8 @@ spec:
         variables.rows[0].replicas == variables.before &&
         variables.rows[0].voters == variables.before &&
         variables.rows[0].liveVoters == variables.before
+    - name: hasReplicas
+      expression: params.spec.store.type in ['Nats']
     - name: protected
       expression: |-
         params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name).exists(m, has(m.protectedOrdinals)) ? params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name)[0].protectedOrdinals :
@@ -89,7 +91,7 @@ spec:
           variables.before - variables.top >= variables.floor &&
           (variables.startAfter >= variables.startBefore || variables.floor == 0) :
           variables.unknown == '' && variables.rows[0].replicas == variables.before && variables.floor == 0 ||
-          variables.isWhole &&
+          variables.isWhole && !variables.hasReplicas &&
           variables.before - variables.top - variables.bottom >= variables.floor &&
           !variables.protected.exists(o, o >= variables.startBefore && o < variables.startBefore + variables.bottom)
     - name: maxUnavailable
@@ -131,6 +133,12 @@ spec:
           string(variables.after) + ' (ordinals from ' + string(variables.startAfter) + ')'
     - name: summary
       expression: variables.change + ', floor ' + string(variables.floor)
+    - name: dataCause
+      expression: |-
+        variables.unknown != '' || variables.isSafeSize ? '' :
+        variables.bottom > 0 && variables.hasReplicas ? 'Raising ordinals.start stops pods that may hold data.' :
+        variables.startAfter >= variables.startBefore && has(variables.rows[0].minSafeCause) ?
+          string(variables.rows[0].minSafeCause) : ''
     - name: cause
       expression: |-
         variables.unknown != '' ? 'the safe replica count is unknown because ' + variables.unknown :
@@ -183,8 +191,17 @@ spec:
           '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --type=merge -p \'{"metadata":{"annotations":{"raftcluster.dev/allow-hibernation":"true"}},"spec":{"suspend":true}}\'`' +
           ', which stops removals and allows 0 replicas.' + (params.spec.members.size() == 1 ? '' :
           ' If another of its StatefulSets is at 0 already, do so before spec.removal.delay expires.')
+    - name: evacuationAdvice
+      expression: |-
+        !variables.isPlannable || variables.after == 0 || variables.bottom > 0 ? '' :
+          ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
+          ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'
     - name: message
       expression: |-
+        variables.dataCause != '' ?
+          'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the data of RaftCluster ' +
+          params.metadata.name + '. ' + variables.dataCause + ' The lowest safe replica count is now ' +
+          string(variables.floor) + '.' + variables.evacuationAdvice + variables.hibernationAdvice :
         'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the quorum of RaftCluster ' +
         params.metadata.name + ': ' + (variables.isSafeSize ?
           'the same update starts a rollout, which stops ' + string(variables.restarted) + ' of the remaining pods at a ' +
@@ -293,6 +310,8 @@ spec:
         variables.rows[0].replicas == variables.before &&
         variables.rows[0].voters == variables.before &&
         variables.rows[0].liveVoters == variables.before
+    - name: hasReplicas
+      expression: params.spec.store.type in ['Nats']
     - name: protected
       expression: |-
         params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name).exists(m, has(m.protectedOrdinals)) ? params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name)[0].protectedOrdinals :
@@ -304,7 +323,7 @@ spec:
           variables.before - variables.top >= variables.floor &&
           (variables.startAfter >= variables.startBefore || variables.floor == 0) :
           variables.unknown == '' && variables.rows[0].replicas == variables.before && variables.floor == 0 ||
-          variables.isWhole &&
+          variables.isWhole && !variables.hasReplicas &&
           variables.before - variables.top - variables.bottom >= variables.floor &&
           !variables.protected.exists(o, o >= variables.startBefore && o < variables.startBefore + variables.bottom)
     - name: maxUnavailable
@@ -346,6 +365,12 @@ spec:
           string(variables.after) + ' (ordinals from ' + string(variables.startAfter) + ')'
     - name: summary
       expression: variables.change + ', floor ' + string(variables.floor)
+    - name: dataCause
+      expression: |-
+        variables.unknown != '' || variables.isSafeSize ? '' :
+        variables.bottom > 0 && variables.hasReplicas ? 'Raising ordinals.start stops pods that may hold data.' :
+        variables.startAfter >= variables.startBefore && has(variables.rows[0].minSafeCause) ?
+          string(variables.rows[0].minSafeCause) : ''
     - name: cause
       expression: |-
         variables.unknown != '' ? 'the safe replica count is unknown because ' + variables.unknown :
@@ -398,8 +423,17 @@ spec:
           '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --type=merge -p \'{"metadata":{"annotations":{"raftcluster.dev/allow-hibernation":"true"}},"spec":{"suspend":true}}\'`' +
           ', which stops removals and allows 0 replicas.' + (params.spec.members.size() == 1 ? '' :
           ' If another of its StatefulSets is at 0 already, do so before spec.removal.delay expires.')
+    - name: evacuationAdvice
+      expression: |-
+        !variables.isPlannable || variables.after == 0 || variables.bottom > 0 ? '' :
+          ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
+          ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'
     - name: message
       expression: |-
+        variables.dataCause != '' ?
+          'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the data of RaftCluster ' +
+          params.metadata.name + '. ' + variables.dataCause + ' The lowest safe replica count is now ' +
+          string(variables.floor) + '.' + variables.evacuationAdvice + variables.hibernationAdvice :
         'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the quorum of RaftCluster ' +
         params.metadata.name + ': ' + (variables.isSafeSize ?
           'the same update starts a rollout, which stops ' + string(variables.restarted) + ' of the remaining pods at a ' +
@@ -505,6 +539,8 @@ spec:
         variables.rows[0].replicas == variables.before &&
         variables.rows[0].voters == variables.before &&
         variables.rows[0].liveVoters == variables.before
+    - name: hasReplicas
+      expression: params.spec.store.type in ['Nats']
     - name: protected
       expression: |-
         params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name).exists(m, has(m.protectedOrdinals)) ? params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name)[0].protectedOrdinals :
@@ -516,7 +552,7 @@ spec:
           variables.before - variables.top >= variables.floor &&
           (variables.startAfter >= variables.startBefore || variables.floor == 0) :
           variables.unknown == '' && variables.rows[0].replicas == variables.before && variables.floor == 0 ||
-          variables.isWhole &&
+          variables.isWhole && !variables.hasReplicas &&
           variables.before - variables.top - variables.bottom >= variables.floor &&
           !variables.protected.exists(o, o >= variables.startBefore && o < variables.startBefore + variables.bottom)
     - name: isSafe
@@ -529,6 +565,12 @@ spec:
           string(variables.after) + ' (ordinals from ' + string(variables.startAfter) + ')'
     - name: summary
       expression: variables.change + ', floor ' + string(variables.floor)
+    - name: dataCause
+      expression: |-
+        variables.unknown != '' || variables.isSafeSize ? '' :
+        variables.bottom > 0 && variables.hasReplicas ? 'Raising ordinals.start stops pods that may hold data.' :
+        variables.startAfter >= variables.startBefore && has(variables.rows[0].minSafeCause) ?
+          string(variables.rows[0].minSafeCause) : ''
     - name: cause
       expression: |-
         variables.unknown != '' ? 'the safe replica count is unknown because ' + variables.unknown :
