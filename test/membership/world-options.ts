@@ -18,7 +18,7 @@ export interface Spec {
 }
 
 export type GivenFacts = Partial<
-  Pick<CachedObservation, 'mayRemove' | 'otherClusters' | 'placement' | 'budgets' | 'comparison'>
+  Pick<CachedObservation, 'mayRemove' | 'otherClusters' | 'placement' | 'replicaPlacement' | 'budgets' | 'comparison'>
 > & {
   readonly isGuardLifted?: boolean;
   readonly deleting?: boolean;

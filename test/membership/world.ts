@@ -220,6 +220,7 @@ export class World extends Nodes {
       readings: this.round?.() ?? this.readings(pods),
       ...(settings.removesLostDisks && { disks: this.disks.seenWith(pods) }),
       placement: this.#facts.placement,
+      replicaPlacement: this.#facts.replicaPlacement,
       comparison: this.#facts.comparison,
       budgets: this.#facts.budgets,
       pvcs: this.pvcs,

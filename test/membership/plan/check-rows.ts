@@ -1,4 +1,5 @@
 import type { Cluster } from '../cluster.ts';
+import { listing, replicated, unlisted } from '../replicated.ts';
 import { sharded } from '../sharded.ts';
 import { toOne, wanting } from './expelling.ts';
 import { adding, change, place } from './learner-worlds.ts';
@@ -58,6 +59,13 @@ export const rows = {
     (world) => remembering(world, { quietUntil: world.monotonic + 1000 }),
     /^none ScalingWaits: .*previous operator process/,
   ],
+  noLateRemoval: [
+    (world) => {
+      const request = { member: 'gone', startedAt: new Date(world.wall).toISOString(), receiverUid: 'replaced' };
+      return withStatus(replicated(world), { pendingRemovals: [request] });
+    },
+    /^none ScalingWaits: .*Do not scale up/,
+  ],
   noPendingRemoval: [(world) => world.member('arc-7'), /^none ScalingWaits: .*arc-7 \(\w+\) is still a member/],
   setsStable: [(world) => world.event('arc', { generation: 2 }), /^none ScalingWaits: .*is still being updated/],
   noLostDisk: [
@@ -74,6 +82,7 @@ export const rows = {
   minVotersMet: [(world) => world.spec({ removal: { minVoters: 6 } }), /^none ScalingBlocked: .*has 5 voters/],
   unprotected: [(world) => world.set('arc', { protectedOrdinals: [4] }), /^none ScalingBlocked: .*is protected/],
   minVotersKept: [(world) => world.spec({ removal: { minVoters: 5 } }), /^none ScalingBlocked: .*would leave 4 voters/],
+  removable: [(world) => listing(replicated(world), [], { hidden: unlisted }), /^none ScalingBlocked: .*No pod is stopped/],
   dataKept: [(world) => sharded(world, ...Array<string>(5).fill('2.0')), /^none ScalingBlocked: .*could destroy/],
   leaderCanStop: [(world) => world.leader('arc-4').hangs('arc-1'), /^none ScalingWaits: .*arc-1 is not a live member/],
   hourlyLimit: [

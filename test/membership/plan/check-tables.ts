@@ -36,12 +36,13 @@ const stability = ['nothingInFlight', 'noPendingRemoval', 'setsStable', 'noLostD
 const stepUp = [
   ...permission,
   'leaderVerified',
+  'noLateRemoval',
   ...stability,
   'allLive',
   'quorumAfterJoin',
   'templateCanJoin',
 ] as const;
-const limits = ['minVotersMet', 'unprotected', 'minVotersKept', 'dataKept', 'leaderCanStop', 'hourlyLimit'] as const;
+const limits = ['minVotersMet', 'unprotected', 'minVotersKept', 'removable', 'dataKept', 'leaderCanStop', 'hourlyLimit'] as const;
 const stepDown = [...permission, 'leaderVerified', ...stability, ...limits] as const;
 const removable = ['identity', 'leaderAccepts', 'backoff'] as const;
 
@@ -76,7 +77,7 @@ export const tables: readonly TableCase[] = [
   {
     title: 'restore a pod',
     table: restorePodChecks,
-    names: [...permission, 'nothingInFlight'],
+    names: [...permission, 'nothingInFlight', 'noLateRemoval'],
     passing: withListedMember,
     outcome: /^Scale ScalingUp: .*Restoring pod arc-5/,
     by: 1,

@@ -1,0 +1,77 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { assess } from '../../../../src/membership/assess/assess.ts';
+import { planRestart } from '../../../../src/membership/plan/disruption/restart.ts';
+import type { Cluster } from '../../cluster.ts';
+import { natsCluster, reports } from '../../replicated.ts';
+import { failure, guarded } from './guarded.ts';
+
+const all = ['arc-0', 'arc-1', 'arc-2', 'arc-3', 'arc-4'];
+const lagging = (world: Cluster, ordinal: number) => reports(world, ordinal, { isCurrent: false });
+const stopped = (world: Cluster, pod: string) => world.pod(pod, { ready: false }).answers(pod, failure('unreachable'));
+
+describe('the budget of a store with replica groups', () => {
+  test('allows one eviction of five', () => {
+    const guard = guarded(5, {}, natsCluster(5));
+    expect(guard.budget).toBe(`4 of ${all.join(' ')}`);
+    expect(guard.condition).toContain('allows 1 eviction');
+  });
+
+  test.each<[string, (world: Cluster) => unknown, string, RegExp]>([
+    ['a voter is catching up', (w) => lagging(w, 2), `5 of ${all.join(' ')}`, /current in all their streams: arc-2\./],
+    ['a voter is down', (w) => stopped(w, 'arc-4'), '4 of arc-0 arc-1 arc-2 arc-3', /restored first: arc-4/],
+    ['a voter is dead', (w) => w.scale('arc', 4), '4 of arc-0 arc-1 arc-2 arc-3', /until removed: arc-4/],
+    ['two are down', (w) => stopped(stopped(w, 'arc-4'), 'arc-3'), '3 of arc-0 arc-1 arc-2', /arc-3, arc-4/],
+    ['a pod is joining', (w) => w.scale('arc', 6), `5 of ${all.join(' ')}`, /Not voters yet.*arc-5/],
+    ['two may be running', (w) => w.hangs('arc-3', 'arc-4'), `5 of ${all.join(' ')}`, /not live: arc-3, arc-4/],
+    ['one lags and one may be running', (w) => lagging(w, 2).hangs('arc-4'), `5 of ${all.join(' ')}`, /not live: arc-4/],
+  ])('allows none while %s', (_, change, budget, cause) => {
+    const guard = guarded(5, {}, natsCluster(5));
+    change(guard.world);
+    guard.settle();
+    expect(guard.budget).toBe(budget);
+    expect(guard.condition).toMatch(/^True EvictionsBlocked/);
+    expect(guard.condition).toMatch(cause);
+  });
+
+  test('is checked again soon while a voter is catching up, and opens when it has', () => {
+    const guard = guarded(5, {}, natsCluster(5));
+    lagging(guard.world, 2);
+    expect(guard.pass().requeueAt - guard.world.monotonic).toBeLessThan(1000);
+    reports(guard.world, 2, {});
+    guard.settle();
+    expect(guard.budget).toMatch(/^4 of/);
+  });
+
+  test('holds a rollout until the updated pod is current', () => {
+    const guard = guarded(5, { rollouts: true }, natsCluster(5));
+    guard.world.set('arc', { revision: 'new', rolling: 1 }).pod('arc-4', { uid: 'new', revision: 'new' });
+    lagging(guard.world, 4);
+    expect(guard.settle()).toBeUndefined();
+    reports(guard.world, 4, {});
+    expect(guard.settle()).toMatchObject({ kind: 'EvictPod', pod: 'arc-3' });
+  });
+});
+
+describe('a restart', () => {
+  function next(world: Cluster, selected: readonly string[]) {
+    const uids = new Set(selected.map((pod) => `${pod}-uid`));
+    const restart = { scope: all, selected: uids, unreached: new Map(), operator: undefined, releaseTimer: undefined };
+    return planRestart(assess(world.set('arc', { revision: 'old' }).context()), { ...restart, now: world.now() }).next;
+  }
+  const waitsFor = (text: string) => ({ kind: 'waiting', message: expect.stringContaining(text) });
+
+  test('evicts a pod while every server is current', () =>
+    expect(next(natsCluster(5), all)).toMatchObject({ kind: 'EvictPod', pod: 'arc-4' }));
+
+  test.each([
+    ['a pod that is still to be restarted', all],
+    ['the previous pod', all.slice(0, 2)],
+    ['the last pod', []],
+  ])('waits until %s is current', (_, selected) =>
+    expect(next(lagging(natsCluster(5), 2), selected)).toEqual(waitsFor('streams: arc-2.')),
+  );
+
+  test('names a pod that may still be running', () =>
+    expect(next(lagging(natsCluster(5), 2).hangs('arc-4'), all)).toEqual(waitsFor('arc-4 is running but not live')));
+});

@@ -1,0 +1,80 @@
+import { describe, expect, test } from '@jest/globals';
+
+import type { Cluster } from '../cluster.ts';
+import { conditionOf, listing, moving, natsCluster, reports, requested, stream, unlisted } from '../replicated.ts';
+
+const orders = stream('APP/ORDERS', [0, 1, 4]);
+
+/** Five pods are to become three, and the last holds a replica. */
+const planned = () => reports(listing(natsCluster(5).spec({ replicas: 3 }), [orders]), 4, { count: 1 });
+
+function outcome(world: Cluster): string {
+  const { action } = world.pass();
+  return `${action?.kind ?? 'none'} ${conditionOf(world, 'Scaled')}`;
+}
+
+const rowOf = (world: Cluster) => world.pass().status.statefulSets?.[0];
+
+describe('a planned step down', () => {
+  test('evacuates the last member, publishes the lower limit, and then deletes its pod', () => {
+    const world = planned();
+    expect(world.pass().action).toMatchObject({ kind: 'Evacuate', id: 'arc-4', preflight: { set: 'arc', to: 4 } });
+    expect(outcome(listing(requested(world), [moving('APP/ORDERS')]))).toMatch(
+      /^none False ScalingWaits: .*arc-4 holds replicas of 1 stream: APP\/ORDERS\. Evacuating/,
+    );
+    expect(outcome(listing(world, []))).toMatch(/^none False ScalingWaits: .*Pod arc-4 holds streams\.$/);
+    expect(outcome(reports(world, 4, { count: 0 }))).toContain('must reach the scale-down guard');
+    expect(world.pass().step).toMatchObject({ to: 4 });
+  });
+
+  test.each<[string, (world: Cluster) => Cluster, RegExp]>([
+    ['a pod is not live', (w) => w.hangs('arc-2'), /Waits: .*arc-2 is not a live member/],
+    ['the mode is Observe', (w) => w.spec({ removal: { mode: 'Observe' } }), /Blocked: .*Observe/],
+    ['the step would pass minVoters', (w) => w.spec({ removal: { minVoters: 5 } }), /Blocked: .*minVoters/],
+    ['the member could not be removed', (w) => w.facts({ mayRemove: 'forbidden' }), /Blocked: .*not allowed/],
+    ['a server is unsupported', (w) => w.answers('arc-1', { unsupported: 'Too old.' }), /Blocked: .*Too old/],
+    ['an account has no user', (w) => listing(w, [orders], { hidden: unlisted }), /Blocked: .*list account APP/],
+    ['a stream is hidden', (w) => listing(w, [orders], { hidden: ['R1'] }), /Blocked: .*cannot move/],
+    ['the member listed nothing', (w) => listing(w, [], { hidden: ['R1'], silent: [4] }), /Waits: .*arc-4 to be live/],
+    ['a stream has five replicas', (w) => listing(w, [stream('R5', [0, 1, 2, 3, 4])]), /Blocked: .*replicas of R5/],
+  ])('moves nothing while %s', (_, change, expected) => {
+    const result = outcome(change(planned()));
+    expect(result).toMatch(/^none False/);
+    expect(result).toMatch(expected);
+  });
+
+  test('stops not even an empty pod while an account has no user', () =>
+    expect(outcome(listing(natsCluster(5).spec({ replicas: 4 }), [], { hidden: unlisted }))).toMatch(
+      /^none False ScalingBlocked: .*No pod is stopped until every stream can be listed: no user can list account APP\.$/,
+    ));
+
+  test('is blocked after ten minutes without a move, but not while streams keep moving', () => {
+    const world = listing(planned(), [moving('A'), moving('B')]);
+    world.pass();
+    listing(world.after(500_000), [moving('A')]).pass();
+    expect(outcome(world.after(500_000))).toMatch(/ScalingWaits/);
+    expect(outcome(world.after(101_000))).toMatch(/ScalingBlocked: .*No stream has moved for 10 minutes/);
+    expect(conditionOf(world, 'Stalled')).toMatch(/^True ScalingBlocked/);
+  });
+});
+
+describe('minSafeReplicas', () => {
+  test('covers the last pod that holds a stream, and names it', () => {
+    const world = reports(reports(natsCluster(5), 0, { count: 2 }), 4, { count: 1 });
+    expect(rowOf(world)).toMatchObject({ minSafeReplicas: 5, minSafeCause: 'Pod arc-4 holds streams.' });
+    expect(conditionOf(world, 'ScaleDownSafe')).toMatch(/^False NoMargin: .* Pod arc-4 holds streams\.$/);
+    expect(rowOf(reports(reports(world, 4, {}), 3, { count: 1 }))).toMatchObject({ minSafeReplicas: 4 });
+  });
+
+  test('names no pod if quorum needs more', () => {
+    const row = rowOf(reports(natsCluster(5), 0, { count: 1 }));
+    expect(row).toMatchObject({ minSafeReplicas: 3 });
+    expect(row).not.toHaveProperty('minSafeCause');
+  });
+
+  test('covers a pod that does not respond, unless it is verified to hold nothing', () => {
+    const world = natsCluster(5).hangs('arc-4');
+    expect(rowOf(world)?.minSafeCause).toBe('Pod arc-4 does not respond, and may hold streams.');
+    expect(rowOf(listing(world, [], { silent: [4] }))).toMatchObject({ minSafeReplicas: 3 });
+  });
+});

@@ -1,0 +1,68 @@
+import type { HeldReplicas, HiddenGroups, ReplicaGroup } from '../../src/membership/model/evidence.ts';
+import { cluster } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
+
+const pods = (...ordinals: readonly number[]) => ordinals.map((ordinal) => `arc-${ordinal}`);
+
+/** A stream on the members with these ordinals. Every member has room for it. */
+export function stream(name: string, ordinals: readonly number[], more: Partial<ReplicaGroup> = {}): ReplicaGroup {
+  const members = pods(...ordinals);
+  return { name, replicas: members.length, members, assigned: members, receivers: pods(0, 1, 2, 3, 4), ...more };
+}
+
+/** A stream whose replica on arc-4 is moving to arc-2. */
+export const moving = (name: string, more: Partial<ReplicaGroup> = {}) =>
+  stream(name, [0, 1, 4, 2], { replicas: 3, assigned: pods(0, 1, 2), ...more });
+
+/** Makes the store one with replica groups. Every member is current and holds nothing. */
+export function replicated(world: Cluster): Cluster {
+  const traits = { data: { kind: 'replicas', noun: 'stream' }, rejoinDelay: 300_000, leavesRecords: false } as const;
+  world.environment = { ...world.environment, traits: { ...world.environment.traits, ...traits } };
+  for (let ordinal = 0; ordinal < 7; ordinal++) reports(world, ordinal, {});
+  return world;
+}
+
+export function reports(world: Cluster, ordinal: number, replicas: Partial<HeldReplicas>): Cluster {
+  const version = replicas.canEvacuate === false ? '2.14.10' : '2.15.3';
+  return world.answers(`arc-${ordinal}`, {
+    version,
+    replicas: { count: 0, isCurrent: true, canEvacuate: true, ...replicas },
+  });
+}
+
+interface Listing {
+  readonly hidden?: readonly string[] | Extract<HiddenGroups, { kind: 'unknown' }>;
+  /** Ordinals of running members that did not list their streams. */
+  readonly silent?: readonly number[];
+}
+
+/** From now on the members with a pod list these streams. */
+export function listing(world: Cluster, groups: readonly ReplicaGroup[], { hidden = [], silent = [] }: Listing = {}) {
+  const { pods: known } = world.observe();
+  const reporters = [...known]
+    .flatMap(([name, pod]) => (pod === 'absent' || pods(...silent).includes(name) ? [] : name))
+    .map((name) => world.id(name));
+  const listed = 'kind' in hidden ? hidden : ({ kind: 'known', names: hidden } as const);
+  return world.facts({ replicaPlacement: { kind: 'known', reporters, groups, hidden: listed } });
+}
+
+export const unlisted = { kind: 'unknown', cause: 'no user can list account APP' } as const;
+
+/** Five voters, of which the first `replicas` have a pod. */
+export function natsCluster(replicas: number): Cluster {
+  const world = cluster().set('arc', { replicas, statusReplicas: replicas }).voters(5);
+  return replicated(world.spec({ store: { type: 'Nats' }, admin: { passwordSecretRef: { name: 'system' } } }));
+}
+
+/** The executor has just sent a request to evacuate this member. */
+export function requested(world: Cluster, member = 'arc-4', failure?: string): Cluster {
+  const lastEvacuation = { member, at: world.now().monotonic, ...(failure !== undefined && { failure }) };
+  world.memory = { ...world.memory, lastEvacuation };
+  return world;
+}
+
+/** `True DataAtRisk: …`, from the last reconcile. */
+export function conditionOf({ status }: Cluster, type: string): string | undefined {
+  const found = status.conditions?.find((condition) => condition.type === type);
+  return found && `${found.status} ${found.reason}: ${found.message}`;
+}

@@ -1,0 +1,77 @@
+import { describe, expect, test } from '@jest/globals';
+
+import type { Cluster } from '../cluster.ts';
+import { conditionOf, listing, natsCluster } from '../replicated.ts';
+
+const absenteeIn = (world: Cluster) => world.pass().status.absentees?.[0];
+const removedItself = { kind: 'failed', failure: 'removed', message: 'JetStream is off' } as const;
+
+/** arc-4 is empty and dead, and its removal is sent to arc-0. */
+function removing(): Cluster {
+  const world = listing(natsCluster(4), []).settled();
+  world.send();
+  return world;
+}
+
+describe('a pod whose member was removed', () => {
+  function returned(): Cluster {
+    const world = removing().notMember('arc-4');
+    world.pass();
+    return world.scale('arc', 5).event('arc', { statusReplicas: 5 });
+  }
+
+  test('is reported as waiting while the store refuses it, and as missing afterwards', () => {
+    const world = returned();
+    expect(absenteeIn(world.after(290_000))).toMatchObject({
+      why: 'RejoinDelay',
+      message: expect.stringMatching(/for 5 minutes\. The pod joins by itself at about 2027-01-31T12:06:00Z/),
+    });
+    expect(conditionOf(world, 'MembersInSync')).toMatch(/^False Settling: arc-4: NATS refuses/);
+    expect(conditionOf(world, 'Reconciling')).toMatch(/^True Settling/);
+    expect(absenteeIn(world.after(41_000))).toMatchObject({ why: 'Joining' });
+    expect(conditionOf(world, 'MembersInSync')).toMatch(/^False MemberMissing/);
+  });
+
+  test('is not taken for one that was never a member', () =>
+    expect(absenteeIn(natsCluster(6))).toMatchObject({ pod: 'arc-5', why: 'Joining' }));
+
+  test('needs a restart if it was running then', () => {
+    const world = returned().answers('arc-4', removedItself);
+    expect(absenteeIn(world)).toMatchObject({ why: 'Removed' });
+    expect(conditionOf(world, 'Ready')).toMatch(/^False MemberMissing: arc-4: .*`kubectl delete pod arc-4 -n db`/);
+  });
+
+  test('keeps its volume if it is still listed', () => {
+    const world = natsCluster(5).answers('arc-4', removedItself);
+    expect(world.pass().status.members?.at(-1)?.message).toContain('was removed, and needs a restart');
+  });
+});
+
+describe('a removal whose receiver is frozen', () => {
+  function frozen(): Cluster {
+    const world = removing();
+    const { attempt } = world.memory;
+    world.memory = { ...world.memory, attempt: attempt && { ...attempt, isOver: false } };
+    world.leader('arc-1').hangs('arc-0').pass();
+    world.after(20_010).pass();
+    return world;
+  }
+
+  const advice = /lose its streams\. Before you scale up, run `kubectl delete pod arc-0 -n db`/;
+
+  test('keeps planned scaling from restoring the pod', () => {
+    const world = frozen().spec({ replicas: 5 });
+    expect(world.pass().action).toBeUndefined();
+    expect(conditionOf(world, 'Scaled')).toMatch(advice);
+  });
+
+  test('is reported, and holds a scale-up, even after another request has removed the member', () => {
+    const world = frozen().notMember('arc-4');
+    world.pass();
+    expect(conditionOf(world, 'Reconciling')).toMatch(advice);
+    world.spec({ replicas: 5 }).pod('arc-0', { uid: 'new' }).answers('arc-0', {});
+    expect(world.pass().action).toBeUndefined();
+    expect(conditionOf(world, 'Scaled')).toMatch(/Do not scale up until then\.$/);
+    expect(world.after(20_010).pass().step).toMatchObject({ to: 5 });
+  });
+});
