@@ -84,7 +84,7 @@ function unsettledIn(
     .filter(({ inRange, why }) => inRange && !['NotClustered', 'OtherId', 'Leaving'].includes(why))
     .map(({ pod, why }) => `${pod} ${why}`);
   const pending = pendingRemovals.map(({ member }) => `${member} pending`);
-  const moving = [...(memory.evacuations ?? [])].map(([id, { fewest }]) => `${id} holds ${fewest}`);
+  const moving = [...(memory.evacuations ?? [])].map(([id, { since }]) => `${id} moved ${since}`);
   // The disruption budget opens when they have caught up.
   const lagging = traits.data.kind === 'replicas' && settings.disruptionGuard ? laggingVoters(raft) : [];
   const problems = [state.problem?.reason, state.disagreement?.reason];

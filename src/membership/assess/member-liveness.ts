@@ -66,7 +66,7 @@ export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'set
     case 'notClustered':
       return notClusteredPhrase;
     case 'failed':
-      return result.failure === 'removed' && settings.store.capabilities.rejoins
+      return result.failure === 'removed' && settings.store.data === 'replicas'
         ? 'reports that it was removed, and needs a restart'
         : failurePhrases[result.failure];
   }

@@ -55,7 +55,7 @@ function replicasFirst(
 }
 
 /** Joins the sentences. If they are too long for a message, the first is cut, so that the commands stay whole. */
-function fitted([first = '', ...rest]: readonly (string | undefined)[]): string {
+function fitted([first, ...rest]: readonly [string, ...(string | undefined)[]]): string {
   const tail = rest.filter((sentence) => sentence !== undefined).join(' ');
   const room = Math.max(limits.text - labelAllowance - tail.length, shortestRisk);
   return `${first.length > room ? `${first.slice(0, room - 1)}…` : first} ${tail}`;

@@ -54,9 +54,7 @@ function noneHidden(target: Target, context: ReplicaInputs): Refusal | undefined
   if (silent) return silent;
   const noun = nounOf(context);
   if (hidden.kind === 'known') return blocked(`A ${noun} cannot move while all its members are stopped.`);
-  // Otherwise the description of the risk has the cause.
-  const cause = placement.reporters.includes(target.id) ? `: ${hidden.cause}` : '';
-  return blocked(`Nothing is moved until every ${noun} can be listed${cause}.`);
+  return blocked(`Nothing is moved until every ${noun} can be listed.`);
 }
 
 function notPinned(target: Target, context: ReplicaInputs): Refusal | undefined {

@@ -3,6 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { ReplicaPlacement } from '../../../src/membership/model/evidence.ts';
 import type { StoreDriver, TransferResult } from '../../../src/stores/common/driver.ts';
 import { stream } from '../../membership/replicated.ts';
+import { namespace } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
 const placed = (...ordinals: readonly number[]): ReplicaPlacement => ({
@@ -68,11 +69,11 @@ describe('the placement', () => {
   });
 
   test('is read again before a removal', async () => {
-    const reads = [placed(0), placed(0), placed(4)];
-    const world = replicated(async () => reads.shift() ?? placed(4), done);
+    let placement = placed(0);
+    const world = replicated(async () => placement, done);
     await world.settleAt(4);
-    await world.pass().catch(() => {});
-    expect(reads).toEqual([]);
+    placement = placed(0, 1, 4);
+    await expect(world.pass()).rejects.toThrow('uncached reads call for Evacuate arc-4, not RemoveMember arc-4');
     expect(world.store.sent).toEqual([]);
   });
 
@@ -113,6 +114,6 @@ describe('the placement', () => {
     const hidden = { kind: 'unknown', cause: 'rejected', isUnauthorized: true } as const;
     const world = replicated(async () => ({ ...placed(0), hidden }));
     await world.settleAt(4);
-    expect(world.accesses.retryAt('db/arc')).toBeLessThan(Infinity);
+    expect(world.accesses.retryAt(`${namespace}/arc`)).toBeLessThan(Infinity);
   });
 });

@@ -82,7 +82,10 @@ export const rows = {
   minVotersMet: [(world) => world.spec({ removal: { minVoters: 6 } }), /^none ScalingBlocked: .*has 5 voters/],
   unprotected: [(world) => world.set('arc', { protectedOrdinals: [4] }), /^none ScalingBlocked: .*is protected/],
   minVotersKept: [(world) => world.spec({ removal: { minVoters: 5 } }), /^none ScalingBlocked: .*would leave 4 voters/],
-  removable: [(world) => listing(replicated(world), [], { hidden: unlisted }), /^none ScalingBlocked: .*No pod is stopped/],
+  removable: [
+    (world) => listing(replicated(world), [], { hidden: unlisted }),
+    /^none ScalingBlocked: .*No pod is stopped/,
+  ],
   dataKept: [(world) => sharded(world, ...Array<string>(5).fill('2.0')), /^none ScalingBlocked: .*could destroy/],
   leaderCanStop: [(world) => world.leader('arc-4').hangs('arc-1'), /^none ScalingWaits: .*arc-1 is not a live member/],
   hourlyLimit: [

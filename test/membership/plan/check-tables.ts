@@ -42,7 +42,15 @@ const stepUp = [
   'quorumAfterJoin',
   'templateCanJoin',
 ] as const;
-const limits = ['minVotersMet', 'unprotected', 'minVotersKept', 'removable', 'dataKept', 'leaderCanStop', 'hourlyLimit'] as const;
+const limits = [
+  'minVotersMet',
+  'unprotected',
+  'minVotersKept',
+  'removable',
+  'dataKept',
+  'leaderCanStop',
+  'hourlyLimit',
+] as const;
 const stepDown = [...permission, 'leaderVerified', ...stability, ...limits] as const;
 const removable = ['identity', 'leaderAccepts', 'backoff'] as const;
 

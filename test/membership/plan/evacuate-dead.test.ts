@@ -3,6 +3,8 @@ import { describe, expect, test } from '@jest/globals';
 import { limits } from '../../../src/api/limits.ts';
 import { evacuationChecks, nounOf } from '../../../src/membership/checks/evacuation-checks.ts';
 import { intentOf } from '../../../src/membership/model/action.ts';
+import { evacuationDueAt } from '../../../src/membership/state/evacuations.ts';
+import { memberTargets } from '../../../src/membership/state/target.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { conditionOf, listing, moving, natsCluster, reports, requested, stream, unlisted } from '../replicated.ts';
@@ -75,7 +77,11 @@ describe('each evacuation check', () => {
     ['versionEvacuates', (w) => reports(w, 1, { canEvacuate: false }), /Blocked .*NATS 2.14.10 cannot evacuate/],
     ['noneHidden', (w) => listing(w, [orders], { hidden: ['APP/R1'] }), /Blocked .*may hold 1 stream .*: APP\/R1\./],
     ['noneHidden', (w) => listing(w, [orders], { hidden: ['APP/R1'], silent: [2] }), /Waiting .*arc-2 to be live/],
-    ['noneHidden', (w) => listing(w, [orders], { hidden: unlisted }), /Blocked .*unknown: no user can list account APP/],
+    [
+      'noneHidden',
+      (w) => listing(w, [orders], { hidden: unlisted }),
+      /Blocked .*unknown: no user can list account APP/,
+    ],
     ['noneHidden', (w) => w.facts({ replicaPlacement: unlisted }), /Blocked .*while the placement is unknown/],
     ['noneHidden', (w) => w.facts({ replicaPlacement: undefined }), /Blocked .*has not been read yet/],
     ['notPinned', (w) => listing(w, [{ ...orders, pinnedBy: 'tags' }]), /Blocked .*APP\/ORDERS is restricted by tags/],
@@ -88,7 +94,8 @@ describe('each evacuation check', () => {
     ],
   ];
 
-  test('has a row', () => expect(new Set(rows.map(([name]) => name))).toEqual(new Set(evacuationChecks.map(([name]) => name))));
+  test('has a row', () =>
+    expect(new Set(rows.map(([name]) => name))).toEqual(new Set(evacuationChecks.map(([name]) => name))));
 
   test.each(rows)('%s refuses (%#)', (_, change, expected) => {
     const world = change(dead());
@@ -99,9 +106,9 @@ describe('each evacuation check', () => {
   });
 
   test('takes no other dead member for a receiver', () =>
-    expect(outcome(listing(dead(3), [{ ...orders, receivers: ['arc-3'] }]).spec({ removal: { minVoters: 3 } }))).toContain(
-      'No remaining member',
-    ));
+    expect(
+      outcome(listing(dead(3), [{ ...orders, receivers: ['arc-3'] }]).spec({ removal: { minVoters: 3 } })),
+    ).toContain('No remaining member'));
 
   test('needs no receiver for a stream that is shrinking', () =>
     expect(outcome(listing(dead(), [stream('S', [0, 1, 2, 3, 4], { replicas: 3 })]))).toMatch(/^Evacuate /));
@@ -127,15 +134,25 @@ describe('a blocked member', () => {
     const world = listing(natsCluster(4).set('arc', { start: 1, protectedOrdinals: [] }).leader('arc-1'), [], {
       hidden: ['APP/R1'],
     });
-    expect(world.member('elsewhere').settled().pass().status.members?.[0]?.message).toContain('with its PVC. To accept');
+    expect(world.member('elsewhere').settled().pass().status.members?.[0]?.message).toContain(
+      'with its PVC. To accept',
+    );
   });
 
-  test('leaves out the members of other StatefulSets', () =>
-    expect(outcome(listing(hiding().set('more', { replicas: 1, start: 7 }).member('more-7'), [], { hidden: ['X'] }).answers('more-7', { replicas: { count: 0, isCurrent: true, canEvacuate: true } }))).toContain('--replicas=5'));
+  test('is brought back whatever other members there are', () => {
+    const world = listing(natsCluster(4).set('more', { replicas: 1, start: 7 }), [], { hidden: ['APP/R1'] });
+    const replicas = { count: 0, isCurrent: true, canEvacuate: true };
+    world.member('more-7').answers('more-7', { replicas }).member('elsewhere');
+    expect(outcome(world.settled())).toContain('statefulset/arc -n db --replicas=5)');
+  });
 
   test('keeps its commands whole however long the names are', () => {
     const names = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(200));
-    const world = listing(dead(), names.map((name) => stream(`${name}2`, [4, 0, 1])), { hidden: names });
+    const world = listing(
+      dead(),
+      names.map((name) => stream(`${name}2`, [4, 0, 1])),
+      { hidden: names },
+    );
     world.pass();
     expect(conditionOf(world, 'RemovalBlocked')).toMatch(/…(.*)--replicas=5\).*"\]}}}'$/);
     expect(conditionOf(world, 'MembersInSync')?.length).toBeLessThan(limits.text);
@@ -165,7 +182,9 @@ describe('the deadline', () => {
   test('blocks after ten minutes without a move, and offers to accept the loss', () => {
     const world = listing(natsCluster(4), two).settled();
     expect(outcome(world.after(599_000))).toMatch(/^none Waiting/);
-    expect(outcome(world.after(2000))).toMatch(/^none Blocked DataAtRisk: .*No stream has moved for 10 minutes\..*accept/);
+    expect(outcome(world.after(2000))).toMatch(
+      /^none Blocked DataAtRisk: .*No stream has moved for 10 minutes\..*accept/,
+    );
     expect(conditionOf(world, 'Stalled')).toMatch(/^True DataAtRisk/);
   });
 
@@ -177,6 +196,11 @@ describe('the deadline', () => {
     world.hangs('arc-0', 'arc-1', 'arc-2', 'arc-3').pass();
     for (const ordinal of [0, 1, 2, 3]) reports(world, ordinal, {});
     expect(outcome(world.after(101_000))).toMatch(/^none Blocked DataAtRisk/);
+  });
+
+  test('has not begun for a member that is not tracked', () => {
+    const context = natsCluster(5).context();
+    expect(memberTargets(context).map((target) => evacuationDueAt(target, context.memory))).toContain(Infinity);
   });
 
   test('restarts with the first request only, and requests continue past it', () => {

@@ -34,6 +34,7 @@ describe('a planned step down', () => {
     ['the member could not be removed', (w) => w.facts({ mayRemove: 'forbidden' }), /Blocked: .*not allowed/],
     ['a server is unsupported', (w) => w.answers('arc-1', { unsupported: 'Too old.' }), /Blocked: .*Too old/],
     ['an account has no user', (w) => listing(w, [orders], { hidden: unlisted }), /Blocked: .*list account APP/],
+    ['the placement was not read', (w) => w.facts({ replicaPlacement: undefined }), /Blocked: .*not been read yet/],
     ['a stream is hidden', (w) => listing(w, [orders], { hidden: ['R1'] }), /Blocked: .*cannot move/],
     ['the member listed nothing', (w) => listing(w, [], { hidden: ['R1'], silent: [4] }), /Waits: .*arc-4 to be live/],
     ['a stream has five replicas', (w) => listing(w, [stream('R5', [0, 1, 2, 3, 4])]), /Blocked: .*replicas of R5/],

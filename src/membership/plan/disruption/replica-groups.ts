@@ -50,3 +50,10 @@ export function describeLagging(
   const names = someOf(lagging.map(({ target }) => labelOf(target)));
   return `Not yet current in all their ${nounOf(context)}s: ${names}. If this lasts, check their logs.`;
 }
+
+/** Why a cluster that could spare a voter for its own quorum must not lose one. */
+export function describeImpaired(cluster: ClusterAssessment): string | undefined {
+  const names = impairedVoters(cluster).map(({ target }) => labelOf(target));
+  if (names.length === 0) return undefined;
+  return `A ${nounOf(cluster.context)} may have no replica to spare. Restore or remove these voters first: ${someOf(names)}.`;
+}

@@ -9,7 +9,7 @@ import type { Memory } from '../../state/memory.ts';
 import { desiredBudget, futureQuorum, joiningPods } from './desired-budget.ts';
 import { isVoter, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
-import { describeLagging, unverifiedPods } from './replica-groups.ts';
+import { describeImpaired, describeLagging, unverifiedPods } from './replica-groups.ts';
 import { notLiveWait, notReadyWait } from './rollout-checks.ts';
 import type { RolloutStep } from './rollout-checks.ts';
 import { leaderLast, outdatedPods, planEviction, planRelease, releasesAmong } from './rollout.ts';
@@ -206,6 +206,7 @@ function nextIn(plan: RolloutPlan, guarded: GuardContext, { operator }: Restart)
   if (!operator?.budget || (isReleased !== true && isSameBudget(operator.budget, desired)))
     return waiting(
       describeLagging(guarded) ??
+        describeImpaired(guarded) ??
         'No voter can be spared: too few are live and Ready, or the budget does not count them yet.',
     );
   const target = `${operator.name} -n ${context.settings.namespace}`;

@@ -24,7 +24,12 @@ describe('the budget of a store with replica groups', () => {
     ['two are down', (w) => stopped(stopped(w, 'arc-4'), 'arc-3'), '3 of arc-0 arc-1 arc-2', /arc-3, arc-4/],
     ['a pod is joining', (w) => w.scale('arc', 6), `5 of ${all.join(' ')}`, /Not voters yet.*arc-5/],
     ['two may be running', (w) => w.hangs('arc-3', 'arc-4'), `5 of ${all.join(' ')}`, /not live: arc-3, arc-4/],
-    ['one lags and one may be running', (w) => lagging(w, 2).hangs('arc-4'), `5 of ${all.join(' ')}`, /not live: arc-4/],
+    [
+      'one lags and one may be running',
+      (w) => lagging(w, 2).hangs('arc-4'),
+      `5 of ${all.join(' ')}`,
+      /not live: arc-4/,
+    ],
   ])('allows none while %s', (_, change, budget, cause) => {
     const guard = guarded(5, {}, natsCluster(5));
     change(guard.world);
@@ -71,6 +76,9 @@ describe('a restart', () => {
   ])('waits until %s is current', (_, selected) =>
     expect(next(lagging(natsCluster(5), 2), selected)).toEqual(waitsFor('streams: arc-2.')),
   );
+
+  test('names a dead voter', () =>
+    expect(next(natsCluster(5).member('arc-5'), all)).toEqual(waitsFor('remove these voters first: arc-5.')));
 
   test('names a pod that may still be running', () =>
     expect(next(lagging(natsCluster(5), 2).hangs('arc-4'), all)).toEqual(waitsFor('arc-4 is running but not live')));
