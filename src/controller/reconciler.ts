@@ -200,8 +200,9 @@ export class Reconciler {
       throw new StaleReadError(`RaftCluster ${key}: uncached reads call for ${confirmed}, not ${intent.key}`);
     }
     await executor.execute(action, status, observed, access, signal);
-    // An evacuation is reported with its result by the next reconcile. Every other action has written the status.
-    if (action.kind === 'TransferLeadership') await this.#report(observed.cluster, decision, signal);
+    // Every other action has written the status with its record.
+    if (action.kind === 'TransferLeadership' || action.kind === 'Evacuate')
+      await this.#report(observed.cluster, decision, signal);
     return { requeueAt: clock.now().monotonic + verifyAfter };
   }
 

@@ -16,15 +16,19 @@ export function lastHolder(
   const { facts, settings, raft, traits } = context;
   if (traits.data.kind !== 'replicas') return undefined;
   const pods = desiredPodsOf(set);
+  // A member that is not current may not have learned of its groups yet.
+  const stateOf = (id: string): string | undefined => {
+    const { count = 0, isCurrent = false } = replicasOf(id, raft) ?? {};
+    if (count > 0) return 'holds';
+    return !isCurrent && groupCountOf(id, facts) > 0 ? 'is down or catching up, and may hold' : undefined;
+  };
   const [last] = raft.configuration
-    .map(({ id, name }) => ({
-      id,
-      index: pods.indexOf(String(podOfMember(name, settings))),
-      own: replicasOf(id, raft),
-    }))
-    .filter(({ id, index, own }) => index >= 0 && (own?.count ?? groupCountOf(id, facts)) > 0)
+    .map(({ id, name }) => ({ index: pods.indexOf(String(podOfMember(name, settings))), state: stateOf(id) }))
+    .filter(({ index, state }) => index >= 0 && state !== undefined)
     .toSorted((a, b) => b.index - a.index);
   if (!last) return undefined;
-  const state = last.own ? 'holds' : 'does not respond, and may hold';
-  return { minSafeReplicas: last.index + 1, minSafeCause: `Pod ${pods[last.index]} ${state} ${nounOf(context)}s.` };
+  return {
+    minSafeReplicas: last.index + 1,
+    minSafeCause: `Pod ${pods[last.index]} ${last.state} ${nounOf(context)}s.`,
+  };
 }

@@ -77,13 +77,11 @@ function enoughMembers(target: Target, context: ReplicaInputs): Refusal | undefi
   );
 }
 
-/** A group that has more members than replicas is shrinking, and needs no replacement. */
 function receiverAvailable(target: Target, context: ReplicaInputs): Refusal | undefined {
   const staying = stayingMembers(target, context);
   const live = new Set(staying.map(({ id }) => id)).intersection(context.raft.stayingVoters);
   const stranded = groupsToMove(target, context).filter(
-    ({ assigned, replicas, receivers }) =>
-      assigned.length <= replicas && !receivers.some((id) => live.has(id) && !assigned.includes(id)),
+    ({ assigned, receivers }) => !receivers.some((id) => live.has(id) && !assigned.includes(id)),
   );
   if (stranded.length === 0) return undefined;
   return (

@@ -38,7 +38,7 @@ export interface TransferLeadership extends LeaderRequest {
   readonly to: string;
 }
 
-/** Moves a member's replicas to other members. Has no record: a repeated or late request only moves replicas. */
+/** Moves a member's replicas to other members. Has no record: it changes no membership, and the placement shows its progress. */
 export interface Evacuate extends LeaderRequest {
   readonly kind: 'Evacuate';
   readonly id: string;

@@ -116,7 +116,7 @@ export type HiddenGroups = { readonly kind: 'known'; readonly names: readonly st
 
 export interface UnknownPlacement {
   readonly kind: 'unknown';
-  /** A clause without a final full stop, which includes the remedy if there is one. */
+  /** Follows a colon, and has no final full stop. It includes the remedy if there is one. */
   readonly cause: string;
   readonly isUnauthorized?: boolean;
 }

@@ -93,8 +93,11 @@ function reported(
   const from = set.replicas === desired ? '' : ` from ${set.replicas}`;
   const goal = `StatefulSet ${set.name}${from} to ${counted(desired, 'replica')}.`;
   const details = [goal, note, outcome.message].filter(Boolean).join(' ');
-  if ('action' in outcome)
-    return { action: outcome.action, finding: { status: 'False', reason, message: `Scaling ${details}` } };
+  if ('action' in outcome) {
+    const { action, isOverdue = false } = outcome;
+    if (!isOverdue) return { action, finding: { status: 'False', reason, message: `Scaling ${details}` } };
+    return { action, finding: { status: 'False', reason: 'ScalingBlocked', message: `Cannot scale ${details}` } };
+  }
   const message = `${outcome.verdict === 'Blocked' ? 'Cannot scale' : 'Waiting to scale'} ${details}`;
   return { finding: { status: 'False', reason: outcome.reason, message }, until: outcome.until };
 }

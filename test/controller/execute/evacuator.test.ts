@@ -61,6 +61,14 @@ describe('an evacuation', () => {
   });
 });
 
+test('the status is written even if every reconcile ends in a request', async () => {
+  const world = replicated(async () => placed(0, 1, 4), done);
+  await world.settleAt(4);
+  await world.pass();
+  expect(evacuations(world)).toHaveLength(1);
+  expect(messageOf(world)).toContain('Evacuating them');
+});
+
 describe('the placement', () => {
   test('is not read while no member leaves', async () => {
     const world = replicated(async () => placed(0));

@@ -1,4 +1,5 @@
 import { deletions, hibernation, recreations } from './lifecycle-rows.ts';
+import { replicaGroups } from './replica-rows.ts';
 import { rollouts } from './rollout-rows.ts';
 import type { Row } from './row.ts';
 import { jsonPatch, label, mergePatch, replace, restart, scale, scaleSubresource } from './ways.ts';
@@ -269,6 +270,7 @@ export const rows: readonly Row[] = [
   ...modes,
   ...statuses,
   ...ordinals,
+  ...replicaGroups,
   ...rollouts,
   ...hibernation,
   ...recreations,

@@ -6,6 +6,8 @@ export interface Situation {
   readonly start?: number;
   /** `minSafeReplicas`; default 3. */
   readonly floor?: number;
+  /** `minSafeCause`. */
+  readonly cause?: string;
   readonly mode?: 'Off' | 'Warn' | 'Enforce';
   readonly status?:
     | 'fresh'
@@ -94,6 +96,7 @@ export function statusOf(name: string, uid: string | undefined, generation: numb
     voters: live + (down?.length ?? 0),
     liveVoters: live,
     minSafeReplicas: floor,
+    minSafeCause: situation.cause,
   };
   const members = Array.from({ length: live + (down?.length ?? 0) }, (_, index) => ({
     id: `${name}-${start + index}`,

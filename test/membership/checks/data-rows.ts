@@ -1,3 +1,4 @@
+import { listing, moving, replicated } from '../replicated.ts';
 import { accepted, holding, placed, sharded } from '../sharded.ts';
 import { removed, settled } from './row.ts';
 import type { Cases } from './row.ts';
@@ -34,6 +35,9 @@ export const dataRows: Cases<'dataSafe'> = {
     ['one member reports no version', blocked, () => emptied(sharded(settled(), '1.0', '1.0'))],
     ['no member reports a version', blocked, () => emptied(sharded(settled()))],
     ['it is a non-voter that holds a shard', blocked, () => withShard().member('arc-4', 'Nonvoter')],
+    ['it is in no replica group', removed, () => listing(replicated(settled()), [])],
+    ['its replica is moving', 'Waiting DataAtRisk', () => listing(replicated(settled()), [moving('ORDERS')])],
+    ['it may hold a hidden group', blocked, () => listing(replicated(settled()), [], { hidden: ['ORDERS'] })],
     ['its loss is accepted', removed, () => accepted(withShard())],
     ['its loss is accepted on an unknown version', removed, () => accepted(running('3.0'))],
     ['the loss of another member is accepted', blocked, () => accepted(withShard(), 'arc-3')],

@@ -110,9 +110,6 @@ describe('each evacuation check', () => {
       outcome(listing(dead(3), [{ ...orders, receivers: ['arc-3'] }]).spec({ removal: { minVoters: 3 } })),
     ).toContain('No remaining member'));
 
-  test('needs no receiver for a stream that is shrinking', () =>
-    expect(outcome(listing(dead(), [stream('S', [0, 1, 2, 3, 4], { replicas: 3 })]))).toMatch(/^Evacuate /));
-
   test('has a word for the groups of any store', () => expect(nounOf(cluster().environment)).toBe('group'));
 });
 

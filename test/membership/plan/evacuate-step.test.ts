@@ -56,6 +56,7 @@ describe('a planned step down', () => {
     expect(outcome(world.after(500_000))).toMatch(/ScalingWaits/);
     expect(outcome(world.after(101_000))).toMatch(/ScalingBlocked: .*No stream has moved for 10 minutes/);
     expect(conditionOf(world, 'Stalled')).toMatch(/^True ScalingBlocked/);
+    expect(outcome(listing(world, [orders]))).toMatch(/^Evacuate False ScalingBlocked/);
   });
 });
 
@@ -73,9 +74,10 @@ describe('minSafeReplicas', () => {
     expect(row).not.toHaveProperty('minSafeCause');
   });
 
-  test('covers a pod that does not respond, unless it is verified to hold nothing', () => {
+  test('covers a pod that is down or catching up, unless it is verified to hold nothing', () => {
     const world = natsCluster(5).hangs('arc-4');
-    expect(rowOf(world)?.minSafeCause).toBe('Pod arc-4 does not respond, and may hold streams.');
+    expect(rowOf(world)?.minSafeCause).toBe('Pod arc-4 is down or catching up, and may hold streams.');
+    expect(rowOf(reports(natsCluster(5), 4, { isCurrent: false }))).toMatchObject({ minSafeReplicas: 5 });
     expect(rowOf(listing(world, [], { silent: [4] }))).toMatchObject({ minSafeReplicas: 3 });
   });
 });

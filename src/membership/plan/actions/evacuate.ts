@@ -1,6 +1,6 @@
 import { labelOf } from '../../../api/text.ts';
 import { firstFailure } from '../../checks/check.ts';
-import type { CheckTable, Refusal } from '../../checks/check.ts';
+import type { CheckTable } from '../../checks/check.ts';
 import { dataSafe } from '../../checks/data-checks.ts';
 import { evacuationChecks, groupsToMove } from '../../checks/evacuation-checks.ts';
 import { removalChecks } from '../../checks/removal-checks.ts';
@@ -42,11 +42,9 @@ export function planStepEvacuation(
   const message = `${risk} ${state.message}`;
   const isDue = !obstacle && groupsToMove(target, context).length > 0;
   const action = isDue && evacuationOf(target, { pod: undefined, preflight: { set: set.name, to } }, context);
-  return action ? { action, message } : asStepRefusal({ ...state, message }, evacuationDueAt(target, context.memory));
-}
-
-function asStepRefusal({ verdict, message }: Refusal, due: number): Refusal {
-  return verdict === 'Blocked' ? blocked(message) : waiting(message, due);
+  const isOverdue = state.verdict === 'Blocked';
+  if (action) return { action, message, isOverdue };
+  return isOverdue ? blocked(message) : waiting(message, evacuationDueAt(target, context.memory));
 }
 
 /** Milliseconds between two requests. A group that is created meanwhile may be placed on the member again. */

@@ -66,6 +66,8 @@ interface Approved {
   readonly action: Action | undefined;
   /** What is being done, for the `Scaled` condition. */
   readonly message: string;
+  /** The action has been repeated past its deadline. */
+  readonly isOverdue?: boolean;
 }
 
 export type Outcome = Approved | Refusal;
