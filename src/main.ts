@@ -5,6 +5,7 @@ import { ConnectionPool } from './http/connection-pool.ts';
 import { bytesForConnections, containerMemoryLimit, MemoryBudget, memoryLimitFor } from './http/memory-budget.ts';
 import { KubeClient } from './kube/kube-client.ts';
 import { loadKubeConfig } from './kube/kube-config.ts';
+import { createMessaging } from './messaging/client.ts';
 import { Operator } from './operator.ts';
 import { helpText, readOptions } from './options.ts';
 import type { Options } from './options.ts';
@@ -49,6 +50,7 @@ async function main(): Promise<void> {
   const operator: Operator = new Operator({
     client: new KubeClient(connection, createHttpClient, clock, metrics),
     createHttpClient: (client) => createHttpClient(client, pool),
+    connectMessaging: createMessaging(),
     drivers,
     clock,
     random: createRandom(),

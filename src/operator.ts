@@ -26,6 +26,7 @@ import type { PodState } from './page/source.ts';
 import type { Clock } from './ports/clock.ts';
 import type { CreateHttpClient } from './ports/http.ts';
 import type { Log } from './ports/log.ts';
+import type { ConnectMessaging } from './ports/messaging.ts';
 import type { Metrics, Sampled } from './ports/metrics.ts';
 import type { Random } from './ports/random.ts';
 import type { Drivers } from './stores/drivers.ts';
@@ -33,6 +34,7 @@ import type { Drivers } from './stores/drivers.ts';
 export interface OperatorOptions {
   readonly client: KubeClient;
   readonly createHttpClient: CreateHttpClient;
+  readonly connectMessaging: ConnectMessaging;
   readonly drivers: Drivers;
   readonly clock: Clock;
   readonly random: Random;
@@ -100,7 +102,7 @@ export class Operator {
     });
     const clients = new TlsClients(options.createHttpClient);
     const measured = perStore((type) => measuredDriver(type, drivers[type], clock, metrics));
-    const accesses = new AdminAccessCache(client, clock, clients, measured, log);
+    const accesses = new AdminAccessCache(client, clock, clients, measured, log, options.connectMessaging);
     const statuses = new StatusStore({
       writer: new StatusWriter(client, raftClusters),
       recorder,

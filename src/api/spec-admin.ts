@@ -100,6 +100,31 @@ const restApi = z.object({
     }),
 });
 
+export const defaultClientPort = 4222;
+
+/** Each one takes a connection whenever the placement of streams is read. */
+export const maxAccountUsers = 32;
+
+const nats = z.object({
+  port: z.int32().min(1).max(65_535).default(defaultClientPort).meta({ description: 'Client port on every pod.' }),
+  tls: z
+    .enum(['Disabled', 'Enabled', 'HandshakeFirst'])
+    .optional()
+    .meta({
+      description:
+        'Whether the client port uses TLS. Use HandshakeFirst if the server has handshake_first. Defaults to ' +
+        'Enabled if spec.admin.scheme is HTTPS, and to Disabled otherwise.',
+    }),
+  accountUsersSecretRef: z
+    .object({ name: secretName.meta({ description: 'Name of the Secret, in the namespace of the RaftCluster.' }) })
+    .optional()
+    .meta({
+      description:
+        'One user for each account that has streams, to find streams that only dead servers hold. Keys are ' +
+        `usernames and values are passwords, at most ${maxAccountUsers}. Omit it if clients are anonymous.`,
+    }),
+});
+
 const connection = z.object({
   port: z
     .int32()
@@ -117,8 +142,7 @@ const connection = z.object({
     .meta({ description: 'Protocol of the admin API. Use HTTPS if it serves TLS.' }),
   caSecretRef: caSecretRef.optional().meta({
     description:
-      'CA bundle used to verify the server certificates of the pods. Defaults to the public CAs. Requires scheme ' +
-      'HTTPS.',
+      'CA bundle used to verify the server certificates of the pods. Defaults to the public CAs. Requires TLS.',
   }),
   caConfigMapRef: caConfigMapRef.optional().meta({
     description:
@@ -129,13 +153,13 @@ const connection = z.object({
     description:
       'DNS name to verify in the server certificates of the pods. If unset, each certificate must contain the IP ' +
       'of its pod. Use {pod} for the pod name if each pod has its own certificate. Examples: arc.example.com, ' +
-      '{pod}.etcd.default.svc. Requires scheme HTTPS.',
+      '{pod}.etcd.default.svc. Requires TLS.',
   }),
   clientCertificateSecretRef: clientCertificateSecretRef.optional().meta({
     description:
       'Client certificate for stores that require mutual TLS (etcd: --client-cert-auth). A renewed certificate ' +
       'is picked up without a restart. If etcd authentication is enabled, the certificate must not have a common ' +
-      'name. Requires scheme HTTPS.',
+      'name. Requires TLS.',
   }),
   tokenSecretRef: tokenSecretRef.optional().meta({
     description:
@@ -159,6 +183,12 @@ const connection = z.object({
       'Weaviate only. The REST API from which the operator reads whether a member holds shards before removing it. ' +
       `Without this field, the operator tries port ${defaultRestPort} anonymously.`,
   }),
+  nats: nats.optional().meta({
+    description:
+      'NATS only. The client port, on which the operator evacuates and removes servers as the system user in ' +
+      'passwordSecretRef. The fields port and scheme of spec.admin describe the monitor port. Both ports share the ' +
+      'CA, serverName and client certificate.',
+  }),
   requestTimeout: durationField('Timeout for a read request to one pod.', '5s', { from: '1s', to: '30s' }),
   removeTimeout: durationField(
     'Timeout for a removal request. The operator always verifies the result in the Raft configuration, ' +
@@ -174,21 +204,27 @@ const connection = z.object({
 
 type Connection = z.output<typeof connection>;
 
-function onlyWithHttps(field: 'caSecretRef' | 'caConfigMapRef' | 'serverName' | 'clientCertificateSecretRef') {
+/** How the client port of NATS uses TLS. */
+export function clientPortTls({ scheme, nats: options }: Connection): 'Disabled' | 'Enabled' | 'HandshakeFirst' {
+  return options?.tls ?? (scheme === 'HTTPS' ? 'Enabled' : 'Disabled');
+}
+
+function onlyWithTls(field: 'caSecretRef' | 'caConfigMapRef' | 'serverName' | 'clientCertificateSecretRef') {
   return {
-    cel: `self.scheme == 'HTTPS' || !has(self.${field})`,
-    message: `has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove ${field}`,
-    holds: (admin: Connection) => admin.scheme === 'HTTPS' || admin[field] === undefined,
+    cel: `self.scheme == 'HTTPS' || !has(self.${field}) || has(self.nats) && has(self.nats.tls) && self.nats.tls != 'Disabled'`,
+    message: `has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove ${field}. For NATS, spec.admin.nats.tls also enables it`,
+    holds: (admin: Connection) =>
+      admin.scheme === 'HTTPS' || admin[field] === undefined || clientPortTls(admin) !== 'Disabled',
     field,
   };
 }
 
 export const admin = withRules(
   connection,
-  onlyWithHttps('caSecretRef'),
-  onlyWithHttps('caConfigMapRef'),
-  onlyWithHttps('serverName'),
-  onlyWithHttps('clientCertificateSecretRef'),
+  onlyWithTls('caSecretRef'),
+  onlyWithTls('caConfigMapRef'),
+  onlyWithTls('serverName'),
+  onlyWithTls('clientCertificateSecretRef'),
   {
     cel: '!has(self.caSecretRef) || !has(self.caConfigMapRef)',
     message: 'cannot be used together with caSecretRef: remove one of them',

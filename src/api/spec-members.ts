@@ -100,9 +100,9 @@ export const removal = z
       .optional()
       .meta({
         description:
-          'Weaviate only. Allows the removal of members that are blocked with DataAtRisk, which permanently destroys ' +
+          'Weaviate and NATS only. Allows the removal of members that are blocked with DataAtRisk, which permanently destroys ' +
           'the data that only they hold. Each entry is a value of status.members[].departure and applies to that one ' +
-          'departure (docs/stores/weaviate.md).',
+          'departure (docs/stores/weaviate.md, docs/stores/nats.md).',
       }),
   })
   .prefault({})

@@ -60,6 +60,7 @@ const tokenOnly = storesWith(({ auth }) => !auth.password);
 const passwordOnly = storesWith(({ auth }) => !auth.token);
 const withLogin = storesWith(({ auth }) => auth.kubernetes === true);
 const sharded = storesWith(({ data }) => data === 'shards');
+const replicated = storesWith(({ data }) => data === 'replicas');
 const withLearners = storesWith(({ capabilities }) => capabilities.addsLearners);
 const volumeBound = storesWith(({ capabilities }) => capabilities.idBoundToVolume);
 
@@ -105,7 +106,7 @@ export const raftClusterSpec = withRules(
   },
   {
     cel: `!(${typeIn(passwordOnly)}) || !has(self.admin.tokenSecretRef)`,
-    message: `is not supported for ${passwordOnly.join(' and ')}, which authenticate with passwords: use passwordSecretRef`,
+    message: `is not supported for ${passwordOnly.join(', ')}, which authenticate with passwords: use passwordSecretRef`,
     holds: ({ store: { type }, admin: { tokenSecretRef } }) =>
       !passwordOnly.includes(type) || tokenSecretRef === undefined,
     field: 'admin.tokenSecretRef',
@@ -121,6 +122,21 @@ export const raftClusterSpec = withRules(
     message: `is only supported for ${sharded.join(' and ')}`,
     holds: ({ store: { type }, admin: { restApi } }) => sharded.includes(type) || restApi === undefined,
     field: 'admin.restApi',
+  },
+  {
+    cel: `${typeIn(replicated)} || !has(self.admin.nats)`,
+    message: `is only supported for ${replicated.join(' and ')}`,
+    holds: ({ store: { type }, admin: { nats } }) => replicated.includes(type) || nats === undefined,
+    field: 'admin.nats',
+  },
+  {
+    cel: `!(${typeIn(replicated)}) || self.removal.mode != 'Automatic' || has(self.admin.passwordSecretRef)`,
+    message:
+      `is required for ${replicated.join(' and ')} in Automatic mode, because only a user of the system account can ` +
+      'remove servers: add that user, or set spec.removal.mode to Observe',
+    holds: ({ store: { type }, removal: { mode }, admin: { passwordSecretRef } }) =>
+      !replicated.includes(type) || mode !== 'Automatic' || passwordSecretRef !== undefined,
+    field: 'admin.passwordSecretRef',
   },
   {
     cel: '!has(self.replicas) || has(self.scaling) && has(self.scaling.statefulSet) || size(self.members) == 1',

@@ -79,6 +79,14 @@ const tlsProblems: readonly (readonly [codes: RegExp, problem: Diagnosis])[] = [
   [/^ERR_OSSL_(PEM|X509|ASN1|UNSUPPORTED)/, 'clientCertificateUnreadable'],
 ];
 
+/** What is wrong, if a socket failed because of TLS. */
+export function diagnoseTls(thrown: unknown): { problem: Diagnosis | undefined; description: string } | undefined {
+  const [code = ''] = codesOf(thrown);
+  if (classify(code, false) !== 'tls' && !isUnreadableCertificate(thrown)) return undefined;
+  const problem = tlsProblemOf(code);
+  return { problem, description: descriptions[problem ?? 'tls'] };
+}
+
 function tlsProblemOf(code: string): Diagnosis | undefined {
   return tlsProblems.find(([codes]) => codes.test(code))?.[1];
 }

@@ -17,7 +17,16 @@ interface Labels {
   readonly rest_client_requests_total: { readonly code: string; readonly method: string; readonly host: string };
   readonly raftcluster_admin_request_duration_seconds: {
     readonly store: string;
-    readonly operation: 'read' | 'recheck' | 'mayRemove' | 'remove' | 'handOver' | 'admit' | 'readPlacement' | 'logIn';
+    readonly operation:
+      | 'read'
+      | 'recheck'
+      | 'mayRemove'
+      | 'remove'
+      | 'handOver'
+      | 'admit'
+      | 'readPlacement'
+      | 'evacuate'
+      | 'logIn';
     readonly result: string;
   };
 }

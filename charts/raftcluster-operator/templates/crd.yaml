@@ -95,7 +95,7 @@ spec:
                   message: 'is not supported for Arc, OpenBao, Vault, which authenticate with tokens: use tokenSecretRef'
                   fieldPath: .admin.passwordSecretRef
                 - rule: "!(self.store.type in ['Rqlite', 'Weaviate', 'Nats']) || !has(self.admin.tokenSecretRef)"
-                  message: 'is not supported for Rqlite and Weaviate and Nats, which authenticate with passwords: use passwordSecretRef'
+                  message: 'is not supported for Rqlite, Weaviate, Nats, which authenticate with passwords: use passwordSecretRef'
                   fieldPath: .admin.tokenSecretRef
                 - rule: self.store.type in ['OpenBao', 'Vault'] || !has(self.admin.kubernetesAuth)
                   message: is only supported for OpenBao and Vault
@@ -103,6 +103,14 @@ spec:
                 - rule: self.store.type in ['Weaviate'] || !has(self.admin.restApi)
                   message: is only supported for Weaviate
                   fieldPath: .admin.restApi
+                - rule: self.store.type in ['Nats'] || !has(self.admin.nats)
+                  message: is only supported for Nats
+                  fieldPath: .admin.nats
+                - rule: "!(self.store.type in ['Nats']) || self.removal.mode != 'Automatic' || has(self.admin.passwordSecretRef)"
+                  message:
+                    'is required for Nats in Automatic mode, because only a user of the system account can remove servers: add that
+                    user, or set spec.removal.mode to Observe'
+                  fieldPath: .admin.passwordSecretRef
                 - rule: '!has(self.replicas) || has(self.scaling) && has(self.scaling.statefulSet) || size(self.members) == 1'
                   message: requires spec.scaling.statefulSet when spec.members lists more than one StatefulSet
                   fieldPath: .replicas
@@ -206,17 +214,33 @@ spec:
                   type: object
                   default: {}
                   x-kubernetes-validations:
-                    - rule: self.scheme == 'HTTPS' || !has(self.caSecretRef)
-                      message: 'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove caSecretRef'
+                    - rule:
+                        self.scheme == 'HTTPS' || !has(self.caSecretRef) || has(self.nats) && has(self.nats.tls) && self.nats.tls !=
+                        'Disabled'
+                      message:
+                        'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove caSecretRef. For NATS,
+                        spec.admin.nats.tls also enables it'
                       fieldPath: .caSecretRef
-                    - rule: self.scheme == 'HTTPS' || !has(self.caConfigMapRef)
-                      message: 'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove caConfigMapRef'
+                    - rule:
+                        self.scheme == 'HTTPS' || !has(self.caConfigMapRef) || has(self.nats) && has(self.nats.tls) && self.nats.tls !=
+                        'Disabled'
+                      message:
+                        'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove caConfigMapRef. For NATS,
+                        spec.admin.nats.tls also enables it'
                       fieldPath: .caConfigMapRef
-                    - rule: self.scheme == 'HTTPS' || !has(self.serverName)
-                      message: 'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove serverName'
+                    - rule:
+                        self.scheme == 'HTTPS' || !has(self.serverName) || has(self.nats) && has(self.nats.tls) && self.nats.tls !=
+                        'Disabled'
+                      message:
+                        'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove serverName. For NATS,
+                        spec.admin.nats.tls also enables it'
                       fieldPath: .serverName
-                    - rule: self.scheme == 'HTTPS' || !has(self.clientCertificateSecretRef)
-                      message: 'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove clientCertificateSecretRef'
+                    - rule:
+                        self.scheme == 'HTTPS' || !has(self.clientCertificateSecretRef) || has(self.nats) && has(self.nats.tls) &&
+                        self.nats.tls != 'Disabled'
+                      message:
+                        'has no effect with scheme HTTP: set spec.admin.scheme to HTTPS, or remove clientCertificateSecretRef. For
+                        NATS, spec.admin.nats.tls also enables it'
                       fieldPath: .clientCertificateSecretRef
                     - rule: '!has(self.caSecretRef) || !has(self.caConfigMapRef)'
                       message: 'cannot be used together with caSecretRef: remove one of them'
@@ -252,9 +276,7 @@ spec:
                         - HTTP
                         - HTTPS
                     caSecretRef:
-                      description:
-                        CA bundle used to verify the server certificates of the pods. Defaults to the public CAs. Requires scheme
-                        HTTPS.
+                      description: CA bundle used to verify the server certificates of the pods. Defaults to the public CAs. Requires TLS.
                       type: object
                       required:
                         - name
@@ -305,7 +327,7 @@ spec:
                       description:
                         'DNS name to verify in the server certificates of the pods. If unset, each certificate must contain the IP
                         of its pod. Use {pod} for the pod name if each pod has its own certificate. Examples:
-                        arc.example.com, {pod}.etcd.default.svc. Requires scheme HTTPS.'
+                        arc.example.com, {pod}.etcd.default.svc. Requires TLS.'
                       type: string
                       maxLength: 253
                       pattern: ^([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?(\.([a-z0-9]|\{pod\})(([-a-z0-9]|\{pod\})*([a-z0-9]|\{pod\}))?)*$
@@ -316,7 +338,7 @@ spec:
                       description:
                         'Client certificate for stores that require mutual TLS (etcd: --client-cert-auth). A renewed certificate is
                         picked up without a restart. If etcd authentication is enabled, the certificate must not have a
-                        common name. Requires scheme HTTPS.'
+                        common name. Requires TLS.'
                       type: object
                       required:
                         - name
@@ -501,6 +523,49 @@ spec:
                               x-kubernetes-validations:
                                 - rule: self.matches(r'^[-._a-zA-Z0-9]+$')
                                   message: "must be a key of the Secret or ConfigMap: letters, digits, '-', '_' and '.'"
+                    nats:
+                      description:
+                        NATS only. The client port, on which the operator evacuates and removes servers as the system user in
+                        passwordSecretRef. The fields port and scheme of spec.admin describe the monitor port. Both
+                        ports share the CA, serverName and client certificate.
+                      type: object
+                      properties:
+                        port:
+                          description: 'Client port on every pod. From 1 to 65535. Default: 4222.'
+                          type: integer
+                          default: 4222
+                          minimum: 1
+                          maximum: 65535
+                          format: int32
+                          x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - rule: type(self) in [int]
+                              message: must be a whole number, without quotes
+                        tls:
+                          description:
+                            Whether the client port uses TLS. Use HandshakeFirst if the server has handshake_first. Defaults to Enabled
+                            if spec.admin.scheme is HTTPS, and to Disabled otherwise.
+                          type: string
+                          enum:
+                            - Disabled
+                            - Enabled
+                            - HandshakeFirst
+                        accountUsersSecretRef:
+                          description:
+                            One user for each account that has streams, to find streams that only dead servers hold. Keys are usernames
+                            and values are passwords, at most 32. Omit it if clients are anonymous.
+                          type: object
+                          required:
+                            - name
+                          properties:
+                            name:
+                              description: Name of the Secret, in the namespace of the RaftCluster.
+                              type: string
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              x-kubernetes-validations:
+                                - rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                                  message: "must be the name of a Secret in this namespace: lower-case letters, digits, '-' and '.'"
                     requestTimeout:
                       description: 'Timeout for a read request to one pod. Range: 1s to 30s. Default: 5s.'
                       type: string
@@ -607,9 +672,9 @@ spec:
                         - Remove
                     acceptDataLoss:
                       description:
-                        Weaviate only. Allows the removal of members that are blocked with DataAtRisk, which permanently destroys
-                        the data that only they hold. Each entry is a value of status.members[].departure and applies to
-                        that one departure (docs/stores/weaviate.md).
+                        Weaviate and NATS only. Allows the removal of members that are blocked with DataAtRisk, which permanently
+                        destroys the data that only they hold. Each entry is a value of status.members[].departure and
+                        applies to that one departure (docs/stores/weaviate.md, docs/stores/nats.md).
                       type: array
                       maxItems: 64
                       x-kubernetes-list-type: set

@@ -9,6 +9,7 @@ import { longestLockout } from '../../membership/model/settings.ts';
 import { certificateExpiry } from '../../ports/certificate-expiry.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
+import type { ConnectMessaging } from '../../ports/messaging.ts';
 import type { Drivers } from '../../stores/drivers.ts';
 import type { CachedCluster, ReadableCluster } from '../cache/projections.ts';
 import { AdminAccess, isPerPodName } from './admin-access.ts';
@@ -61,6 +62,7 @@ export class AdminAccessCache {
   readonly #clients: TlsClients;
   readonly #drivers: Drivers;
   readonly #log: Log;
+  readonly #connectMessaging: ConnectMessaging | undefined;
   readonly #tokens: ServiceAccountTokens;
   readonly #entries = new Map<string, Entry>();
 
@@ -70,12 +72,14 @@ export class AdminAccessCache {
     clients: TlsClients,
     drivers: Drivers,
     log: Log,
+    connectMessaging?: ConnectMessaging,
   ) {
     this.#client = client;
     this.#clock = clock;
     this.#clients = clients;
     this.#drivers = drivers;
     this.#log = log;
+    this.#connectMessaging = connectMessaging;
     this.#tokens = new ServiceAccountTokens(client);
   }
 
@@ -199,6 +203,7 @@ export class AdminAccessCache {
       credentials,
       clients,
       clock: this.#clock,
+      connectMessaging: this.#connectMessaging,
       login,
       before,
     });

@@ -6,10 +6,12 @@ import type { Reading } from '../../membership/model/evidence.ts';
 import type { Facts } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { HttpClient, HttpRequest } from '../../ports/http.ts';
+import type { ConnectMessaging } from '../../ports/messaging.ts';
 import type { AdminNode, StoreDriver } from '../../stores/common/driver.ts';
 import type { CachedPod } from '../cache/projections.ts';
 import type { Credentials } from './credentials.ts';
 import type { KubernetesLogin } from './kubernetes-login.ts';
+import { messagingEndpoint } from './messaging-endpoint.ts';
 import { Sessions } from './sessions.ts';
 import type { AdminClients } from './tls-clients.ts';
 
@@ -34,6 +36,8 @@ interface AdminAccessOptions {
   readonly credentials: Credentials;
   readonly clients: AdminClients;
   readonly clock: Clock;
+  /** Without it, the pods' messaging ports cannot be used. */
+  readonly connectMessaging?: ConnectMessaging | undefined;
   readonly login?: KubernetesLogin | undefined;
   /** The access that this one replaces. Its sessions are kept if the user and password are unchanged. */
   readonly before?: AdminAccess | undefined;
@@ -55,30 +59,44 @@ export class AdminAccess {
   readonly #login: KubernetesLogin | undefined;
   readonly #expiry: TokenExpiry | undefined;
   readonly #clock: Clock;
+  readonly #connectMessaging: ConnectMessaging | undefined;
+  /** Describes the missing Secret or key that prevents all queries, if any. */
+  readonly missing: string | undefined;
   #permission: { readonly podUid: string; readonly kind: Facts['mayRemove']; readonly at: number } | undefined;
 
-  constructor({ store, driver, admin, credentials, clients, clock, login, before }: AdminAccessOptions) {
+  constructor({
+    store,
+    driver,
+    admin,
+    credentials,
+    clients,
+    clock,
+    connectMessaging,
+    login,
+    before,
+  }: AdminAccessOptions) {
     this.driver = driver;
     this.#admin = { ...admin, port: admin.port ?? store.port };
     this.#credentials = credentials;
     this.#clients = clients;
     this.#login = login;
     this.#clock = clock;
+    const hasMessaging = store.data === 'replicas';
+    this.#connectMessaging = hasMessaging ? connectMessaging : undefined;
+    this.missing = credentials.kind === 'missing' ? credentials.message : undefined;
     const { username: named, password, token } = credentials.kind === 'read' ? credentials : {};
     const expiry = before === undefined ? undefined : before.#expiry;
     if (token !== undefined) this.#expiry = expiry?.token === token ? expiry : new TokenExpiry(token, clock);
     // In a Secret with several passwords, the username may not belong to the selected one.
     const isPair = admin.passwordSecretRef?.key === 'password' || admin.passwordSecretRef?.usernameKey !== undefined;
     const username = admin.username ?? (isPair ? named : undefined) ?? store.auth.username ?? named;
+    // Other stores reject their reads without a user, and report it that way.
+    if (hasMessaging && username === undefined && password !== undefined)
+      this.missing = `Secret ${admin.passwordSecretRef?.name} has no key username. Add it, or set spec.admin.username.`;
     if (username === undefined || password === undefined) return;
     const user = { username, password };
     const known = before === undefined ? undefined : before.#sessions;
     this.#sessions = known?.isOf(user) === true ? known : new Sessions(clock, user);
-  }
-
-  /** Describes the missing Secret that prevents all queries, if any. */
-  get missing(): string | undefined {
-    return this.#credentials.kind === 'missing' ? this.#credentials.message : undefined;
   }
 
   /** When the static token expires, in wall milliseconds, once renewals no longer extend it. */
@@ -144,11 +162,14 @@ export class AdminAccess {
   }
 
   #node(pod: AddressedPod, transport: Transport): AdminNode {
+    const connect = this.#connectMessaging;
+    const { signal } = transport;
     return {
       ...this.#endpoint(pod, this.#admin.port, transport),
       ...(this.#expiry && { token: this.#expiry.token, onRenewal: this.#expiry.renewed }),
       ...this.#login?.credentials,
       ...(this.#sessions && { session: this.#sessions.of(pod) }),
+      ...(connect && { messaging: messagingEndpoint(connect, pod, this.#admin, this.#credentials, signal) }),
     };
   }
 
@@ -172,8 +193,8 @@ export class AdminAccess {
  */
 function nameOf(pod: AddressedPod, { scheme, serverName = '' }: RaftClusterSpec['admin'], port: number) {
   const { name, subdomain, namespace } = pod;
-  if (isPerPodName(serverName)) return serverName.replaceAll('{pod}', name);
-  return scheme === 'HTTPS' || subdomain === null ? undefined : `${name}.${subdomain}.${namespace}.svc:${port}`;
+  if (scheme === 'HTTPS') return isPerPodName(serverName) ? serverName.replaceAll('{pod}', name) : undefined;
+  return subdomain === null ? undefined : `${name}.${subdomain}.${namespace}.svc:${port}`;
 }
 
 /**

@@ -1,8 +1,10 @@
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
+import { maxAccountUsers } from '../../api/spec-admin.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
 import { configMaps, secrets } from '../../kube/resource.ts';
+import type { MessagingEndpoint } from '../../stores/common/driver.ts';
 
 /** The contents of a spec's Secrets, or why they are unavailable. Must never appear in a log or message. */
 export type Credentials =
@@ -10,7 +12,7 @@ export type Credentials =
   /** The message names the Secret and the fix. */
   | { readonly kind: 'missing'; readonly message: string };
 
-interface ReadCredentials {
+interface ReadCredentials extends Partial<AccountUsers> {
   readonly kind: 'read';
   readonly token?: string;
   /** For Weaviate's REST API. */
@@ -23,6 +25,8 @@ interface ReadCredentials {
   readonly client?: { readonly cert: string; readonly key: string };
 }
 
+type AccountUsers = Pick<MessagingEndpoint, 'accountUsers' | 'accountUsersProblem'>;
+
 /** Reads the Secrets and the ConfigMap that `spec.admin` names. Throws `KubeError` if the API server fails. */
 export async function readCredentials(
   client: Pick<KubeClient, 'get'>,
@@ -31,6 +35,7 @@ export async function readCredentials(
   signal: AbortSignal,
 ): Promise<Credentials> {
   const { tokenSecretRef, passwordSecretRef, caSecretRef, caConfigMapRef, clientCertificateSecretRef, restApi } = admin;
+  const usersRef = admin.nats?.accountUsersSecretRef;
   const read = async (name: string, kind: Kind = 'Secret'): Promise<Values> =>
     readValues(client, kind, { namespace, name }, signal);
   const readKey = async ({ name, key }: Ref<'tokenSecretRef'>, kind?: Kind) => (await read(name, kind))(key);
@@ -45,12 +50,13 @@ export async function readCredentials(
     return { cert: values(certificateKey ?? 'tls.crt'), key: values(privateKeyKey ?? 'tls.key') };
   };
   try {
-    const [token, apiKey, user, ca, pair] = await Promise.all([
+    const [token, apiKey, user, ca, pair, accountUsers] = await Promise.all([
       tokenSecretRef && readKey(tokenSecretRef),
       restApi?.apiKeySecretRef && readKey(restApi.apiKeySecretRef),
       passwordSecretRef && readUser(passwordSecretRef),
       caSecretRef ? readKey(caSecretRef) : caConfigMapRef && readKey(caConfigMapRef, 'ConfigMap'),
       clientCertificateSecretRef && readPair(clientCertificateSecretRef),
+      usersRef && readAccountUsers(usersRef.name, read),
     ]);
     return {
       kind: 'read',
@@ -59,9 +65,24 @@ export async function readCredentials(
       ...user,
       ...(ca !== undefined && { ca }),
       ...(pair && { client: pair }),
+      ...accountUsers,
     };
   } catch (error) {
     if (error instanceof MissingSecret) return { kind: 'missing', message: error.message };
+    throw error;
+  }
+}
+
+/** Only the data check needs these users, so a problem with their Secret does not prevent other queries. */
+async function readAccountUsers(name: string, read: (name: string) => Promise<Values>): Promise<AccountUsers> {
+  try {
+    const values = await read(name);
+    const { length } = values.keys;
+    if (length > maxAccountUsers)
+      throw new MissingSecret(`Secret ${name} has ${length} users, but at most ${maxAccountUsers} are supported.`);
+    return { accountUsers: values.keys.map((username) => ({ username, password: values(username) })) };
+  } catch (error) {
+    if (error instanceof MissingSecret) return { accountUsers: [], accountUsersProblem: error.message };
     throw error;
   }
 }
@@ -74,7 +95,7 @@ type Kind = 'Secret' | 'ConfigMap';
  * The value of a key, without the trailing newline that editors and `echo` add. A missing key throws `MissingSecret`,
  * or is empty if it is optional.
  */
-type Values = (key: string, need?: 'optional') => string;
+type Values = ((key: string, need?: 'optional') => string) & { readonly keys: readonly string[] };
 
 class MissingSecret extends Error {}
 
@@ -92,12 +113,14 @@ async function readValues(
     const denied = `The operator is not allowed to read ${kind} ${name} in namespace ${namespace}.`;
     throw new MissingSecret(`${denied} Grant it get on that ${kind} (docs/guides/tls-and-auth.md).`);
   });
-  return (key, need) => {
-    const stored = field(field(found, 'data'), key);
+  const data = field(found, 'data');
+  const valueOf = (key: string, need?: 'optional'): string => {
+    const stored = field(data, key);
     const encoding = kind === 'Secret' ? 'base64' : 'utf8';
     const value = typeof stored === 'string' ? Buffer.from(stored, encoding).toString('utf8').trim() : '';
     if (value === '' && need !== 'optional')
       throw new MissingSecret(`Key ${key} of ${kind} ${name} is missing or empty.`);
     return value;
   };
+  return Object.assign(valueOf, { keys: Object.keys(data ?? {}).toSorted() });
 }

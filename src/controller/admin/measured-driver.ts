@@ -5,7 +5,16 @@ import type { StoreDriver } from '../../stores/common/driver.ts';
 /** Wraps a driver so that the duration of each request is recorded. */
 export function measuredDriver(store: string, driver: StoreDriver, clock: Clock, metrics: Metrics): StoreDriver {
   const timed = async <T extends { readonly kind: string }>(
-    operation: 'read' | 'recheck' | 'mayRemove' | 'remove' | 'handOver' | 'admit' | 'readPlacement' | 'logIn',
+    operation:
+      | 'read'
+      | 'recheck'
+      | 'mayRemove'
+      | 'remove'
+      | 'handOver'
+      | 'admit'
+      | 'readPlacement'
+      | 'evacuate'
+      | 'logIn',
     run: () => Promise<T>,
   ): Promise<T> => {
     const start = clock.now().monotonic;
@@ -14,7 +23,7 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     metrics.time('raftcluster_admin_request_duration_seconds', { store, operation, result: result.kind }, duration);
     return result;
   };
-  const { recheck, transferLeadership, changeLearner, readPlacement, login } = driver;
+  const { recheck, transferLeadership, changeLearner, readPlacement, readReplicas, evacuate, login } = driver;
   return {
     ...driver,
     read: (node, withLiveness) => timed('read', () => driver.read(node, withLiveness)),
@@ -23,6 +32,10 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     ...(recheck && { recheck: (request) => timed('recheck', () => recheck(request)) }),
     ...(readPlacement && {
       readPlacement: async (leader, restApi) => timed('readPlacement', async () => readPlacement(leader, restApi)),
+    }),
+    ...(readReplicas && { readReplicas: async (nodes) => timed('readPlacement', async () => readReplicas(nodes)) }),
+    ...(evacuate && {
+      evacuate: async (node, id, mayStillSend) => timed('evacuate', async () => evacuate(node, id, mayStillSend)),
     }),
     ...(login && {
       login: { ...login, logIn: async (node, request) => timed('logIn', async () => login.logIn(node, request)) },

@@ -137,6 +137,8 @@ export interface ReplicaGroup {
   readonly pinnedBy?: string;
   /** What the move in progress waits for, in the store's words. */
   readonly progress?: string;
+  /** A restart of a member erases its replica. */
+  readonly isInMemory?: boolean;
 }
 
 /** Whether the live voters hold the same data. Members are given by ID. */

@@ -130,9 +130,14 @@ export interface AdminNode {
 /** One pod's messaging port. The admin user is in `AdminNode.session`. */
 export interface MessagingEndpoint {
   /** Connects as `user`, or anonymously. Rejects with `MessagingError`. */
-  readonly connect: (user: MessagingUser | undefined) => Promise<MessagingConnection>;
+  readonly connect: (
+    user: MessagingUser | undefined,
+    limits: Pick<AdminNode, 'timeout' | 'signal'>,
+  ) => Promise<MessagingConnection>;
   /** Users that may list the data of one account each. */
   readonly accountUsers: readonly MessagingUser[];
+  /** Why their Secret cannot be used, as sentences. */
+  readonly accountUsersProblem?: string;
 }
 
 export type RemovalPermission =
@@ -196,6 +201,12 @@ interface AdminApi extends Omit<StoreDriver, 'traits' | 'remove'> {
   readonly traits: Omit<StoreDriver['traits'], keyof StoreCapabilities | 'removalRight' | 'data'> & {
     readonly data?: DataLocation;
   };
+}
+
+/** A store that does not remove over HTTP implements `remove` itself, with the same guarantees. */
+type Removal = HttpRemoval | Pick<StoreDriver, 'remove'>;
+
+interface HttpRemoval {
   /** Builds the request that removes a member. Undefined if the API cannot carry this ID unchanged. */
   readonly removal: (node: AdminNode, memberId: string) => HttpRequest | undefined;
   readonly classifyRemoval: (response: HttpResponse, memberId: string, node: AdminNode) => RemovalResponse;
@@ -212,10 +223,12 @@ const invalidToken =
 /** Adds what every driver guarantees: no method throws, and a removal is sent at most once. */
 export function createDriver<Type extends StoreType>(
   type: Type,
-  api: AdminApi & { readonly traits: DataTraits<(typeof stores)[Type]['data']> },
+  api: AdminApi & Removal & { readonly traits: DataTraits<(typeof stores)[Type]['data']> },
 ): StoreDriver {
-  const { removal, classifyRemoval, ...shared }: AdminApi = api;
   const { capabilities, auth } = stores[type];
+  const shared: AdminApi = api;
+  const removal: Removal = api;
+  const remove = 'remove' in removal ? removal.remove : removeOverHttp(removal);
   return {
     ...shared,
     traits: { data: { kind: 'raftLog' }, ...shared.traits, ...capabilities, removalRight: auth.removalRight },
@@ -223,13 +236,20 @@ export function createDriver<Type extends StoreType>(
       isSendable(node) ? readNode(api, node, withLiveness) : failed('unauthorized', invalidToken),
     mayRemove: async (node) =>
       isSendable(node) ? api.mayRemove(node).catch(unknownOutcome) : { kind: 'unauthorized' },
-    remove: async (node, memberId, mayStillSend) => {
-      // Go decodes a lone surrogate as U+FFFD, which would name another member.
-      const request = memberId !== '' && memberId.isWellFormed() ? removal(node, memberId) : undefined;
-      if (request === undefined) return { kind: 'rejected', message: invalidId };
-      if (!isSendable(node)) return { kind: 'unauthorized' };
-      return sendOnce(node, request, mayStillSend, (response) => classifyRemoval(response, memberId, node));
-    },
+    // Go decodes a lone surrogate as U+FFFD, which would name another member.
+    remove: async (node, memberId, mayStillSend) =>
+      memberId !== '' && memberId.isWellFormed() ? remove(node, memberId, mayStillSend) : unaddressable,
+  };
+}
+
+const unaddressable: RemovalResponse = { kind: 'rejected', message: invalidId };
+
+function removeOverHttp({ removal, classifyRemoval }: HttpRemoval): StoreDriver['remove'] {
+  return async (node, memberId, mayStillSend) => {
+    const request = removal(node, memberId);
+    if (request === undefined) return unaddressable;
+    if (!isSendable(node)) return { kind: 'unauthorized' };
+    return sendOnce(node, request, mayStillSend, (response) => classifyRemoval(response, memberId, node));
   };
 }
 

@@ -54,7 +54,7 @@ export function classifyReadError(error: unknown): ReadResult & { readonly kind:
 /** A sidecar with strict mTLS closes connections from outside its mesh without a response. */
 const resetCauses = 'The process may have restarted, or a service mesh may require its own mTLS';
 
-const tlsAdvice: Readonly<Record<TlsProblem, string>> = {
+export const tlsAdvice: Readonly<Record<TlsProblem, string>> = {
   mayRequireTls: `If the store uses TLS, set spec.admin.scheme to HTTPS. ${resetCauses}`,
   notTls: 'Set spec.admin.scheme to HTTP',
   unknownCa: "Set spec.admin.caSecretRef to the CA that signed the store's certificate",

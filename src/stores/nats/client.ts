@@ -1,0 +1,59 @@
+import { z } from 'zod';
+
+import type { TlsProblem } from '../../ports/http.ts';
+import { MessagingError } from '../../ports/messaging.ts';
+import type { MessagingConnection, MessagingErrorCode, MessagingUser } from '../../ports/messaging.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { describeError, excerpt, StatusError, tlsAdvice } from '../common/errors.ts';
+
+export const subjects = {
+  remove: '$JS.API.SERVER.REMOVE',
+  evacuate: '$JS.API.SERVER.EVACUATE',
+  userInfo: '$SYS.REQ.USER.INFO',
+  streamNames: '$JS.API.STREAM.NAMES',
+} as const;
+
+/** The subjects that `readReplicas` publishes to. A request on them changes nothing. */
+export const readOnlySubjects: readonly string[] = [subjects.userInfo, subjects.streamNames];
+
+/** Connects to the client port of `node`, within its timeout. Rejects with `MessagingError`. */
+export async function connect(node: AdminNode, user: MessagingUser | undefined): Promise<MessagingConnection> {
+  if (!node.messaging) throw new MessagingError('unreachable', 'the client port of NATS is not available');
+  return node.messaging.connect(user && { username: user.username, password: user.password }, node);
+}
+
+/** Runs `use` on a new connection, and closes it. */
+export async function withConnection<T>(
+  node: AdminNode,
+  user: MessagingUser | undefined,
+  use: (connection: MessagingConnection) => Promise<T>,
+): Promise<T> {
+  const connection = await connect(node, user);
+  return use(connection).finally(() => connection.close());
+}
+
+export const apiErrorSchema = z.object({ err_code: z.int().default(0), description: z.string().default('') });
+
+export function describeApiError(
+  { err_code, description }: z.output<typeof apiErrorSchema>,
+  user: MessagingUser | undefined,
+): string {
+  return `${excerpt(description, user?.username, user?.password)} (error ${err_code})`;
+}
+
+export function codeOf(error: unknown): MessagingErrorCode | undefined {
+  return error instanceof MessagingError ? error.code : undefined;
+}
+
+/** Describes a failed request to either port, with the remedy if there is one. */
+export function describeFailure(error: unknown): string {
+  if (error instanceof StatusError) return error.message;
+  if (!(error instanceof MessagingError)) return describeError(error);
+  return error.tlsProblem ? `${error.message}. ${clientPortAdvice[error.tlsProblem]}` : error.message;
+}
+
+const clientPortAdvice: Readonly<Record<TlsProblem, string>> = {
+  ...tlsAdvice,
+  mayRequireTls: 'Set spec.admin.nats.tls to Enabled, or to HandshakeFirst if the server has handshake_first',
+  notTls: 'Set spec.admin.nats.tls to Disabled, or to Enabled if the server has TLS without handshake_first',
+};

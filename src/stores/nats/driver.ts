@@ -1,0 +1,28 @@
+import { createDriver } from '../common/driver.ts';
+import type { StoreDriver } from '../common/driver.ts';
+import { evacuate, mayRemove, remove } from './changes.ts';
+import { read } from './read.ts';
+import { readReplicas } from './replicas.ts';
+
+/** Supports the meta group of NATS JetStream. Reads use the monitor port, and changes the client port. */
+export function createNatsDriver(): StoreDriver {
+  return createDriver('Nats', {
+    traits: {
+      // The sign of life is a duration of silence, not a timestamp.
+      heartbeatInterval: null,
+      // A leader without quorum steps down after 10 s. A server that is frozen meanwhile may forward the request later.
+      maxRequestLifetime: 15_000,
+      // A read takes four requests.
+      headStart: 600,
+      leavesRecords: false,
+      data: { kind: 'replicas', noun: 'stream' },
+      // `peerRemoveTimeout` in the server's raft.go.
+      rejoinDelay: 300_000,
+    },
+    read,
+    readReplicas,
+    mayRemove,
+    remove,
+    evacuate,
+  });
+}

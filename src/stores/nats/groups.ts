@@ -1,0 +1,88 @@
+import type { ReplicaGroup, UnknownPlacement } from '../../membership/model/evidence.ts';
+import { excerpt } from '../common/errors.ts';
+import { groupName } from './names.ts';
+import { peerIdOf } from './peer-id.ts';
+import type { Report, Stream } from './report.ts';
+import { canEvacuate } from './support.ts';
+
+/** One server's replica of a stream. */
+interface Replica {
+  readonly name: string;
+  readonly report: Report;
+  readonly stream: Stream;
+}
+
+/**
+ * Merges the reports into one group for each stream. Consumers need none: NATS runs them only on the servers of their
+ * stream, and keeps a server in the stream's group until its consumers have moved.
+ */
+export function groupsOf(reports: readonly Report[]): readonly ReplicaGroup[] | UnknownPlacement {
+  const all = reports.flatMap((report) =>
+    report.holdings.account_details.flatMap(({ id, stream_detail }) =>
+      stream_detail.map((stream) => ({ name: groupName(id, stream.name), report, stream })),
+    ),
+  );
+  const byName = [...Map.groupBy(all, ({ name }) => name)].toSorted(([a], [b]) => (a < b ? -1 : 1));
+  const [unreadable] = byName.find(([, replicas]) => !replicas.some(showsGroup)) ?? [];
+  if (unreadable !== undefined)
+    return { kind: 'unknown', cause: `no server reports the whole Raft group of stream ${unreadable}` };
+  return byName.map(([name, replicas]) => toGroup(name, replicas, reports));
+}
+
+/** Whether the server knows every member of the stream's group. Just after a restart it may only know itself. */
+function showsGroup(replica: Replica): boolean {
+  const { stream_raft_group, cluster, config } = replica.stream;
+  if (stream_raft_group === undefined) return false;
+  if (cluster.raft_group === undefined) return config.num_replicas === 1;
+  // Before 2.15, an assigned server is omitted until it has joined the Raft group.
+  return canEvacuate(replica.report.server) || new Set(membersOf(replica)).size >= config.num_replicas;
+}
+
+function toGroup(name: string, replicas: readonly Replica[], reports: readonly Report[]): ReplicaGroup {
+  const streams = replicas.map(({ stream }) => stream);
+  const pinnedBy = restrictionOf(streams, reports);
+  // Only the leader of the group has a status.
+  const status = streams.map(({ cluster }) => cluster.desired?.status).find((each) => each !== undefined);
+  const receivers = reports.filter((report) => streams.every((stream) => accepts(report, stream)));
+  return {
+    name,
+    replicas: Math.max(...streams.map(({ config }) => config.num_replicas)),
+    members: union(replicas.flatMap(membersOf)),
+    assigned: union(replicas.flatMap(assignedOf)),
+    receivers: union(receivers.map(({ meta }) => meta.id)),
+    ...(pinnedBy !== undefined && { pinnedBy }),
+    ...(status && { progress: excerpt(status.description) }),
+    ...(streams.some(({ config }) => config.storage === 'memory') && { isInMemory: true }),
+  };
+}
+
+/** Peers are identified by ID, because a restarted server does not know the names of dead ones. */
+function membersOf({ report, stream: { cluster } }: Replica): readonly string[] {
+  const peers = [...cluster.replicas, ...(cluster.desired?.replicas ?? [])].map(({ peer }) => peer);
+  return [report.meta.id, ...peers, ...(cluster.leader === undefined ? [] : [peerIdOf(cluster.leader)])];
+}
+
+/** While a stream is scaled down, the servers that stay have not been chosen yet. */
+function assignedOf(replica: Replica): readonly string[] {
+  const desired = replica.stream.cluster.desired?.replicas ?? [];
+  return desired.length > 0 ? desired.map(({ peer }) => peer) : membersOf(replica);
+}
+
+/** Follows `selectPeerGroup` of the server, which only reserves `max_bytes`. The present data must fit too. */
+function accepts({ server, holdings }: Report, { config, state }: Stream): boolean {
+  const available =
+    config.storage === 'memory'
+      ? holdings.config.max_memory - Math.max(holdings.memory, holdings.reserved_memory)
+      : holdings.config.max_storage - Math.max(holdings.storage, holdings.reserved_storage);
+  return !server.tags.includes('!jetstream') && available >= Math.max(config.max_bytes, state.bytes, 1);
+}
+
+function restrictionOf(streams: readonly Stream[], reports: readonly Report[]): string | undefined {
+  if (streams.some(({ config }) => config.placement.tags.length > 0)) return 'its placement tags';
+  const hasUniqueTag = reports.some(({ holdings }) => holdings.config.unique_tag !== undefined);
+  return hasUniqueTag ? 'the unique_tag setting of the servers' : undefined;
+}
+
+function union(ids: readonly string[]): readonly string[] {
+  return [...new Set(ids)].toSorted();
+}

@@ -1,0 +1,97 @@
+import { z } from 'zod';
+
+import type { HiddenGroups, ReplicaGroup, UnknownPlacement } from '../../membership/model/evidence.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { bodyText } from '../common/request.ts';
+import { describeFailure } from './client.ts';
+import { listStreams } from './listing.ts';
+import type { Listing } from './listing.ts';
+import { get, getJson } from './monitor.ts';
+import { displayName, groupName } from './names.ts';
+import type { Report } from './report.ts';
+import { usesJwtAccounts } from './support.ts';
+
+interface Evidence {
+  readonly leader: Report;
+  readonly reports: readonly Report[];
+  readonly groups: readonly ReplicaGroup[];
+  /** By the account users, requested after the reports were read. */
+  readonly listings: readonly Listing[];
+}
+
+const usersField = 'spec.admin.nats.accountUsersSecretRef';
+
+/**
+ * Finds the streams that no reporter holds. Only a client of an account can list them, so every account must be listed
+ * or have no stream. Never throws.
+ */
+export async function findHidden(evidence: Evidence): Promise<HiddenGroups> {
+  const { leader, reports, groups } = evidence;
+  if (reports.some(({ server }) => usesJwtAccounts(server)))
+    return { kind: 'unknown', cause: 'NATS uses JWT accounts, of which no server has a complete list' };
+  try {
+    const unlisted = await unlistedAccounts(evidence);
+    // A server that requires authentication logs an error for each anonymous attempt.
+    const anonymous = unlisted.length > 0 ? await listStreams(leader.node, undefined) : undefined;
+    const listings = [...evidence.listings, ...(anonymous ? [anonymous] : [])];
+    const account = unlisted.find((each) => !isListed(each, listings));
+    if (account !== undefined) return cannotList(account, evidence, anonymous);
+    const shown = new Set(groups.map(({ name }) => name));
+    const listed = listings.flatMap((each) =>
+      each.kind === 'listed' ? each.streams.map((stream) => groupName(each.account, stream)) : [],
+    );
+    return { kind: 'known', names: [...new Set(listed).difference(shown)].toSorted() };
+  } catch (error) {
+    return { kind: 'unknown', cause: `the leader did not report its accounts: ${describeFailure(error)}` };
+  }
+}
+
+const accountsSchema = z.object({ system_account: z.string().optional(), accounts: z.array(z.string()) });
+
+/**
+ * The accounts that have streams and no listing. `/jsz` omits an account for which JetStream was disabled, although its
+ * streams stay assigned. While a configuration is being reloaded, servers may know different accounts.
+ */
+async function unlistedAccounts({ leader, reports, listings }: Evidence): Promise<readonly string[]> {
+  const { system_account, accounts } = await getJson(leader.node, '/accountz', accountsSchema);
+  const details = reports.flatMap(({ holdings }) => holdings.account_details);
+  const inUse = new Set(details.filter(({ stream_detail }) => stream_detail.length > 0).map(({ id }) => id));
+  const unlisted: string[] = [];
+  for (const account of [...new Set([...accounts, ...details.map(({ id }) => id)])].toSorted()) {
+    if (account === system_account || isListed(account, listings)) continue;
+    if (inUse.has(account) || !(await hasNoStream(leader.node, account))) unlisted.push(account);
+  }
+  return unlisted;
+}
+
+/** The health check looks the account up among the assignments of the whole cluster. */
+async function hasNoStream(leader: AdminNode, account: string): Promise<boolean> {
+  const response = await get(leader, `/healthz?account=${encodeURIComponent(account)}`);
+  return response.status === 404 && /"JetStream account .* not found"/.test(bodyText(response));
+}
+
+function isListed(account: string, listings: readonly Listing[]): boolean {
+  return listings.some((each) => each.kind === 'listed' && each.account === account);
+}
+
+/** Any of these may be fixed in the Secret, which `isUnauthorized` causes to be read again. */
+function cannotList(account: string, { leader, listings }: Evidence, anonymous: Listing | undefined): UnknownPlacement {
+  const failures = listings.filter((each) => each.kind === 'failed');
+  // Anonymous clients are in $G, unless the server assigns them a user.
+  const isAnonymous = anonymous?.kind === 'failed' && (anonymous.account ?? '$G') === account;
+  const failure =
+    failures.find((each) => each.account === account) ??
+    failures.find((each) => each.account === undefined) ??
+    (isAnonymous ? anonymous : undefined);
+  const hasJetStream = leader.holdings.account_details.some(({ id }) => id === account);
+  const problem = leader.node.messaging?.accountUsersProblem;
+  const remedy = !hasJetStream
+    ? `JetStream is disabled for it. Enable it, and add a user of that account to the Secret of ${usersField}`
+    : problem !== undefined
+      ? `${problem} Check ${usersField}`
+      : failure
+        ? `${failure.message}. Check the users in the Secret of ${usersField}`
+        : `it has no user. Add one to the Secret of ${usersField}`;
+  const cause = `the streams of account ${displayName(account)} cannot be listed: ${remedy}`;
+  return { kind: 'unknown', cause, isUnauthorized: true };
+}

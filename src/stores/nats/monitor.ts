@@ -1,0 +1,90 @@
+import { z } from 'zod';
+
+import type { HttpResponse } from '../../ports/http.ts';
+import { decodeResponse, indexSchema, printableText, versionSchema } from '../common/decode.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { InvalidResponse, StatusError } from '../common/errors.ts';
+import { requestTo } from '../common/request.ts';
+import { peerIdPattern } from './peer-id.ts';
+
+/** Sends a GET to the monitor port, which has no authentication and never gets credentials. */
+export function get(node: AdminNode, path: string, maxBytes?: number): Promise<HttpResponse> {
+  return node.http.send(requestTo(node, { method: 'GET', path, ...(maxBytes !== undefined && { maxBytes }) }));
+}
+
+/** Throws `HttpError`, `StatusError` or `InvalidResponse`. */
+export async function getJson<Schema extends z.ZodType>(
+  node: AdminNode,
+  path: string,
+  schema: Schema,
+  maxBytes?: number,
+): Promise<z.output<Schema>> {
+  const response = await get(node, path, maxBytes);
+  if (response.status !== 200) throw new StatusError(response);
+  return decodeResponse(schema, response.body);
+}
+
+export const peerIdSchema = z.string().regex(peerIdPattern, 'is not a peer ID');
+
+const serverSchema = z.object({
+  server_name: printableText.min(1),
+  version: versionSchema,
+  now: z.string().optional(),
+  cluster: z.object({ name: printableText.default(''), cluster_port: z.number().optional() }).prefault({}),
+  gateway: z.object({ name: z.string().optional() }).prefault({}),
+  leaf: z.object({ remotes: z.array(z.object({ local_account: z.string().optional() })).default([]) }).prefault({}),
+  tags: z.array(z.string()).default([]),
+  trusted_operators_jwt: z.array(z.unknown()).default([]),
+  system_account: z.string().optional(),
+});
+export type Server = z.output<typeof serverSchema>;
+
+export function readServer(node: AdminNode): Promise<Server> {
+  return getJson(node, '/varz', serverSchema);
+}
+
+const maxMembers = 64;
+
+const metaGroupSchema = z.object({
+  id: peerIdSchema,
+  state: z.enum(['LEADER', 'FOLLOWER', 'CANDIDATE', 'CLOSED']),
+  size: z.int().min(0),
+  quorum_needed: z.int().min(0),
+  observer: z.boolean().default(false),
+  committed: indexSchema,
+  leader: peerIdSchema.optional(),
+  leader_since: z.string().optional(),
+  term: indexSchema,
+  pterm: indexSchema,
+  pindex: indexSchema,
+  /** Every member but the server itself. A name is empty until the peer has connected to this process. */
+  peers: z
+    .record(peerIdSchema, z.object({ name: printableText, last_seen: z.string().optional() }))
+    .refine((peers) => Object.keys(peers).length <= maxMembers, `has more than ${maxMembers} members`),
+});
+export type MetaGroup = z.output<typeof metaGroupSchema>;
+
+/** Keyed by the name of the system account. */
+const raftGroupsSchema = z.record(z.string(), z.object({ _meta_: metaGroupSchema }));
+
+export const metaGroupPath = '/raftz?group=_meta_';
+
+/** Undefined if the server runs no meta group. Throws `StatusError` or `InvalidResponse`. */
+export function decodeMetaGroup(response: HttpResponse): MetaGroup | undefined {
+  if (response.status === 404) return undefined;
+  if (response.status !== 200) throw new StatusError(response);
+  const groups = Object.values(decodeResponse(raftGroupsSchema, response.body));
+  if (groups.length > 1) throw new InvalidResponse('the response has several meta groups');
+  return groups[0]?._meta_;
+}
+
+/**
+ * The IDs of the members. `peers` never has the server itself, so only `size` shows whether it is a member. Undefined
+ * while a new server expects more members than it knows.
+ */
+export function memberIdsOf({ id, size, peers }: MetaGroup): readonly string[] | undefined {
+  const others = Object.keys(peers);
+  if (id in peers || size < others.length) throw new InvalidResponse('peers contradicts id or size');
+  if (size === others.length) return others;
+  return size === others.length + 1 ? [id, ...others] : undefined;
+}

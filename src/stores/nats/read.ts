@@ -1,0 +1,158 @@
+import { z } from 'zod';
+
+import type { MemberRecord, RaftRole, ReadResult, View } from '../../membership/model/evidence.ts';
+import type { HttpResponse } from '../../ports/http.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import { parseLastContact } from '../common/decode.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { describeStatus, failed, StatusError } from '../common/errors.ts';
+import { bodyText } from '../common/request.ts';
+import { decodeMetaGroup, get, getJson, memberIdsOf, metaGroupPath, readServer } from './monitor.ts';
+import type { MetaGroup, Server } from './monitor.ts';
+import { recoverNames } from './peer-id.ts';
+import { canEvacuate, productName, unsupportedBecause, versionRemedy } from './support.ts';
+
+/** Milliseconds. The health check visits every stream and consumer, and a view is only useful while it is recent. */
+const healthTimeout = 500;
+
+/** The status of `/healthz` while the client port is closed: during startup, lame-duck mode and shutdown. */
+const notListening = 500;
+
+/** Before 2.10, a count of zero is omitted. */
+const usageSchema = z.object({ disabled: z.boolean().default(false), streams: z.int().min(0).default(0) });
+
+interface Responses {
+  readonly server: Server;
+  readonly usage: z.output<typeof usageSchema>;
+  /** The status of `/healthz`. Undefined without a response. */
+  readonly health: number | undefined;
+}
+
+/** Reads the meta group last, so that its leader contact and log position are as recent as possible. */
+export async function read(node: AdminNode): Promise<ReadResult> {
+  try {
+    const server = await readServer(node);
+    const usage = await getJson(node, '/jsz', usageSchema);
+    const health = await readHealth(node);
+    const raft = await get(node, metaGroupPath);
+    const meta = decodeMetaGroup(raft);
+    return meta ? withMetaGroup({ server, usage, health }, meta) : withoutMetaGroup({ server, usage, health }, raft);
+  } catch (error) {
+    if (error instanceof StatusError) return classifyStatus(error.response);
+    throw error;
+  }
+}
+
+function readHealth(node: AdminNode): Promise<number | undefined> {
+  return get({ ...node, timeout: Math.min(node.timeout, healthTimeout) }, '/healthz').then(
+    ({ status }) => status,
+    () => undefined,
+  );
+}
+
+function classifyStatus(response: HttpResponse): ReadResult {
+  const text = bodyText(response);
+  const message = describeStatus(response.status, text);
+  if (text.startsWith('Client sent an HTTP request to an HTTPS server'))
+    return failed('invalid', `${message}. Set spec.admin.scheme to HTTPS`);
+  return [502, 503, 504].includes(response.status)
+    ? failed('unreachable', `${message}. The response probably came from a proxy in front of NATS`)
+    : failed('invalid', `${message}. This is not a response of the NATS monitor port: check spec.admin.port`);
+}
+
+function withoutMetaGroup({ server, usage, health }: Responses, raft: HttpResponse): ReadResult {
+  // The health check ignores JetStream only if the configuration does not enable it.
+  if (usage.disabled && health === 200) return notClustered('JetStream is not enabled', 'config.jetstream.enabled');
+  if (!usage.disabled && server.cluster.cluster_port === undefined)
+    return notClustered('JetStream is not clustered', 'config.cluster.enabled');
+  if (bodyText(raft) === '404 page not found')
+    return failed('unsupported', `${productName(server)} does not report its Raft state. ${versionRemedy}`);
+  if (!usage.disabled || health !== 503) return failed('unreachable', 'NATS is starting or shutting down');
+  // Both causes end in the same state. Only the leader's configuration shows whether the server is still a member.
+  return failed(
+    'removed',
+    'JetStream was shut down because the server was removed from the cluster, or because its storage is full or ' +
+      'has failed. The log of the server has the cause',
+  );
+}
+
+function notClustered(state: string, chartValue: string): ReadResult {
+  const message = `${state}, so NATS has no Raft group. In the chart, set ${chartValue} to true`;
+  return { kind: 'notClustered', usesRaft: false, message };
+}
+
+function withMetaGroup(responses: Responses, meta: MetaGroup): ReadResult {
+  const { server, usage, health } = responses;
+  const topology = unsupportedTopology(responses, meta);
+  if (topology !== undefined) return failed('unsupported', topology);
+  const ids = memberIdsOf(meta);
+  if (ids === undefined)
+    return failed('leaderless', `the meta group is still forming, and expects ${meta.size} servers`);
+  if (meta.quorum_needed !== Math.floor(meta.size / 2) + 1) {
+    const quorum = `The quorum of the meta group is ${meta.quorum_needed} of ${meta.size}`;
+    return failed('unsupported', `${quorum}, as it is during a rescue. Complete the rescue first`);
+  }
+  const unsupported = unsupportedBecause(server);
+  const isLeader = meta.state === 'LEADER';
+  const view: View = {
+    memberId: meta.id,
+    name: server.server_name,
+    clusterName: server.cluster.name,
+    ...(server.version !== undefined && { version: server.version }),
+    role: roles[meta.state],
+    leaderId: meta.leader ?? null,
+    term: meta.term,
+    lastLogTerm: meta.pterm,
+    lastLogIndex: meta.pindex,
+    commitIndex: meta.committed,
+    configuration: configurationOf(ids, server, meta),
+    leaderContact: isLeader ? 0 : lastSeen(meta.peers[meta.leader ?? '']),
+    confirmed: false,
+    forwarded: false,
+    records: isLeader ? recordsOf(server, meta) : new Map(),
+    replicas: { count: usage.streams, isCurrent: health === 200 && !usage.disabled, canEvacuate: canEvacuate(server) },
+    ...(unsupported !== undefined && { unsupported }),
+  };
+  return { kind: 'view', view };
+}
+
+/** In both, the meta group spans servers of other clusters. */
+function unsupportedTopology({ server, health }: Responses, { observer, leader }: MetaGroup): string | undefined {
+  if (server.gateway.name !== undefined) return 'NATS superclusters are not supported, and this server has a gateway';
+  const sharesSystemAccount = server.leaf.remotes.some(({ local_account }) => local_account === server.system_account);
+  // A leaf node with a meta group of its own is an observer too, before its first election and in lame-duck mode.
+  const isExtension = sharesSystemAccount && observer && leader !== undefined && health !== notListening;
+  return isExtension ? 'NATS leaf nodes that extend the JetStream domain of their hub are not supported' : undefined;
+}
+
+const roles: Readonly<Record<MetaGroup['state'], RaftRole>> = {
+  LEADER: 'Leader',
+  FOLLOWER: 'Follower',
+  CANDIDATE: 'Candidate',
+  CLOSED: 'Shutdown',
+};
+
+function configurationOf(ids: readonly string[], { server_name }: Server, { peers }: MetaGroup): View['configuration'] {
+  const named = ids.map((id) => ({ id, name: peers[id]?.name ?? server_name }));
+  const nameless = named.filter(({ name }) => name === '').map(({ id }) => id);
+  const recovered = recoverNames(nameless, [server_name, ...named.map(({ name }) => name)]);
+  return named
+    .map(({ id, name }) => ({ id, name: recovered.get(id) ?? name, suffrage: 'Voter', address: '' }) as const)
+    .toSorted((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+function lastSeen(peer: MetaGroup['peers'][string] | undefined): number | null {
+  return peer?.last_seen === undefined ? null : parseLastContact(peer.last_seen, 'peers.last_seen');
+}
+
+/** A peer that this leader has never heard from has been silent for its whole leadership. */
+function recordsOf({ now = '' }: Server, { peers, leader_since = '' }: MetaGroup): ReadonlyMap<string, MemberRecord> {
+  const [start, end] = [parseTime(leader_since), parseTime(now)];
+  const leadership = start === undefined || end === undefined ? 0 : Math.max(end - start, 0);
+  return new Map(
+    Object.entries(peers).map(([id, peer]) => {
+      const silentFor = lastSeen(peer);
+      return [id, { silentFor: silentFor ?? leadership, isPresumed: silentFor === null }];
+    }),
+  );
+}

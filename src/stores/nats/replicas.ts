@@ -1,0 +1,55 @@
+import type { ReplicaPlacement } from '../../membership/model/evidence.ts';
+import type { AdminNode } from '../common/driver.ts';
+import { describeFailure } from './client.ts';
+import { groupsOf } from './groups.ts';
+import { findHidden } from './hidden.ts';
+import { listStreams } from './listing.ts';
+import type { Listing } from './listing.ts';
+import { readReport } from './report.ts';
+import type { Report } from './report.ts';
+
+/**
+ * Reads what each server holds, and then lists the streams of each account. In that order, a stream that is created in
+ * between counts as hidden, and one that is deleted still counts as held. Never throws.
+ */
+export async function readReplicas(nodes: readonly AdminNode[]): Promise<ReplicaPlacement> {
+  const reading = nodes.map(readReport);
+  const settling = Promise.allSettled(reading);
+  // The logins overlap the wait for a frozen pod. Any server forwards a listing to the leader.
+  const listing = Promise.any(reading).then(
+    ({ node }) => listAccounts(node, settling),
+    () => [],
+  );
+  const [results, listings] = await Promise.all([settling, listing]);
+  const all = results.filter((result) => result.status === 'fulfilled').map(({ value }) => value);
+  const leader = leaderAmong(all);
+  if (!leader) return { kind: 'unknown', cause: withoutLeader(results) };
+  const reports = all.filter((report) => follows(report, leader));
+  const groups = groupsOf(reports);
+  if ('kind' in groups) return groups;
+  const hidden = await findHidden({ leader, reports, groups, listings });
+  return { kind: 'known', reporters: reports.map(({ meta }) => meta.id), groups, hidden };
+}
+
+async function listAccounts(node: AdminNode, ready: Promise<unknown>): Promise<readonly Listing[]> {
+  return Promise.all((node.messaging?.accountUsers ?? []).map((user) => listStreams(node, user, ready)));
+}
+
+function leaderAmong(reports: readonly Report[]): Report | undefined {
+  const claims = reports.filter(({ meta }) => meta.state === 'LEADER');
+  return claims.length === 1 ? claims[0] : undefined;
+}
+
+/** A server outside the configuration applies no entries, so it may be healthy and still show old assignments. */
+function follows({ meta, members }: Report, leader: Report): boolean {
+  const isMember = leader.members.includes(meta.id) && members.includes(meta.id);
+  return isMember && meta.leader === leader.meta.id && meta.term === leader.meta.term;
+}
+
+/** Any of the pods that failed may have been the leader. */
+function withoutLeader(results: readonly PromiseSettledResult<Report>[]): string {
+  const failures = results.filter((result) => result.status === 'rejected');
+  const causes = new Set(failures.map(({ reason }) => describeFailure(reason)));
+  const detail = causes.size === 0 ? '' : ` (${[...causes].slice(0, 2).join('; ')})`;
+  return `no single leader of the meta group reported its streams${detail}`;
+}

@@ -1,0 +1,78 @@
+import { z } from 'zod';
+
+import type { AdminNode } from '../common/driver.ts';
+import { InvalidResponse, StatusError } from '../common/errors.ts';
+import { decodeMetaGroup, get, getJson, memberIdsOf, metaGroupPath, peerIdSchema, readServer } from './monitor.ts';
+import type { MetaGroup, Server } from './monitor.ts';
+
+/** What one server holds, read while it was current in the meta group. */
+export interface Report {
+  readonly node: AdminNode;
+  readonly server: Server;
+  readonly meta: MetaGroup;
+  /** The members of the meta group. */
+  readonly members: readonly string[];
+  readonly holdings: z.output<typeof holdingsSchema>;
+}
+
+/** `limit` counts accounts. `raft` adds the name of each stream's group. */
+const holdingsPath = '/jsz?streams=1&config=1&raft=1&limit=4096';
+/** A stream with three replicas takes about 2.5 kB. */
+const maxHoldingsBytes = 16 * 1_048_576;
+
+/**
+ * Takes two rounds, each within the node's timeout. The health check comes first, because a server that has not caught
+ * up shows old assignments. Throws if the report is missing or incomplete.
+ */
+export async function readReport(node: AdminNode): Promise<Report> {
+  const [health, server] = await Promise.all([get(node, '/healthz?js-meta-only=true'), readServer(node)]);
+  if (health.status !== 200) throw new StatusError(health);
+  const [raft, holdings] = await Promise.all([
+    get(node, metaGroupPath),
+    getJson(node, holdingsPath, holdingsSchema, maxHoldingsBytes),
+  ]);
+  const meta = decodeMetaGroup(raft);
+  const members = meta && memberIdsOf(meta);
+  if (!meta || !members || holdings.disabled) throw new InvalidResponse('the server has no complete meta group');
+  if (holdings.account_details.length !== holdings.total)
+    throw new InvalidResponse('the list of accounts is truncated');
+  return { node, server, meta, members, holdings };
+}
+
+const peersSchema = z.array(z.object({ peer: peerIdSchema })).default([]);
+
+const streamSchema = z.object({
+  name: z.string(),
+  /** Absent for a stream that was recovered from disk and has no assignment. */
+  stream_raft_group: z.string().optional(),
+  cluster: z
+    .object({
+      /** Absent if the stream has no Raft node on this server. The server then names itself as the leader. */
+      raft_group: z.string().optional(),
+      leader: z.string().optional(),
+      replicas: peersSchema,
+      desired: z.object({ replicas: peersSchema, status: z.object({ description: z.string() }).optional() }).optional(),
+    })
+    .prefault({}),
+  config: z.object({
+    num_replicas: z.int().min(1),
+    storage: z.enum(['file', 'memory']),
+    /** -1 without a limit. */
+    max_bytes: z.number(),
+    placement: z.object({ tags: z.array(z.string()).default([]) }).prefault({}),
+  }),
+  state: z.object({ bytes: z.number() }),
+});
+export type Stream = z.output<typeof streamSchema>;
+
+const holdingsSchema = z.object({
+  disabled: z.boolean().default(false),
+  memory: z.number(),
+  storage: z.number(),
+  reserved_memory: z.number(),
+  reserved_storage: z.number(),
+  config: z.object({ max_memory: z.number(), max_storage: z.number(), unique_tag: z.string().optional() }),
+  /** The number of accounts with JetStream. */
+  total: z.int(),
+  account_details: z.array(z.object({ id: z.string(), stream_detail: z.array(streamSchema).default([]) })).default([]),
+});
