@@ -34,9 +34,10 @@ async function prepare(): Promise<readonly Step[]> {
 function stepOf(run: StoreRun): Step {
   const { store, version = '' } = run;
   const versions = Object.fromEntries(storeNames.map((name) => [versionVariable(name), name === store ? version : '']));
-  return endToEnd(`${labelOf(store, version)}: end-to-end scenarios`, '(e2e|plugin|restart)', {
+  const step = endToEnd(`${labelOf(store, version)}: end-to-end scenarios`, '(e2e|plugin|restart)', {
     // Every store has at least seven scenarios.
     select: { titles: [titlePattern(run, only)], atLeast: only === undefined ? 7 : 1 },
     env: { STORIES: 'every store', ...versions },
   });
+  return { ...step, shown: /is skipped|^read back / };
 }

@@ -80,6 +80,7 @@ test.each(storeTypes)('the table lists the versions of %s that have recordings, 
 test.each([
   ['Etcd', 'go.etcd.io/etcd/server/v3'],
   ['Weaviate', 'github.com/weaviate/weaviate'],
+  ['Nats', 'github.com/nats-io/nats-server/v2'],
 ] as const)('the table lists the versions of %s that the test bed builds', (type, module) => {
   const required = new RegExp(`${RegExp.escape(module)} v(\\S+)`);
   const built = globSync(`test/testbed/${type.toLowerCase()}/*.mod`, { cwd: root }).flatMap(

@@ -4,13 +4,16 @@
  */
 import { stores as supported, type StoreType } from '../../src/api/stores.ts';
 import { buildEtcd, etcdVersionOf } from '../testbed/build/etcd.ts';
+import { buildNats } from '../testbed/build/nats.ts';
 import { findVault } from '../testbed/build/vault.ts';
 import { buildWeaviate } from '../testbed/build/weaviate.ts';
 import { ETCD_PORTS, etcdImage } from '../testbed/etcd-cluster.ts';
+import { NATS_IMAGE } from '../testbed/nats-cluster.ts';
 import { VAULT_IMAGE, VAULT_PORTS } from '../testbed/vault-cluster.ts';
 import { WEAVIATE_IMAGE } from '../testbed/weaviate-cluster.ts';
 import { EmulatedStore } from './harness/emulated-store.ts';
 import { EtcdStore } from './harness/etcd-store.ts';
+import { natsAdmin, NatsStore } from './harness/nats-store.ts';
 import type { ScenarioName, StoreRow } from './harness/store-row.ts';
 import { Store } from './harness/store.ts';
 import { operatorToken, VaultStore } from './harness/vault-store.ts';
@@ -144,6 +147,19 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     capabilities: { rejoins: true },
     scenarios: {
       basic: ['dataSurvives', 'plannedWithData', 'acceptedLoss', 'weaviateRejoins', 'weaviateNonVoters', shared],
+    },
+  },
+  // No default version, so that `make test` need not build it. The extended lane selects one.
+  nats: {
+    type: 'Nats',
+    admin: natsAdmin(),
+    create: ({ scene, names }, options) => new NatsStore(scene, options, names),
+    server: { image: () => NATS_IMAGE, executable: buildNats },
+    versions: ['2.14', '2.15'],
+    pollPaths: ['/raftz'],
+    capabilities: { rejoins: true },
+    scenarios: {
+      basic: ['deadServersEvacuated'],
     },
   },
 };

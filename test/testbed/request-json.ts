@@ -1,11 +1,13 @@
 import { Agent } from 'undici';
 
 const DEADLINE = 5_000;
-const agent = new Agent({ allowH2: false });
+const defaultAgent = new Agent({ allowH2: false });
 
 interface RequestOptions {
   readonly headers?: Readonly<Record<string, string>>;
   readonly content?: unknown;
+  /** For TLS settings other than the defaults. */
+  readonly agent?: Agent;
 }
 
 /** Sends a request to a store's node and returns the parsed JSON. Throws unless it succeeds. */
@@ -13,7 +15,7 @@ export async function requestJson(
   origin: string,
   method: 'GET' | 'PUT' | 'POST',
   path: string,
-  { headers = {}, content }: RequestOptions = {},
+  { headers = {}, content, agent = defaultAgent }: RequestOptions = {},
 ): Promise<unknown> {
   const { statusCode, body } = await agent.request({
     origin,

@@ -3,7 +3,6 @@ import type { RaftClusterObject } from './histories.ts';
 
 /** Vault's UUIDs, and etcd's hexadecimal numbers. */
 const randomId = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{10,16}';
-const inText = new RegExp(String.raw`(?:\b[\w.-]+ \()?\b(${randomId})\b(\))?`, 'g');
 const whole = new RegExp(`^(?:${randomId})$`);
 
 /** Whose ids a store made up, so that a story can speak of its members by name. Arc's ids are names. */
@@ -21,9 +20,11 @@ export class MemberNames {
 
   /** A text with the name of each member in place of its id, or of both: `arc-4 (8e9e05c52164694d)`. */
   in(text: string): string {
+    if (this.#byId.size === 0) return text;
+    const ids = [...this.#byId.keys()].map((id) => RegExp.escape(id)).join('|');
+    const inText = new RegExp(String.raw`(?:\b[\w.-]+ \()?\b(${ids})\b(\))?`, 'g');
     return text.replaceAll(inText, (found, id: string, isBoth?: string) => {
-      const name = this.#byId.get(id);
-      if (name === undefined) return found;
+      const name = this.#byId.get(id) ?? id;
       return isBoth !== undefined && found === `${name} (${id})` ? name : found.replace(id, name);
     });
   }

@@ -9,7 +9,7 @@ export interface Scenario {
   readonly generation?: Generation;
   /** Default: Arc. */
   readonly store?: StoreName;
-  /** Of a real server. Default: the version that the run selects. */
+  /** Of a real server. Default: the version that the run selects. A store's row lists it only for this version. */
   readonly version?: string;
   /** It builds the released operator from the git history, which a shallow clone lacks. */
   readonly needsReleasedCommit?: boolean;

@@ -257,7 +257,8 @@ export class Scene {
       onlyFollowers: this.#onlyFollowers,
     };
     const timings = raftCluster && this.#timed ? timingsOf(deletions, raftCluster, evidence) : [];
-    this.suite.results.push({ title, seconds, deletions, unexpected, timings });
+    const data = this.#stores.flatMap(({ verified }) => verified ?? []);
+    this.suite.results.push({ title, seconds, deletions, unexpected, timings, data });
   }
 
   async #leave(): Promise<void> {

@@ -19,6 +19,7 @@ function scenariosOf(store: StoreName): readonly Scenario[] {
   return [scenarios, version === defaultVersion ? defaultVersionScenarios : {}]
     .flatMap(selectedNames)
     .map((name) => byName[name])
+    .filter((scenario) => scenario.version === undefined || scenario.version === version)
     .filter(({ needsReleasedCommit = false }) => hasReleasedCommit || !needsReleasedCommit)
     .map((scenario) => ({
       ...scenario,

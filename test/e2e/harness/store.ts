@@ -5,12 +5,14 @@ import type { ArcAccess } from '../../testbed/arc-node.ts';
 import type { EtcdSet } from '../../testbed/etcd-cluster.ts';
 import type { EtcdAccess } from '../../testbed/etcd-node.ts';
 import type { KubeObject, Manifest } from '../../testbed/kube-object.ts';
+import type { NatsSet } from '../../testbed/nats-cluster.ts';
 import type { RunningPod } from '../../testbed/node-agent/agent.ts';
 import type { EmulatedSet } from '../../testbed/emulated-cluster.ts';
 import type { VaultSet } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import type { WeaviateSet } from '../../testbed/weaviate-cluster.ts';
 import type { Suite } from './suite.ts';
+import type { DataCounts } from './summary.ts';
 
 export type StoreOptions = Omit<ArcSet, 'namespace' | 'name' | 'replicas'> & {
   readonly name?: string;
@@ -28,6 +30,8 @@ export type StoreOptions = Omit<ArcSet, 'namespace' | 'name' | 'replicas'> & {
   readonly weaviate?: Pick<WeaviateSet, 'basicAuthSecret' | 'voters'> & {
     readonly access?: Readonly<Record<string, string>>;
   };
+  /** `dataOn` is the number of pods that get the default streams. Default: all. With 0, there are no streams. */
+  readonly nats?: Omit<NatsSet, 'namespace' | 'name' | 'replicas'> & { readonly dataOn?: number };
 };
 
 interface StatefulSetObject extends KubeObject {
@@ -56,6 +60,8 @@ const patience = { timeout: 120_000, interval: 100 };
 /** One StatefulSet of `arcd` pods. */
 export class Store {
   readonly name: string;
+  /** What `verifyData` found, if this store counts it. */
+  verified: DataCounts | undefined;
   readonly #suite: Suite;
   readonly #namespace: string;
   protected readonly options: StoreOptions;
@@ -83,7 +89,8 @@ export class Store {
   async applyWithoutSize(): Promise<void> {
     const manifests = this.manifests({ namespace: this.#namespace, name: this.name, replicas: 1 });
     const sizeless = manifests.map((manifest) => {
-      const { replicas: _, ...spec } = (manifest['spec'] ?? {}) as { readonly replicas?: number };
+      if (manifest['spec'] === undefined) return manifest;
+      const { replicas: _, ...spec } = manifest['spec'] as { readonly replicas?: number };
       return { ...manifest, spec };
     });
     await this.#suite.bed.kube.apply(this.#suite.storeManifests(this.#namespace, sizeless));

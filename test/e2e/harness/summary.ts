@@ -8,6 +8,16 @@ export interface SceneResult {
   readonly deletions: readonly Deletion[];
   readonly unexpected: number;
   readonly timings: readonly Timing[];
+  /** One for each store that counts its data. */
+  readonly data: readonly DataCounts[];
+}
+
+/** What a store acknowledged, and how much of it was read back unchanged. */
+export interface DataCounts {
+  readonly messagesWritten: number;
+  readonly messagesRead: number;
+  readonly positionsWritten: number;
+  readonly positionsRead: number;
 }
 
 /** What a run found, as a table for people; the last line is JSON for machines. */
@@ -27,10 +37,18 @@ export function summarize(results: readonly SceneResult[]): string {
   return [
     ...aligned([['scenario', 'seconds', 'DELETEs', 'unexpected'], ...rows]),
     '',
+    ...results.flatMap(readBackLines),
     `may be sent → received by the store: ${inWords(figures.toSendMs)}`,
     `received by the store → proven:      ${inWords(figures.toProofMs)}`,
     JSON.stringify({ scenarios: results.length, deletes, unexpected, ...figures }),
   ].join('\n');
+}
+
+function readBackLines({ title, seconds, data }: SceneResult): readonly string[] {
+  return data.map(
+    ({ messagesRead, messagesWritten, positionsRead, positionsWritten }) =>
+      `read back ${messagesRead}/${messagesWritten} messages, ${positionsRead}/${positionsWritten} positions, ${seconds.toFixed(0)} s: ${title}`,
+  );
 }
 
 interface Spread {

@@ -55,6 +55,7 @@ export { otherKeys } from './etcd-other-keys.ts';
 export { peerTls } from './etcd-peer-tls.ts';
 export { recoverEtcd, twinCluster } from './etcd-recovery.ts';
 export { secured } from './etcd-secured.ts';
+export { deadServersEvacuated } from './nats-scale-down.ts';
 export { loginRolledBack, logsIn } from './openbao-login.ts';
 export { openBaoNonVoter } from './openbao-without-vote.ts';
 export { rqliteRejoins } from './rqlite-comes-back.ts';

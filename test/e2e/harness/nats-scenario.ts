@@ -1,0 +1,25 @@
+import { asNats, natsAdmin, type NatsStore } from './nats-store.ts';
+import type { SpecOptions } from './raft-cluster.ts';
+import type { Scenario } from './scenario.ts';
+import type { Healthy, Scene } from './scene.ts';
+import type { StoreOptions } from './store.ts';
+
+export interface HealthyNats extends Healthy {
+  readonly store: NatsStore;
+}
+
+/** A scenario that runs on one version of NATS only. */
+export function onNats(version: '2.14' | '2.15', title: string, play: Scenario['play']): Scenario {
+  return { title, play, version };
+}
+
+/** `Scene.healthy`, with the `spec.admin` that matches the options. */
+export async function healthyNats(
+  scene: Scene,
+  replicas: number,
+  nats: StoreOptions['nats'] = {},
+  spec: SpecOptions = {},
+): Promise<HealthyNats> {
+  const healthy = await scene.healthy(replicas, { ...spec, admin: { ...natsAdmin(nats), ...spec.admin } }, { nats });
+  return { ...healthy, store: asNats(healthy.store) };
+}

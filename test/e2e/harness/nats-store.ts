@@ -1,0 +1,120 @@
+import assert from 'node:assert/strict';
+import type { Manifest } from '../../testbed/kube-object.ts';
+import { NATS_SECRETS, type NatsAccount, testUserOf } from '../../testbed/nats-accounts.ts';
+import { NatsClient } from '../../testbed/nats-client.ts';
+import { NATS_TLS, natsCluster, type NatsSet } from '../../testbed/nats-cluster.ts';
+import { NatsNode, natsPeers } from '../../testbed/nats-node.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import type { MemberNames } from './member-names.ts';
+import { NatsData } from './nats-data.ts';
+import type { Scene } from './scene.ts';
+import { Store, type StoreOptions } from './store.ts';
+
+type Host = Pick<Scene, 'suite' | 'namespace' | 'afterwards' | 'keepSecret'>;
+type NatsOptions = NonNullable<StoreOptions['nats']>;
+
+/** The `spec.admin` that matches these options. Its undefined fields override those of the store table. */
+export function natsAdmin({ accounts = 'named', tls, handshakeFirst }: NatsOptions = {}): Record<string, unknown> {
+  return {
+    passwordSecretRef: accounts === 'none' ? undefined : { name: NATS_SECRETS.system.name },
+    nats: {
+      ...(accounts === 'named' && { accountUsersSecretRef: { name: NATS_SECRETS.accounts.name } }),
+      ...(tls !== undefined && { tls: handshakeFirst === true ? 'HandshakeFirst' : 'Enabled' }),
+    },
+    ...(tls !== undefined && { caSecretRef: { name: NATS_TLS.secret }, serverName: NATS_TLS.serverName }),
+    ...(tls === 'both' && { scheme: 'HTTPS' }),
+  };
+}
+
+export function asNats(store: Store): NatsStore {
+  if (store instanceof NatsStore) return store;
+  throw new Error('this scenario needs NATS');
+}
+
+/** One StatefulSet of real NATS pods, with streams that are written to throughout. */
+export class NatsStore extends Store {
+  readonly data: NatsData;
+  readonly #scene: Host;
+  readonly #set: NatsOptions & { readonly name: string };
+  #routes: number | undefined;
+  #isOver = false;
+
+  constructor(scene: Host, options: StoreOptions, names: MemberNames) {
+    super(scene.suite, scene.namespace, options);
+    this.#scene = scene;
+    this.#set = { ...options.nats, name: this.name };
+    this.data = new NatsData(scene, { client: (account) => this.client(account), tagsFor: (on) => this.#tagsFor(on) });
+    names.learn(natsPeers(this.#set));
+    scene.keepSecret(NATS_SECRETS.system.data.password, ...Object.values(NATS_SECRETS.accounts.data));
+    scene.afterwards(() => (this.#isOver = true));
+  }
+
+  /** Resolves when every pod is a voter, and the default streams exist. */
+  override async start(replicas: number): Promise<void> {
+    const { jetStream = true, clustered = true, dataOn = replicas } = this.#set;
+    await super.start(replicas);
+    if (!jetStream) return;
+    if (clustered) await this.everyNodeLists(Array.from({ length: replicas }, (_, index) => `${this.name}-${index}`));
+    if (dataOn > 0) await this.data.addDefaults(dataOn);
+  }
+
+  /** The server of this pod. */
+  at(pod: string): NatsNode {
+    const found = this.running.find(({ key }) => key === this.pod(pod));
+    if (!found) throw new Error(`no process runs for ${pod}`);
+    return this.nodeAt(found.address);
+  }
+
+  /** A client of any running pod, or only of this one. It is closed when the scenario ends. */
+  client(account: NatsAccount = 'ORDERS', pod?: string): NatsClient {
+    const { accounts = 'named' } = this.#set;
+    const addresses = () =>
+      this.running
+        .filter(({ key }) => !this.#isOver && (pod === undefined || key === this.pod(pod)))
+        .map(({ address }) => address);
+    const login = accounts === 'named' ? testUserOf(account) : undefined;
+    const client = new NatsClient(addresses, { ...this.#set, login });
+    this.#scene.afterwards(() => client.close());
+    return client;
+  }
+
+  /** Waits until every running server has caught up in all its groups. */
+  async allCurrent(): Promise<void> {
+    await waitUntil(`every server of ${this.name} to be current`, { timeout: 120_000, interval: 250 }, () =>
+      Promise.all(this.running.map(({ address }) => this.nodeAt(address).monitor('/healthz'))),
+    );
+  }
+
+  /** The pods whose evacuation the operator has requested, each once, in order. */
+  get evacuated(): readonly string[] {
+    const paths = this.#scene.suite.bed.requestLog(this.#scene.namespace).map(({ path }) => path);
+    return [...new Set(paths.flatMap((path) => /EVACUATE\/(.*)/.exec(path)?.[1] ?? []))];
+  }
+
+  /** A step-down fails while the preferred server is not current. */
+  override async leadBy(name: string): Promise<void> {
+    await this.allCurrent();
+    await super.leadBy(name);
+  }
+
+  override async verifyData(): Promise<void> {
+    const { problems, ...counts } = await this.data.readBack();
+    this.verified = counts;
+    assert.deepEqual(problems, []);
+  }
+
+  protected override manifests(size: Pick<NatsSet, 'namespace' | 'name' | 'replicas'>): readonly Manifest[] {
+    this.#routes ??= size.replicas;
+    return natsCluster({ routes: this.#routes, ...this.#set, ...size });
+  }
+
+  protected override nodeAt(address: string): NatsNode {
+    return new NatsNode(address, this.#set);
+  }
+
+  /** A stream needs all of its tags on each server, so several pods can only be selected by excluding the others. */
+  #tagsFor(ordinals: readonly number[]): readonly string[] {
+    if (this.#set.clustered === false) return [];
+    return natsPeers(this.#set).flatMap(({ name }, ordinal) => (ordinals.includes(ordinal) ? [] : [`!${name}`]));
+  }
+}

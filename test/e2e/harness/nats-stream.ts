@@ -1,0 +1,225 @@
+import type { NatsAccount } from '../../testbed/nats-accounts.ts';
+import { JetStreamError, type NatsClient } from '../../testbed/nats-client.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import type { DataCounts } from './summary.ts';
+
+const patience = { timeout: 60_000, interval: 250 };
+/** The stream, the consumer or the message does not exist. */
+const notFound = new Set([10_059, 10_014, 10_037]);
+/** Concurrent reads. */
+const batch = 50;
+
+export interface StreamPlan {
+  /** A name that starts with `KV_` makes a key-value bucket, in which every write is a new key. */
+  readonly name: string;
+  /** Default: `ORDERS`. Without named accounts, every stream is in `$G`. */
+  readonly account?: NatsAccount;
+  /** The ordinals of its pods, one for each replica. */
+  readonly on: readonly number[];
+  /** It keeps the placement tags that put it there. */
+  readonly isPinned?: boolean;
+}
+
+interface Group {
+  readonly leader?: string;
+  readonly replicas?: readonly { readonly name: string }[];
+}
+
+interface StreamInfo {
+  readonly config: { readonly num_replicas: number };
+  readonly cluster?: Group;
+}
+
+interface ConsumerInfo {
+  readonly cluster?: Group;
+  readonly ack_floor: { readonly stream_seq: number };
+}
+
+interface Written {
+  readonly subject: string;
+  readonly seq: number;
+  readonly payload: string;
+}
+
+export interface ReadBack extends DataCounts {
+  /** What is missing or different. */
+  readonly problems: readonly string[];
+}
+
+/** One stream, with a record of everything that the servers acknowledged. */
+export class NatsStream {
+  readonly name: string;
+  readonly client: NatsClient;
+  readonly #written: Written[] = [];
+  readonly #positions = new Map<string, number>();
+  #replicas: number;
+  #attempts = 0;
+
+  constructor({ name, on }: StreamPlan, client: NatsClient) {
+    this.name = name;
+    this.client = client;
+    this.#replicas = on.length;
+  }
+
+  get acknowledged(): number {
+    return this.#written.length;
+  }
+
+  /** Creates it on the servers that match `tags`. */
+  async create(tags: readonly string[], isPinned: boolean): Promise<void> {
+    const placement = tags.length > 0 ? { placement: { tags } } : {};
+    await this.#retried(`$JS.API.STREAM.CREATE.${this.name}`, { ...this.#config, ...placement });
+    if (tags.length > 0 && !isPinned) await this.update();
+  }
+
+  /** Drops its placement tags, and sets its replicas. */
+  async update(replicas = this.#replicas): Promise<void> {
+    this.#replicas = replicas;
+    await this.#retried(`$JS.API.STREAM.UPDATE.${this.name}`, this.#config);
+  }
+
+  /** Publishes one message, once. `size` pads it to that many bytes. */
+  async write(size = 0): Promise<void> {
+    const number = this.#attempts++;
+    const [subject, payload] = [`${this.#prefix}.${number}`, `${this.name} ${number}`.padEnd(size, '.')];
+    const { seq } = await this.client.call<{ seq: number }>(subject, payload);
+    this.#written.push({ subject, seq, payload });
+  }
+
+  /** Resolves when this many more messages are acknowledged. */
+  async writeMany(count: number, size = 0): Promise<void> {
+    const total = this.acknowledged + count;
+    await waitUntil(`${count} messages in ${this.name}`, patience, async () => {
+      while (this.acknowledged < total) await this.write(size);
+      return true;
+    });
+  }
+
+  /** Adds a durable consumer that has acknowledged at least `position` messages. `replicas: 0` follows the stream. */
+  async addConsumer(name: string, position: number, replicas = 0): Promise<void> {
+    await this.createConsumer(name, { durable_name: name, ack_policy: 'all', num_replicas: replicas });
+    await waitUntil(`consumer ${name} to reach ${position}`, { ...patience, interval: 10 }, async () => {
+      if ((await this.#consumer(name)).ack_floor.stream_seq >= position) return true;
+      const { reply = '' } = await this.client.request(`$JS.API.CONSUMER.MSG.NEXT.${this.name}.${name}`, '1');
+      await this.client.request(reply, '+ACK');
+      return false;
+    });
+    this.#positions.set(name, (await this.#consumer(name)).ack_floor.stream_seq);
+  }
+
+  /** Creates a consumer whose position is not checked. */
+  async createConsumer(name: string, config: object): Promise<void> {
+    const request = { stream_name: this.name, config: { name, ...config } };
+    await this.#retried(`$JS.API.CONSUMER.CREATE.${this.name}.${name}`, request);
+  }
+
+  async deleteConsumer(name: string): Promise<void> {
+    this.#positions.delete(name);
+    await this.#retried(`$JS.API.CONSUMER.DELETE.${this.name}.${name}`, '');
+  }
+
+  /** The servers of the stream or of one of its consumers, the leader first. */
+  async servers(consumer?: string): Promise<readonly string[]> {
+    return waitUntil(`a leader of ${consumer ?? this.name}`, patience, async () => {
+      const { cluster } = consumer === undefined ? await this.#info() : await this.#consumer(consumer);
+      return cluster?.leader !== undefined && [cluster.leader, ...(cluster.replicas ?? []).map(({ name }) => name)];
+    });
+  }
+
+  /** Waits until this server leads the stream. */
+  async leadBy(server: string): Promise<void> {
+    await waitUntil(`${server} to lead ${this.name}`, patience, async () => {
+      if ((await this.servers())[0] === server) return true;
+      await this.client.call(`$JS.API.STREAM.LEADER.STEPDOWN.${this.name}`, { placement: { preferred: server } });
+      return false;
+    });
+  }
+
+  /** Compares every acknowledged message, every position and the number of replicas with what the servers return. */
+  async readBack(): Promise<ReadBack> {
+    let messagesRead = 0;
+    for (let start = 0; start < this.#written.length; start += batch) {
+      const found = await Promise.all(this.#written.slice(start, start + batch).map((each) => this.#isStored(each)));
+      messagesRead += found.filter(Boolean).length;
+    }
+    const problems = messagesRead < this.acknowledged ? [`has ${messagesRead} of ${this.acknowledged} messages`] : [];
+    let positionsRead = 0;
+    for (const [name, position] of this.#positions) {
+      const found = (await this.#found(() => this.#consumer(name)))?.ack_floor.stream_seq;
+      if (found === position) positionsRead++;
+      else problems.push(`has consumer ${name} at ${found ?? 'no position'} instead of ${position}`);
+    }
+    const replicas = await this.#settledReplicas();
+    if (replicas !== this.#replicas) problems.push(`has ${replicas} of ${this.#replicas} replicas`);
+    return {
+      messagesWritten: this.acknowledged,
+      messagesRead,
+      positionsWritten: this.#positions.size,
+      positionsRead,
+      problems: problems.map((problem) => `${this.name} ${problem}`),
+    };
+  }
+
+  async #isStored({ subject, seq, payload }: Written): Promise<boolean> {
+    const query = this.#isBucket ? { last_by_subj: subject } : { seq };
+    const stored = await this.#found(() =>
+      this.client.call<{ message: { subject: string; data: string } }>(`$JS.API.STREAM.MSG.GET.${this.name}`, query),
+    );
+    return stored?.message.subject === subject && Buffer.from(stored.message.data, 'base64').toString() === payload;
+  }
+
+  /** A move in progress shows more replicas for a while. */
+  async #settledReplicas(): Promise<number> {
+    let count = 0;
+    await waitUntil(`the replicas of ${this.name}`, { ...patience, timeout: 20_000 }, async () => {
+      const info = await this.#found(() => this.#info());
+      count = info ? Math.min(info.config.num_replicas, 1 + (info.cluster?.replicas?.length ?? 0)) : 0;
+      return !info || count === this.#replicas;
+    }).catch(() => undefined);
+    return count;
+  }
+
+  /** Repeats a read until it succeeds, or until the servers respond that there is no such thing. */
+  async #found<T>(read: () => Promise<T>): Promise<T | undefined> {
+    const { value } = await waitUntil(`${this.name} to be readable`, patience, async () => {
+      try {
+        return { value: await read() };
+      } catch (error) {
+        if (error instanceof JetStreamError && notFound.has(error.code)) return { value: undefined };
+        throw error;
+      }
+    });
+    return value;
+  }
+
+  #info(): Promise<StreamInfo> {
+    return this.client.call<StreamInfo>(`$JS.API.STREAM.INFO.${this.name}`);
+  }
+
+  #consumer(name: string): Promise<ConsumerInfo> {
+    return this.client.call<ConsumerInfo>(`$JS.API.CONSUMER.INFO.${this.name}.${name}`);
+  }
+
+  async #retried(subject: string, body: object | string): Promise<void> {
+    await waitUntil(subject, patience, () => this.client.call(subject, body));
+  }
+
+  get #isBucket(): boolean {
+    return this.name.startsWith('KV_');
+  }
+
+  get #prefix(): string {
+    return this.#isBucket ? `$KV.${this.name.slice('KV_'.length)}` : this.name.toLowerCase();
+  }
+
+  get #config(): object {
+    const bucket = { max_msgs_per_subject: 1, discard: 'new', allow_rollup_hdrs: true, deny_delete: true };
+    return {
+      name: this.name,
+      subjects: [`${this.#prefix}.>`],
+      storage: 'file',
+      num_replicas: this.#replicas,
+      ...(this.#isBucket && { ...bucket, allow_direct: true }),
+    };
+  }
+}

@@ -1,0 +1,97 @@
+import { NATS_PORTS, NATS_TLS, natsCertificate, type NatsSet } from './nats-cluster.ts';
+
+/** The part of the official client that tests use. Its own declarations fail this project's compiler settings. */
+interface Library {
+  connect(options: object): Promise<Connection>;
+}
+
+interface Connection {
+  request(
+    subject: string,
+    body: string,
+    options: { readonly timeout: number; readonly noMux: boolean },
+  ): Promise<Message>;
+  close(): Promise<void>;
+}
+
+interface Message {
+  readonly reply?: string;
+  string(): string;
+}
+
+const LIBRARY: string = '@nats-io/transport-node';
+const library = (await import(LIBRARY)) as Library;
+
+/** Milliseconds. */
+const TIMEOUT = 3_000;
+
+export interface NatsAccess extends Pick<NatsSet, 'tls' | 'handshakeFirst'> {
+  /** Undefined for an anonymous client. */
+  readonly login: { readonly user: string; readonly password: string } | undefined;
+}
+
+/** An error response of the JetStream API. */
+export class JetStreamError extends Error {
+  readonly code: number;
+
+  constructor(subject: string, { err_code, description }: { readonly err_code: number; readonly description: string }) {
+    super(`${subject}: ${description} (${err_code})`);
+    this.code = err_code;
+  }
+}
+
+/** A client that connects on demand, and moves on to the next server after a request got no response. */
+export class NatsClient {
+  static #turn = 0;
+  readonly #addresses: () => readonly string[];
+  readonly #access: NatsAccess;
+  #connection: Promise<Connection> | undefined;
+
+  constructor(addresses: () => readonly string[], access: NatsAccess) {
+    this.#addresses = addresses;
+    this.#access = access;
+  }
+
+  /** Sends the request once. */
+  async request(subject: string, body = ''): Promise<Message> {
+    const connection = (this.#connection ??= this.#connect());
+    try {
+      // A consumer delivers a message under its original subject, which a shared inbox cannot match.
+      const noMux = subject.startsWith('$JS.API.CONSUMER.MSG.NEXT.');
+      return await (await connection).request(subject, body, { timeout: TIMEOUT, noMux });
+    } catch (error) {
+      if (this.#connection === connection) this.close();
+      throw error;
+    }
+  }
+
+  /** A request with a JSON response. Throws `JetStreamError` if that reports one. */
+  async call<T = unknown>(subject: string, body: object | string = ''): Promise<T> {
+    const response = await this.request(subject, typeof body === 'string' ? body : JSON.stringify(body));
+    const parsed = JSON.parse(response.string()) as { error?: ConstructorParameters<typeof JetStreamError>[1] };
+    if (parsed.error) throw new JetStreamError(subject, parsed.error);
+    return parsed as T;
+  }
+
+  close(): void {
+    void this.#connection?.then((connection) => connection.close()).catch(() => undefined);
+    this.#connection = undefined;
+  }
+
+  async #connect(): Promise<Connection> {
+    const addresses = this.#addresses();
+    const address = addresses[NatsClient.#turn++ % addresses.length];
+    if (address === undefined) throw new Error('no pod runs');
+    const { login, tls, handshakeFirst = false } = this.#access;
+    const { cert, key } = natsCertificate();
+    return library.connect({
+      servers: `${address}:${NATS_PORTS.nats}`,
+      reconnect: false,
+      ignoreClusterUpdates: true,
+      resolve: false,
+      timeout: TIMEOUT,
+      ...(login && { user: login.user, pass: login.password }),
+      ...(tls !== undefined && { tls: { ca: cert, cert, key, servername: NATS_TLS.serverName, handshakeFirst } }),
+    });
+  }
+}

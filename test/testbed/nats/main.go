@@ -1,0 +1,52 @@
+// Command nats-server runs the real NATS server in a pod of the test bed. It emulates the pod's
+// network, and logs requests in the format of the other stores.
+package main
+
+import (
+	"flag"
+	"net"
+	"os"
+	"strconv"
+
+	"github.com/nats-io/nats-server/v2/server"
+)
+
+func main() {
+	*net.DefaultResolver = podNames{hostsFile: os.Getenv("POD_HOSTS"), namespace: os.Getenv("POD_NAMESPACE")}.resolver()
+	flags := flag.NewFlagSet("nats-server", flag.ExitOnError)
+	options, err := server.ConfigureOptions(flags, os.Args[1:], server.PrintServerAndExit, flags.PrintDefaults, server.PrintTLSHelpAndDie)
+	exitOn(err)
+	bindTo(os.Getenv("POD_ADDRESS"), options)
+	options.MaxTracedMsgLen = tracedBytes
+	nats, err := server.NewServer(options)
+	exitOn(err)
+
+	nats.ConfigureLogger()
+	requests := newTracer(nats, os.Getenv("HOSTNAME"), openLog(os.Getenv("POD_REQUEST_LOG")))
+	nats.SetLoggerV2(requests, false, true, false)
+	nats.Start()
+	extendMonitor(nats, requests)
+	nats.WaitForShutdown()
+}
+
+// bindTo confines every listener to the pod's address, because all pods share one network.
+func bindTo(address string, options *server.Options) {
+	if address == "" {
+		server.PrintAndDie("POD_ADDRESS is not set")
+	}
+	options.Host, options.HTTPHost = address, address
+	options.LeafNode.Host, options.Websocket.Host, options.MQTT.Host = address, address, address
+	// Otherwise peers pass on a connection's source address, which is the same for all pods.
+	if port := options.Cluster.Port; port != 0 {
+		options.Cluster.Host, options.Cluster.Advertise = address, net.JoinHostPort(address, strconv.Itoa(port))
+	}
+	if port := options.Gateway.Port; port != 0 {
+		options.Gateway.Host, options.Gateway.Advertise = address, net.JoinHostPort(address, strconv.Itoa(port))
+	}
+}
+
+func exitOn(err error) {
+	if err != nil {
+		server.PrintAndDie(err.Error())
+	}
+}

@@ -1,0 +1,1 @@
+../etcd/request_log.go
