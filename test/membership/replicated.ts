@@ -43,7 +43,12 @@ export function listing(world: Cluster, groups: readonly ReplicaGroup[], { hidde
     .flatMap(([name, pod]) => (pod === 'absent' || pods(...silent).includes(name) ? [] : name))
     .map((name) => world.id(name));
   const listed = 'kind' in hidden ? hidden : ({ kind: 'known', names: hidden } as const);
-  return world.facts({ replicaPlacement: { kind: 'known', reporters, groups, hidden: listed } });
+  const ids = (names: readonly string[]) => names.map((name) => world.id(name));
+  const byId = groups.map((group) => {
+    const { members, assigned, receivers } = group;
+    return { ...group, members: ids(members), assigned: ids(assigned), receivers: ids(receivers) };
+  });
+  return world.facts({ replicaPlacement: { kind: 'known', reporters, groups: byId, hidden: listed } });
 }
 
 export const unlisted = { kind: 'unknown', cause: 'no user can list account APP' } as const;

@@ -1,4 +1,4 @@
-import { listing, moving, replicated } from '../replicated.ts';
+import { listing, moving, replicated, stream } from '../replicated.ts';
 import { accepted, holding, placed, sharded } from '../sharded.ts';
 import { removed, settled } from './row.ts';
 import type { Cases } from './row.ts';
@@ -36,7 +36,11 @@ export const dataRows: Cases<'dataSafe'> = {
     ['no member reports a version', blocked, () => emptied(sharded(settled()))],
     ['it is a non-voter that holds a shard', blocked, () => withShard().member('arc-4', 'Nonvoter')],
     ['it is in no replica group', removed, () => listing(replicated(settled()), [])],
-    ['its replica is moving', 'Waiting DataAtRisk', () => listing(replicated(settled()), [moving('ORDERS')])],
+    [
+      'its replica is moving',
+      'Waiting DataAtRisk',
+      () => listing(replicated(settled()), [moving('ORDERS'), stream('LOGS', [0, 1, 3])]),
+    ],
     ['it may hold a hidden group', blocked, () => listing(replicated(settled()), [], { hidden: ['ORDERS'] })],
     ['its loss is accepted', removed, () => accepted(withShard())],
     ['its loss is accepted on an unknown version', removed, () => accepted(running('3.0'))],
