@@ -187,7 +187,7 @@ export class Reconciler {
     const [memory] = this.#inputs(cluster);
     // The previous removal is over, but its request may still occupy the connection that is needed now.
     remover.abortRequest(key);
-    const observed = await observer.fresh(cluster, access, memory, intent.pod, signal);
+    const observed = await observer.fresh(cluster, access, memory, intent, signal);
     if (this.#mustStop(signal)) return noRequeue;
     this.#reviewCredentials(key, observed.observation);
     if (await remover.withdrawUnsent(observed.cluster)) return { requeueAt: clock.now().monotonic };

@@ -51,7 +51,7 @@ export function listing(world: Cluster, groups: readonly ReplicaGroup[], { hidde
   return world.facts({ replicaPlacement: { kind: 'known', reporters, groups: byId, hidden: listed } });
 }
 
-export const unlisted = { kind: 'unknown', cause: 'no user can list account APP' } as const;
+export const unlisted = { kind: 'unknown', cause: 'no user can list account APP', isUnauthorized: true } as const;
 
 /** Five voters, of which the first `replicas` have a pod. */
 export function natsCluster(replicas: number): Cluster {

@@ -62,6 +62,7 @@ export class AdminAccess {
   readonly #connectMessaging: ConnectMessaging | undefined;
   /** Describes the missing Secret or key that prevents all queries, if any. */
   readonly missing: string | undefined;
+  #probeFailure: string | undefined;
   #permission: { readonly podUid: string; readonly kind: Facts['mayRemove']; readonly at: number } | undefined;
 
   constructor({
@@ -109,6 +110,16 @@ export class AdminAccess {
     return this.#permission?.kind ?? 'unknown';
   }
 
+  /** Why the last probe was inconclusive. */
+  get probeFailure(): string | undefined {
+    return this.#probeFailure;
+  }
+
+  /** Has the next poll probe again, because a request failed. */
+  forgetPermission(): void {
+    this.#permission = undefined;
+  }
+
   get needsLogin(): boolean {
     return this.#login?.isDue === true;
   }
@@ -121,7 +132,8 @@ export class AdminAccess {
     return known.kind === 'forbidden';
   }
 
-  recordPermission(podUid: string, kind: Facts['mayRemove']): void {
+  recordPermission(podUid: string, kind: Facts['mayRemove'], failure?: string): void {
+    this.#probeFailure = failure;
     this.#permission = { podUid, kind, at: this.#clock.now().monotonic };
     if (kind === 'forbidden') this.#login?.reject();
   }

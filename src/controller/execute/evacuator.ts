@@ -24,7 +24,9 @@ export class Evacuator {
     const failure = response?.kind === 'done' ? undefined : (response?.message ?? 'the store has no API for it');
     const at = this.#clock.now().monotonic;
     this.#memories.update(cluster, { lastEvacuation: { member, at, ...(failure !== undefined && { failure }) } });
-    if (failure === undefined) log.info({ member, groups }, `Started to evacuate ${label}`);
-    else log.warn({ member, groups }, `Failed to evacuate ${label}: ${failure}`);
+    if (failure === undefined) return log.info({ member, groups }, `Started to evacuate ${label}`);
+    // The password may have been rotated.
+    access.forgetPermission();
+    log.warn({ member, groups }, `Failed to evacuate ${label}: ${failure}`);
   }
 }

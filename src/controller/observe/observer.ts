@@ -5,6 +5,7 @@ import type { KubeObject } from '../../kube/kube-object.ts';
 import { pods as podResource, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import { setsOfInterest } from '../../membership/assess/absences.ts';
+import type { Intent } from '../../membership/model/action.ts';
 import type {
   CachedObservation,
   Facts,
@@ -112,21 +113,22 @@ export class Observer {
       ...(replicaPlacement && { replicaPlacement }),
       ...history,
       tokenExpiresAt: access.tokenExpiresAt,
+      probeFailure: access.probeFailure,
       freshness: 'cached',
     } as const;
     return { observation, cluster: now };
   }
 
   /**
-   * Polls the store, then reads the StatefulSets and `absentPod` uncached. Without `absentPod` it also reads the
-   * RaftCluster. A removal needs no such read, because its record is written onto the cached version, which fails if
+   * Polls the store, then reads the StatefulSets, the intent's pod and the RaftCluster uncached. A
+   * removal needs no read of the RaftCluster, because its record is written onto the cached version, which fails if
    * that has changed. Throws `StaleReadError` if the caches lag behind the API server.
    */
   async fresh(
     cluster: ReadableCluster,
     access: AdminAccess,
     memory: Memory,
-    absentPod: string | undefined,
+    { pod: absentPod, readsCluster = absentPod === undefined }: Omit<Intent, 'key'>,
     signal: AbortSignal,
   ): Promise<FreshState> {
     const { namespace, name } = cluster;
@@ -139,11 +141,11 @@ export class Observer {
       this.#data.readHistory(cluster, access, readings, signal),
       detectsLostDisks(cluster) ? this.#data.readDisks(cluster, readings, signal) : undefined,
       hasShards(access) ? this.#data.readPlacement(cluster, access, readings, signal) : undefined,
-      absentPod === undefined ? this.#get(raftClusters, namespace, name, signal) : undefined,
+      readsCluster ? this.#get(raftClusters, namespace, name, signal) : undefined,
       absentPod === undefined ? undefined : this.#get(podResource, namespace, absentPod, signal),
       ...names.map(async (set) => this.#get(statefulSets, namespace, set, signal)),
     ]);
-    const now = absentPod === undefined ? expectSameSpec(cluster, object) : this.#latest(cluster);
+    const now = readsCluster ? expectSameSpec(cluster, object) : this.#latest(cluster);
     const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access.mayRemove));
     const fresh = new Map(names.map((set, index) => [set, this.#expectSameSet(namespace, set, sets[index])]));
     const pods = new Map<string, PodFacts | 'absent'>(facts.pods);
@@ -157,6 +159,7 @@ export class Observer {
       ...(replicaPlacement && { replicaPlacement }),
       ...history,
       tokenExpiresAt: access.tokenExpiresAt,
+      probeFailure: access.probeFailure,
       freshness: 'fresh',
       firstReadAt,
       sets: fresh,

@@ -146,8 +146,13 @@ export class StorePoller {
     const { access, signal } = request;
     const leader = this.#claimedLeader(request, round);
     if (!leader || !access.needsPermissionProbe(leader.uid)) return;
-    const { kind } = await access.driver.mayRemove({ ...access.readNode(leader, signal), timeout: leaderTimeout });
-    access.recordPermission(leader.uid, kind === 'unauthorized' ? 'unknown' : kind);
+    const result = await access.driver.mayRemove({ ...access.readNode(leader, signal), timeout: leaderTimeout });
+    const { kind } = result;
+    access.recordPermission(
+      leader.uid,
+      kind === 'unauthorized' ? 'unknown' : kind,
+      kind === 'unknown' ? result.message : undefined,
+    );
   }
 
   /** The pod that claimed leadership, unless it has been replaced since. */

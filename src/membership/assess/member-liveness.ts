@@ -67,7 +67,7 @@ export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'set
       return notClusteredPhrase;
     case 'failed':
       return result.failure === 'removed' && settings.store.data === 'replicas'
-        ? 'reports that it was removed, and needs a restart'
+        ? 'has stopped replicating after a removal or a storage failure'
         : failurePhrases[result.failure];
   }
 }

@@ -47,14 +47,14 @@ export function versionEvacuates(_: Target, context: ReplicaInputs): Refusal | u
 /** A group that only stopped members hold can move only once they are back. Unknown placement may hide any. */
 function noneHidden(target: Target, context: ReplicaInputs): Refusal | undefined {
   const { replicaPlacement: placement = notReadYet } = context.facts;
-  if (placement.kind === 'unknown') return blocked('Nothing is moved while the placement is unknown.');
+  if (placement.kind === 'unknown') return waiting('Nothing is moved while the placement is unknown.');
   const { hidden } = placement;
   if (hidden.kind === 'known' && hidden.names.length === 0) return undefined;
   const silent = silentMember([target, ...stayingMembers(target, context)], context);
   if (silent) return silent;
   const noun = nounOf(context);
   if (hidden.kind === 'known') return blocked(`A ${noun} cannot move while all its members are stopped.`);
-  return blocked(`Nothing is moved until every ${noun} can be listed.`);
+  return (hidden.isUnauthorized === true ? blocked : waiting)(`Nothing is moved until every ${noun} can be listed.`);
 }
 
 function notPinned(target: Target, context: ReplicaInputs): Refusal | undefined {
@@ -107,13 +107,16 @@ function silentMember(members: readonly Target[], context: ReplicaInputs): Refus
   const silent = members.find(
     ({ id, podOrdinal }) => isDesired(podOrdinal, facts) && !(hasReported(id) && raft.stayingVoters.has(id)),
   );
-  if (!silent) return undefined;
-  const message = `Waiting for ${labelOf(silent)} to be live and list its ${nounOf(context)}s.`;
-  return refuse('Waiting', 'DataAtRisk', message);
+  return silent && waiting(`Waiting for ${labelOf(silent)} to be live and list its ${nounOf(context)}s.`);
 }
 
 function namesOf(groups: readonly ReplicaGroup[]): string {
   return someOf(groups.map(({ name }) => name));
+}
+
+/** The cause may end by itself, so no user is called before the deadline. */
+function waiting(message: string): Refusal {
+  return refuse('Waiting', 'DataAtRisk', message);
 }
 
 function blocked(message: string): Refusal {

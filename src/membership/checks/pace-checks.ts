@@ -4,6 +4,7 @@ import { isVerified } from '../state/removal-progress.ts';
 import { hour, recentStart } from '../state/removal-history.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
+import { isDesired } from '../model/observation.ts';
 import { labelIn } from '../model/identity.ts';
 
 export function backoff({ id }: Target, { memory, now }: Context): Refusal | undefined {
@@ -34,8 +35,18 @@ export function hourlyLimit({ kind }: Target, { facts, settings, now }: Context)
   return refuse('Waiting', 'BudgetSpent', spent, now.monotonic + frees - now.wall);
 }
 
-export function nothingInFlight(_: Target, context: Context): Refusal | undefined {
-  return waitForInFlight(context);
+export function nothingInFlight(target: Target, context: Context): Refusal | undefined {
+  return waitForInFlight(context) ?? awaitsRestore(target, context);
+}
+
+/** Planned scaling restores no pod of a store with replica groups while a removal is pending. Its member must stay meanwhile. */
+function awaitsRestore({ podOrdinal }: Target, context: Context): Refusal | undefined {
+  const { facts, settings, traits, pendingRemovals } = context;
+  const set = settings.size && facts.sets.get(settings.size.set);
+  if (traits.data.kind !== 'replicas' || pendingRemovals.length === 0 || typeof set !== 'object') return undefined;
+  const restored = new Map([[set.name, { ...set, replicas: Number(settings.size?.replicas) }]]);
+  if (!isDesired(podOrdinal, { sets: restored })) return undefined;
+  return refuse('Waiting', 'Queued', 'The pod is restored once no removal request is pending.');
 }
 
 /** Passes if no membership change is in flight, including any that an earlier operator process sent. */

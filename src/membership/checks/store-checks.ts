@@ -69,9 +69,13 @@ function isConfusable({ id, name, decommission }: Target, { configuration }: Con
 
 /** Why the store would refuse any removal, and the remedy. */
 export const cannotRemoveMessages = {
-  forbidden: ({ removalRight }: StoreTraits) =>
-    `The credentials are valid but not allowed to remove members. Grant them ${removalRight}, or use other ` +
-    'credentials.',
+  // The reads of a store with replica groups need no credentials, so they do not show that these are valid.
+  forbidden: ({ removalRight, data }: StoreTraits) =>
+    data.kind === 'replicas'
+      ? 'The store rejected the credentials, or does not allow them to remove members. Check the username and ' +
+        `password in spec.admin.passwordSecretRef, and grant ${removalRight}.`
+      : `The credentials are valid but not allowed to remove members. Grant them ${removalRight}, or use other ` +
+        'credentials.',
   unsupported: ({
     lacksRemoval = 'This version of the store has no endpoint to remove members: upgrade the store.',
   }: StoreTraits) => lacksRemoval,

@@ -125,6 +125,8 @@ export interface Intent {
   readonly key: string;
   /** A pod to read uncached although its StatefulSet may not desire it. */
   readonly pod?: string | undefined;
+  /** With `pod`: the RaftCluster must be read uncached too, because no record is written onto the cached version. */
+  readonly readsCluster?: boolean;
 }
 
 export function intentOf(action: Action): Intent {
@@ -137,7 +139,7 @@ export function intentOf(action: Action): Intent {
     case 'TransferLeadership':
       return { key: `${action.kind} ${action.leader.memberId} ${action.to}` };
     case 'Evacuate':
-      return { key: `${action.kind} ${action.id}`, pod: action.pod };
+      return { key: `${action.kind} ${action.id}`, pod: action.pod, readsCluster: true };
     case 'Scale':
       return { key: `${action.kind} ${action.set} ${action.to}` };
     case 'UpdateBudget':

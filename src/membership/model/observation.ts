@@ -52,6 +52,8 @@ export interface Facts {
   readonly budgets?: BudgetFacts | undefined;
   /** When a static token expires that renewals no longer extend, in wall milliseconds. Only for messages. */
   readonly tokenExpiresAt?: number | undefined;
+  /** Why `mayRemove` could not be checked. Only for messages. */
+  readonly probeFailure?: string | undefined;
   /** Whether the credentials may remove members, if that has been checked. */
   readonly mayRemove: 'allowed' | 'forbidden' | 'unsupported' | 'unknown';
 }

@@ -41,6 +41,11 @@ export function laggingVoters(raft: RaftState): readonly string[] {
 }
 
 /** Why no member may be removed or evacuated, according to any pod that responded. */
-export function unsupportedIn({ views }: Pick<RaftState, 'views'>): string | undefined {
-  return views.map(({ view }) => view.unsupported).find((cause) => cause !== undefined);
+export function unsupportedIn({ views, newest }: Pick<RaftState, 'views' | 'newest'>): string | undefined {
+  const reported = views.map(({ view }) => view.unsupported).find((cause) => cause !== undefined);
+  if (reported !== undefined || !views.some(({ view }) => view.replicas)) return reported;
+  // A pod that cannot even be read may still take part in replica groups.
+  for (const { pod, result } of newest.values())
+    if (result.kind === 'failed' && result.failure === 'unsupported') return `Pod ${pod}: ${result.message}.`;
+  return undefined;
 }

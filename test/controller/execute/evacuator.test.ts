@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { ReplicaPlacement } from '../../../src/membership/model/evidence.ts';
 import type { StoreDriver, TransferResult } from '../../../src/stores/common/driver.ts';
 import { stream } from '../../membership/replicated.ts';
-import { namespace } from '../fakes/objects.ts';
+import { namespace, raftCluster } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
 const placed = (...ordinals: readonly number[]): ReplicaPlacement => ({
@@ -59,6 +59,27 @@ describe('an evacuation', () => {
     await world.pass();
     expect(messageOf(world)).toContain(`The request to evacuate it failed: ${cause}.`);
   });
+});
+
+test('an evacuation is not sent after the spec has changed unseen', async () => {
+  const world = replicated(async () => placed(0, 1, 4), done);
+  await world.settleAt(4);
+  world.blind = true;
+  const stored = world.kube.peek('raftclusters', 'arc');
+  const { spec } = raftCluster({ spec: { suspend: true } });
+  world.apply({ ...stored, metadata: { ...stored.metadata, generation: 2 }, spec });
+  await expect(world.pass()).rejects.toThrow('the cache has not caught up');
+  expect(evacuations(world)).toEqual([]);
+});
+
+test('the permission is probed again after a failed request, and an inconclusive probe is shown', async () => {
+  const world = replicated(async () => placed(0, 1, 4), { kind: 'failed', message: 'login rejected' });
+  await world.settleAt(4);
+  await world.pass();
+  world.store.permission = { kind: 'unknown', message: 'the server requires TLS' };
+  await world.pass();
+  const ready = world.status().conditions?.find(({ type }) => type === 'Ready');
+  expect(ready?.message).toContain('cannot verify that it may remove members: the server requires TLS.');
 });
 
 test('the status is written even if every reconcile ends in a request', async () => {

@@ -78,7 +78,7 @@ test('a pod that turns out to lead during the confirmation is queried for its si
   const { signal } = world.stopping;
   const access = await world.accesses.of('store/arc', cluster, signal);
   const memory = world.memories.getOrCreate(cluster, 0);
-  const { observation } = await world.timely(world.observer.fresh(cluster, access, memory, 'arc-4', signal));
+  const { observation } = await world.timely(world.observer.fresh(cluster, access, memory, { pod: 'arc-4' }, signal));
   expect(observation.readings.slice(-2)).toMatchObject([
     { pod: 'arc-0', result: { view: { role: 'Follower' } } },
     { pod: 'arc-1', result: { view: { role: 'Leader', records: heard } } },

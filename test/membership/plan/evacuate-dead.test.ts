@@ -27,7 +27,7 @@ describe('a dead member with replicas', () => {
     const world = dead();
     const { action } = world.freshPass();
     expect(action).toMatchObject({ kind: 'Evacuate', id: 'arc-4', groups: 1, leader: { pod: 'arc-0' } });
-    expect(action && intentOf(action)).toEqual({ key: 'Evacuate arc-4', pod: 'arc-4' });
+    expect(action && intentOf(action)).toEqual({ key: 'Evacuate arc-4', pod: 'arc-4', readsCluster: true });
     expect(outcome(listing(requested(world), [moving('APP/ORDERS', { progress: "waiting for consumer 'd2'" })]))).toBe(
       'none Waiting DataAtRisk: arc-4 holds replicas of 1 stream: APP/ORDERS. Evacuating them to other members ' +
         "(APP/ORDERS: waiting for consumer 'd2'). If this does not complete, bring the pod back with its PVC " +
@@ -64,6 +64,11 @@ describe('a dead member with replicas', () => {
       /Waiting Queued/,
     ],
     ['on an unsupported server', (w) => w.answers('arc-1', { unsupported: 'Too old.' }), /StoreUnsupported: Too old/],
+    [
+      'beside a pod that cannot be read',
+      (w) => w.answers('arc-1', { kind: 'failed', failure: 'unsupported', message: 'It has a gateway' }),
+      /StoreUnsupported: Pod arc-1: It has a gateway\./,
+    ],
   ])('is not evacuated %s', (_, change, expected) => {
     const result = outcome(change(dead()));
     expect(result).toMatch(/^none /);
@@ -82,8 +87,9 @@ describe('each evacuation check', () => {
       (w) => listing(w, [orders], { hidden: unlisted }),
       /Blocked .*unknown: no user can list account APP/,
     ],
-    ['noneHidden', (w) => w.facts({ replicaPlacement: unlisted }), /Blocked .*while the placement is unknown/],
-    ['noneHidden', (w) => w.facts({ replicaPlacement: undefined }), /Blocked .*has not been read yet/],
+    ['noneHidden', (w) => w.facts({ replicaPlacement: unlisted }), /Waiting .*while the placement is unknown/],
+    ['noneHidden', (w) => w.facts({ replicaPlacement: undefined }), /Waiting .*has not been read yet/],
+    ['noneHidden', (w) => listing(w, [orders], { hidden: { kind: 'unknown', cause: 'timeout' } }), /Waiting .*timeout/],
     ['notPinned', (w) => listing(w, [{ ...orders, pinnedBy: 'tags' }]), /Blocked .*APP\/ORDERS is restricted by tags/],
     ['enoughMembers', (w) => listing(w, [stream('R5', [0, 1, 2, 3, 4])]), /Blocked .*Lower their replicas to 4/],
     ['receiverAvailable', (w) => listing(w, [{ ...orders, receivers: ['arc-0'] }]), /Blocked .*No remaining member/],

@@ -43,7 +43,7 @@ describe('a pod whose member was removed', () => {
 
   test('keeps its volume if it is still listed', () => {
     const world = natsCluster(5).answers('arc-4', removedItself);
-    expect(world.pass().status.members?.at(-1)?.message).toContain('was removed, and needs a restart');
+    expect(world.pass().status.members?.at(-1)?.message).toContain('after a removal or a storage failure');
   });
 });
 
@@ -63,6 +63,12 @@ describe('a removal whose receiver is frozen', () => {
     const world = frozen().spec({ replicas: 5 });
     expect(world.pass().action).toBeUndefined();
     expect(conditionOf(world, 'Scaled')).toMatch(advice);
+  });
+
+  test('is repeated through the new leader, unless the scale-down was taken back', () => {
+    const retried = (replicas: number) => frozen().spec({ replicas }).after(60_000).verdictOn('arc-4');
+    expect(retried(4)).toBe('Removing RemovingVoter, to be removed');
+    expect(retried(5)).toBe('Waiting Queued');
   });
 
   test('is reported, and holds a scale-up, even after another request has removed the member', () => {

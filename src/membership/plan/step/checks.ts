@@ -187,7 +187,8 @@ function removable(_: Step, scaling: ScalingContext): Refusal | undefined {
   const list = placement.kind === 'known' ? placement.hidden : placement;
   const refusal = fromRemoval(leaderAccepts(member.target, context));
   if (refusal || list.kind === 'known') return refusal;
-  return blocked(`No pod is stopped until every ${context.traits.data.noun} can be listed: ${list.cause}.`);
+  const message = `No pod is stopped until every ${context.traits.data.noun} can be listed: ${list.cause}.`;
+  return list.isUnauthorized === true ? blocked(message) : waiting(message);
 }
 
 /** A late request would drop the replicas that the member takes on after its return. */

@@ -26,12 +26,20 @@ interface Parts {
  */
 export function readiness(findings: Findings, parts: Parts): Finding {
   const finding = summary(findings, parts);
-  const notes = [untestedVersions(findings), expiringToken(findings)].filter((note) => note !== undefined);
+  const notes = [untestedVersions(findings), expiringToken(findings), unverifiedAccess(findings)].filter(
+    (note) => note !== undefined,
+  );
   return notes.length === 0 ? finding : { ...finding, message: [finding.message, ...notes].join(' ') };
 }
 
 function expiringToken({ context: { facts } }: Findings): string | undefined {
   return facts.tokenExpiresAt === undefined ? undefined : tokenExpiryNote(formatTime(facts.tokenExpiresAt));
+}
+
+/** A store with replica groups takes changes on another port than reads, so nothing else would show a wrong setting. */
+function unverifiedAccess({ context: { facts, settings, traits } }: Findings): string | undefined {
+  if (facts.probeFailure === undefined || traits.data.kind !== 'replicas' || !settings.automatic) return undefined;
+  return `The operator cannot verify that it may remove members: ${facts.probeFailure}.`;
 }
 
 function untestedVersions({ context: { raft, settings } }: Findings): string | undefined {
