@@ -159,7 +159,19 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     pollPaths: ['/raftz'],
     capabilities: { rejoins: true },
     scenarios: {
-      basic: ['deadServersEvacuated'],
+      basic: [
+        ['natsSample', 'natsWithoutCredentials', 'natsGuardedRollout', 'natsPlannedUnderGuard'],
+        [
+          'natsClientTls',
+          'natsMutualTls',
+          'natsHandshakeFirst',
+          'natsWithoutTls',
+          'natsWrongUsers',
+          'natsMissingPermission',
+        ],
+        ['natsWithoutJetStream', 'natsWithoutClustering', 'natsWithJwt', 'natsWithGateway'],
+        'deadServersEvacuated',
+      ],
     },
   },
 };

@@ -1,0 +1,98 @@
+import { expect } from '@jest/globals';
+
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { bothGuards, evictions, guarded } from '../disruption/guarded.ts';
+import { enforced, guard as enableScaleDownGuard, runSuggested, scaled, sizes } from '../guard/scaling.ts';
+import { healthyNats, onNats } from '../harness/nats-scenario.ts';
+import { ids } from '../harness/scene.ts';
+import type { Scene } from '../harness/scene.ts';
+
+export const natsWithoutCredentials = guarded(
+  'without credentials, streams block a scale-down and a second eviction',
+  async (scene, guard) => {
+    const spec = { ...enforced, ...evictions, removal: { mode: 'Observe' } };
+    const { store, raft } = await healthyNats(scene, 5, { accounts: 'none' }, spec);
+    raft.changedByOthers();
+    await enableScaleDownGuard(scene);
+    await dataRefusal(scene, 3, 'arc-4');
+
+    // The meta group could spare two voters, but ORDERS is on arc-0, arc-1 and arc-4.
+    const orders = store.data.stream('ORDERS');
+    const { agent } = scene.suite.bed;
+    await guard.needs(4, ids(5));
+    agent.hold(store.pod('arc-4'));
+    await guard.evict('arc-4');
+    await guard.expectRefused('arc-1');
+    await guard.needs(4, ids(4));
+    await orders.writeMany(200, 500_000);
+    await guard.expectRefused('arc-1');
+
+    const backlog = orders.acknowledged;
+    agent.release(store.pod('arc-4'));
+    await waitUntil('the second eviction', { timeout: 120_000, interval: 100 }, () =>
+      guard.evict('arc-1').then(() => true),
+    );
+    const held = await store.at('arc-4').monitor<Holdings>('/jsz?streams=1');
+    const replica = held.account_details.flatMap((each) => each.stream_detail).find(({ name }) => name === 'ORDERS');
+    expect(replica?.state.messages).toBeGreaterThanOrEqual(backlog);
+    await orders.writeMany(10);
+    await raft.becomes('arc-1 to stop', ({ liveVoters }) => liveVoters !== 5);
+    await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
+  },
+);
+
+interface Holdings {
+  readonly account_details: readonly {
+    readonly stream_detail: readonly { readonly name: string; readonly state: { readonly messages: number } }[];
+  }[];
+}
+
+export const natsGuardedRollout = guarded(
+  'a rollout under writes replaces one server at a time, and the leader last',
+  async (scene, guard) => {
+    const { store, raft } = await healthyNats(scene, 3, {}, bothGuards);
+    await store.leadBy('arc-2');
+    await raft.becomes('the new leader', ({ leader }) => leader === 'arc-2');
+    await guard.holds('arc-2');
+    const { length: before } = raft.history;
+    await store.restartAll();
+    await guard.rolledOut();
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    expect(guard.evicted).toEqual(['arc-1', 'arc-0', 'arc-2']);
+    const live = raft.history
+      .slice(before)
+      .flatMap(({ object: { status } }) => (status?.leader ? status.liveVoters : []));
+    expect(Math.min(...live.map(Number))).toBe(2);
+  },
+);
+
+export const natsPlannedUnderGuard = onNats(
+  '2.15',
+  'guard: the planned scale-down that a refusal suggests passes',
+  async (scene) => {
+    const { store, raft } = await healthyNats(scene, 4, {}, enforced);
+    store.data.keepWriting(await store.data.add({ name: 'SINGLE', on: [3] }));
+    await scene.suite.permit('rbac-scaling');
+    scene.onlyPlannedSteps();
+    scene.timeNothing();
+    raft.changedByOthers();
+    await enableScaleDownGuard(scene);
+
+    await runSuggested(scene, await dataRefusal(scene, 3, 'arc-3'), /`(kubectl scale raft\/.*?)`/);
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    expect(sizes(raft)).toEqual([4, 3]);
+    expect(store.evacuated).toEqual(['arc-3']);
+    scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
+  },
+);
+
+/** Every attempt must be refused. The first may see a status that is older than the spec, and name that instead. */
+async function dataRefusal(scene: Scene, replicas: number, holder: string): Promise<string> {
+  const { refusal } = await waitUntil('a refusal because of data', { timeout: 30_000, interval: 500 }, async () => {
+    const message = await scaled(scene, replicas);
+    return (message === undefined || message.includes('risks the data')) && { refusal: message ?? 'allowed' };
+  });
+  expect(refusal).toContain(`risks the data of RaftCluster arc. Pod ${holder} holds streams.`);
+  expect(refusal).not.toContain('quorum');
+  return refusal;
+}
