@@ -3,6 +3,7 @@ import { Command, CommanderError } from 'commander';
 import manifest from '../../package.json' with { type: 'json' };
 import { storeTypes } from '../api/stores.ts';
 import {
+  clientTlsModes,
   parseChoice,
   parseCount,
   parseName,
@@ -188,5 +189,14 @@ function withStoreFlags(command: Command): Command {
     .option('--token-secret <name[:key]>', 'Secret with a token', secret('--token-secret'))
     .option('--password-secret <name[:key]>', 'Secret with a password', secret('--password-secret'))
     .option('--username <name>', 'User of that password')
-    .option('--api-key-secret <name[:key]>', 'Secret with a key to read shard placement', secret('--api-key-secret'));
+    .option('--api-key-secret <name[:key]>', 'Secret with a key to read shard placement', secret('--api-key-secret'))
+    .option('--client-port <port>', 'Client port of NATS', (text) => parseCount(text, '--client-port'))
+    .option('--client-tls <mode>', `TLS on that port: ${clientTlsModes.join(', ')}`, (text) =>
+      parseChoice(text, '--client-tls', clientTlsModes),
+    )
+    .option(
+      '--account-users-secret <name>',
+      'Secret with NATS users that list streams, as USER: PASSWORD',
+      secret('--account-users-secret'),
+    );
 }

@@ -14,6 +14,9 @@ export type Responder = (path: string) => readonly [number, unknown];
 
 interface Cluster {
   readonly containers: readonly object[];
+  readonly volumes?: readonly object[];
+  /** Loopback ports that serve these ports of every pod, instead of its responder. */
+  readonly otherPorts?: Readonly<Record<number, number>>;
   /** The pods of StatefulSet `db`. */
   readonly pods: readonly Responder[];
   /** Merged into the StatefulSet. */
@@ -41,8 +44,9 @@ export function metadataOf(name: string) {
 }
 
 /** A session with one OnDelete StatefulSet, whose pods are loopback servers. Only its first pod is up to date. */
-export async function fakeCluster({ containers, pods, metadata, objects, forbidden = [], output }: Cluster) {
-  const spec = { containers, subdomain: 'db-internal' };
+export async function fakeCluster(cluster: Cluster) {
+  const { containers, volumes, otherPorts, pods, metadata, objects, forbidden = [], output } = cluster;
+  const spec = { containers, volumes, subdomain: 'db-internal' };
   const all: NonNullable<Cluster['objects']> = {
     statefulsets: [0].map(() => ({
       metadata: { ...metadataOf('db'), ...metadata },
@@ -74,7 +78,10 @@ export async function fakeCluster({ containers, pods, metadata, objects, forbidd
   const forwarded = new Set<number>();
   const forward = async ({ pod, port }: { pod: string; port: number }) => {
     forwarded.add(port);
-    return connect(ports[Number(pod.slice('db-'.length))] ?? 0, '127.0.0.1').on('error', () => {});
+    return connect(otherPorts?.[port] ?? ports[Number(pod.slice('db-'.length))] ?? 0, '127.0.0.1').on(
+      'error',
+      () => {},
+    );
   };
   const { terminal, written } = screen();
   const session = { api, forward, terminal, clock: new ManualClock(), namespace: 'demo', output } as unknown as Session;

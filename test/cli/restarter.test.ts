@@ -64,6 +64,7 @@ class Bench {
       this.calls.push('poll');
       return { cluster: assess(this.world.context()), unreached: new Map(), age: () => 0 } as unknown as Poll;
     },
+    placement: async () => undefined,
     isUnchanged: async () => true,
     transfer: async () => ({ kind: 'failed', message: 'HTTP 500' }),
   };

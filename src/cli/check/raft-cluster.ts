@@ -105,6 +105,7 @@ function requiredPermissions(
     caSecretRef,
     clientCertificateSecretRef,
     restApi?.apiKeySecretRef,
+    admin.nats?.accountUsersSecretRef,
   ];
   const checks: readonly PermissionCheck[] = [
     {

@@ -3,15 +3,18 @@ import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { secretKeyOf, specOf } from '../discover/manifest.ts';
 import { updatedManifest } from '../discover/existing.ts';
 import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
+import { profiles } from '../discover/stores.ts';
 import { describeSource } from '../discover/values.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
+import { clientPortProblems } from '../inspect/client-port.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { reportFromPods } from '../report/from-pods.ts';
+import { automaticAdvice } from '../report/nats-setup.ts';
 import type { Report } from '../report/report.ts';
 import { tokenCommands } from '../report/vault-setup.ts';
-import { Forbidden } from '../kube/api.ts';
+import { Forbidden, textAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 
 /**
@@ -30,7 +33,10 @@ export async function init(
   const inspection = await inspectNamed(session, { named: targets.names, flags, isForManifest: true });
   const { discovered, context } = inspection;
   const report = reportFromPods(inspection);
-  if (report.usesRaft === false) throw new CommandError([...report.notes, raftStorageAdvice].join(' '));
+  if (report.usesRaft === false) {
+    const { advice = '' } = profiles[report.store].withoutRaft ?? {};
+    throw new CommandError([...report.notes, 'It has no voters to manage.', advice].join(' '));
+  }
   const note = (text: string) => terminal.note(`${namespace}/${report.name}: ${text}`);
   const existing = await findExisting(session, report, note);
   const { metadata, spec, untested } = existing
@@ -38,13 +44,17 @@ export async function init(
     : { metadata: { name: report.name, namespace }, spec: specOf(discovered), untested: [] };
   terminal.printData({ apiVersion: `${group}/${version}`, kind, metadata, spec }, output);
 
-  const missing = existing ? [] : missingSecrets(inspection);
+  const problems = [
+    ...(existing ? [] : missingSecrets(inspection)),
+    ...(await clientPortProblems(session, inspection)),
+  ];
   const { state, raft } = context;
   const isVerified = state.quorumHealthy !== 'Unknown' && raft.views.length > 0 && raft.misnamed.length === 0;
   const settings = untested.length > 0 ? 'the settings of the pod template' : 'these settings';
   note(`${raft.views.length} of ${podCount(inspection)} pods responded with ${settings}. ${report.summary}`);
   const isComplete = isVerified && raft.views.length === podCount(inspection);
-  terminal.note(...(isComplete ? [] : report.notes), ...missing, ...ownerWarnings(inspection));
+  const limits = report.unsupported === undefined ? [] : [report.unsupported];
+  terminal.note(...(isComplete ? limits : report.notes), ...problems, ...ownerWarnings(inspection));
   if (existing)
     note(`RaftCluster ${metadata.name} exists. Its settings are kept, except those that you passed as flags.`);
   if (untested.length > 0) {
@@ -54,7 +64,11 @@ export async function init(
     );
     return 'unknown';
   }
-  if (isVerified && missing.length === 0) return 'healthy';
+  if (isVerified && problems.length === 0) {
+    const isObserving = textAt(spec, 'removal', 'mode') === 'Observe';
+    terminal.note(...(isObserving ? automaticAdvice(inspection, metadata.name, cluster) : []));
+    return 'healthy';
+  }
   const commands = discovered.credentials.token ? [] : tokenCommands(inspection, cluster, flags);
   terminal.note(
     'The manifest is not verified. Correct it before you apply it.',
@@ -62,10 +76,6 @@ export async function init(
   );
   return 'unknown';
 }
-
-const raftStorageAdvice =
-  'It has no voters to manage. For a new installation, set server.ha.enabled and server.ha.raft.enabled in the chart. ' +
-  'Existing data has to be migrated first.';
 
 /** The RaftCluster that already manages this store. Throws `CommandError` if the manifest would replace another store's. */
 async function findExisting({ api, namespace }: Session, { name, statefulSets }: Report, note: (text: string) => void) {

@@ -8,6 +8,7 @@ import type { Verdict } from '../io/outcome.ts';
 import { table } from '../io/terminal.ts';
 import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { reportFromPods } from '../report/from-pods.ts';
 import { RestartLease } from '../restart/lease.ts';
 import { Restarter } from '../restart/restarter.ts';
 import { selectPods } from '../restart/selection.ts';
@@ -15,6 +16,7 @@ import type { SelectionFlags } from '../restart/selection.ts';
 import { checkStorage } from '../restart/storage.ts';
 import { Store } from '../restart/store.ts';
 import type { Poll } from '../restart/store.ts';
+import { pauseWarning } from '../restart/streams.ts';
 
 export interface RestartFlags extends StoreFlags, SelectionFlags {
   readonly yes?: true;
@@ -31,6 +33,7 @@ const defaultTimeout = 1_800_000;
 interface Report {
   plan: readonly (RestartPlan['order'][number] & { readonly outdated: boolean })[];
   evicted: readonly string[];
+  warnings?: readonly string[];
 }
 
 export async function restart(session: Session, { kind, names }: Targets, flags: RestartFlags): Promise<Verdict> {
@@ -65,6 +68,9 @@ async function planAndRun(
   const log = (line: string): void => (output ? terminal.note(line) : terminal.print([line]));
   terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named, flags });
+  const { usesRaft, notes } = reportFromPods(inspection);
+  if (usesRaft === false)
+    throw new Refusal([...notes, 'It has no quorum to protect. Restart it with kubectl.'].join(' '));
   const store = new Store(session, inspection, named);
   const poll = await firstPoll(session, store);
   // In the same order for every user, so that one of two gets them all.
@@ -92,6 +98,12 @@ async function planAndRun(
     await checkStorage(api, workload, pod, flags.dataDir);
   };
   for (const uid of selection.selected) await checkPod(uid);
+  const placement = await store.placement(poll);
+  const warning = placement && pauseWarning(placement, selection.selected, poll.cluster.context);
+  if (warning !== undefined) {
+    report.warnings = [warning];
+    log(warning);
+  }
 
   if (flags.dryRun) {
     if (earlier.some(({ isHeld }) => isHeld)) throw new Refusal('Another restart is running, or was killed.');

@@ -116,8 +116,8 @@ function rowOf({
 
 function footerOf(reports: readonly Report[]): readonly Line[] {
   const causes = reports
-    .filter(({ verdict }) => verdict === 'unknown')
-    .map(({ namespace, name, notes }) => `${namespace}/${name}: ${notes.at(-1) ?? ''}`);
+    .filter(({ verdict, unsupported }) => verdict === 'unknown' || unsupported !== undefined)
+    .map(({ namespace, name, notes, unsupported }) => `${namespace}/${name}: ${unsupported ?? notes.at(-1) ?? ''}`);
   const finding = reports.find(({ verdict }) => verdict === 'findings');
   const footer = [
     ...causes,

@@ -50,6 +50,19 @@ export class Container {
     return listAt(this.#container, 'ports').length > 0;
   }
 
+  portNamed(name: string): number | undefined {
+    const port = listAt(this.#container, 'ports').find((each) => at(each, 'name') === name);
+    const number = at(port, 'containerPort');
+    return typeof number === 'number' ? number : undefined;
+  }
+
+  /** The port on which the kubelet probes a path with this prefix. */
+  probedPort(path: string): number | undefined {
+    const probe = this.#httpProbes.find((get) => textAt(get, 'path')?.startsWith(path));
+    const port = at(probe, 'port');
+    return typeof port === 'string' ? this.portNamed(port) : typeof port === 'number' ? port : undefined;
+  }
+
   /** The ConfigMaps that provide variables. */
   get configMaps(): readonly string[] {
     return [
@@ -145,9 +158,13 @@ export class Container {
   /** Whether the kubelet probes this port over HTTPS. */
   isProbedWithTls(port: number): boolean {
     const portName = listAt(this.#container, 'ports').find((each) => at(each, 'containerPort') === port);
-    return ['readinessProbe', 'livenessProbe', 'startupProbe']
-      .map((probe) => at(this.#container, probe, 'httpGet'))
-      .some((get) => at(get, 'scheme') === 'HTTPS' && [port, at(portName, 'name')].includes(at(get, 'port')));
+    return this.#httpProbes.some(
+      (get) => at(get, 'scheme') === 'HTTPS' && [port, at(portName, 'name')].includes(at(get, 'port')),
+    );
+  }
+
+  get #httpProbes(): readonly unknown[] {
+    return ['readinessProbe', 'livenessProbe', 'startupProbe'].map((probe) => at(this.#container, probe, 'httpGet'));
   }
 
   #imported(variable: string): readonly KeyRef[] {

@@ -4,10 +4,11 @@ import { z } from 'zod';
 
 import { stores } from '../../api/stores.ts';
 import { CommandError, messageOf } from '../io/outcome.ts';
+import type { AccountUsers } from './account-users.ts';
 import { Container } from './container.ts';
 import type { KeyRef, Source } from './container.ts';
 import type { StoreFlags } from '../io/arguments.ts';
-import type { UsersFile } from './stores.ts';
+import type { UsersFile } from './hints.ts';
 import type { ResolvedValue, ValueReader } from './values.ts';
 import type { Workload } from './workloads.ts';
 
@@ -27,6 +28,7 @@ export interface StoreCredentials {
   readonly apiKey?: Credential<KeyRef> | undefined;
   readonly certificate?: Credential<KeyRef> | undefined;
   readonly privateKey?: Credential<KeyRef> | undefined;
+  readonly accountUsers?: AccountUsers | undefined;
 }
 
 export interface CredentialQuery {
@@ -77,7 +79,10 @@ async function namedLogin({ flags, values, workload }: CredentialQuery): Promise
     const password = named(await values.named(passwordSecret, 'password'));
     // As in the operator, the username is read only from a Secret with the keys of kubernetes.io/basic-auth.
     const sameSecret = password.source.key === 'password' ? [{ ...password.source, key: 'username' }] : [];
-    return { password, username: await values.first(sameSecret) };
+    const username = await values.first(sameSecret);
+    if (workload.hints.clientPort && !username && flags.username === undefined)
+      throw new CommandError(`${name} has no default user. Pass --username, or add the key username to the Secret.`);
+    return { password, username };
   }
   if (tokenSecret === undefined && tokenFile === undefined) return undefined;
   if (!auth.token) throw new CommandError(`${name} does not use tokens. Pass --password-secret.`);

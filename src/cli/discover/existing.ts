@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 
+import { defaultClientPort } from '../../api/spec-admin.ts';
 import { stores } from '../../api/stores.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { StoreFlags } from '../io/arguments.ts';
@@ -38,23 +39,46 @@ export function updatedManifest(
   const stored = fieldsAt(existing, 'spec', 'admin');
   const replaced = [
     ...replacedBy.flatMap(([flag, fields]) => (flags[flag] === undefined ? [] : fields)),
-    ...(flags.scheme === 'HTTP' ? [...ca, 'serverName', 'clientCertificateSecretRef'] : []),
+    ...(flags.scheme === 'HTTP' || flags.clientTls === 'Disabled'
+      ? [...ca, 'serverName', 'clientCertificateSecretRef']
+      : []),
   ];
   const apiKeySecretRef = at(tested, 'restApi', 'apiKeySecretRef');
   const admin: Fields = {
     ...stored,
     ...Object.fromEntries(replaced.map((field) => [field, tested[field]])),
     ...(flags.apiKeySecret && { restApi: { ...fieldsAt(stored, 'restApi'), apiKeySecretRef } }),
+    ...updatedClientPort(stored, discovered, flags),
   };
   const compared = new Set(replacedBy.flatMap(([, fields]) => fields));
   const defaults: Fields = { scheme: 'HTTP', port: stores[discovered.group[0].type].port };
   return {
     metadata: metadataOf(existing),
     spec: { ...fieldsAt(existing, 'spec'), members: membersOf(existing, discovered, named, flags), admin },
-    untested: [...compared].filter(
-      (field) => !isDeepStrictEqual(admin[field] ?? defaults[field], tested[field] ?? defaults[field]),
-    ),
+    untested: [
+      ...[...compared].filter(
+        (field) => !isDeepStrictEqual(admin[field] ?? defaults[field], tested[field] ?? defaults[field]),
+      ),
+      ...(isDeepStrictEqual(clientPortIn(admin), clientPortIn(tested)) || !discovered.clientPort ? [] : ['nats']),
+    ],
   };
+}
+
+function updatedClientPort(stored: Fields, { clientPort }: DiscoveredStore, flags: StoreFlags) {
+  const { clientPort: port, clientTls, accountUsersSecret, scheme, serverName, caSecret, clientCertSecret } = flags;
+  // These flags change whether the client port uses TLS, or the default of that.
+  const setsTls = [clientTls, scheme, serverName, caSecret, clientCertSecret].some((flag) => flag !== undefined);
+  const changes = {
+    ...(port !== undefined && { port }),
+    ...(setsTls && { tls: clientPort?.tls }),
+    ...(accountUsersSecret && { accountUsersSecretRef: { name: accountUsersSecret.name } }),
+  };
+  return clientPort && Object.keys(changes).length > 0 && { nats: { ...fieldsAt(stored, 'nats'), ...changes } };
+}
+
+function clientPortIn(admin: Fields): Fields {
+  const tls = admin['scheme'] === 'HTTPS' ? 'Enabled' : 'Disabled';
+  return { port: defaultClientPort, tls, ...fieldsAt(admin, 'nats') };
 }
 
 function membersOf(

@@ -1,6 +1,6 @@
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { defaultRestPort } from '../../api/spec-admin.ts';
+import { defaultClientPort, defaultRestPort } from '../../api/spec-admin.ts';
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { memberNameFor } from '../../membership/model/identity.ts';
@@ -8,6 +8,7 @@ import { inTermsOfFlags } from '../io/arguments.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { KeyRef } from './container.ts';
 import type { Credential, StoreCredentials } from './credentials.ts';
+import type { ClientPort } from './hints.ts';
 import type { Group } from './workloads.ts';
 
 /** The StatefulSets of a store and the settings for connecting to its pods. */
@@ -15,6 +16,7 @@ export interface DiscoveredStore {
   readonly group: Group;
   readonly port: number;
   readonly isTls: boolean;
+  readonly clientPort: ClientPort | undefined;
   readonly serverName: string | undefined;
   readonly ca: KeyRef | undefined;
   readonly credentials: StoreCredentials;
@@ -25,7 +27,12 @@ export interface DiscoveredStore {
 /** The spec of a RaftCluster in Observe mode, without fields that have their default value. */
 export function specOf(discovered: DiscoveredStore) {
   const { group, memberIds } = discovered;
-  const admin = { ...endpointOf(discovered), ...loginOf(discovered), ...restApiOf(discovered) };
+  const admin = {
+    ...endpointOf(discovered),
+    ...loginOf(discovered),
+    ...restApiOf(discovered),
+    ...clientPortOf(discovered),
+  };
   return {
     store: { type: group[0].type },
     members: group.map(({ set: { name } }) => ({
@@ -89,6 +96,17 @@ function restApiOf({ group: [{ hints }], credentials: { apiKey } }: DiscoveredSt
     ...(apiKey && { apiKeySecretRef: secretKeyOf(apiKey) }),
   };
   return Object.keys(restApi).length > 0 && { restApi };
+}
+
+function clientPortOf({ clientPort, isTls, credentials: { accountUsers } }: DiscoveredStore) {
+  if (!clientPort) return undefined;
+  const { port, tls } = clientPort;
+  const nats = {
+    ...(port !== defaultClientPort && { port }),
+    ...(tls !== (isTls ? 'Enabled' : 'Disabled') && { tls }),
+    ...(accountUsers && { accountUsersSecretRef: { name: accountUsers.secret } }),
+  };
+  return Object.keys(nats).length > 0 && { nats };
 }
 
 interface NamedPod {

@@ -1,45 +1,39 @@
 import type { StoreType } from '../../api/stores.ts';
+import { readOnlySubjects } from '../../stores/drivers.ts';
 import { runsEtcd } from '../../stores/etcd/startup.ts';
-import type { Container, KeyRef, Source } from './container.ts';
-
-/** Admin API settings derived from a container. Each list holds candidates, and the first that exists is used. */
-export interface Hints {
-  readonly port?: number | undefined;
-  readonly isTls?: boolean | undefined;
-  readonly ca?: readonly KeyRef[];
-  readonly clientCertificates?: readonly { readonly cert: readonly KeyRef[]; readonly key: readonly KeyRef[] }[];
-  readonly token?: readonly Source[];
-  readonly password?: readonly Source[];
-  readonly username?: readonly Source[];
-  readonly usersFile?: UsersFile;
-  readonly restPort?: number | undefined;
-  /** StatefulSets of one namespace with the same value form one Raft cluster. */
-  readonly cluster?: string | undefined;
-  /** True if the pods join a cluster that another StatefulSet bootstraps. */
-  readonly isAuxiliary?: boolean;
-  /** A note for the user if a query writes to the store. */
-  readonly sideEffect?: string;
-}
-
-/** A JSON list of users with their passwords. */
-export interface UsersFile {
-  readonly file: readonly KeyRef[];
-  readonly username: string | undefined;
-  /** Where a chart keeps that user's password by itself, so that a RaftCluster can refer to it. */
-  readonly copyOf: (file: KeyRef) => KeyRef;
-}
+import { describeFailure } from '../../stores/nats/client.ts';
+import type { Container } from './container.ts';
+import { portIn } from './hints.ts';
+import type { Hints } from './hints.ts';
+import { natsConfigFile, natsHints, natsStoreDirectory } from './nats.ts';
 
 interface Profile {
   /** Whether the container is a server of this store. */
   readonly matches: (container: Container) => boolean;
   /** The server's executable. */
   readonly program: string;
-  readonly hints: (container: Container) => Hints;
+  /** `config` is the text of `configFile`, once it was read. */
+  readonly hints: (container: Container, config?: string) => Hints;
+  /** The path of the server's configuration file, if `hints` reads it. */
+  readonly configFile?: (container: Container) => string | undefined;
   /** The directory with the store's data. Where the pod spec cannot show it, that of its chart. */
   readonly dataDirectory: (container: Container) => string | undefined;
   /** For stores with Vault's API: the path with which a standby is identified. Their `program` is also their CLI. */
   readonly identityPath?: string;
+  /** For a store with a client port. The plugin publishes to no other subjects. */
+  readonly messaging?: {
+    readonly readOnlySubjects: readonly string[];
+    readonly describeFailure: (error: unknown) => string;
+  };
+  /** For a store that can run without Raft: what that is called, and how to enable it in the chart. */
+  readonly withoutRaft?: { readonly summary?: string; readonly advice: string };
 }
+
+const withoutRaftStorage = {
+  advice:
+    'For a new installation, set server.ha.enabled and server.ha.raft.enabled in the chart. ' +
+    'Existing data has to be migrated first.',
+};
 
 /** How each store and its charts configure a pod. The first matching profile is used. */
 export const profiles: Readonly<Record<StoreType, Profile>> = {
@@ -117,6 +111,7 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
     dataDirectory: (container) =>
       container.variable('BAO_RAFT_PATH') ?? container.variable('VAULT_RAFT_PATH') ?? '/openbao/data',
     identityPath: 'sys/config/state/sanitized',
+    withoutRaft: withoutRaftStorage,
     matches: (container) => isVaultServer(container, /^openbao\b/, 'BAO'),
     hints: (container) => vaultHints(container, ['BAO', 'VAULT']),
   },
@@ -124,6 +119,7 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
     program: 'vault',
     dataDirectory: (container) => container.variable('VAULT_RAFT_PATH') ?? '/vault/data',
     identityPath: 'sys/ha-status',
+    withoutRaft: withoutRaftStorage,
     matches: (container) => isVaultServer(container, /^vault(-enterprise)?$/, 'VAULT'),
     hints: (container) => vaultHints(container, ['VAULT']),
   },
@@ -145,9 +141,18 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
   },
   Nats: {
     program: 'nats-server',
-    dataDirectory: (container) => container.flag('store_dir') ?? container.flag('sd') ?? '/data',
-    matches: (container) => isServerImage(container, 'nats', /\bSERVER_NAME\b/, 'nats-server'),
-    hints: (container) => ({ port: portIn(container.flag('http_port') ?? container.flag('m')) }),
+    dataDirectory: (container) => natsStoreDirectory(container) ?? '/data',
+    // The chart's reloader has the same configuration file, but no client port.
+    matches: (container) =>
+      ['nats', 'nats-server'].some((image) => isServerImage(container, image, /\bSERVER_NAME\b/, 'nats-server')) ||
+      (container.portNamed('nats') !== undefined && natsConfigFile(container)?.endsWith('/nats.conf') === true),
+    hints: natsHints,
+    configFile: natsConfigFile,
+    messaging: { readOnlySubjects, describeFailure },
+    withoutRaft: {
+      summary: 'Does not run clustered JetStream.',
+      advice: 'The operator needs both JetStream and clustering.',
+    },
   },
 };
 
@@ -183,10 +188,4 @@ function vaultHints(container: Container, prefixes: readonly string[]): Hints {
 function endpointIn(url: string | undefined): Pick<Hints, 'port' | 'isTls'> {
   const scheme = /^(https?):/i.exec(url?.trim() ?? '')?.[1];
   return { port: portIn(url), isTls: scheme === undefined ? undefined : scheme.toLowerCase() === 'https' };
-}
-
-/** The port of `8000`, `host:8000` or `https://host:8000/`. */
-function portIn(address: string | undefined): number | undefined {
-  const port = Number(/(?:^|:)(\d{1,5})\/?$/.exec(address?.trim() ?? '')?.[1]);
-  return port >= 1 && port <= 65_535 ? port : undefined;
 }

@@ -27,6 +27,24 @@ export async function presentedChain(socket: Duplex, clock: Clock): Promise<read
   }
 }
 
+/** Consumes the line with which a NATS server greets before the handshake. False if none arrives, or it offers no TLS. */
+export async function offersTls(socket: Duplex, clock: Clock): Promise<boolean> {
+  const { promise, resolve } = Promise.withResolvers<boolean>();
+  const timer = clock.after(handshakeTimeout, () => resolve(false));
+  let greeting = '';
+  const onData = (chunk: Buffer): void => {
+    greeting += chunk.toString('latin1');
+    if (chunk.includes('\n')) resolve(/"tls_(required|available)":true/.test(greeting));
+  };
+  socket.on('data', onData).once('close', () => resolve(false));
+  try {
+    return await promise;
+  } finally {
+    timer.cancel();
+    socket.off('data', onData).pause();
+  }
+}
+
 /** Whether a PEM bundle contains a certificate of the chain, or an issuer of one. */
 export function isTrustAnchor(bundle: string, chain: readonly X509Certificate[]): boolean {
   return (bundle.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).some((pem) => {

@@ -45,16 +45,21 @@ export class ValueReader {
    * Reads the key that a flag names. It defaults to the Secret's only key, or else `usualKey`. Throws `CommandError`.
    */
   async named({ flag, name, key }: SecretFlag, usualKey: string): Promise<ResolvedValue<KeyRef>> {
-    const secret = await this.#object({ kind: 'Secret', name });
-    // Omit the name, which may be a credential pasted by mistake.
-    if (!secret) throw new CommandError(`The Secret of ${flag} does not exist in namespace ${this.#namespace}.`);
-    const keys = Object.keys(at(secret, 'data') ?? {});
+    const keys = await this.keysOf({ flag, name });
     const source = { kind: 'Secret', name, key: key ?? (keys.length === 1 ? keys.join('') : usualKey) } as const;
     const value = await this.#read(source);
     if (value !== undefined) return { source, value };
     throw new CommandError(
       `Key ${source.key} of Secret ${name} is missing or empty. Its keys: ${keys.join(', ') || 'none'}.`,
     );
+  }
+
+  /** The keys of the Secret that a flag names. Throws `CommandError`. */
+  async keysOf({ flag, name }: SecretFlag): Promise<readonly string[]> {
+    const secret = await this.#object({ kind: 'Secret', name });
+    // Omit the name, which may be a credential pasted by mistake.
+    if (!secret) throw new CommandError(`The Secret of ${flag} does not exist in namespace ${this.#namespace}.`);
+    return Object.keys(at(secret, 'data') ?? {});
   }
 
   /** Undefined if it does not exist or may not be read. */

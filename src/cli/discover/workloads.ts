@@ -4,10 +4,10 @@ import { projectSet } from '../../controller/cache/projections.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { CommandError } from '../io/outcome.ts';
-import { at } from '../kube/api.ts';
+import { at, textAt } from '../kube/api.ts';
 import { Container } from './container.ts';
+import type { Hints } from './hints.ts';
 import { profiles } from './stores.ts';
-import type { Hints } from './stores.ts';
 import type { ValueReader } from './values.ts';
 
 /** A StatefulSet that runs a supported store. */
@@ -91,22 +91,29 @@ function serverEvidence({ type, container }: Pick<Workload, 'type' | 'container'
 }
 
 /**
- * The workload with the connection settings that its container takes from ConfigMaps. Credentials still come only from
- * the pod template.
+ * The workload with the settings that its container takes from ConfigMaps, as variables or as its configuration file.
+ * Credentials still come only from the pod template.
  */
 export async function withConfigMaps(workload: Workload, values: ValueReader): Promise<Workload> {
   const { container, type, hints } = workload;
-  const found = await Promise.all(
-    container.configMaps.map(async (name) => [name, await values.configMap(name)] as const),
-  );
+  const profile = profiles[type];
+  const file = container.fileAt(profile.configFile?.(container)).find(({ kind }) => kind === 'ConfigMap');
+  const names = [...container.configMaps, ...(file ? [file.name] : [])];
+  const found = new Map(await Promise.all(names.map(async (name) => [name, await values.configMap(name)] as const)));
   const {
     port,
     isTls,
     restPort,
+    clientPort,
+    dataDirectory,
+    problem,
     ca = [],
     clientCertificates = [],
-  } = profiles[type].hints(container.withVariablesOf(new Map(found)));
-  return { ...workload, hints: { ...hints, port, isTls, restPort, ca, clientCertificates } };
+  } = profile.hints(container.withVariablesOf(found), file && textAt(found.get(file.name), 'data', file.key));
+  return {
+    ...workload,
+    hints: { ...hints, port, isTls, restPort, clientPort, dataDirectory, problem, ca, clientCertificates },
+  };
 }
 
 function clusterKey({ set, type, hints }: Workload): string {

@@ -1,11 +1,13 @@
-import { stores } from '../../api/stores.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
+import { findAccountUsers } from '../discover/account-users.ts';
 import { findCredentials, withheldFrom } from '../discover/credentials.ts';
 import type { Credential, StoreCredentials } from '../discover/credentials.ts';
+import { endpointsOf, tlsPortOf } from '../discover/endpoints.ts';
+import type { TlsPort } from '../discover/endpoints.ts';
 import { deriveMemberId, validSpecOf } from '../discover/manifest.ts';
 import type { DiscoveredStore } from '../discover/manifest.ts';
-import { isTrustAnchor, presentedChain, serverNameIn } from '../discover/tls.ts';
+import { isTrustAnchor, offersTls, presentedChain, serverNameIn } from '../discover/tls.ts';
 import { describeSource, ValueReader } from '../discover/values.ts';
 import { groupOf, withConfigMaps } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
@@ -46,17 +48,19 @@ export async function inspect(session: Session, options: InspectOptions): Promis
   const [template, ...siblings] = options.group;
   const values = new ValueReader(session.api, template.set.namespace, options.mayUseSecrets);
   const workload = await withConfigMaps(template, values);
-  const { set, type, hints, container } = workload;
-  const port = flags.port ?? hints.port ?? stores[type].port;
-  const isImplied = [flags.caSecret, flags.serverName, flags.clientCertSecret].some((flag) => flag !== undefined);
-  const isTls = flags.scheme ? flags.scheme === 'HTTPS' : isImplied || (hints.isTls ?? container.isProbedWithTls(port));
-  const credentials = await findCredentials({
-    workload,
-    flags,
-    values,
-    isTls,
-    isForManifest: options.isForManifest === true,
-  });
+  const { set, hints, container } = workload;
+  const endpoints = endpointsOf(workload, flags);
+  const { port } = endpoints;
+  const credentials = {
+    ...(await findCredentials({
+      workload,
+      flags,
+      values,
+      isTls: tlsPortOf(endpoints) !== undefined,
+      isForManifest: options.isForManifest === true,
+    })),
+    accountUsers: await findAccountUsers(session.api, { ...options, values }),
+  };
   const namedCa = flags.caSecret && (await values.named(flags.caSecret, 'ca.crt'));
   const note = (text: string): void => session.terminal.note(`${set.namespace}/${set.name}: ${text}`);
   for (const line of values.unreadSettings) note(line);
@@ -70,7 +74,7 @@ export async function inspect(session: Session, options: InspectOptions): Promis
   const { eligible, unreached } = eligiblePods(snapshot, named, credentials);
   const { memberId } = flags;
   const memberIds = new Map(memberId === undefined ? [] : named.map((name) => [name, memberId]));
-  const given = { group, port, isTls, serverName: flags.serverName, ca: namedCa?.source, credentials, memberIds };
+  const given = { group, ...endpoints, serverName: flags.serverName, ca: namedCa?.source, credentials, memberIds };
   // Validate the settings before anything is sent.
   validSpecOf(given);
   for (const line of describeUse(credentials, hints.sideEffect)) note(line);
@@ -78,7 +82,8 @@ export async function inspect(session: Session, options: InspectOptions): Promis
   const tunnels = new Tunnels(session.forward);
   try {
     await tunnels.prepare(eligible, port);
-    const server = isTls ? await firstCertificate(session, tunnels, eligible, port) : undefined;
+    const tlsPort = tlsPortOf(endpoints);
+    const server = tlsPort && (await firstCertificate(session, tunnels, eligible, tlsPort));
     const candidates = [...container.filesNamed('ca.crt'), ...(hints.ca ?? [])];
     const ca = namedCa ?? (server && (await values.first(candidates, (pem) => isTrustAnchor(pem, server.chain))));
     if (ca) note(`using the CA in ${describeSource(ca.source)}.`);
@@ -152,7 +157,7 @@ export function eligiblePods({ sets, pods }: Snapshot, named: readonly string[],
 }
 
 function describeUse(
-  { token, password, apiKey, certificate }: StoreCredentials,
+  { token, password, apiKey, certificate, accountUsers }: StoreCredentials,
   sideEffect?: string,
 ): readonly string[] {
   const used: Readonly<Record<string, Credential | undefined>> = {
@@ -161,29 +166,36 @@ function describeUse(
     'API key': apiKey,
     'client certificate': certificate,
   };
-  return Object.entries(used).flatMap(([what, credential]) => {
+  const lines = Object.entries(used).flatMap(([what, credential]) => {
     if (!credential) return [];
     const effect = credential === token && sideEffect !== undefined ? ` ${sideEffect}` : '';
     return `using the ${what} in ${describeSource(credential.source)}.${effect}`;
   });
+  return accountUsers ? [...lines, `using the account users in Secret ${accountUsers.secret}.`] : lines;
 }
 
 function valuesOf(credentials: StoreCredentials, ca: string | undefined): Query['credentials'] {
-  const { token, password, apiKey, certificate, privateKey } = credentials;
+  const { token, password, apiKey, certificate, privateKey, accountUsers } = credentials;
   return {
     kind: 'read',
     ...(token && { token: token.value }),
     ...(password && { password: password.value }),
     ...(apiKey && { apiKey: apiKey.value }),
+    ...(accountUsers && { accountUsers: accountUsers.users }),
     ...(ca !== undefined && { ca }),
     ...(certificate && privateKey && { client: { cert: certificate.value, key: privateKey.value } }),
   };
 }
 
-async function firstCertificate({ clock }: Session, tunnels: Tunnels, pods: readonly Pod[], port: number) {
+async function firstCertificate(
+  { clock }: Session,
+  tunnels: Tunnels,
+  pods: readonly Pod[],
+  { port, isFirst }: TlsPort,
+) {
   for (const pod of pods.toSorted((a, b) => Number(b.ready) - Number(a.ready))) {
     const tunnel = await tunnels.take(pod.uid, port).catch(() => undefined);
-    const chain = tunnel ? await presentedChain(tunnel, clock) : [];
+    const chain = tunnel && (isFirst || (await offersTls(tunnel, clock))) ? await presentedChain(tunnel, clock) : [];
     if (chain[0]) return { pod, chain, certificate: chain[0] };
   }
   return undefined;

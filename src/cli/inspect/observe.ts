@@ -1,7 +1,8 @@
+import { parseDuration } from '../../api/duration.ts';
 import { limits } from '../../api/limits.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { stores } from '../../api/stores.ts';
-import { AdminAccess, isPerPodName } from '../../controller/admin/admin-access.ts';
+import { AdminAccess, isAddressed, isPerPodName } from '../../controller/admin/admin-access.ts';
 import type { Credentials } from '../../controller/admin/credentials.ts';
 import { Caches } from '../../controller/cache/caches.ts';
 import type { CachedCluster, CachedPod, CachedSet, ReadableCluster } from '../../controller/cache/projections.ts';
@@ -16,11 +17,13 @@ import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { HttpClient } from '../../ports/http.ts';
-import type { StoreDriver, TransferResult } from '../../stores/common/driver.ts';
+import type { AdminNode, StoreDriver, TransferResult } from '../../stores/common/driver.ts';
 import { drivers } from '../../stores/drivers.ts';
+import { profiles } from '../discover/stores.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { createTunnelMessaging } from './messaging.ts';
 import { createTunnelClient } from './tunnels.ts';
 import type { Tunnels } from './tunnels.ts';
 
@@ -41,6 +44,8 @@ export interface Query {
 }
 
 export type Access = Pick<Query, 'spec' | 'credentials' | 'username'>;
+
+type Route = Access & Pick<Query, 'tunnels' | 'clock'>;
 
 export interface Observed {
   /** What the operator would write for this spec at its first reconcile. */
@@ -133,18 +138,47 @@ export async function transferLeadership(query: Query, { leader, to }: TransferL
   }
 }
 
-function adminAccess({ spec, username, credentials }: Access, http: HttpClient, clock: Clock): AdminAccess {
+/** Runs `use` with the read-only endpoints of these pods. */
+export async function withNodes<T>(
+  route: Route,
+  pods: readonly CachedPod[],
+  use: (nodes: readonly AdminNode[]) => Promise<T>,
+): Promise<T> {
+  const http = createTunnelClient(route.tunnels, tlsOf(route));
+  const access = adminAccess(route, http, route.clock);
+  try {
+    return await use(pods.filter(isAddressed).map((pod) => access.readNode(pod, new AbortController().signal)));
+  } finally {
+    await http.close();
+  }
+}
+
+function adminAccess({ spec, username, credentials, tunnels }: Route, http: HttpClient, clock: Clock): AdminAccess {
+  const { type } = spec.store;
+  const { messaging } = profiles[type];
+  const client = stores[type].data === 'replicas' ? withTimeout(http, parseDuration(spec.admin.requestTimeout)) : http;
   return new AdminAccess({
-    store: stores[spec.store.type],
-    driver: withStorageCheck(drivers[spec.store.type]),
+    store: stores[type],
+    driver: withStorageCheck(drivers[type]),
     admin: { ...spec.admin, username: username ?? spec.admin.username },
     credentials,
-    clients: { reads: http, removals: http },
+    clients: { reads: client, removals: client },
     clock,
+    connectMessaging: messaging && createTunnelMessaging(tunnels, messaging.readOnlySubjects),
   });
 }
 
-function tlsOf({ spec, credentials: { ca, client } }: Query) {
+/** The operator shortens the timeouts of its reads about replicas. Over a slow tunnel, no member would count as current. */
+function withTimeout(http: HttpClient, timeout: number): HttpClient {
+  return {
+    send: async (request) => http.send({ ...request, timeout }),
+    sendNow: async (request, mayStillSend) => http.sendNow(request, mayStillSend),
+    stream: async (request) => http.stream(request),
+    close: async () => http.close(),
+  };
+}
+
+function tlsOf({ spec, credentials: { ca, client } }: Access) {
   const { scheme, serverName } = spec.admin;
   const isShared = serverName !== undefined && !isPerPodName(serverName);
   return scheme === 'HTTPS'

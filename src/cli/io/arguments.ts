@@ -82,6 +82,8 @@ export function splitShortFlags(args: readonly string[]): readonly string[] {
   return args.flatMap((word) => (/^-[nosv]=/.test(word) ? [word.slice(0, 2), word.slice(3)] : word));
 }
 
+export const clientTlsModes = ['Disabled', 'Enabled', 'HandshakeFirst'] as const;
+
 /** Connection flags. Each overrides the value derived from the pod template. */
 export interface StoreFlags {
   readonly store?: StoreType;
@@ -96,6 +98,9 @@ export interface StoreFlags {
   readonly passwordSecret?: SecretFlag;
   readonly username?: string;
   readonly apiKeySecret?: SecretFlag;
+  readonly clientPort?: number;
+  readonly clientTls?: (typeof clientTlsModes)[number];
+  readonly accountUsersSecret?: SecretFlag;
 }
 
 const flagsByField: Readonly<Record<string, string>> = {
@@ -110,6 +115,9 @@ const flagsByField: Readonly<Record<string, string>> = {
   'admin.username': '--username',
   'admin.restApi.apiKeySecretRef': '--api-key-secret',
   'admin.restApi': '--api-key-secret',
+  'admin.nats.port': '--client-port',
+  'admin.nats.tls': '--client-tls',
+  'admin.nats.accountUsersSecretRef': '--account-users-secret',
   'members[].memberId': '--member-id',
 };
 

@@ -5,11 +5,14 @@ import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import type { ReadResult } from '../../membership/model/evidence.ts';
 import { podName } from '../../membership/model/observation.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
+import { unsupportedIn } from '../../membership/views/replicas.ts';
+import { profiles } from '../discover/stores.ts';
 import { describeSource } from '../discover/values.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { byName, dataRisks, memberReport, outdatedNotes } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
+import { replicaNotes } from './replicas.ts';
 import { conclude, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
 import { startAdvice } from './vault-setup.ts';
@@ -17,7 +20,8 @@ import { startAdvice } from './vault-setup.ts';
 /** The report on a store that the plugin queried itself. */
 export function reportFromPods(inspection: Inspection): Report {
   const { status, context, snapshot, discovered } = inspection;
-  const [{ set, type }] = discovered.group;
+  const [{ set, type, hints }] = discovered.group;
+  const { problem } = hints;
   const about = { namespace: set.namespace, name: set.name, store: type, statefulSets: [...snapshot.sets.keys()] };
   const outOfScope = outOfScopeReport(inspection);
   if (outOfScope) return { ...about, ...outOfScope };
@@ -42,20 +46,30 @@ export function reportFromPods(inspection: Inspection): Report {
     ...accessAdvice(inspection),
     ...toleranceGainNotes(conclusion),
     ...dataRisks(dead, context),
+    ...replicaNotes(inspection, dead),
+    ...(problem !== undefined && context.raft.views.length === 0 ? [problem] : []),
   ];
-  return { ...about, ...conclusion, notes: notes.map(inTermsOfFlags) };
+  const unsupported = unsupportedIn(context.raft);
+  return {
+    ...about,
+    ...conclusion,
+    ...(unsupported !== undefined && { unsupported }),
+    notes: notes.map(inTermsOfFlags),
+  };
 }
 
 /** The report on a store whose pods all respond that they use no Raft, or use it in a way that is not supported. */
 function outOfScopeReport({
   context,
+  discovered: { group },
 }: Inspection): Pick<Report, 'verdict' | 'summary' | 'members' | 'notes' | 'usesRaft'> | undefined {
   const results = [...context.raft.newest.values()].map(({ result }) => result);
   const [first] = results;
   if (first === undefined || first.kind === 'view') return undefined;
   const details = { members: [], notes: [`${inTermsOfFlags(first.message)}.`] };
+  const { summary = 'Does not use Raft storage.' } = profiles[group[0].type].withoutRaft ?? {};
   if (results.every((result) => result.kind === 'notClustered' && result.usesRaft === false))
-    return { verdict: 'healthy', summary: 'Does not use Raft storage.', usesRaft: false, ...details };
+    return { verdict: 'healthy', summary, usesRaft: false, ...details };
   const isUnsupported = results.every((result) => failureOf(result) === 'unsupported');
   return isUnsupported ? { verdict: 'unknown', summary: 'Not supported (StoreUnsupported).', ...details } : undefined;
 }

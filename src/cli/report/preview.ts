@@ -1,4 +1,5 @@
 import { counted } from '../../api/text.ts';
+import { minSafeReplicas as minForQuorum, safeMargin } from '../../membership/assess/min-safe-replicas.ts';
 import { podName } from '../../membership/model/observation.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
@@ -6,6 +7,7 @@ import { inTermsOfFlags } from '../io/arguments.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { dataRisks } from './members.ts';
+import { groupsHeldBy, scaleDownAdvice } from './replicas.ts';
 import type { Preview, Report } from './report.ts';
 
 /** Previews scaling one StatefulSet down in one step. The operator's `minSafeReplicas` decides whether it is safe. */
@@ -35,9 +37,12 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
   const staying = members.filter((member) => member.isVoter && !stopped.includes(member));
   const live = staying.filter(({ state }) => state === 'live').length;
   const unknown = staying.filter(({ state }) => state === 'unknown').length;
-  const { minSafeReplicas, scaleDownWarning } = row;
-  const risks = dataRisks(stopped, context);
-  const isSafe = replicas >= minSafeReplicas;
+  const { minSafeReplicas, minSafeCause, scaleDownWarning } = row;
+  const named = dataRisks(stopped, context);
+  // A stream may have been created after the placement was read.
+  const risks = named.length === 0 && minSafeCause !== undefined && replicas < minSafeReplicas ? [minSafeCause] : named;
+  const isSafe = replicas >= (quorumLimit(inspection, statefulSet) ?? minSafeReplicas);
+  const streamsAtRisk = context.traits.data.kind === 'replicas' ? groupsHeldBy(stopped, context) : undefined;
   const isLost = live + unknown < quorum;
   const dead = members.filter(
     (member) => member.isVoter && (member.state === 'dead' || stopped.includes(member)),
@@ -46,8 +51,10 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
   const tolerance = `Fault tolerance is ${before}${after > before ? `, and ${after} once the dead voters are removed` : ''}.`;
   const notes = [
     `${live} of ${voters} voters stay live (quorum: ${quorum}).${before >= 0 ? ` ${tolerance}` : ''}`,
-    ...(isSafe ? [] : [safeStep(minSafeReplicas, set.replicas)]),
-    ...risks.map(inTermsOfFlags),
+    ...(isSafe ? [] : [safeStep(row, set.replicas)]),
+    ...[...risks, ...(risks.length > 0 ? scaleDownAdvice({ replicas, stopped }, report, context) : [])].map(
+      inTermsOfFlags,
+    ),
     ...(set.deletesClaims === true
       ? [`The PVCs of ${podName(statefulSet, set.start + replicas)} and later pods are deleted (whenScaled: Delete).`]
       : []),
@@ -64,14 +71,28 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
   return {
     ...about,
     minSafeReplicas,
+    ...(minSafeCause !== undefined && { minSafeCause }),
+    ...(streamsAtRisk && { streamsAtRisk }),
     verdict: isFinding ? 'findings' : isSafe ? 'healthy' : 'unknown',
     summary: `${step} ${outcome}${risks.length > 0 ? `, ${isSafe ? 'but' : 'and'} puts data at risk` : ''}.`,
     notes,
   };
 }
 
-function safeStep(minSafeReplicas: number, replicas: number): string {
-  return minSafeReplicas < replicas
-    ? `The lowest safe replica count in one step is ${minSafeReplicas}.`
-    : 'No scale-down is safe now. Remove dead voters, restore the others, and let rollouts and joins finish first.';
+/** `minSafeReplicas` without regard to data. Undefined if no step is safe. */
+function quorumLimit({ snapshot, context }: Inspection, statefulSet: string): number | undefined {
+  const { statefulSets, namespace } = context.settings;
+  const [set, margin] = [snapshot.sets.get(statefulSet), safeMargin(context)];
+  const memberSet = statefulSets.find((each) => each.set === statefulSet);
+  return set && memberSet && margin && minForQuorum(set, memberSet, margin, namespace);
+}
+
+function safeStep(
+  { minSafeReplicas, minSafeCause }: { readonly minSafeReplicas: number; readonly minSafeCause?: string | undefined },
+  replicas: number,
+): string {
+  if (minSafeReplicas < replicas) return `The lowest safe replica count in one step is ${minSafeReplicas}.`;
+  return minSafeCause === undefined
+    ? 'No scale-down is safe now. Remove dead voters, restore the others, and let rollouts and joins finish first.'
+    : `No scale-down of the StatefulSet is safe now. ${minSafeCause}`;
 }

@@ -22,6 +22,8 @@ export interface Report extends Counts {
   readonly notes: readonly string[];
   /** Only for a store that is configured without Raft. Nothing can be wrong with its members, so its verdict is healthy. */
   readonly usesRaft?: false;
+  /** Why the operator removes no member of this version or configuration. */
+  readonly unsupported?: string;
   /** Absent if no RaftCluster was found. */
   readonly operation?: Operation;
   readonly removals?: NonNullable<RaftClusterStatus['removals']>;
@@ -32,6 +34,10 @@ export interface Preview {
   readonly statefulSet: string;
   readonly replicas: number;
   readonly minSafeReplicas?: number;
+  /** Present if data sets `minSafeReplicas`. */
+  readonly minSafeCause?: string;
+  /** Every stream with a replica on a pod that would stop. Absent if the store has no streams, or they are unknown. */
+  readonly streamsAtRisk?: readonly string[];
   readonly verdict: Verdict;
   readonly summary: string;
   readonly notes: readonly string[];
@@ -141,6 +147,7 @@ const headlines: Readonly<Record<string, string>> = {
   NoLeader: 'There is no leader.',
   SplitBrain: 'The pods form more than one cluster.',
   MemberMissing: 'A pod is not a member.',
+  StoreUnsupported: 'Removals are not supported (StoreUnsupported).',
   StoreAlarm: 'The store has raised an alarm.',
 };
 

@@ -9,10 +9,11 @@ import type { Session } from '../kube/session.ts';
 import type { RestartLease } from './lease.ts';
 import type { Selection } from './selection.ts';
 import type { Poll, Store } from './store.ts';
+import { waitForStreams } from './streams.ts';
 
 export interface RestarterOptions {
   readonly session: Pick<Session, 'api' | 'clock' | 'namespace'>;
-  readonly store: Pick<Store, 'poll' | 'isUnchanged' | 'transfer'>;
+  readonly store: Pick<Store, 'poll' | 'placement' | 'isUnchanged' | 'transfer'>;
   readonly leases: readonly Pick<RestartLease, 'set' | 'acquire' | 'renew' | 'release'>[];
   readonly selection: Selection;
   /** Throws unless the data of this pod survives. */
@@ -93,7 +94,10 @@ export class Restarter {
       if (next.kind === 'refused') throw new Refusal(next.message);
       return { wait: next.message };
     }
-    await checkStorage(next.kind === 'EvictPod' ? next.podUid : next.leader.podUid);
+    const uid = next.kind === 'EvictPod' ? next.podUid : next.leader.podUid;
+    const [placement] = await Promise.all([store.placement(poll), checkStorage(uid)]);
+    const wait = placement && waitForStreams(placement, uid, poll.cluster.context);
+    if (wait !== undefined) return { wait };
     const [isUnchanged] = await Promise.all([store.isUnchanged(poll), this.#renew()]);
     if (!isUnchanged) return { wait: 'A pod changed during the last poll.' };
     if (poll.age() > maxAge) return { wait: `Reading the store took more than ${maxAge / 1000}s.` };

@@ -18,13 +18,13 @@ export async function checkStorage(
   pod: Pod,
   dataDir: string | undefined,
 ): Promise<void> {
-  const { type, set, podSpec, container } = workload;
+  const { type, set, podSpec, container, hints } = workload;
   const refusal = (cause: string) => new Refusal(`The data of pod ${pod.name} may not survive a restart: ${cause}`);
   const index = Container.allIn(podSpec).findIndex(({ spec }) => isDeepStrictEqual(spec, container.spec));
   const name = at(listAt(podSpec, 'containers')[index], 'name');
   const locate = (spec: unknown, claims: readonly string[]) => {
     const found = listAt(spec, 'containers').find((each) => at(each, 'name') === name);
-    return directoriesOf(type, new Container(found, spec), dataDir).map((path) => {
+    return directoriesOf(type, new Container(found, spec), dataDir ?? hints.dataDirectory).map((path) => {
       if (path?.startsWith('/') !== true) throw refusal('its data directory is unknown. Pass --data-dir.');
       const { volume, within } = mountAt(found, path);
       const listed = listAt(spec, 'volumes').find((each) => at(each, 'name') === volume);

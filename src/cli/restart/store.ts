@@ -4,11 +4,13 @@ import { statefulSets } from '../../kube/resource.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import type { TransferLeadership } from '../../membership/model/action.ts';
+import type { ReplicaPlacement } from '../../membership/model/evidence.ts';
 import type { OperatorFacts } from '../../membership/plan/disruption/restart.ts';
-import type { TransferResult } from '../../stores/common/driver.ts';
+import type { AdminNode, TransferResult } from '../../stores/common/driver.ts';
+import { drivers } from '../../stores/drivers.ts';
 import { eligiblePods } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { observe, transferLeadership } from '../inspect/observe.ts';
+import { observe, transferLeadership, withNodes } from '../inspect/observe.ts';
 import type { Query } from '../inspect/observe.ts';
 import { Tunnels } from '../inspect/tunnels.ts';
 import { Refusal } from '../io/outcome.ts';
@@ -67,6 +69,15 @@ export class Store {
     return { snapshot, cluster: assess(context), unreached, operator: await readOperator(api, snapshot), age };
   }
 
+  /** Undefined if the store has no replica groups. */
+  async placement({ snapshot, cluster }: Poll): Promise<ReplicaPlacement | undefined> {
+    const { readReplicas } = drivers[this.#inspection.access.spec.store.type];
+    if (!readReplicas) return undefined;
+    const responding = cluster.context.raft.views.flatMap(({ pod }) => snapshot.pods.get(pod) ?? []);
+    const read = async (nodes: readonly AdminNode[]) => readReplicas(nodes.map(withoutClientPort));
+    return this.#connected(snapshot, responding, async (query) => withNodes(query, responding, read));
+  }
+
   /** Whether Kubernetes still shows the pods as they were before the poll. */
   async isUnchanged({ snapshot }: Poll): Promise<boolean> {
     return stateOf(await this.#snapshot()) === stateOf(snapshot);
@@ -101,6 +112,12 @@ export class Store {
       tunnels.close();
     }
   }
+}
+
+/** The client port only reveals the streams of pods that do not respond. */
+function withoutClientPort(node: AdminNode): AdminNode {
+  const { messaging: _, ...rest } = node;
+  return rest;
 }
 
 function stateOf({ sets, pods }: Snapshot): string {

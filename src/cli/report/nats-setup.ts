@@ -1,0 +1,34 @@
+/** The steps from a RaftCluster that observes NATS to one that removes servers. */
+import type { Inspection } from '../inspect/inspect.ts';
+import { shellWord } from '../io/shell.ts';
+
+/** Empty for other stores, and where nothing can be removed. `cluster` holds the flags with which kubectl reaches the cluster. */
+export function automaticAdvice(
+  { discovered, context }: Inspection,
+  raftCluster: string,
+  cluster: readonly string[],
+): readonly string[] {
+  const { group, clientPort, credentials } = discovered;
+  const [{ set }] = group;
+  const views = context.raft.views.map(({ view }) => view);
+  if (!clientPort || views.some(({ unsupported }) => unsupported !== undefined)) return [];
+  const { name, versions } = context.settings.store;
+  const old = views.find(({ replicas }) => replicas?.canEvacuate === false);
+  const limit = old
+    ? [`${name} ${old.version} cannot evacuate, so only servers without streams are removed. ${versions.newest} can.`]
+    : [];
+  const scope = [...cluster, '-n', shellWord(set.namespace)].join(' ');
+  const patch = `kubectl patch raft ${raftCluster} ${scope} --type merge -p '{"spec":{"removal":{"mode":"Automatic"}}}'`;
+  if (credentials.password)
+    return [
+      `The system user can log in. To let the operator remove servers, apply the manifest and run: ${patch}`,
+      ...limit,
+    ];
+  return [
+    'Observe mode and both guards need no credentials. Automatic mode needs a user in the system account:',
+    '1. Add that user, and one in each account that has streams, unless clients are anonymous (docs/stores/nats.md).',
+    '2. Repeat this command with --password-secret=NAME and, for the account users, --account-users-secret=NAME.',
+    `3. Apply the manifest and run: ${patch}`,
+    ...limit,
+  ];
+}

@@ -1,0 +1,87 @@
+/** What a report says about a store whose members hold replicas of streams. For other stores, nothing. */
+import { counted, someOf } from '../../api/text.ts';
+import { assess } from '../../membership/assess/assess.ts';
+import { firstFailure } from '../../membership/checks/check.ts';
+import { evacuationChecks, nounOf } from '../../membership/checks/evacuation-checks.ts';
+import type { ReplicaGroup } from '../../membership/model/evidence.ts';
+import { describeLagging } from '../../membership/plan/disruption/replica-groups.ts';
+import type { Context } from '../../membership/state/context.ts';
+import { memberTarget } from '../../membership/state/target.ts';
+import { quorumOf } from '../../membership/views/quorum.ts';
+import { holdingsOf, unsupportedIn } from '../../membership/views/replicas.ts';
+import type { Inspection } from '../inspect/inspect.ts';
+import { shellWord } from '../io/shell.ts';
+import type { MemberReport } from './members.ts';
+import type { Report } from './report.ts';
+
+/** The names of the streams that these members hold, or may hold. Undefined if that is unknown. */
+export function groupsHeldBy(members: readonly MemberReport[], { facts }: Context): readonly string[] | undefined {
+  const names = new Set<string>();
+  for (const { id } of members) {
+    const holdings = holdingsOf(id, facts);
+    if (holdings.kind === 'unknown') return undefined;
+    for (const name of [...holdings.groups.map((group) => group.name), ...holdings.hidden]) names.add(name);
+  }
+  return [...names].toSorted();
+}
+
+/** Follows the lines that name the streams of the dead members. */
+export function replicaNotes({ context, readErrors }: Inspection, dead: readonly MemberReport[]): readonly string[] {
+  if (context.traits.data.kind !== 'replicas') return [];
+  const held = groupsHeldBy(dead, context);
+  const lagging = describeLagging(assess(context));
+  const warning =
+    `Do not remove a dead member by hand while it may hold ${nounOf(context)}s: that drops its replicas. ` +
+    'Bring its pod back with its PVC, and scale down with spec.replicas of a RaftCluster.';
+  return [...(held ? [] : readErrors), ...(held?.length === 0 ? [] : [warning]), ...(lagging ? [lagging] : [])];
+}
+
+interface Step {
+  readonly replicas: number;
+  /** The members whose pods it stops. */
+  readonly stopped: readonly MemberReport[];
+}
+
+/** What a plain scale-down does to the streams, and how to scale down safely. */
+export function scaleDownAdvice(step: Step, report: Report, context: Context): readonly string[] {
+  if (context.traits.data.kind !== 'replicas') return [];
+  const staying = report.members.filter((member) => member.state !== 'dead' && !step.stopped.includes(member));
+  const kept = ({ members }: ReplicaGroup) => staying.filter(({ id }) => members.includes(id)).length;
+  const { replicaPlacement: placement } = context.facts;
+  const affected = (placement?.kind === 'known' ? placement.groups : []).filter(({ members }) =>
+    step.stopped.some(({ id }) => members.includes(id)),
+  );
+  const sentence = (groups: readonly ReplicaGroup[], text: string) =>
+    groups.length > 0
+      ? `${counted(groups.length, nounOf(context))} ${text}: ${someOf(groups.map(({ name }) => name))}.`
+      : [];
+  const stranded = affected.filter((group) => kept(group) === 0);
+  const stalled = affected.filter((group) => kept(group) > 0 && kept(group) < quorumOf(group.members.length));
+  const large = affected.filter(({ replicas }) => replicas > staying.length);
+  return [
+    sentence(stranded, 'would have no running replica'),
+    sentence(stalled, 'would lose quorum'),
+    safeWay(step, report),
+    obstacleTo(step, context) ?? sentence(large, `must first be lowered to ${counted(staying.length, 'replica')}`),
+  ].flat();
+}
+
+function safeWay({ replicas }: Step, { operation, namespace, name }: Report): string {
+  const how =
+    'To scale down safely, set spec.replicas of a RaftCluster in Automatic mode, which evacuates each member before its pod stops';
+  if (!operation) return `${how}. Create one with: kubectl raft init sts/${name} -n ${namespace}`;
+  const patch = shellWord(JSON.stringify({ spec: { replicas } }));
+  return `${how}: kubectl patch raft ${operation.raftCluster} -n ${namespace} --type merge -p ${patch}`;
+}
+
+/** Why the operator could not evacuate one of these members now. */
+function obstacleTo({ stopped }: Step, context: Context): string | undefined {
+  const { facts, settings, raft } = context;
+  const cause =
+    unsupportedIn(raft) ??
+    raft.configuration
+      .filter((member) => stopped.some(({ id }) => id === member.id))
+      .map((member) => firstFailure(evacuationChecks, memberTarget(member, facts, settings), context))
+      .find((refusal) => refusal?.verdict === 'Blocked')?.message;
+  return cause && `That is blocked now. ${cause}`;
+}

@@ -1,0 +1,198 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { scan } from '../../src/cli/commands/scan.ts';
+import { status } from '../../src/cli/commands/status.ts';
+import type { StatusFlags } from '../../src/cli/commands/status.ts';
+import { profiles } from '../../src/cli/discover/stores.ts';
+import { inspectNamed } from '../../src/cli/inspect/inspect.ts';
+import { withNodes } from '../../src/cli/inspect/observe.ts';
+import { Tunnels } from '../../src/cli/inspect/tunnels.ts';
+import type { Report } from '../../src/cli/report/report.ts';
+import { pauseWarning, waitForStreams } from '../../src/cli/restart/streams.ts';
+import { drivers } from '../../src/stores/drivers.ts';
+import { metadataOf } from './fake-cluster.ts';
+import { fakeNats } from './fake-nats.ts';
+import type { FakeNats } from './fake-nats.ts';
+
+async function reportOn(nats: FakeNats, flags: StatusFlags = {}) {
+  const { session, written, ...rest } = await fakeNats({ ...nats, cluster: { ...nats.cluster, output: 'json' } });
+  await status(session, { kind: 'StatefulSet', names: ['db'] }, flags);
+  const report = JSON.parse(written.out) as Report;
+  return { ...rest, written, report, notes: report.notes.join('\n'), preview: report.preview };
+}
+
+const users = { lister: 'canary' };
+const secrets = [{ metadata: metadataOf('users'), data: { lister: btoa('canary') } }];
+const raftClusterOf = (statefulSet: string) => ({
+  metadata: metadataOf('main'),
+  spec: {
+    store: { type: 'Nats' },
+    members: [{ statefulSet }],
+    admin: { nats: { accountUsersSecretRef: { name: 'users' } } },
+    removal: { mode: 'Observe' },
+  },
+});
+
+test('a healthy cluster is read from its monitor ports only', async () => {
+  const { report, forwarded } = await reportOn({ streams: { A: [0, 1, 2] }, values: { monitorPort: 8333 } });
+  expect([report.summary, [...forwarded]]).toEqual(['Healthy. Tolerates 1 failure.', [8333]]);
+});
+
+test('a server that is not current is named', async () =>
+  expect((await reportOn({ lagging: [1] })).notes).toContain('Not yet current in all their streams: db-1'));
+
+test.each([
+  [{ version: '2.12.4' }, 'findings', 'not supported on NATS 2.12.4'],
+  [{ trusted_operators_jwt: ['jwt'] }, 'findings', 'not supported with JWT accounts'],
+  [{ gateway: { name: 'db' } }, 'unknown', 'superclusters are not supported'],
+])('scan names the unsupported setup %j', async (varz, verdict, cause) => {
+  const { session, written } = await fakeNats({ varz });
+  expect(await scan(session, {})).toBe(verdict);
+  expect(written.out).toMatch(new RegExp(String.raw`^db +NATS .*\(StoreUnsupported\)\..*\n\ndemo/db: .*${cause}`, 'm'));
+});
+
+test('a disabled monitor port is named', async () => {
+  const { notes } = await reportOn({
+    values: { merge: { http_port: undefined } },
+    cluster: { pods: [() => [502, '']] },
+  });
+  expect(notes).toContain('set config.monitor.enabled to true');
+});
+
+describe('a stream that only a dead server holds', () => {
+  const dead = { running: 2, streams: { HIDDEN: [2], SHOWN: [0, 1, 2] } };
+  const hidden = 'may hold 1 stream that no responding member has: APP/HIDDEN.';
+
+  test('is listed anonymously', async () => {
+    const { notes } = await reportOn(dead);
+    expect(notes).toContain(hidden);
+    expect(notes).toMatch(/holds replicas of 1 stream: APP\/SHOWN\.\nDo not remove a dead member by hand/);
+  });
+
+  test('is unknown without a user of its account', async () =>
+    expect((await reportOn({ ...dead, users })).notes).toMatch(/account APP cannot be listed.*--account-users-secret/));
+
+  test.each([
+    ['a flag', { accountUsersSecret: { flag: '--account-users-secret', name: 'users' } }, []],
+    ['its RaftCluster', {}, [raftClusterOf('db')]],
+  ])('is listed with the users of %s', async (_, flags, raftclusters) => {
+    const { notes, written } = await reportOn(
+      { ...dead, users, cluster: { objects: { secrets, raftclusters } } },
+      flags,
+    );
+    expect(notes).toContain(hidden);
+    expect(written.err).toContain('using the account users in Secret users.');
+    expect(written.out + written.err).not.toContain('canary');
+  });
+
+  test('is not listed with the users of another store, nor by a scan without --use-secrets', async () => {
+    const withCluster = (set: string) => ({ objects: { secrets, raftclusters: [raftClusterOf(set)] } });
+    const other = await reportOn({ ...dead, users, cluster: withCluster('other') });
+    const scanned = await fakeNats({ ...dead, users, cluster: { ...withCluster('db'), output: 'json' } });
+    await scan(scanned.session, {});
+    expect([...other.received, ...scanned.received].join()).toMatch(/^(?!.*canary)CONNECT/);
+    expect(scanned.written.out).toContain('Pass --use-secrets');
+  });
+
+  test('is unknown if the Secret of the RaftCluster may not be read', async () => {
+    const cluster = { objects: { secrets, raftclusters: [raftClusterOf('db')] }, forbidden: ['get secrets'] };
+    expect((await reportOn({ ...dead, users, cluster })).notes).toContain('Missing permission: get secrets');
+  });
+});
+
+describe('the preview', () => {
+  test('passes if the pods that stop hold nothing', async () => {
+    const { preview } = await reportOn({ members: 5, streams: { A: [0, 1, 2] } }, { replicas: 3 });
+    expect(preview).toMatchObject({ verdict: 'healthy', summary: 'Scaling db to 3 keeps quorum.', streamsAtRisk: [] });
+  });
+
+  test('blames data and not quorum, names the streams, and gives the safe way', async () => {
+    const streams = { ALONE: [4], HALTED: [0, 3, 4], KEPT: [0, 1, 2], SHORT: [0, 1, 3] };
+    const cluster = { objects: { secrets, raftclusters: [raftClusterOf('db')] } };
+    const { preview } = await reportOn({ members: 5, streams, cluster }, { replicas: 3 });
+    expect(preview).toMatchObject({
+      verdict: 'findings',
+      summary: 'Scaling db to 3 keeps quorum, but puts data at risk.',
+      minSafeReplicas: 5,
+      minSafeCause: 'Pod db-4 holds streams.',
+      streamsAtRisk: ['APP/ALONE', 'APP/HALTED', 'APP/SHORT'],
+    });
+    expect(preview?.notes.slice(-3)).toEqual([
+      '1 stream would have no running replica: APP/ALONE.',
+      '1 stream would lose quorum: APP/HALTED.',
+      expect.stringContaining(`kubectl patch raft main -n demo --type merge -p '{"spec":{"replicas":3}}'`),
+    ]);
+  });
+
+  test('still reports a loss of quorum', async () => {
+    const { preview } = await reportOn({ members: 5, streams: { A: [4] } }, { replicas: 2 });
+    expect(preview?.summary).toBe('Scaling db to 2 loses quorum, and puts data at risk.');
+  });
+
+  test.each([
+    [{ streams: { A: [4] }, varz: { version: '2.14.10' } }, 'That is blocked now. NATS 2.14.10 cannot evacuate'],
+    [{ streams: { A: [0, 1, 2, 4] } }, '1 stream must first be lowered to 3 replicas: APP/A.'],
+  ])('says what keeps the safe way from working with %j', async (nats, obstacle) => {
+    const { preview } = await reportOn({ members: 5, ...nats }, { replicas: 3 });
+    expect(preview?.notes.at(-1)).toContain(obstacle);
+  });
+});
+
+/** Gives `use` the plugin's endpoints of all pods. */
+async function connected<T>(nats: FakeNats, use: Parameters<typeof withNodes<T>>[2]) {
+  const { session, received } = await fakeNats(nats);
+  const { access, snapshot, context } = await inspectNamed(session, { named: ['db'], flags: {} });
+  const [tunnels, pods] = [new Tunnels(session.forward), [...snapshot.pods.values()]];
+  try {
+    await tunnels.prepare(pods, 8222);
+    return { result: await withNodes({ ...access, tunnels, clock: session.clock }, pods, use), received, context };
+  } finally {
+    tunnels.close();
+  }
+}
+
+test('the connection of the plugin cannot carry a removal or an evacuation', async () => {
+  expect(profiles.Nats.messaging?.readOnlySubjects.toSorted()).toEqual(['$JS.API.STREAM.NAMES', '$SYS.REQ.USER.INFO']);
+  const { result, received } = await connected({}, async ([node]) => {
+    const admin = Object.assign({}, node, { session: { username: 'system', password: 'canary' } }) as never;
+    return [
+      await drivers.Nats.remove(admin, 'AAAAAAAA', () => true),
+      await drivers.Nats.evacuate?.(admin, 'AAAAAAAA', () => true),
+    ];
+  });
+  expect(result).toMatchObject([
+    { message: 'the plugin does not publish to $JS.API.SERVER.REMOVE' },
+    { message: 'the plugin does not publish to $JS.API.SERVER.EVACUATE' },
+  ]);
+  expect(received.filter((line) => line.startsWith('CONNECT'))).toHaveLength(2);
+  expect(received.join()).not.toContain('PUB');
+});
+
+describe('a restart', () => {
+  const unknown = { kind: 'unknown', cause: 'no leader' } as const;
+  const placed = async (nats: FakeNats) => {
+    const { result = unknown, context } = await connected(nats, async (nodes) => drivers.Nats.readReplicas?.(nodes));
+    return { placement: result, context };
+  };
+
+  test('warns of the R1 and R2 streams of its pods', async () => {
+    const { placement, context } = await placed({ streams: { R1: [0], R2: [0, 1], R3: [0, 1, 2] } });
+    expect(pauseWarning(placement, ['db-0', 'db-1'], context)).toMatch(/will pause .* 2 streams: APP\/R1, APP\/R2\.$/);
+    expect(pauseWarning(placement, ['db-2'], context)).toBeUndefined();
+    expect(pauseWarning(unknown, ['db-2'], context)).toContain('any streams with one or two replicas');
+  });
+
+  test('refuses to erase the only copy of a stream in memory', async () => {
+    const { placement, context } = await placed({ streams: { R1: [0], R3: [0, 1, 2] }, storage: 'memory' });
+    const refusal = 'pod db-0 would erase 1 stream with memory storage and one replica: APP/R1.';
+    expect(() => pauseWarning(placement, ['db-1', 'db-0'], context)).toThrow(refusal);
+    expect(() => waitForStreams(placement, 'db-0', context)).toThrow(refusal);
+    expect(waitForStreams(placement, 'db-1', context)).toBeUndefined();
+  });
+
+  test('waits for a live pod to list its streams, but not for a broken one', async () => {
+    const { context } = await placed({});
+    expect(waitForStreams(unknown, 'db-1', context)).toBe('Pod db-1 has not listed its streams: no leader.');
+    expect(waitForStreams(unknown, 'broken', context)).toBeUndefined();
+  });
+});
