@@ -5,6 +5,7 @@ import { playsAll } from './harness/plays-all.ts';
 import { isSelected } from './harness/store-versions.ts';
 import { credentialRules, likeKubectl } from './plugin/access.ts';
 import { beforeInstalling, broken, installed } from './plugin/check.ts';
+import { anonymousNats, natsWithAccounts, natsWithoutRaft, natsWithTls } from './plugin/nats.ts';
 import { Site } from './plugin/site.ts';
 import {
   arc,
@@ -40,6 +41,25 @@ const vaultCharts: readonly Case[] = [
   ['chart: Vault without Raft storage', 'vault-other', withoutRaftStorage],
 ];
 
+const otherNatsCharts: readonly Case[] = [
+  ['chart: NATS with accounts and a server name prefix', 'nats-accounts', natsWithAccounts],
+  ['chart: NATS with TLS on the client port', 'nats-tls', natsWithTls({ tls: 'client' }, { nats: { tls: 'Enabled' } })],
+  [
+    'chart: NATS with TLS on both ports, a handshake first and client certificates',
+    'nats-mtls',
+    natsWithTls(
+      { tls: 'both', handshakeFirst: true, verifyClients: true },
+      { scheme: 'HTTPS', clientCertificateSecretRef: { name: 'nats-tls' }, nats: { tls: 'HandshakeFirst' } },
+    ),
+  ],
+  ['chart: NATS without JetStream or clustering', 'nats-other', natsWithoutRaft],
+];
+
+const natsCharts: readonly Case[] = [
+  ['chart: NATS without credentials', 'nats', anonymousNats],
+  ...(playsAll ? otherNatsCharts : []),
+];
+
 const cases: readonly Case[] = [
   ['finds dead voters, and follows their removal', 'demo', deadVoters],
   ['calls a member dead only if its pod was scaled away and is gone', 'unreachable', unreachable],
@@ -50,6 +70,7 @@ const cases: readonly Case[] = [
   ['chart: Bitnami etcd with mutual TLS', 'etcd-tls', etcdWithTls],
   ...(playsAll ? otherCharts : []),
   ...(isSelected('vault') ? vaultCharts : []),
+  ...(isSelected('nats') ? natsCharts : []),
   ...(isSelected('weaviate') ? [['chart: Weaviate', 'weaviate', weaviate] as const] : []),
 ];
 

@@ -20,7 +20,8 @@ export const rules = {
 } as const;
 
 /** Requests that change membership or leadership, in any store. */
-const changes = /^(DELETE|PUT) |^POST \S*(remove|join|member\/add|promote|transfer|step-down)/m;
+const changes =
+  /^(DELETE|PUT) |^POST \S*(remove|join|member\/add|promote|transfer|step-down)|^H?PUB \S*(REMOVE|EVACUATE|STEPDOWN)/m;
 
 /** A user of one namespace. Every output is checked for credentials and control characters. */
 export class User {

@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { bothGuards, Guard } from '../disruption/guarded.ts';
 import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import { asNats } from '../harness/nats-store.ts';
 import { repeated } from '../harness/repeated.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
@@ -146,4 +147,19 @@ export async function sealedVault(scene: Scene, admin: Admin): Promise<void> {
     async () => (await store.object()).status?.updatedReplicas === 3,
   );
   await store.verifyData();
+}
+
+/** The scene reads every message and consumer position back when it ends. */
+export async function natsUnderWrites(scene: Scene, admin: Admin): Promise<void> {
+  const store = asNats(await scene.store(3, { nats: { budget: true } }));
+  await store.allCurrent();
+  const warning = /Warning: streams with one or two replicas .* 2 streams: BILLING\WRECEIPTS, ORDERS\WAUDIT\./;
+  await admin.expect(`${restart} --dry-run -o json`, 0, warning);
+
+  const fewest = fewestRunning(scene, store);
+  const orders = store.data.stream('ORDERS');
+  const before = orders.acknowledged;
+  await admin.expect(`${restart} --yes`, 0, 'Done. Every restarted pod is a live member.');
+  expect([admin.evicted.map(String).toSorted(), fewest()]).toEqual([ids(3), 2]);
+  expect(orders.acknowledged).toBeGreaterThan(before);
 }

@@ -21,7 +21,7 @@ export class PortForwardEndpoint {
   /** By `namespace/pod`. */
   readonly faults = new Map<string, TunnelFault>();
   /** The `namespace/pod` of every tunnel so far, with the bytes that the client sent through it. */
-  readonly tunnels: { readonly pod: string; readonly sent: Buffer[] }[] = [];
+  readonly tunnels: { readonly pod: string; readonly port: number; readonly sent: Buffer[] }[] = [];
   readonly #server = createServer(selfSigned());
   readonly #sockets = new WebSocketServer({ noServer: true, handleProtocols: () => 'v4.channel.k8s.io' });
   readonly #open = new Set<{ destroy(): void }>();
@@ -58,7 +58,7 @@ export class PortForwardEndpoint {
     const send = (channel: number, data: Buffer) => later(() => client.send(Buffer.concat([Buffer.of(channel), data])));
     for (const channel of [0, 1]) send(channel, Buffer.of(port & 0xff, port >> 8));
     const sent: Buffer[] = [];
-    this.tunnels.push({ pod, sent });
+    this.tunnels.push({ pod, port, sent });
     const upstream = connect({ host: address, port, noDelay: true })
       .on('data', (data: Buffer) => send(0, data))
       .on('error', ({ message }) => send(1, Buffer.from(`error forwarding port ${port} to pod ${pod}: ${message}`)))
