@@ -38,6 +38,9 @@ interface PollMode {
 /** Milliseconds for one request to the leader. The fence allows 3 s in total. */
 const leaderTimeout = 1500;
 
+/** After a probe that took longer, the responses before it are too old. Milliseconds. */
+const longestProbe = 250;
+
 /** Queries the pods of a RaftCluster for their Raft state, and for the permissions of the credentials. */
 export class StorePoller {
   readonly #caches: Caches;
@@ -64,9 +67,9 @@ export class StorePoller {
   /** Polls once. While the queue is long, the permission probe is deferred to a later poll or a removal. */
   async poll(request: PollRequest, isSteady: boolean): Promise<readonly Reading[]> {
     // Once a pod is absent, the decision depends on signs of life.
-    const round = await this.#round(request, { isSteady, withLiveness: request.memory.absenceTimers.size > 0 });
-    if (!this.#isBusy()) await this.#probePermission(request, round);
-    return round.readings;
+    const mode = { isSteady, withLiveness: request.memory.absenceTimers.size > 0 };
+    const round = await this.#round(request, mode);
+    return (this.#isBusy() ? round : await this.#afterProbe(request, round, mode)).readings;
   }
 
   /**
@@ -75,8 +78,8 @@ export class StorePoller {
    * instead.
    */
   async pollToConfirm(request: PollRequest): Promise<readonly Reading[]> {
-    const round = await this.#round(request, { isSteady: false, withLiveness: false });
-    await this.#probePermission(request, round);
+    const mode = { isSteady: false, withLiveness: false };
+    const round = await this.#afterProbe(request, await this.#round(request, mode), mode);
     const readings = [...round.readings];
     const reread = new Set<string>();
     for (;;) {
@@ -139,6 +142,17 @@ export class StorePoller {
   #evaluate({ cluster, access, memory }: PollRequest, readings: readonly Reading[], isSteady: boolean): PollAssessment {
     const facts = factsOf(this.#caches, cluster, readings, access.mayRemove, isSteady);
     return pollNeeds(facts, settingsOf(cluster.namespace, cluster.spec), memory, this.#clock.now().monotonic);
+  }
+
+  /**
+   * Probes the permission, and returns a round that is still recent. A store with replica groups is probed on a port of its
+   * own, which may hang while reads work.
+   */
+  async #afterProbe(request: PollRequest, round: Round, mode: PollMode): Promise<Round> {
+    const startedAt = this.#clock.now().monotonic;
+    await this.#probePermission(request, round);
+    const isSlow = this.#clock.now().monotonic - startedAt > longestProbe;
+    return isSlow && request.access.driver.traits.data.kind === 'replicas' ? this.#round(request, mode) : round;
   }
 
   /** Queries the claimed leader for whether the credentials may remove members, unless that is known. */

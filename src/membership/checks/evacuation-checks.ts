@@ -53,6 +53,8 @@ function noneHidden(target: Target, context: ReplicaInputs): Refusal | undefined
   const silent = silentMember([target, ...stayingMembers(target, context)], context);
   if (silent) return silent;
   const noun = nounOf(context);
+  if (hidden.kind === 'known' && context.raft.configuration.every(({ id }) => placement.reporters.includes(id)))
+    return waiting(`Waiting for a new ${noun} to appear on its members.`);
   if (hidden.kind === 'known') return blocked(`A ${noun} cannot move while all its members are stopped.`);
   return (hidden.isUnauthorized === true ? blocked : waiting)(`Nothing is moved until every ${noun} can be listed.`);
 }

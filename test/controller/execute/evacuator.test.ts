@@ -82,6 +82,13 @@ test('the permission is probed again after a failed request, and an inconclusive
   expect(ready?.message).toContain('cannot verify that it may remove members: the server requires TLS.');
 });
 
+test('a probe that hangs makes no member look dead', async () => {
+  const world = replicated(async () => placed(0));
+  world.store.mayRemove = async () => world.clock.sleep(3000).then(() => ({ kind: 'unknown', message: 'no greeting' }));
+  await world.pass();
+  expect(world.status().liveVoters).toBe(5);
+});
+
 test('the status is written even if every reconcile ends in a request', async () => {
   const world = replicated(async () => placed(0, 1, 4), done);
   await world.settleAt(4);
