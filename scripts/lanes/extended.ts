@@ -34,9 +34,9 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     suite('simulation: crashes in the scenarios', 'test/simulation/crash/main.ts', '--brief', '--most=350'),
     suite('simulation: random scaling against the scale-down guard', 'test/simulation/guarded/main.ts', '--seeds=150'),
     {
-      name: 'go vet: arcd and the etcd helpers',
+      name: 'go vet: arcd and the wrappers of etcd and NATS',
       command: 'sh',
-      args: ['-c', 'go vet ./... && go -C ../etcd vet ./...'],
+      args: ['-c', 'go vet ./... && go -C ../etcd vet ./... && go -C ../nats vet ./...'],
       ...arcd,
     },
     { name: 'staticcheck: arcd', command: 'go', args: ['tool', 'staticcheck', './...'], ...arcd },
@@ -46,6 +46,10 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     ...endToEndFiles
       .filter((file) => !admissionFiles.includes(file))
       .map((file) => endToEnd(`end-to-end tests: ${file}`, file)),
+    endToEnd('end-to-end tests: NATS', 'e2e', {
+      env: { NATS: '2.15' },
+      select: { titles: ['^nats 2.15, dead servers: 5→3 '] },
+    }),
     endToEnd('end-to-end tests: harness', 'harness/.*'),
     real(script('documents: commands on a fresh cluster', 'test/documents/documents.check.ts')),
     real(script('runbooks: commands as written', 'test/documents/runbooks.check.ts')),

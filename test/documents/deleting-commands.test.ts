@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { stores } from '../e2e/stores.ts';
-import { deletingCommandsIn, followed } from './deleting-commands.ts';
+import { deletingCommandsIn, followed, natsAdviceTests } from './deleting-commands.ts';
 import { pages } from './pages.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -16,19 +16,26 @@ test('every deleting command that a user is shown has a scenario that follows it
     ...find('src/**/*.ts', 'scripts/guard/*.ts', 'config/**/*.yaml', 'charts/**/*.{yaml,txt}'),
   ];
   const found = files.map((file) => [file, deletingCommandsIn(read(file))] as const);
-  // A new entry needs a scenario that runs the command through `EtcdUser`, and a line in deleting-commands.ts.
+  // A new entry needs a scenario that runs the command through `EtcdUser` or `NatsUser`, and a line in deleting-commands.ts.
   expect(Object.fromEntries(found.filter(([, commands]) => commands.length > 0))).toEqual(
     Object.fromEntries(followed.map(({ file, commands }) => [file, commands])),
   );
 });
 
-const onEtcd = [...new Set(followed.map(({ by }) => by))].filter((name) => name !== 'recoverVault');
+const elsewhere = new Set<string>(['recoverVault', ...natsAdviceTests]);
+const onEtcd = [...new Set(followed.map(({ by }) => by))].filter((name) => !elsewhere.has(name));
 
 test.each(onEtcd)('the scenario %s is run, and checks the data', (name) => {
   const scenarios = find('test/e2e/scenarios/*.ts').map(read).join('\n');
   expect(scenarios).toMatch(new RegExp(String.raw`expectNoLoss\(\d+, '${name}'\)`));
   const { scenarios: anyVersion, defaultVersionScenarios = {} } = stores.etcd;
   expect([anyVersion, defaultVersionScenarios].flatMap(Object.values).flat(2)).toContain(name);
+});
+
+test.each(natsAdviceTests)('the scenario %s is run on NATS, and deletes the pod as the status says', (name) => {
+  const declarations = find('test/e2e/scenarios/nats-*.ts').flatMap((file) => read(file).split(/^export const /m));
+  expect(declarations.find((text) => text.startsWith(`${name} = `))).toContain("user.follow('kubectl delete pod')");
+  expect(Object.values(stores.nats.scenarios).flat(2)).toContain(name);
 });
 
 test.each([

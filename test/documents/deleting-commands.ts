@@ -13,12 +13,15 @@ export type AdviceTest =
   | 'keptVolume'
   | 'recoverEtcd';
 
+/** The scenarios that follow the status on real NATS, where every scenario ends by reading all data back. */
+export const natsAdviceTests = ['receiverFreezes', 'removedWhileRunning'] as const;
+
 interface Followed {
   readonly file: string;
   /** In the order in which they appear, repeats included. */
   readonly commands: readonly string[];
   /** `recoverVault` runs its whole page on real Vault. */
-  readonly by: AdviceTest | 'recoverVault';
+  readonly by: AdviceTest | 'recoverVault' | (typeof natsAdviceTests)[number];
 }
 
 const pvc = 'kubectl delete pvc';
@@ -31,6 +34,8 @@ export const followed: readonly Followed[] = [
   { file: 'src/membership/assess/member-advice.ts', commands: [pod], by: 'lostDiskByStatus' },
   { file: 'src/membership/plan/disruption/describe.ts', commands: [pod], by: 'fixByHand' },
   { file: 'src/stores/etcd/driver.ts', commands: [member], by: 'lostDiskByStatus' },
+  { file: 'src/membership/state/pending-removals.ts', commands: [pod], by: 'receiverFreezes' },
+  { file: 'src/membership/assess/absentees.ts', commands: [pod], by: 'removedWhileRunning' },
   { file: 'docs/quickstart.md', commands: [pvc], by: 'quickstart' },
   { file: 'docs/guides/old-data.md', commands: [pvc, pod], by: 'preUpgradeJob' },
   { file: 'docs/guides/lost-disks.md', commands: [pvc, pod], by: 'keptVolume' },

@@ -160,6 +160,12 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     capabilities: { rejoins: true },
     scenarios: {
       basic: [
+        // The first waits five minutes for removed servers to rejoin, while the others run.
+        ['plannedUnderWrites', 'plannedObstacles', 'stopsWhileCopying', 'receiverFreezes', 'removedWhileRunning'],
+        ['deadServersEvacuated', 'namelessPeers', 'onlyEmptyServers', 'acceptedStreamLoss'],
+        ['onlyCopyLeaves', 'allReplicasLeave', 'survivorLags', 'lagAndRestart', 'lagAndRestartBlocks'],
+        ['consumerLeaves', 'watcherLeaves', 'stayingConsumers', 'stayingConsumersBlock'],
+        ['inRangePods', 'rollingRestart', 'quorumLost', 'thereAndBack'],
         ['natsSample', 'natsWithoutCredentials', 'natsGuardedRollout', 'natsPlannedUnderGuard'],
         [
           'natsClientTls',
@@ -170,7 +176,6 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
           'natsMissingPermission',
         ],
         ['natsWithoutJetStream', 'natsWithoutClustering', 'natsWithJwt', 'natsWithGateway'],
-        'deadServersEvacuated',
       ],
     },
   },

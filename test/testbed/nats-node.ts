@@ -71,7 +71,7 @@ export class NatsNode {
     }
   }
 
-  /** The only fault is `freezeOnRemoval`: the server stops with the next removal read but not processed. */
+  /** Replaces the faults, which `nats/tracer.go` defines: `freezeOnRemoval` and `freezeAfterCopying`. */
   async setFaults(faults: Readonly<Record<string, unknown>>): Promise<void> {
     await requestJson(this.#origin, 'PUT', '/faults', { content: faults, agent });
   }

@@ -7,6 +7,7 @@ import { buildEtcd } from './build/etcd.ts';
 import { buildEtcdutl } from './build/etcdutl.ts';
 import { buildHelm } from './build/helm.ts';
 import { buildKstatus } from './build/kstatus.ts';
+import { buildNats } from './build/nats.ts';
 import { prometheusPrograms } from './build/prometheus.ts';
 import { buildControlPlane } from './control-plane/build.ts';
 import { selectControlPlane } from './control-plane/select.ts';
@@ -25,6 +26,7 @@ async function prepareCore(): Promise<void> {
 async function prepareRest(): Promise<void> {
   console.log(await buildControlPlane(console.log));
   console.log(await buildEtcdutl(console.log));
+  console.log(await buildNats('2.15', console.log));
   const programs = await prometheusPrograms(console.log);
   console.log(
     'missing' in programs ? `tests with Prometheus will be skipped: ${programs.missing}` : programs.prometheus,

@@ -1,4 +1,5 @@
 import { asNats, natsAdmin, type NatsStore } from './nats-store.ts';
+import { NatsUser } from './nats-user.ts';
 import type { SpecOptions } from './raft-cluster.ts';
 import type { Scenario } from './scenario.ts';
 import type { Healthy, Scene } from './scene.ts';
@@ -6,6 +7,7 @@ import type { StoreOptions } from './store.ts';
 
 export interface HealthyNats extends Healthy {
   readonly store: NatsStore;
+  readonly user: NatsUser;
 }
 
 /** A scenario that runs on one version of NATS only. */
@@ -21,5 +23,5 @@ export async function healthyNats(
   spec: SpecOptions = {},
 ): Promise<HealthyNats> {
   const healthy = await scene.healthy(replicas, { ...spec, admin: { ...natsAdmin(nats), ...spec.admin } }, { nats });
-  return { ...healthy, store: asNats(healthy.store) };
+  return { ...healthy, store: asNats(healthy.store), user: new NatsUser(scene, healthy.raft) };
 }

@@ -13,6 +13,12 @@ import { Store, type StoreOptions } from './store.ts';
 type Host = Pick<Scene, 'suite' | 'namespace' | 'afterwards' | 'keepSecret'>;
 type NatsOptions = NonNullable<StoreOptions['nats']>;
 
+interface Holdings {
+  readonly account_details?: readonly {
+    readonly stream_detail?: readonly { readonly name: string; readonly state: { readonly messages: number } }[];
+  }[];
+}
+
 /** The `spec.admin` that matches these options. Its undefined fields override those of the store table. */
 export function natsAdmin({ accounts = 'named', tls, handshakeFirst }: NatsOptions = {}): Record<string, unknown> {
   return {
@@ -82,6 +88,23 @@ export class NatsStore extends Store {
   async allCurrent(): Promise<void> {
     await waitUntil(`every server of ${this.name} to be current`, { timeout: 120_000, interval: 250 }, () =>
       Promise.all(this.running.map(({ address }) => this.nodeAt(address).monitor('/healthz'))),
+    );
+  }
+
+  /** The number of messages in this pod's replica of a stream, if it has one. */
+  async messagesOn(pod: string, stream: string): Promise<number | undefined> {
+    const { account_details = [] } = await this.at(pod).monitor<Holdings>('/jsz?streams=1');
+    const streams = account_details.flatMap(({ stream_detail = [] }) => stream_detail);
+    return streams.find(({ name }) => name === stream)?.state.messages;
+  }
+
+  /** Scales the StatefulSet down, and resolves when the other pods are gone. The remaining ones need not be Ready. */
+  async shrinkTo(replicas: number): Promise<void> {
+    await this.scaleTo(replicas);
+    await waitUntil(
+      `${replicas} pods of ${this.name}`,
+      { timeout: 60_000 },
+      async () => (await this.object()).status?.replicas === replicas,
     );
   }
 

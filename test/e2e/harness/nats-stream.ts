@@ -95,9 +95,9 @@ export class NatsStream {
     });
   }
 
-  /** Adds a durable consumer that has acknowledged at least `position` messages. `replicas: 0` follows the stream. */
-  async addConsumer(name: string, position: number, replicas = 0): Promise<void> {
-    await this.createConsumer(name, { durable_name: name, ack_policy: 'all', num_replicas: replicas });
+  /** Adds a durable consumer that has acknowledged at least `position` messages. With `on`, it has one replica, there. */
+  async addConsumer(name: string, position: number, on?: string): Promise<void> {
+    await this.#createConsumer(name, { durable_name: name, ack_policy: 'all' }, on);
     await waitUntil(`consumer ${name} to reach ${position}`, { ...patience, interval: 10 }, async () => {
       if ((await this.#consumer(name)).ack_floor.stream_seq >= position) return true;
       const { reply = '' } = await this.client.request(`$JS.API.CONSUMER.MSG.NEXT.${this.name}.${name}`, '1');
@@ -107,15 +107,11 @@ export class NatsStream {
     this.#positions.set(name, (await this.#consumer(name)).ack_floor.stream_seq);
   }
 
-  /** Creates a consumer whose position is not checked. */
-  async createConsumer(name: string, config: object): Promise<void> {
-    const request = { stream_name: this.name, config: { name, ...config } };
-    await this.#retried(`$JS.API.CONSUMER.CREATE.${this.name}.${name}`, request);
-  }
-
-  async deleteConsumer(name: string): Promise<void> {
-    this.#positions.delete(name);
-    await this.#retried(`$JS.API.CONSUMER.DELETE.${this.name}.${name}`, '');
+  /** Adds the consumer that a client creates to watch a bucket. It outlives the scenario without a subscriber. */
+  async addWatcher(name: string, on: string): Promise<void> {
+    const delivery = { deliver_subject: `_INBOX.${name}`, deliver_policy: 'last_per_subject', ack_policy: 'none' };
+    const config = { ...delivery, filter_subject: `${this.#prefix}.>`, mem_storage: true, inactive_threshold: 3.6e12 };
+    await this.#createConsumer(name, config, on);
   }
 
   /** The servers of the stream or of one of its consumers, the leader first. */
@@ -123,15 +119,6 @@ export class NatsStream {
     return waitUntil(`a leader of ${consumer ?? this.name}`, patience, async () => {
       const { cluster } = consumer === undefined ? await this.#info() : await this.#consumer(consumer);
       return cluster?.leader !== undefined && [cluster.leader, ...(cluster.replicas ?? []).map(({ name }) => name)];
-    });
-  }
-
-  /** Waits until this server leads the stream. */
-  async leadBy(server: string): Promise<void> {
-    await waitUntil(`${server} to lead ${this.name}`, patience, async () => {
-      if ((await this.servers())[0] === server) return true;
-      await this.client.call(`$JS.API.STREAM.LEADER.STEPDOWN.${this.name}`, { placement: { preferred: server } });
-      return false;
     });
   }
 
@@ -158,6 +145,18 @@ export class NatsStream {
       positionsRead,
       problems: problems.map((problem) => `${this.name} ${problem}`),
     };
+  }
+
+  /** NATS chooses the server of a consumer with one replica at random, so it is created until it is on the right one. */
+  async #createConsumer(name: string, config: object, on: string | undefined): Promise<void> {
+    const request = { stream_name: this.name, config: { name, ...config, num_replicas: on === undefined ? 0 : 1 } };
+    await waitUntil(`consumer ${name} on ${on ?? 'any server'}`, { ...patience, interval: 10 }, async () => {
+      const subject = `${this.name}.${name}`;
+      const { cluster } = await this.client.call<ConsumerInfo>(`$JS.API.CONSUMER.CREATE.${subject}`, request);
+      if (on === undefined || cluster?.leader === on) return true;
+      await this.client.call(`$JS.API.CONSUMER.DELETE.${subject}`);
+      return false;
+    });
   }
 
   async #isStored({ subject, seq, payload }: Written): Promise<boolean> {

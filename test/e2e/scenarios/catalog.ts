@@ -55,7 +55,18 @@ export { otherKeys } from './etcd-other-keys.ts';
 export { peerTls } from './etcd-peer-tls.ts';
 export { recoverEtcd, twinCluster } from './etcd-recovery.ts';
 export { secured } from './etcd-secured.ts';
-export { deadServersEvacuated } from './nats-scale-down.ts';
+export { consumerLeaves, stayingConsumers, stayingConsumersBlock, watcherLeaves } from './nats-consumers.ts';
+export { receiverFreezes, removedWhileRunning } from './nats-late-removal.ts';
+export { plannedObstacles, plannedUnderWrites, stopsWhileCopying } from './nats-planned.ts';
+export { deadServersEvacuated, namelessPeers, onlyEmptyServers } from './nats-scale-down.ts';
+export {
+  acceptedStreamLoss,
+  allReplicasLeave,
+  lagAndRestart,
+  lagAndRestartBlocks,
+  onlyCopyLeaves,
+  survivorLags,
+} from './nats-streams-at-risk.ts';
 export { natsMissingPermission, natsWrongUsers } from './nats-credentials.ts';
 export { natsGuardedRollout, natsPlannedUnderGuard, natsWithoutCredentials } from './nats-guards.ts';
 export { natsSample } from './nats-sample.ts';

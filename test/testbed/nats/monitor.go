@@ -24,7 +24,8 @@ func extendMonitor(nats *server.Server, requests *tracer) {
 	}
 	mux.HandleFunc("PUT /faults", func(response http.ResponseWriter, request *http.Request) {
 		var faults struct {
-			FreezeOnRemoval bool `json:"freezeOnRemoval"`
+			FreezeOnRemoval    bool  `json:"freezeOnRemoval"`
+			FreezeAfterCopying int64 `json:"freezeAfterCopying"`
 		}
 		decoder := json.NewDecoder(request.Body)
 		decoder.DisallowUnknownFields()
@@ -33,6 +34,7 @@ func extendMonitor(nats *server.Server, requests *tracer) {
 			return
 		}
 		requests.freezeOnRemoval.Store(faults.FreezeOnRemoval)
+		requests.freezeAfterCopying.Store(faults.FreezeAfterCopying)
 		response.Write([]byte("{}"))
 	})
 }

@@ -25,6 +25,7 @@ var (
 	connectionID = regexp.MustCompile(`\bcid:\d+`)
 	publication  = regexp.MustCompile(`<<- \[H?PUB (\$JS\.API\.SERVER\.(?:REMOVE|EVACUATE)) `)
 	peerID       = regexp.MustCompile(`peer_id\W+(\w{8})\\"`)
+	copying      = regexp.MustCompile(`->> \[[RH]MSG .*\$JSC\.R\.\S+ \$JSC\.ACK\.`)
 	errorCode    = regexp.MustCompile(`"code\W+(\d+)`)
 )
 
@@ -39,6 +40,8 @@ type tracer struct {
 	open sync.Map
 	// freezeOnRemoval stops the process once, after it has read a removal and before it acts on it.
 	freezeOnRemoval atomic.Bool
+	// freezeAfterCopying stops it once it has sent this many messages to replicas that are catching up.
+	freezeAfterCopying atomic.Int64
 }
 
 func newTracer(nats *server.Server, pod string, log requestLog) *tracer {
@@ -48,6 +51,9 @@ func newTracer(nats *server.Server, pod string, log requestLog) *tracer {
 // Tracef is called in the connection's read loop, before the server processes the message.
 func (t *tracer) Tracef(format string, values ...any) {
 	if !strings.Contains(format, " cid:") {
+		if t.freezeAfterCopying.Load() > 0 && copying.MatchString(fmt.Sprintf(format, values...)) && t.freezeAfterCopying.Add(-1) == 0 {
+			freeze()
+		}
 		return
 	}
 	connection, text := connectionID.FindString(format), fmt.Sprintf(format, values...)
@@ -86,10 +92,14 @@ func (t *tracer) receive(request line, payload string) {
 	t.open.Store(request.Remote, request)
 	t.log.write(request, received)
 	if request.Member != "" && t.freezeOnRemoval.Swap(false) {
-		syscall.Kill(os.Getpid(), syscall.SIGSTOP)
-		// The signal may be delivered to another thread, and this one must not run ahead of it.
-		time.Sleep(time.Second)
+		freeze()
 	}
+}
+
+func freeze() {
+	syscall.Kill(os.Getpid(), syscall.SIGSTOP)
+	// The signal may be delivered to another thread, and this one must not run ahead of it.
+	time.Sleep(time.Second)
 }
 
 func (t *tracer) finish(request line, status int) {
