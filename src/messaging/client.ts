@@ -44,7 +44,7 @@ class Connection implements MessagingConnection {
     this.#target = target;
     this.#socket = new MessagingSocket(target);
     this.#watch = new AbortWatch(target.signal, () => this.close());
-    this.#socket.unlessClosed(new Promise(() => {})).catch(() => this.#watch.end());
+    void this.#socket.closed.then(() => this.#watch.end());
   }
 
   async open(openStream: OpenStream): Promise<void> {
@@ -127,8 +127,11 @@ class Connection implements MessagingConnection {
 
   /** The library's messages quote the server, so none is passed on. */
   #failWith(error: unknown): MessagingError {
-    if (error instanceof PermissionViolationError)
-      return this.#socket.fail('forbidden', `the user may not subscribe to ${inboxPrefix}.>`);
+    if (error instanceof PermissionViolationError) {
+      // A reload can revoke the subscription after a request was published.
+      const code = this.#requests === 0 ? 'forbidden' : 'closed';
+      return this.#socket.fail(code, `the user may not subscribe to ${inboxPrefix}.>`);
+    }
     if (!(error instanceof AuthorizationError)) return this.#socket.fail('closed', 'the server ended the exchange');
     // A busy server reports this before it has checked the password.
     if (/timeout/i.test(error.message)) return this.#socket.fail('timeout', 'the login timed out');
@@ -155,7 +158,6 @@ class Connection implements MessagingConnection {
 }
 
 function transportOver(socket: MessagingSocket, { tls }: MessagingTarget): Transport {
-  const closed = socket.unlessClosed(new Promise<void>(() => {})).catch(() => {});
   return {
     lang: 'nats.js',
     version: '3',
@@ -170,6 +172,6 @@ function transportOver(socket: MessagingSocket, { tls }: MessagingTarget): Trans
     close: async () => {},
     disconnect: () => void socket.fail('closed', 'the server ended the exchange'),
     discard: () => {},
-    closed: () => closed,
+    closed: () => socket.closed,
   };
 }

@@ -17,7 +17,7 @@ export const openTcp: OpenStream = async ({ host, port }) => {
 
 /** A greeting takes under 1 kB, plus the address of each server. */
 const maxGreetingBytes = 65_536;
-/** NATS limits messages to 8 MB by default, and the largest response is a page of 1,024 names. */
+/** The largest response is a page of 1,024 names, which takes at most 270 kB. */
 const maxReceivedBytes = 32 * 1_048_576;
 
 /**
@@ -25,6 +25,7 @@ const maxReceivedBytes = 32 * 1_048_576;
  * The client library's own transport can neither be aborted while it connects nor use a tunnel.
  */
 export class MessagingSocket {
+  readonly closed: Promise<void>;
   readonly #target: MessagingTarget;
   readonly #failure = Promise.withResolvers<never>();
   /** The plain stream, and then the TLS stream on top of it. */
@@ -34,7 +35,7 @@ export class MessagingSocket {
 
   constructor(target: MessagingTarget) {
     this.#target = target;
-    this.#failure.promise.catch(() => {});
+    this.closed = this.#failure.promise.catch(() => {});
   }
 
   /** Why the socket is closed. Undefined while it is open. */
@@ -104,10 +105,13 @@ export class MessagingSocket {
   #add<Stream extends Duplex>(stream: Stream): Stream {
     this.#streams.push(stream);
     stream.on('error', (error) => this.#failWith(error));
-    stream.on('close', () => {
+    const onEnd = (): void => {
       // A TLS stream reports the end of the stream below it, after its own data or error.
-      if (stream === this.#streams.at(-1)) this.fail('closed', 'the server closed the connection');
-    });
+      if (stream !== this.#streams.at(-1)) return;
+      this.fail('closed', 'the server closed the connection', this.awaitsGreeting ? 'mayRequireTls' : undefined);
+    };
+    // A tunnel may stay half open.
+    stream.on('end', onEnd).on('close', onEnd);
     if (this.#error) stream.destroy();
     return stream;
   }

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import type { RemovalResponse } from '../../membership/model/evidence.ts';
+import { MessagingError } from '../../ports/messaging.ts';
 import type { MessagingConnection, MessagingUser } from '../../ports/messaging.ts';
 import { decodeResponse } from '../common/decode.ts';
 import { invalidId } from '../common/driver.ts';
@@ -47,7 +48,7 @@ export async function remove(node: AdminNode, id: string, mayStillSend: () => bo
     case 'notConnected':
       return classifyConnectError(outcome.error);
     case 'failed':
-      // Even a permissions violation may refer to the subscription, after the request was published.
+      if (codeOf(outcome.error) === 'forbidden') return { kind: 'forbidden' };
       return { kind: 'unknown', message: describeFailure(outcome.error) };
   }
 }
@@ -56,7 +57,8 @@ function classifyConnectError(error: unknown): RemovalResponse {
   const code = codeOf(error);
   if (code === 'unauthorized' || code === 'forbidden') return { kind: code };
   // `notSent` is retried without a message, which would hide a wrong setting.
-  if (code === 'tls') return { kind: 'rejected', message: `not sent: ${describeFailure(error)}` };
+  const isSetting = code === 'tls' || (error instanceof MessagingError && error.tlsProblem !== undefined);
+  if (isSetting) return { kind: 'rejected', message: `not sent: ${describeFailure(error)}` };
   return { kind: 'notSent', why: 'noOpenConnection' };
 }
 
@@ -111,11 +113,15 @@ const unusedId = '-';
 export async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   const { session } = node;
   if (!session) return { kind: 'unknown', message: noSystemUser };
+  let isConnected = false;
   try {
-    return await withConnection(node, session, (connection) => probe(connection, session));
+    return await withConnection(node, session, (connection) => {
+      isConnected = true;
+      return probe(connection, session);
+    });
   } catch (error) {
     const code = codeOf(error);
-    const isIgnored = code === 'timeout' || code === 'noResponders';
+    const isIgnored = isConnected && (code === 'timeout' || code === 'noResponders');
     const isRefused =
       code === 'unauthorized' || code === 'forbidden' || (isIgnored && (await isInOtherAccount(node, session)));
     return isRefused ? { kind: 'forbidden' } : { kind: 'unknown', message: describeFailure(error) };

@@ -49,11 +49,15 @@ export function codeOf(error: unknown): MessagingErrorCode | undefined {
 export function describeFailure(error: unknown): string {
   if (error instanceof StatusError) return error.message;
   if (!(error instanceof MessagingError)) return describeError(error);
-  return error.tlsProblem ? `${error.message}. ${clientPortAdvice[error.tlsProblem]}` : error.message;
+  const { code, message, tlsProblem } = error;
+  if (tlsProblem === undefined) return message;
+  // A server that waits for a handshake looks like one that is frozen or stopping.
+  if (code !== 'tls') return `${message}. If it has handshake_first, set spec.admin.nats.tls to HandshakeFirst`;
+  return `${message}. ${clientPortAdvice[tlsProblem]}`;
 }
 
 const clientPortAdvice: Readonly<Record<TlsProblem, string>> = {
   ...tlsAdvice,
-  mayRequireTls: 'Set spec.admin.nats.tls to Enabled, or to HandshakeFirst if the server has handshake_first',
+  mayRequireTls: 'Set spec.admin.nats.tls to Enabled',
   notTls: 'Set spec.admin.nats.tls to Disabled, or to Enabled if the server has TLS without handshake_first',
 };

@@ -22,7 +22,7 @@ export function groupsOf(reports: readonly Report[]): readonly ReplicaGroup[] | 
       stream_detail.map((stream) => ({ name: groupName(id, stream.name), report, stream })),
     ),
   );
-  const byName = [...Map.groupBy(all, ({ name }) => name)].toSorted(([a], [b]) => (a < b ? -1 : 1));
+  const byName = [...Map.groupBy(all, ({ name }) => name)].toSorted(([a], [b]) => Number(a > b) - Number(a < b));
   const [unreadable] = byName.find(([, replicas]) => !replicas.some(showsGroup)) ?? [];
   if (unreadable !== undefined)
     return { kind: 'unknown', cause: `no server reports the whole Raft group of stream ${unreadable}` };

@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import type { HiddenGroups, ReplicaGroup, UnknownPlacement } from '../../membership/model/evidence.ts';
 import type { AdminNode } from '../common/driver.ts';
+import { StatusError } from '../common/errors.ts';
 import { bodyText } from '../common/request.ts';
 import { describeFailure } from './client.ts';
 import { listStreams } from './listing.ts';
@@ -19,7 +20,7 @@ interface Evidence {
   readonly listings: readonly Listing[];
 }
 
-const usersField = 'spec.admin.nats.accountUsersSecretRef';
+const usersSecret = 'the Secret of spec.admin.nats.accountUsersSecretRef';
 
 /**
  * Finds the streams that no reporter holds. Only a client of an account can list them, so every account must be listed
@@ -67,31 +68,39 @@ async function unlistedAccounts({ leader, reports, listings }: Evidence): Promis
 /** The health check looks the account up among the assignments of the whole cluster. */
 async function hasNoStream(leader: AdminNode, account: string): Promise<boolean> {
   const response = await get(leader, `/healthz?account=${encodeURIComponent(account)}`);
-  return response.status === 404 && /"JetStream account .* not found"/.test(bodyText(response));
+  if (response.status === 200) return false;
+  if (response.status === 404 && /"JetStream account .* not found"/.test(bodyText(response))) return true;
+  throw new StatusError(response);
 }
 
 function isListed(account: string, listings: readonly Listing[]): boolean {
   return listings.some((each) => each.kind === 'listed' && each.account === account);
 }
 
-/** Any of these may be fixed in the Secret, which `isUnauthorized` causes to be read again. */
+/** `isUnauthorized` marks a cause that only a change of the Secrets or of the configuration resolves. */
 function cannotList(account: string, { leader, listings }: Evidence, anonymous: Listing | undefined): UnknownPlacement {
-  const failures = listings.filter((each) => each.kind === 'failed');
+  const because = (cause: string, isUnauthorized: boolean): UnknownPlacement => ({
+    kind: 'unknown',
+    cause: `the streams of account ${displayName(account)} cannot be listed: ${cause}`,
+    isUnauthorized,
+  });
+  if (!leader.holdings.account_details.some(({ id }) => id === account))
+    return because(`JetStream is disabled for it. Enable it, and add one of its users to ${usersSecret}`, true);
+  const failure = failureOf(account, listings, anonymous);
+  if (failure?.isRefused === false) return because(failure.message, false);
+  const problem = leader.node.messaging?.accountUsersProblem;
+  if (problem !== undefined) return because(`${problem} Check ${usersSecret}`, true);
+  if (failure) return because(`${failure.message}. A user of that account must be in ${usersSecret}`, true);
+  return because(`it has no user. Add one to ${usersSecret}`, true);
+}
+
+/** A user whose login failed may belong to any account. One that was not refused may succeed next time. */
+function failureOf(account: string, listings: readonly Listing[], anonymous: Listing | undefined) {
+  const own = listings.filter((each) => each.kind === 'failed').filter((each) => (each.account ?? account) === account);
   // Anonymous clients are in $G, unless the server assigns them a user.
   const isAnonymous = anonymous?.kind === 'failed' && (anonymous.account ?? '$G') === account;
-  const failure =
-    failures.find((each) => each.account === account) ??
-    failures.find((each) => each.account === undefined) ??
-    (isAnonymous ? anonymous : undefined);
-  const hasJetStream = leader.holdings.account_details.some(({ id }) => id === account);
-  const problem = leader.node.messaging?.accountUsersProblem;
-  const remedy = !hasJetStream
-    ? `JetStream is disabled for it. Enable it, and add a user of that account to the Secret of ${usersField}`
-    : problem !== undefined
-      ? `${problem} Check ${usersField}`
-      : failure
-        ? `${failure.message}. Check the users in the Secret of ${usersField}`
-        : `it has no user. Add one to the Secret of ${usersField}`;
-  const cause = `the streams of account ${displayName(account)} cannot be listed: ${remedy}`;
-  return { kind: 'unknown', cause, isUnauthorized: true };
+  const failures = isAnonymous ? [...own, anonymous] : own;
+  return (
+    failures.find(({ isRefused }) => !isRefused) ?? failures.find((each) => each.account === account) ?? failures[0]
+  );
 }

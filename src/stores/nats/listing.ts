@@ -4,13 +4,21 @@ import type { MessagingConnection, MessagingUser } from '../../ports/messaging.t
 import { decodeResponse } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
 import { InvalidResponse } from '../common/errors.ts';
-import { apiErrorSchema, describeApiError, describeFailure, subjects, withConnection } from './client.ts';
+import { apiErrorSchema, codeOf, describeApiError, describeFailure, subjects, withConnection } from './client.ts';
 
 /** Every stream that the meta leader has assigned in one account, whether or not a running server holds it. */
 export type Listing =
   | { readonly kind: 'listed'; readonly account: string; readonly streams: readonly string[] }
-  /** `account` is known if the login succeeded. */
-  | { readonly kind: 'failed'; readonly account: string | undefined; readonly message: string };
+  | FailedListing;
+
+interface FailedListing {
+  readonly kind: 'failed';
+  /** Known if the login succeeded. */
+  readonly account: string | undefined;
+  readonly message: string;
+  /** The server refused the credentials or the TLS settings, so waiting does not help. */
+  readonly isRefused: boolean;
+}
 
 const userInfoSchema = z.object({ data: z.object({ account: z.string().min(1) }) });
 
@@ -28,7 +36,9 @@ export async function listStreams(
       return { kind: 'listed', account, streams: await readPages(connection, user) };
     });
   } catch (error) {
-    return { kind: 'failed', account, message: describeFailure(error) };
+    const code = codeOf(error);
+    const isRefused = code === 'unauthorized' || code === 'forbidden' || code === 'tls';
+    return { kind: 'failed', account, message: describeFailure(error), isRefused };
   }
 }
 
