@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { stores, storeTypes } from '../../../src/api/stores.ts';
+import { stores, storesWith, storeTypes } from '../../../src/api/stores.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse, NotSent } from '../../../src/ports/http.ts';
 import { describeError } from '../../../src/stores/common/errors.ts';
@@ -26,10 +26,17 @@ describe.each(storeTypes)('the driver for %s', (type) => {
     expect(driver.traits).toMatchObject({ ...stores[type].capabilities, data: { kind: stores[type].data } });
     expect(driver.changeLearner !== undefined).toBe(addsLearners);
     expect(driver.readPlacement !== undefined).toBe(stores[type].data === 'shards');
+    expect(driver.readReplicas !== undefined).toBe(stores[type].data === 'replicas');
+    expect(driver.evacuate !== undefined).toBe(stores[type].data === 'replicas');
     expect(driver.transferLeadership !== undefined).toBe(transfersLeadership);
     // A leader that is removed while it runs has to step down first.
     expect(transfersLeadership || !exitsWhenRemoved).toBe(true);
   });
+});
+
+// The tests of the other drivers check the same on their messaging port.
+describe.each(storesWith(({ data }) => data !== 'replicas'))('the driver for %s, which removes over HTTP,', (type) => {
+  const driver = drivers[type];
 
   test.each(['unresolved', 'refused', 'tls', 'timeout', 'reset', 'protocol', 'aborted', 'closed'] as const)(
     'reports an unknown outcome after the error %s, and does not retry',
