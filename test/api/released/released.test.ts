@@ -55,6 +55,14 @@ describe('after a rollback, the first version accepts', () => {
   });
 });
 
+test('the first version has no NATS, so the rules for it make no stored object invalid', () => {
+  const spec = manifest('nats', { store: { type: 'Nats' }, admin: { nats: { tls: 'Enabled' } } }).spec;
+  expect(misfits(schema.spec, spec, 'spec')).toEqual([
+    'spec.store.type: "Nats" is unknown',
+    'spec.admin.nats: is dropped',
+  ]);
+});
+
 test('detects what the first version’s schema does not accept', () => {
   const spec = manifest('arc', { store: { type: 'Etcd' }, admin: { passwordSecretRef: { name: 'root' } } }).spec;
   expect(misfits(schema.spec, spec, 'spec')).toEqual([

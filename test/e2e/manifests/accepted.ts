@@ -164,6 +164,47 @@ export const accepted: readonly Accepted[] = [
     },
   },
   {
+    what: 'NATS without credentials',
+    change: {
+      store: { type: 'Nats' },
+      members: [{ statefulSet: 'nats', memberId: '{pod}' }],
+      removal: { mode: 'Observe' },
+    },
+  },
+  {
+    what: 'NATS with users, and the default client port',
+    change: {
+      store: { type: 'Nats' },
+      members: [{ statefulSet: 'nats', memberId: '{pod}' }],
+      admin: {
+        passwordSecretRef: { name: 'system', key: 'password' },
+        nats: { accountUsersSecretRef: { name: name253 } },
+      },
+    },
+    adds: { admin: { nats: { port: 4222 } } },
+  },
+  ...(
+    [
+      ['HTTP', 'Enabled', 1],
+      ['HTTP', 'HandshakeFirst', 4222],
+      ['HTTPS', 'Disabled', 65_535],
+    ] as const
+  ).map(([scheme, tls, port]) => ({
+    what: `NATS with certificates, scheme ${scheme} and tls ${tls}`,
+    change: {
+      store: { type: 'Nats' },
+      members: [{ statefulSet: 'nats', memberId: '{pod}' }],
+      admin: {
+        scheme,
+        nats: { tls, port },
+        caSecretRef: { name: 'tls', key: 'ca.crt' },
+        serverName: '{pod}.nats-headless',
+        clientCertificateSecretRef: { name: 'client' },
+      },
+      removal: { mode: 'Observe' },
+    },
+  })),
+  {
     what: 'both disruption guards with spare voters',
     change: {
       members: [{ statefulSet: 'arc', memberId: '{pod}' }],

@@ -17,6 +17,48 @@ const mountPaths = (says: string, ...paths: readonly string[]): readonly Refused
     says,
   }));
 
+const nats = (admin: Change): Change => ({ store: { type: 'Nats' }, removal: { mode: 'Observe' }, admin });
+
+const forNats: readonly Refused[] = [
+  {
+    what: 'NATS in the default mode without a system user',
+    change: { store: { type: 'Nats' } },
+    field: 'spec.admin.passwordSecretRef',
+    says: 'add that user, or set spec.removal.mode to Observe',
+  },
+  {
+    what: 'a token for NATS',
+    change: nats({ tokenSecretRef: { name: 'token' } }),
+    field: 'spec.admin.tokenSecretRef',
+    says: 'which authenticate with passwords: use passwordSecretRef',
+  },
+  {
+    what: 'a client port for Arc',
+    change: { admin: { nats: {} } },
+    field: 'spec.admin.nats',
+    says: 'is only supported for Nats',
+  },
+  ...[{}, { tls: 'Disabled' }].map((options) => ({
+    what: `a CA for NATS without TLS on either port: ${JSON.stringify(options)}`,
+    change: nats({ nats: options, caSecretRef: { name: 'ca' } }),
+    field: 'spec.admin.caSecretRef',
+    says: 'For NATS, spec.admin.nats.tls also enables it',
+  })),
+  ...(
+    [
+      ['port', { port: 0 }, 'greater than or equal to 1'],
+      ['port', { port: 65_536 }, 'less than or equal to 65535'],
+      ['tls', { tls: 'enabled' }, 'supported values: "Disabled", "Enabled", "HandshakeFirst"'],
+      ['accountUsersSecretRef.name', { accountUsersSecretRef: { name: 'other/users' } }, 'a Secret in this namespace'],
+    ] as const
+  ).map(([name, options, says]) => ({
+    what: `the client port options ${JSON.stringify(options)}`,
+    change: nats({ nats: options }),
+    field: `spec.admin.nats.${name}`,
+    says,
+  })),
+];
+
 export const credentials: readonly Refused[] = [
   {
     what: 'a token for rqlite',
@@ -55,6 +97,7 @@ export const credentials: readonly Refused[] = [
     field: `${field}.serviceAccountRef.name`,
     says: 'a ServiceAccount in this namespace',
   },
+  ...forNats,
   ...mountPaths('must be a plain path', '', 'kubernetes/', '/v1/auth/kubernetes', 'a/../b', 'a//b', 'a?b', 'a%2Fb'),
   ...mountPaths('must not start with auth/', 'auth/kubernetes', 'v1/auth/kubernetes'),
 ];

@@ -52,6 +52,7 @@ const statefulSet = {
   voters: 4,
   liveVoters: 3,
   minSafeReplicas: 2,
+  minSafeCause: 'Pod arc-1 holds replicas of 1 stream.',
   scaleDownWarning: 'A scale-down cannot be undone.',
 };
 
