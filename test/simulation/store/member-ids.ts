@@ -1,18 +1,35 @@
 import type { Seeded } from '../engine/seeded.ts';
 
+/** How a store writes the ID of a member. */
+interface IdFormat {
+  /** The source of a regular expression. */
+  readonly pattern: string;
+  readonly of: (member: string, chance: Seeded) => string;
+}
+
+/** Never with a zero in front, which etcd would leave out. */
+const hexadecimal: IdFormat = {
+  pattern: '[0-9a-f]{16}',
+  of: (_, chance) => Array.from({ length: 16 }, (__, at) => chance.whole(at === 0 ? 1 : 0, 15).toString(16)).join(''),
+};
+
 /**
  * For stores that make their members' ids up. Here a member is called like its
- * pod, and `arc-4~2` once the pod has come back with an empty disk; outside it is known by 16 hexadecimal digits.
+ * pod, and `arc-4~2` once the pod has come back with an empty disk; outside it is known by its ID.
  */
 export class MemberIds {
   readonly #random: Seeded;
+  readonly #format: IdFormat;
+  readonly #mention: RegExp;
   readonly #shown = new Map<string, string>();
   readonly #members = new Map<string, string>();
   readonly #counts = new Map<string, number>();
   readonly #readable = new WeakMap<object, object>();
 
-  constructor(random: Seeded) {
+  constructor(random: Seeded, format = hexadecimal) {
     this.#random = random;
+    this.#format = format;
+    this.#mention = new RegExp(`(?:[\\w.-]+ \\()?(${format.pattern})(\\)?)`, 'g');
   }
 
   /** The next member that a pod becomes. */
@@ -30,9 +47,7 @@ export class MemberIds {
   shown(member: string): string {
     const known = this.#shown.get(member);
     if (known !== undefined) return known;
-    const chance = this.#random.fork(member);
-    // Never with a zero in front, which etcd would leave out.
-    const digits = Array.from({ length: 16 }, (_, at) => chance.whole(at === 0 ? 1 : 0, 15).toString(16)).join('');
+    const digits = this.#format.of(member, this.#random.fork(member));
     this.#shown.set(member, digits);
     this.#members.set(digits, member);
     return digits;
@@ -64,7 +79,7 @@ export class MemberIds {
 
   #translated<Written>(written: Written): Written {
     // `arc-4 (8e9e05c52164694d)`, as messages name a member, is `arc-4`, too.
-    const text = JSON.stringify(written).replaceAll(/(?:[\w.-]+ \()?([0-9a-f]{16})(\)?)/g, (all, digits: string) => {
+    const text = JSON.stringify(written).replaceAll(this.#mention, (all, digits: string) => {
       const member = this.#members.get(digits);
       if (member === undefined) return all;
       return all === `${this.podOf(member)} (${digits})` ? member : all.replace(digits, member);

@@ -7,6 +7,8 @@ export interface StoreKind<Settings extends StoreSettings = StoreSettings> {
   readonly create: (ground: Ground, settings: Partial<Settings> & ClusterHooks) => StoreCluster;
   /** What people write into the Secret `admin`, and of it into `spec.admin`. */
   readonly secret: Readonly<Record<string, string>>;
+  /** Further Secrets that `admin` names. */
+  readonly otherSecrets?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   readonly admin: (secret: string) => object;
 }
 
@@ -24,4 +26,8 @@ export interface FoundedSet {
   readonly start?: number;
   /** Writers by default. What a reader is, is the store's affair: with some it has no vote. */
   readonly role?: 'writer' | 'reader';
+}
+
+export function podsOf({ name, replicas, start = 0 }: FoundedSet): readonly string[] {
+  return Array.from({ length: replicas }, (_, index) => `${name}-${start + index}`);
 }

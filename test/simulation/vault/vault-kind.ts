@@ -1,14 +1,10 @@
-import type { StoreKind } from '../store/store-kind.ts';
+import { podsOf, type StoreKind } from '../store/store-kind.ts';
 import { token, VaultCluster, type VaultSettings } from './vault-cluster.ts';
 
 /** Vault as its chart sets it up, with `retry_join` and auto-unseal. A user has initialized the first pod. */
 export const vault: StoreKind<VaultSettings> = {
-  create({ network, random, sets }, settings) {
-    const founders = sets.flatMap(({ name, replicas, start = 0 }) =>
-      Array.from({ length: replicas }, (_, index) => `${name}-${start + index}`),
-    );
-    return new VaultCluster(network, random, { founders, ...settings });
-  },
+  create: ({ network, random, sets }, settings) =>
+    new VaultCluster(network, random, { founders: sets.flatMap(podsOf), ...settings }),
   secret: { token },
   admin: (name) => ({ tokenSecretRef: { name, key: 'token' } }),
 };

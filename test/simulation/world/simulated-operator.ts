@@ -10,6 +10,7 @@ import type { Network } from '../engine/network.ts';
 import { SimulatedProcess } from '../engine/process.ts';
 import type { ClockTrouble } from '../engine/process.ts';
 import type { Seeded } from '../engine/seeded.ts';
+import { messagingOver } from '../engine/simulated-messaging.ts';
 import type { Trace } from '../engine/trace.ts';
 
 /** One run of the operator's program: the whole of `src/operator.ts` with the real driver, over simulated ports. */
@@ -29,6 +30,7 @@ export class SimulatedOperator {
     const operator = new Operator({
       client: new KubeClient(connection, createHttpClient, clock),
       createHttpClient,
+      connectMessaging: messagingOver(createHttpClient),
       drivers: perStore((type) => through(drivers[type])),
       clock,
       random,

@@ -13,6 +13,8 @@ import type { ClusterObject } from '../kubernetes/storage/objects-of.ts';
 import type { WantedSet } from '../kubernetes/users.ts';
 import { EtcdCluster, type EtcdSettings } from '../etcd/etcd-cluster.ts';
 import { etcd } from '../etcd/etcd-kind.ts';
+import { NatsCluster, type NatsSettings } from '../nats/nats-cluster.ts';
+import { nats } from '../nats/nats-kind.ts';
 import { VaultCluster, type VaultSettings } from '../vault/vault-cluster.ts';
 import { vault } from '../vault/vault-kind.ts';
 import { votersOf } from '../store/raft/configuration.ts';
@@ -37,7 +39,7 @@ const operatorToken = 'operator-0123456789-0123456789';
 export type SetOptions = Omit<WantedSet, 'namespace'> & FoundedSet;
 
 /** Every store that is played, by `spec.store.type`. */
-const kinds = { Arc: arc, Etcd: etcd, Vault: vault } as const satisfies Readonly<Record<string, StoreKind>>;
+const kinds = { Arc: arc, Etcd: etcd, Vault: vault, Nats: nats } as const satisfies Readonly<Record<string, StoreKind>>;
 export type StoreType = keyof typeof kinds;
 
 export interface WorldOptions {
@@ -52,6 +54,7 @@ export interface WorldOptions {
   readonly arc?: Partial<ArcSettings>;
   readonly etcd?: Partial<EtcdSettings>;
   readonly vault?: Partial<VaultSettings>;
+  readonly nats?: Partial<NatsSettings>;
   /** Milliseconds by which watches, API server caches and the StatefulSet controller's caches are behind; drawn for each change. */
   readonly lag?: { readonly watch?: () => number; readonly cache?: () => number; readonly controller?: () => number };
   readonly through?: Through;
@@ -78,7 +81,7 @@ export class World {
 
   constructor(options: WorldOptions) {
     const { seed, lag = {} } = options;
-    const settings = { ...options.settings, ...options.arc, ...options.etcd, ...options.vault };
+    const settings = { ...options.settings, ...options.arc, ...options.etcd, ...options.vault, ...options.nats };
     this.options = options;
     this.seed = seed;
     this.random = new Seeded(seed);
@@ -106,6 +109,8 @@ export class World {
     tellWrites(this.trace, this.kubernetes.objects);
     const { users } = this.kubernetes;
     users.setSecret(adminSecret, this.secret);
+    for (const [name, values] of Object.entries(this.#kind.otherSecrets ?? {}))
+      users.setSecret({ namespace, name }, values);
     for (const { role: _, ...set } of options.sets) users.createSet({ namespace, ...set });
   }
 
@@ -132,6 +137,11 @@ export class World {
   get vault(): VaultCluster {
     if (this.store instanceof VaultCluster) return this.store;
     throw new Error('this is Vault’s own, and another store is played');
+  }
+
+  get nats(): NatsCluster {
+    if (this.store instanceof NatsCluster) return this.store;
+    throw new Error('the simulated store is not NATS');
   }
 
   get raftCluster(): ClusterObject | undefined {
