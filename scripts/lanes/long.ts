@@ -84,6 +84,8 @@ export const parts: readonly Part[] = [
       suite('random seeds', RANDOM, '--from=501', '--seeds=4500'),
       suite('random seeds of the day', RANDOM, '--from=today', '--seeds=300'),
       suite('disruption guard: random seeds', RANDOM, '--guard', '--from=31', '--seeds=200'),
+      suite('NATS: random seeds', RANDOM, '--nats', '--from=21', '--seeds=300'),
+      suite('NATS with the disruption guard: random seeds', RANDOM, '--nats', '--guard', '--seeds=100'),
       suite('scale-down guard: 10,000 random seeds', `${SIMULATION}/guarded/main.ts`, '--seeds=10000'),
       withSmokeTest('stale caches', [`${SIMULATION}/stale/main.ts`], '--only=3'),
       withSmokeTest('lost watch events', [`${SIMULATION}/unobserved/main.ts`], '--only=8a'),

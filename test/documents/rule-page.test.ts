@@ -7,6 +7,7 @@ import { refusals } from '../membership/checks/rows.ts';
 import { removalChecks as dropped } from '../simulation/planted/defects/removal-checks.ts';
 import { scenarios } from '../simulation/scenarios/all.ts';
 import { disruptionScenarios } from '../simulation/scenarios/disruptions/all.ts';
+import { natsScenarios } from '../simulation/scenarios/nats/all.ts';
 import { clausesOfPage, disruptionScenariosOfPage, situationsOfPage, storiesOfPage } from './rule-page.ts';
 
 const told = new Set(scenarios.map(({ number }) => number));
@@ -34,7 +35,7 @@ test('every scenario that safety-rules.md names exists', () => {
 
 test('safety-rules.md lists the simulated scenarios in order', () => {
   const situations = new Set(
-    [...scenarios, ...disruptionScenarios].map(({ number }) => String(Number.parseInt(number, 10))),
+    [...scenarios, ...disruptionScenarios, ...natsScenarios].map(({ number }) => String(Number.parseInt(number, 10))),
   );
   expect(situationsOfPage()).toEqual([...situations]);
 });

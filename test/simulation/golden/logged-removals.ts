@@ -30,7 +30,8 @@ export function loggedRemovals({ stage, log }: Recording): readonly LoggedRemova
       const response = related
         .find(({ message }) => message.startsWith('Removal response: '))
         ?.message.replace('Removal response: ', '');
-      const end = related.find((line) => line.fields['result'] !== undefined)?.fields as LoggedRemoval['end'];
+      // A late request corrects the result.
+      const end = related.findLast((line) => line.fields['result'] !== undefined)?.fields as LoggedRemoval['end'];
       return { member, startedAt, pass, attempt, phase, grounds, asked, response, end };
     });
   return stage.world.store.readable(removals);

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 
 import { buildKstatus } from '../../testbed/build/kstatus.ts';
 import { scenarios } from '../scenarios/all.ts';
+import { natsScenarios } from '../scenarios/nats/all.ts';
 import { isAsked } from '../scenarios/scenario.ts';
 import { argoCdFaults, kstatusOf } from './kstatus.ts';
 import { logFaults } from './log-checks.ts';
@@ -15,10 +16,11 @@ import type { Recording } from './recording.ts';
 import { renderMessages, renderReasons, renderWhole } from './render.ts';
 
 /** Scenarios whose messages are kept in order, with their member names. */
-const keptWhole = new Set(['1', '6', '8a', '21a', '23a', '26', '37', '47f', '48', '49']);
+const keptWhole = new Set(['1', '6', '8a', '21a', '23a', '26', '37', '47f', '48', '49', '60a', '61a']);
 
-const selected = scenarios.filter(isAsked);
-const isComplete = selected.length === scenarios.length;
+const all = [...scenarios, ...natsScenarios];
+const selected = all.filter(isAsked);
+const isComplete = selected.length === all.length;
 const isUpdate = process.env['UPDATE_GOLDEN'] === '1';
 if (isUpdate && !isComplete) throw new Error('UPDATE_GOLDEN=1 rewrites whole files, so it cannot be used with ONLY');
 

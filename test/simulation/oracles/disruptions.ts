@@ -8,6 +8,7 @@ import { availableVoters, canElect, isDesired, isScaledAway, processIn } from '.
 import { BudgetHistory, podsOf } from './budget-history.ts';
 import { Deadlines } from './deadlines.ts';
 import { evidenceAge, reaction, type Window, windows } from './limits.ts';
+import { StreamEvictions } from './streams/evictions.ts';
 import { type IsRecent, VoterHistory } from './voter-history.ts';
 
 /** The store is sampled this often, and at every change in Kubernetes. Milliseconds. */
@@ -35,6 +36,7 @@ export class Disruptions {
   readonly #world: World;
   readonly #deadlines: Deadlines;
   readonly #history: VoterHistory;
+  readonly #streams: StreamEvictions | undefined;
   readonly #tell: (message: string) => void;
   /** UIDs of pods whose eviction was granted. */
   readonly #evicted = new Set<string>();
@@ -54,6 +56,7 @@ export class Disruptions {
     this.#deadlines = new Deadlines(world);
     this.#history = new VoterHistory(world);
     this.budgets = new BudgetHistory(world, this.#deadlines, this.#history, tell);
+    this.#streams = world.options.store === 'Nats' ? new StreamEvictions(world, tell) : undefined;
     this.#tell = (message) => tell('D1', message);
     world.kubernetes.objects.watch('raftclusters', ({ after }) => {
       if (this.#isWatching) this.#update();
@@ -86,6 +89,7 @@ export class Disruptions {
     }
     this.#deadlines.update();
     this.#history.update();
+    this.#streams?.update(this.#available());
     this.budgets.update();
   }
 
@@ -101,7 +105,10 @@ export class Disruptions {
       const isBack = !isSelected && this.#history.hasBecome('live', victim, isRecent);
       const isReleased = !isSelected && actor.startsWith('operator-') && this.#isQuorumNew();
       const window = this.budgets.evictionWindow ?? (isBack ? 'comeback' : isReleased ? 'restored' : undefined);
-      this.#check({ what: `${actor} evicts ${name}`, window, isRecent, victim });
+      const eviction = { what: `${actor} evicts ${name}`, window, isRecent, victim };
+      this.#check(eviction);
+      const others = { available: this.#available(), evicted: [...this.#replacing.keys()], raced: this.#raced() };
+      this.#streams?.check({ ...eviction, ...others });
     }
     this.#evicted.add(uid);
     if (victim !== undefined) this.#replacing.set(name, { uid, freeAt: isSelected ? -Infinity : this.#world.now });
@@ -190,7 +197,7 @@ export class Disruptions {
 
   /** The kind of recent change without which quorum would have held. */
   #overlooked({ isRecent, victim, growth = 0 }: Disruption, others: number): Window | undefined {
-    const { store, now } = this.#world;
+    const { store } = this.#world;
     const [voters, available] = [this.#voters(), this.#available()];
     const failed = this.#history
       .availableRecently(isRecent)
@@ -205,9 +212,16 @@ export class Disruptions {
     );
     const size = Math.max(known.length, this.#history.fewestVoters(isRecent));
     if (holds(assumed, size)) return 'growth';
+    return holds(assumed + this.#raced().length, size) ? 'race' : undefined;
+  }
+
+  /** The pods that were evicted just before the budget selected them. */
+  #raced(): readonly string[] {
     const selected = podsOf(this.budgets.budget);
-    const raced = [...this.#replacing].filter(([pod, { freeAt }]) => now - freeAt < reaction && selected.includes(pod));
-    return holds(assumed + raced.length, size) ? 'race' : undefined;
+    const isJustFree = (freeAt: number): boolean => this.#world.now - freeAt < reaction;
+    return [...this.#replacing].flatMap(([pod, { freeAt }]) =>
+      isJustFree(freeAt) && selected.includes(pod) ? pod : [],
+    );
   }
 
   /** The voter of a pod that was available until the write that is being checked. */

@@ -7,6 +7,9 @@ import { Looks } from './looks.ts';
 import { Requests } from './requests.ts';
 import { Sends } from './sends.ts';
 import { Steps } from './steps.ts';
+import { Departures } from './streams/departures.ts';
+import { Evacuations } from './streams/evacuations.ts';
+import { Losses } from './streams/losses.ts';
 import { TakenBack } from './taken-back.ts';
 import type { Violation } from './violation.ts';
 import { Writes } from './writes.ts';
@@ -16,6 +19,8 @@ export class Oracles {
   readonly history: KubeHistory;
   readonly sends: Sends;
   readonly budgets: BudgetHistory;
+  /** Only with NATS. */
+  readonly evacuations: Evacuations | undefined;
   readonly #world: World;
   readonly #violations: Violation[] = [];
 
@@ -31,6 +36,9 @@ export class Oracles {
     this.budgets = new Disruptions(world, tell).budgets;
     void new Writes(world, tell);
     void new Requests(world, this.history, tell);
+    if (world.options.store !== 'Nats') return;
+    void new Departures(world, new Losses(world, tell), tell);
+    this.evacuations = new Evacuations(world, looks, tell);
   }
 
   get isBroken(): boolean {

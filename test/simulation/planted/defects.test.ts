@@ -6,6 +6,7 @@ import { describe, expect, test } from '@jest/globals';
 import { scenarios } from '../scenarios/all.ts';
 import { disruptionScenarios } from '../scenarios/disruptions/all.ts';
 import { etcdsOwn } from '../scenarios/etcd/all.ts';
+import { natsScenarios } from '../scenarios/nats/all.ts';
 import { vaultsOwn } from '../scenarios/vault/all.ts';
 import { root } from './damaged-copy.ts';
 import { damage } from './defect.ts';
@@ -24,7 +25,7 @@ describe('a planted defect', () => {
   });
 
   test('names a scenario that exists', () => {
-    const all = [...scenarios, ...etcdsOwn, ...vaultsOwn, ...disruptionScenarios];
+    const all = [...scenarios, ...etcdsOwn, ...vaultsOwn, ...disruptionScenarios, ...natsScenarios];
     const numbers = new Set(all.map(({ number }) => number));
     expect(defects.flatMap(({ likely }) => likely ?? []).filter((likely) => !numbers.has(likely))).toEqual([]);
   });

@@ -8,17 +8,18 @@ import type { StoreType } from '../world/world.ts';
 import { scenarios } from './all.ts';
 import { disruptionScenarios } from './disruptions/all.ts';
 import { etcdsOwn } from './etcd/all.ts';
+import { natsScenarios } from './nats/all.ts';
 import { vaultsOwn } from './vault/all.ts';
 import { play, type Outcome } from './play.ts';
 import { isAsked, isPlayedBy, type Scenario } from './scenario.ts';
 
 const seeds = (process.env['SEED'] ?? '1,2,3').split(',').map(Number);
 const onlyStore = process.env['STORE'];
-const stores = (['Arc', 'Etcd', 'Vault'] as const).filter((store) => (onlyStore ?? store) === store);
+const stores = (['Arc', 'Etcd', 'Vault', 'Nats'] as const).filter((store) => (onlyStore ?? store) === store);
 /** Lines of the trace before the failure. */
 const lead = Number(process.env['LINES'] ?? 60);
 
-const chosen = [...scenarios, ...etcdsOwn, ...vaultsOwn, ...disruptionScenarios].filter(isAsked);
+const chosen = [...scenarios, ...etcdsOwn, ...vaultsOwn, ...disruptionScenarios, ...natsScenarios].filter(isAsked);
 let passed = 0;
 let failed = 0;
 for (const [index, scenario] of chosen.entries()) {

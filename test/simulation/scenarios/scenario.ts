@@ -15,13 +15,13 @@ export interface Scenario {
 }
 
 export function isPlayedBy({ options }: Scenario, store: StoreType): boolean {
-  return (options.store ?? store) === store && options.except !== store;
+  return options.store === undefined ? store !== 'Nats' && options.except !== store : options.store === store;
 }
 
 export interface ScenarioOptions extends Partial<Omit<WorldOptions, 'seed' | 'lag'>> {
   /** Of the set `arc`, where `sets` does not say otherwise. */
   readonly replicas?: number;
-  /** The only one with which it can happen; without it every store plays it. */
+  /** The only one with which it can happen; without it, every store but NATS runs it. */
   readonly store?: StoreType;
   /** A store with which it cannot happen. */
   readonly except?: StoreType;

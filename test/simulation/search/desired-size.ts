@@ -2,6 +2,7 @@ import type { Oracles } from '../oracles/oracles.ts';
 import { votersOf } from '../store/raft/configuration.ts';
 import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
+import { blamesStreamsWrongly } from './stuck-streams.ts';
 
 /** Covers the hourly removal budget, and then the time after which scaling reports that it is stuck. Milliseconds. */
 const patience = 90 * 60_000;
@@ -26,6 +27,8 @@ function shortfall(world: World): string | undefined {
   if (scaled?.status === 'True' && set.spec.replicas === spec.replicas) return undefined;
   const state = `${name} has ${set.spec.replicas} of ${spec.replicas} replicas`;
   if (stalled?.status !== 'True') return `${state} and is not Stalled: ${scaled?.reason}: ${scaled?.message}`;
+  if (blamesStreamsWrongly(world, stalled.message))
+    return `${state} and is Stalled, although every stream can move: ${stalled.message}`;
   // A deadline turns every deadlock into Stalled. That counts only if a pod really needs a person.
   const isTimedOut = stalled.message.includes('no progress for');
   if (isTimedOut && !needsPerson(world, spec.scaling?.addMembers === true ? name : undefined))

@@ -1,14 +1,16 @@
 /**
- * `node test/simulation/search/random.ts [--seeds=5000] [--from=1] [--first] [--guard]`: plays seeds on all cores, prints how often
+ * `node test/simulation/search/random.ts [--seeds=5000] [--from=1] [--first] [--guard] [--nats]`: plays seeds on all cores, prints how often
  * each trouble really happened, and for every violation the command that replays it. `--first` ends at the first one,
  * `--from=today` takes the seeds of the day, up to 1,000 that nobody chose. `--guard` plays their negatives, which
- * enable the disruption guard. The last line is `N passed, N failed`.
+ * enable the disruption guard. `--nats` takes them from the range that uses NATS. The last line is `N passed, N failed`.
  */
 import { parseArgs } from 'node:util';
 
 import { Counts } from '../world/counts.ts';
 import { disruptions } from './classes/disruptions.ts';
+import { streamTroubles } from './classes/streams.ts';
 import { playSeeds, type Report } from './pool.ts';
+import { firstNatsSeed } from './shape.ts';
 import { troubles } from './troubles.ts';
 
 const { values } = parseArgs({
@@ -17,11 +19,13 @@ const { values } = parseArgs({
     from: { type: 'string', default: '1' },
     first: { type: 'boolean', default: false },
     guard: { type: 'boolean', default: false },
+    nats: { type: 'boolean', default: false },
   },
 });
 const day = 86_400_000;
 const today = Math.floor(Date.now() / day) * 1_000;
-const [count, from] = [Number(values.seeds), values.from === 'today' ? today : Number(values.from)];
+const count = Number(values.seeds);
+const from = (values.from === 'today' ? today : Number(values.from)) + (values.nats ? firstNatsSeed : 0);
 if (!Number.isInteger(count) || count < 1 || !Number.isInteger(from))
   throw new RangeError('--seeds and --from are whole numbers');
 
@@ -53,7 +57,7 @@ console.log('\nwhat happened:');
 for (const [what, times] of counts.all) console.log(`  ${String(times).padStart(8)}  ${what}`);
 console.log('how the seeds ended:');
 for (const [end, times] of ends.all) console.log(`  ${String(times).padStart(8)}  ${end}`);
-const never = (values.guard ? disruptions : troubles)
+const never = (values.nats ? streamTroubles : values.guard ? disruptions : troubles)
   .filter(({ name }) => counts.of(name) === 0)
   .map(({ name }) => name);
 if (never.length > 0) console.log(`never happened: ${never.join(', ')}`);

@@ -4,6 +4,7 @@ import type { Oracles } from '../oracles/oracles.ts';
 import { votersOf } from '../store/raft/configuration.ts';
 import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
+import { blamesStreamsWrongly, isHeldByStreams } from './stuck-streams.ts';
 import type { Stage } from './trouble.ts';
 
 /** Until everything that can be mended is: backoff runs to 5 minutes, a Lease expires, a poll comes. Milliseconds. */
@@ -87,6 +88,7 @@ function unrest(world: World): string | undefined {
   if (object.spec.replicas !== undefined && scaled?.observedGeneration !== object.metadata.generation)
     return `nobody has seen that ${object.spec.replicas} pods are wanted`;
   if (scaled && scaled.status !== 'True' && !staysSo.has(scaled.reason)) return `${scaled.reason}: ${scaled.message}`;
+  if (scaled && blamesStreamsWrongly(world, scaled.message)) return `every stream can move: ${scaled.message}`;
   if (scaled && !isSizeSeen(world)) return 'nobody has seen the newest size';
   if (scaled?.reason === 'ScalingBlocked' && mayStillVote(world, object))
     return 'the number of voters may still change';
@@ -135,7 +137,7 @@ function unwantedPods(world: World): readonly string[] {
 function removable(world: World, { spec }: ClusterObject): readonly string[] {
   return world.store.committed.flatMap(({ id }) => {
     const place = placeOf(world, world.store.podOf(id));
-    if (place === undefined || isWanted(world, place)) return [];
+    if (place === undefined || isWanted(world, place) || isHeldByStreams(world, id)) return [];
     const index = spec.members.findIndex(({ statefulSet }) => statefulSet === place.set);
     return index < 0 || protectedOrdinals(spec, index).includes(place.ordinal) ? [] : [id];
   });
@@ -151,7 +153,10 @@ function staysUnready(world: World): boolean {
     'IdentityMismatch',
     'DecommissionSpent',
   ]);
-  return (world.status.members ?? []).some(({ reason }) => blocked.has(reason));
+  return (world.status.members ?? []).some(
+    ({ id, verdict, reason }) =>
+      blocked.has(reason) || (verdict === 'Blocked' && reason === 'DataAtRisk' && isHeldByStreams(world, id)),
+  );
 }
 
 /** Why nothing can be expected of this end. */

@@ -7,13 +7,14 @@ import { weatherOf } from './classes/network.ts';
 import { fixTemplates } from './classes/rollouts.ts';
 import { scalingTrouble } from './classes/scaling.ts';
 import { heal } from './classes/store.ts';
+import { createStreams } from './classes/streams.ts';
 import { wantedSize } from './classes/users.ts';
 import { expectDesiredSize } from './desired-size.ts';
 import { calm, expectRest } from './rest.ts';
 import { shapeOf } from './shape.ts';
 import type { Shape } from './shape.ts';
 import type { Stage, Trouble } from './trouble.ts';
-import { drawDeed, drawDisruption, drawTrouble } from './troubles.ts';
+import { drawDeed, drawDisruption, drawStreamTrouble, drawTrouble } from './troubles.ts';
 import { expectUnblocked } from './unblocked.ts';
 
 /** What became of one seed. */
@@ -59,12 +60,13 @@ export async function runSeed(seed: number, { only }: SeedOptions = {}): Promise
   const stage = stageOf(world, shape.elects);
   const isBroken = (): boolean => oracles.isBroken;
   await world.formed();
+  if (shape.streams > 0) createStreams(world, random.fork('streams'));
   world.apply();
   for (let started = 0; started < shape.operators; started++) stage.start();
   await world.pass(world.random.fork('begin').between(1_000, 20_000));
   const begin = world.now;
   const happened = new Set<number>();
-  const count = shape.events + shape.sizes + shape.disks + shape.scalings + shape.disruptions;
+  const count = shape.events + shape.sizes + shape.disks + shape.scalings + shape.disruptions + shape.streams;
   for (let number = 0; number < count; number++) {
     // Drawn before it is known whether it happens: leaving one out must not change the others.
     const chance = random.fork(`trouble ${number}`);
@@ -110,7 +112,8 @@ export async function runSeed(seed: number, { only }: SeedOptions = {}): Promise
   };
 }
 
-function troubleOf(number: number, { events, sizes, disks, scalings }: Shape, chance: Seeded): Trouble {
+function troubleOf(number: number, { events, sizes, disks, scalings, disruptions }: Shape, chance: Seeded): Trouble {
+  if (number >= events + sizes + disks + scalings + disruptions) return drawStreamTrouble(chance);
   if (number >= events + sizes + disks + scalings) return drawDisruption(chance);
   if (number >= events + sizes + disks) return scalingTrouble;
   if (number >= events + sizes) return diskTrouble;

@@ -19,11 +19,17 @@ export interface Shape {
   readonly scalings: number;
   /** And how many drains, rollouts and faults of the disruption guard there are. */
   readonly disruptions: number;
+  /** And how many things happen to streams. */
+  readonly streams: number;
 }
+
+/** Seeds from this one on use NATS, so that the others keep their history. */
+export const firstNatsSeed = 1_000_000_000;
 
 /** Negative seeds enable the disruption guard, so that the others keep their history. */
 export function shapeOf(seed: number, random: Seeded): Shape {
-  const shape = unguardedShapeOf(seed, random);
+  const usual = unguardedShapeOf(seed, random);
+  const shape = Math.abs(seed) < firstNatsSeed ? usual : withNats(usual, random.fork('nats'));
   if (seed >= 0) return shape;
   const chance = random.fork('guard');
   const { world } = shape;
@@ -36,6 +42,32 @@ export function shapeOf(seed: number, random: Seeded): Shape {
     events: chance.whole(0, 5),
     sizes: Math.max(shape.sizes, chance.whole(0, 1)),
     disruptions: chance.whole(4, 8),
+  };
+}
+
+/** One StatefulSet that keeps its data, and time enough for an evacuation. */
+function withNats(shape: Shape, random: Seeded): Shape {
+  const { seed, spec: { admin = {} } = {}, lag = {}, release = '1.37' } = shape.world;
+  return {
+    ...shape,
+    world: {
+      seed,
+      lag,
+      release,
+      store: 'Nats',
+      sets: [{ name: 'arc', replicas: random.pick([3, 4, 5, 5, 5, 6]), parallel: random.chance(0.8) }],
+      spec: { admin, removal: { delay: random.pick(['10s', '20s']), maxPerHour: 16 } },
+      settings: { leaves: random.chance(0.7) },
+      nats: {
+        version: random.chance(0.1) ? '2.14.10' : '2.15.3',
+        copyTime: random.pick([1_000, 8_000, 30_000]),
+        listTime: random.pick([20, 20, 500, 1_500]),
+      },
+    },
+    troubled: random.between(30_000, 120_000),
+    sizes: random.pick([0, 1, 1, 2]),
+    disks: 0,
+    streams: random.whole(1, 4),
   };
 }
 
@@ -98,6 +130,7 @@ function unguardedShapeOf(seed: number, random: Seeded): Shape {
     disks,
     scalings: random.fork('scalings').chance(isAnnounced ? 0.5 : 0.15) ? 1 : 0,
     disruptions: 0,
+    streams: 0,
   };
 }
 

@@ -6,6 +6,7 @@ import { network } from './classes/network.ts';
 import { nodes } from './classes/nodes.ts';
 import { operators } from './classes/operators.ts';
 import { store } from './classes/store.ts';
+import { streamTroubles } from './classes/streams.ts';
 import { scaleDown, users } from './classes/users.ts';
 import type { Trouble } from './trouble.ts';
 
@@ -31,6 +32,10 @@ export function drawTrouble(random: Seeded): Trouble {
 
 export function drawDisruption(random: Seeded): Trouble {
   return draw(disruptions, random);
+}
+
+export function drawStreamTrouble(random: Seeded): Trouble {
+  return draw(streamTroubles, random);
 }
 
 /** The heavier the likelier. */

@@ -51,7 +51,9 @@ function blockage(world: World, { budgets: { budget } }: Oracles): string | unde
   // An etcd learner may be promoted at any time.
   const joining = world.options.store === 'Etcd' ? store.committed : votersOf(store.committed);
   const quorum = quorumOf(joining.map((member) => ({ ...member, suffrage: 'Voter' })));
-  const spare = Math.max(voters.length - quorum - (object.spec.disruptionGuard?.spareVoters ?? 0), 0);
+  const forQuorum = Math.max(voters.length - quorum - (object.spec.disruptionGuard?.spareVoters ?? 0), 0);
+  // Any two servers may share a stream.
+  const spare = world.options.store === 'Nats' ? Math.min(forQuorum, 1) : forQuorum;
   if ((budget?.status.disruptionsAllowed ?? 0) < spare) return `fewer than ${spare} evictions are allowed`;
   const outdated = outdatedPods(kubernetes.objects);
   if (spare > 0 && outdated.length > 0) return `${outdated.join(', ')} is not updated`;

@@ -11,6 +11,7 @@ import { recordDefects } from './records.ts';
 import { sendDefects } from './sends.ts';
 import { absenceTimerDefects } from './absence-timers.ts';
 import { scalingDefects } from './scaling.ts';
+import { streamDefects } from './streams.ts';
 import { vaultDefects } from './vault.ts';
 import { viewDefects } from './views.ts';
 import { memberFirstDefects } from './member-first.ts';
@@ -21,6 +22,7 @@ export const defects: readonly Defect[] = [
   ...absenceTimerDefects,
   ...etcdDefects,
   ...vaultDefects,
+  ...streamDefects,
   ...factDefects,
   ...minSafeReplicasDefects,
   ...viewDefects,

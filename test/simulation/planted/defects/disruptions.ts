@@ -21,8 +21,8 @@ function withoutRelease(name: string): Edit {
 const budgetDefects = [
   defect('quorum of live voters only', 'dead voters count toward quorum', '50a', {
     file: 'src/membership/plan/disruption/desired-budget.ts',
-    find: 'minAvailable: futureQuorum(guarded) + guard.spareVoters',
-    replace: 'minAvailable: quorumOf(pods.size) + guard.spareVoters',
+    find: 'Math.max(futureQuorum(guarded) + guard.spareVoters',
+    replace: 'Math.max(quorumOf(pods.size) + guard.spareVoters',
   }),
   defect('selects voters that are not live', 'a Ready pod may be cut off', '50b', {
     file: 'src/membership/plan/disruption/desired-budget.ts',

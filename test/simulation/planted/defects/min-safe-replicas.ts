@@ -20,8 +20,8 @@ export const minSafeReplicasDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/assess/min-safe-replicas.ts',
-        find: 'minSafeReplicas(set, memberSet, margin, settings.namespace) : replicas,',
-        replace: 'minSafeReplicas(set, memberSet, margin, settings.namespace) : 0,',
+        find: 'minSafeReplicas(set, memberSet, margin, settings.namespace) : replicas;',
+        replace: 'minSafeReplicas(set, memberSet, margin, settings.namespace) : 0;',
       },
     ],
     guards: true,

@@ -1,0 +1,37 @@
+import type { Stream } from '../nats/stream.ts';
+import { isScaledAway } from '../oracles/available-voters.ts';
+import type { World } from '../world/world.ts';
+
+/** Whether, in truth, a server cannot be verified to be empty until a user steps in. Always false for other stores. */
+export function isHeldByStreams(world: World, server: string): boolean {
+  if (world.options.store !== 'Nats') return false;
+  const { nats } = world;
+  const isUnseen = ({ config, peers }: Stream): boolean =>
+    config.account === 'PRIVATE' || !peers.some((peer) => nats.isUp(peer));
+  return nats.streams.all.some(isUnseen) || nats.streams.of(server).some((stream) => !canLeave(world, stream, server));
+}
+
+/** Whether a message blames streams, although every server that is to leave can be evacuated. */
+export function blamesStreamsWrongly(world: World, message: string): boolean {
+  if (world.options.store !== 'Nats' || !/\bstreams?\b/.test(message)) return false;
+  const [set] = world.kubernetes.objects.list('statefulsets');
+  const lastPod = `${set?.metadata.name}-${(set?.spec.replicas ?? 0) - 1}`;
+  const leaving = world.store.committed.filter(({ id }) => id === lastPod || isScaledAway(world, id));
+  return !leaving.some(({ id }) => isHeldByStreams(world, id));
+}
+
+/** One stream that cannot leave keeps the others on the server too, because a request moves them all. */
+function canLeave(world: World, stream: Stream, server: string): boolean {
+  const { nats } = world;
+  const { config, target, consumers } = stream;
+  const isUp = (id: string): boolean => nats.isUp(id);
+  const staying = nats.committed.map(({ id }) => id).filter((id) => id !== server && !isScaledAway(world, id));
+  const hasReceiver = staying.some((id) => isUp(id) && !target.includes(id) && !nats.streams.full.has(id));
+  const isPlaceable = nats.canEvacuate && !config.pinnedTo && config.replicas <= staying.length && hasReceiver;
+  return (
+    (isPlaceable || !target.includes(server)) &&
+    stream.leader(isUp) !== undefined &&
+    target.every((id) => id === server || isUp(id)) &&
+    [...consumers.values()].every(isUp)
+  );
+}
