@@ -125,6 +125,11 @@ describe('nothing is evicted', () => {
       'no PVC',
     ],
     [
+      'if the pod does not list its streams',
+      async (bench) => bench.run({ placement: async () => ({ kind: 'unknown', cause: 'no leader' }) }),
+      'Timed out. Pod arc-2 has not listed',
+    ],
+    [
       'after an interruption during the poll',
       async (bench) => bench.run({}, { checkStorage: async () => bench.interruption.abort() }),
       'Interrupted.',

@@ -18,6 +18,7 @@ import { readRaftCluster } from '../report/from-raft-cluster.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { needsAttention, remedyFor } from '../report/operation.ts';
 import { conditionOf } from '../report/report.ts';
+import { checkClientPort } from './client-port.ts';
 import type { Operator } from './installation.ts';
 import { checkPermissions, failed, passed, unlessForbidden, withVerbs } from './result.ts';
 import type { CheckResult, PermissionCheck } from './result.ts';
@@ -47,6 +48,7 @@ export async function checkRaftCluster(
           )
         : [],
     )),
+    await checkClientPort(api, namespace, cluster),
     isEnforced ? await unlessForbidden('scale-down guard', async () => checkScaleDownGuard(api, namespace)) : [],
     spec.disruptionGuard?.rollouts === true
       ? await unlessForbidden('rollout policy', async () => checkRolloutPolicy(api))

@@ -29,7 +29,7 @@ interface Query {
 export async function findAccountUsers(api: Api, query: Query): Promise<AccountUsers | undefined> {
   const { group, flags, values } = query;
   const [{ set, hints }] = group;
-  if (flags.accountUsersSecret) return usersIn(flags.accountUsersSecret, values);
+  if (flags.accountUsersSecret) return readAccountUsers(flags.accountUsersSecret, values);
   if (!hints.clientPort) return undefined;
   try {
     const sets = group.map((each) => each.set.name);
@@ -37,7 +37,8 @@ export async function findAccountUsers(api: Api, query: Query): Promise<AccountU
     const object = objects.find((each) => sets.every((name) => managesAny(each, [name])));
     const name = textAt(object, 'spec', 'admin', 'nats', 'accountUsersSecretRef', 'name');
     if (name === undefined) return undefined;
-    if (query.mayUseSecrets) return await usersIn({ flag: `RaftCluster ${object?.metadata.name}`, name }, values);
+    if (query.mayUseSecrets)
+      return await readAccountUsers({ flag: `RaftCluster ${object?.metadata.name}`, name }, values);
     values.readErrors.add('Its RaftCluster references account users. Pass --use-secrets to use them.');
   } catch (error) {
     if (!(error instanceof CommandError || error instanceof KubeError)) throw error;
@@ -46,7 +47,8 @@ export async function findAccountUsers(api: Api, query: Query): Promise<AccountU
   return undefined;
 }
 
-async function usersIn(secret: SecretFlag, values: ValueReader): Promise<AccountUsers> {
+/** Throws `CommandError` unless the operator could use the Secret. */
+export async function readAccountUsers(secret: SecretFlag, values: ValueReader): Promise<AccountUsers> {
   const { flag, name, key } = secret;
   if (key !== undefined) throw new CommandError(`${flag} takes no key: every key of the Secret is a username.`);
   const usernames = await values.keysOf(secret);

@@ -68,10 +68,13 @@ export function scaleDownAdvice(step: Step, report: Report, context: Context): r
 
 function safeWay({ replicas }: Step, { operation, namespace, name }: Report): string {
   const how =
-    'To scale down safely, set spec.replicas of a RaftCluster in Automatic mode, which evacuates each member before its pod stops';
-  if (!operation) return `${how}. Create one with: kubectl raft init sts/${name} -n ${namespace}`;
+    'To scale down safely, set spec.replicas of a RaftCluster in Automatic mode (docs/guides/scaling.md). ' +
+    'The operator then evacuates each member before its pod stops.';
+  const init = `\`kubectl raft init sts/${name} -n ${namespace}\``;
+  if (!operation) return `${how} Start with ${init}.`;
   const patch = shellWord(JSON.stringify({ spec: { replicas } }));
-  return `${how}: kubectl patch raft ${operation.raftCluster} -n ${namespace} --type merge -p ${patch}`;
+  const run = operation.mode === 'Automatic' ? 'Run' : `Follow ${init} to that mode, and run`;
+  return `${how} ${run}: kubectl patch raft ${operation.raftCluster} -n ${namespace} --type merge -p ${patch}`;
 }
 
 /** Why the operator could not evacuate one of these members now. */

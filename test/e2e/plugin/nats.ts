@@ -87,18 +87,24 @@ export async function natsWithAccounts(owner: User): Promise<void> {
         nats: { accountUsersSecretRef: { name: accounts.name } },
       },
     });
-    await user.until('kubectl raft check', /arc, access to credentials/, user.asAdmin);
+    await user.until(
+      'kubectl raft check',
+      /access to credentials: Granted.*\n.*account users: .* has 2 users/,
+      user.asAdmin,
+    );
 
     await user.scale('arc', 2);
     expect((await user.until(status, hidden)).stderr).toContain(`using the account users in Secret ${accounts.name}`);
     await user.until('kubectl raft scan -o json', 'Its RaftCluster references account users. Pass --use-secrets');
-    await user.until('kubectl raft status arc', hidden);
     await bringBack(user, store);
 
     const { stderr } = await user.run(`kubectl raft init sts/arc ${flags}`);
     const advised = /kubectl patch raft .*/.exec(stderr)?.[0] ?? 'false';
     expect(await user.run(advised, user.asAdmin)).toMatchObject({ code: 0 });
     await user.until('kubectl raft status arc', /Healthy\.[^]*mode Automatic/);
+    const wrongTls = JSON.stringify({ spec: { admin: { nats: { tls: 'Enabled' } } } });
+    await user.run(`kubectl patch raft arc --type merge -p '${wrongTls}'`, user.asAdmin);
+    await user.until('kubectl raft check', /arc, client port: The operator cannot verify .* not use TLS/, user.asAdmin);
 
     const carriers = user.site.bed.agent.portForward.tunnels.filter(({ sent }) =>
       passwords.some((password) => Buffer.concat(sent).includes(password)),
