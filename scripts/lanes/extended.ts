@@ -45,7 +45,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     { ...script('GitHub workflows', 'scripts/actionlint.ts'), shown: /^(building|downloading) / },
     ...endToEndFiles
       .filter((file) => !admissionFiles.includes(file))
-      .map((file) => endToEnd(`end-to-end tests: ${file}`, file)),
+      .map((file) => endToEnd(`end-to-end tests: ${file}`, file, file === 'plugin' ? { env: { NATS: '2.15' } } : {})),
     endToEnd('end-to-end tests: NATS', 'e2e', {
       env: { NATS: '2.15' },
       select: { titles: ['^nats 2.15, dead servers: 5→3 '] },
