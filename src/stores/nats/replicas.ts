@@ -1,4 +1,4 @@
-import type { ReplicaPlacement } from '../../membership/model/evidence.ts';
+import type { ReplicaGroup, ReplicaPlacement } from '../../membership/model/evidence.ts';
 import type { AdminNode } from '../common/driver.ts';
 import { describeFailure } from './client.ts';
 import { groupsOf } from './groups.ts';
@@ -10,7 +10,7 @@ import type { Report } from './report.ts';
 
 /**
  * Reads what each server holds, and then lists the streams of each account. In that order, a stream that is created in
- * between counts as hidden, and one that is deleted still counts as held. Never throws.
+ * between is not missed, and one that is deleted still counts as held. Never throws.
  */
 export async function readReplicas(nodes: readonly AdminNode[]): Promise<ReplicaPlacement> {
   const reading = nodes.map(readReport);
@@ -21,14 +21,35 @@ export async function readReplicas(nodes: readonly AdminNode[]): Promise<Replica
     () => [],
   );
   const [results, listings] = await Promise.all([settling, listing]);
-  const all = results.filter((result) => result.status === 'fulfilled').map(({ value }) => value);
+  const all = reportsIn(results);
   const leader = leaderAmong(all);
   if (!leader) return { kind: 'unknown', cause: withoutLeader(results) };
   const reports = all.filter((report) => follows(report, leader));
   const groups = groupsOf(reports);
   if ('kind' in groups) return groups;
   const hidden = await findHidden({ leader, reports, groups, listings });
-  return { kind: 'known', reporters: reports.map(({ meta }) => meta.id), groups, hidden };
+  const placement = { kind: 'known', reporters: reports.map(({ meta }) => meta.id), groups, hidden } as const;
+  if (hidden.kind === 'unknown' || hidden.names.length === 0 || reports.length === leader.members.length)
+    return placement;
+  const created = await findCreated(hidden.names, reports, leader);
+  const names = [...new Set(hidden.names).difference(new Set(created.map(({ name }) => name)))];
+  return { ...placement, groups: [...groups, ...created], hidden: { kind: 'known', names } };
+}
+
+/** Reads the reporters again, because a stream that was created after their first report only seems hidden. */
+async function findCreated(
+  names: readonly string[],
+  reports: readonly Report[],
+  leader: Report,
+): Promise<readonly ReplicaGroup[]> {
+  const again = reportsIn(await Promise.allSettled(reports.map(({ node }) => readReport(node))));
+  const groups = groupsOf(again.filter((report) => follows(report, leader)));
+  const hidden = new Set(names);
+  return 'kind' in groups ? [] : groups.filter(({ name }) => hidden.has(name));
+}
+
+function reportsIn(results: readonly PromiseSettledResult<Report>[]): readonly Report[] {
+  return results.filter((result) => result.status === 'fulfilled').map(({ value }) => value);
 }
 
 async function listAccounts(node: AdminNode, ready: Promise<unknown>): Promise<readonly Listing[]> {

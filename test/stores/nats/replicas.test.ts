@@ -203,3 +203,34 @@ describe('a group', () => {
     expect(group?.progress).toMatch(/^a b{95}\.\.\.$/);
   });
 });
+
+describe('a stream that is created between the reports and the listing', () => {
+  /** The servers report R3 under another name at first, and `change` takes effect with the listing. */
+  function created(change: (replay: Replay) => unknown = () => {}): Replay {
+    const replay = new Replay('nats-3 stopped').setStream('name', 'OLD');
+    return replay.onRequest('$JS.API.STREAM.NAMES', () => void change(replay.setStream('name', 'R3')));
+  }
+
+  test('is an ordinary group, next to those of the first reports', async () => {
+    const replay = created();
+    expect(await known(replay)).toMatchObject({
+      groups: [{ ...r3, name: 'APP/OLD' }, r3],
+      hidden: { kind: 'known', names: ['OTHER/R1'] },
+    });
+    expect(replay.events.filter((event) => event.startsWith('nats-3 /healthz'))).toHaveLength(1);
+  });
+
+  test.each<[string, (replay: Replay) => unknown]>([
+    ['its group cannot be read yet', (replay) => replay.setStream('cluster', undefined)],
+    ['the servers are no longer current', (replay) => replay.onGet('/healthz?js-meta-only', answered(503, {}))],
+    ['the term has changed', (replay) => replay.setMeta('term', 99)],
+  ])('stays hidden if %s', async (_, change) =>
+    expect((await known(created(change))).hidden).toEqual({ kind: 'known', names: ['APP/R3', 'OTHER/R1'] }),
+  );
+
+  test('causes no second read if every member has reported', async () => {
+    const replay = new Replay('all running').setStream('name', 'OLD');
+    expect((await known(replay)).hidden).toEqual({ kind: 'known', names: ['APP/R3'] });
+    expect(replay.events.filter((event) => event.includes('/jsz'))).toHaveLength(4);
+  });
+});
