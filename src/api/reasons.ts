@@ -128,7 +128,7 @@ const texts = {
     meaning:
       'Removing the member could destroy data that is stored outside the Raft log. With the verdict Waiting, the operator is moving that data.',
     remedy:
-      'Scale back up with the member’s PVC, move its replicas to other members, then scale down again. To accept the loss instead, add the member’s status.members[].departure to spec.removal.acceptDataLoss.',
+      'Scale back up with the member’s PVC, move its replicas to other members, then scale down again. With NATS, scaling down with spec.replicas moves them for you. To accept the loss instead, add the member’s status.members[].departure to spec.removal.acceptDataLoss.',
   },
   DataMayExpire: {
     meaning:

@@ -26,7 +26,7 @@ export const scaleDownChecks = [
 const afterEvacuation = new Set(['dataKept', 'minSafeReplicas', 'minSafePublished']);
 
 /** Replicas move only for a step that could follow, and only while every pod can take part. */
-export const stepEvacuationChecks: StepChecks<PodStep> = [
+const stepEvacuationChecks: StepChecks<PodStep> = [
   ...scaleDownChecks.filter(([name]) => !afterEvacuation.has(name)),
   ['allLive', allLive],
 ];

@@ -193,7 +193,8 @@ function adviceOn(other: OtherBudget, needed: number, facts: Facts, settings: Se
   if (!isReplaced)
     return 'Keep it: the operator cannot take over until it has verified a leader and its live voters. See the Ready condition.';
   const spare = other.desiredHealthy - needed;
-  const isStricter = needed > 1 && spare > Number(disruptionGuard?.spareVoters);
+  // With replica groups, the guard never allows more than one eviction anyway.
+  const isStricter = store.data !== 'replicas' && needed > 1 && spare > Number(disruptionGuard?.spareVoters);
   const first = isStricter ? `To keep as many pods available, set spec.disruptionGuard.spareVoters to ${spare}. ` : '';
   return `${first}To use the guard, remove that budget. ${store.chartBudget}`;
 }

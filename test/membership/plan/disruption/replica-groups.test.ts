@@ -4,7 +4,7 @@ import { assess } from '../../../../src/membership/assess/assess.ts';
 import { planRestart } from '../../../../src/membership/plan/disruption/restart.ts';
 import type { Cluster } from '../../cluster.ts';
 import { natsCluster, reports } from '../../replicated.ts';
-import { failure, guarded } from './guarded.ts';
+import { failure, Guarded, guarded } from './guarded.ts';
 
 const all = ['arc-0', 'arc-1', 'arc-2', 'arc-3', 'arc-4'];
 const lagging = (world: Cluster, ordinal: number) => reports(world, ordinal, { isCurrent: false });
@@ -37,6 +37,14 @@ describe('the budget of a store with replica groups', () => {
     expect(guard.budget).toBe(budget);
     expect(guard.condition).toMatch(/^True EvictionsBlocked/);
     expect(guard.condition).toMatch(cause);
+  });
+
+  test('is as strict as the chart’s, so no spare voter is advised', () => {
+    const guard = new Guarded(natsCluster(5));
+    guard.budgets = { others: [{ name: 'nats', pods: all, expectedPods: 5, desiredHealthy: 4 }] };
+    guard.settle();
+    expect(guard.condition).toMatch(/^False BudgetConflict: .*podDisruptionBudget\.enabled to false\.$/);
+    expect(guard.condition).not.toContain('spareVoters');
   });
 
   test('is checked again soon while a voter is catching up, and opens when it has', () => {
