@@ -36,9 +36,13 @@ export class NatsNode {
   }
 
   async voters(): Promise<readonly string[]> {
+    return (await this.memberIds()).map((id) => this.#podOf(id));
+  }
+
+  async memberIds(): Promise<readonly string[]> {
     const { id, size, peers = {} } = await this.metaGroup();
     const others = Object.keys(peers);
-    return [...others, ...(size > others.length ? [id] : [])].map((peer) => this.#podOf(peer));
+    return [...others, ...(size > others.length ? [id] : [])];
   }
 
   /** Empty if it knows none. */

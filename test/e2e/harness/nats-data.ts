@@ -14,6 +14,8 @@ interface Servers {
   readonly client: (account: NatsAccount) => NatsClient;
   /** The placement tags that select exactly the pods with these ordinals. */
   readonly tagsFor: (ordinals: readonly number[]) => readonly string[];
+  /** The peer IDs in the meta group. */
+  readonly members: () => Promise<readonly string[]>;
 }
 
 /** The streams of one NATS cluster, and the clients that keep writing to them. */
@@ -93,7 +95,7 @@ export class NatsData {
   /** Stops writing, and reads every stream back. */
   async readBack(): Promise<ReadBack> {
     await this.stopWriting();
-    const all = await Promise.all([...this.#streams.values()].map((stream) => stream.readBack()));
+    const all = await Promise.all([...this.#streams.values()].map((stream) => stream.readBack(this.#servers.members)));
     const sum = (key: Exclude<keyof ReadBack, 'problems'>) => all.reduce((total, each) => total + each[key], 0);
     return {
       messagesWritten: sum('messagesWritten'),

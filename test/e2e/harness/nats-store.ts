@@ -49,7 +49,11 @@ export class NatsStore extends Store {
     super(scene.suite, scene.namespace, options);
     this.#scene = scene;
     this.#set = { ...options.nats, name: this.name };
-    this.data = new NatsData(scene, { client: (account) => this.client(account), tagsFor: (on) => this.#tagsFor(on) });
+    this.data = new NatsData(scene, {
+      client: (account) => this.client(account),
+      tagsFor: (on) => this.#tagsFor(on),
+      members: () => Promise.any(this.running.map(({ address }) => this.nodeAt(address).memberIds())),
+    });
     names.learn(natsPeers(this.#set));
     scene.keepSecret(NATS_SECRETS.system.data.password, ...Object.values(NATS_SECRETS.accounts.data));
     scene.afterwards(() => (this.#isOver = true));

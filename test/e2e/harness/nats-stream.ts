@@ -22,7 +22,7 @@ export interface StreamPlan {
 
 interface Group {
   readonly leader?: string;
-  readonly replicas?: readonly { readonly name: string }[];
+  readonly replicas?: readonly { readonly name: string; readonly peer: string }[];
 }
 
 interface StreamInfo {
@@ -122,8 +122,11 @@ export class NatsStream {
     });
   }
 
-  /** Compares every acknowledged message, every position and the number of replicas with what the servers return. */
-  async readBack(): Promise<ReadBack> {
+  /**
+   * Compares every acknowledged message, every position and the number of replicas with what the servers return. A replica
+   * counts only if its server is among the `members` of the meta group, by ID.
+   */
+  async readBack(members: () => Promise<readonly string[]>): Promise<ReadBack> {
     let messagesRead = 0;
     for (let start = 0; start < this.#written.length; start += batch) {
       const found = await Promise.all(this.#written.slice(start, start + batch).map((each) => this.#isStored(each)));
@@ -136,7 +139,7 @@ export class NatsStream {
       if (found === position) positionsRead++;
       else problems.push(`has consumer ${name} at ${found ?? 'no position'} instead of ${position}`);
     }
-    const replicas = await this.#settledReplicas();
+    const replicas = await this.#settledReplicas(members);
     if (replicas !== this.#replicas) problems.push(`has ${replicas} of ${this.#replicas} replicas`);
     return {
       messagesWritten: this.acknowledged,
@@ -167,13 +170,17 @@ export class NatsStream {
     return stored?.message.subject === subject && Buffer.from(stored.message.data, 'base64').toString() === payload;
   }
 
-  /** A move in progress shows more replicas for a while. */
-  async #settledReplicas(): Promise<number> {
+  /** The leader may not know all its followers just after an election. Extra replicas of a move are not counted. */
+  async #settledReplicas(members: () => Promise<readonly string[]>): Promise<number> {
     let count = 0;
     await waitUntil(`the replicas of ${this.name}`, { ...patience, timeout: 20_000 }, async () => {
       const info = await this.#found(() => this.#info());
-      count = info ? Math.min(info.config.num_replicas, 1 + (info.cluster?.replicas?.length ?? 0)) : 0;
-      return !info || count === this.#replicas;
+      if (!info) return true;
+      const followers = info.cluster?.replicas ?? [];
+      const known = followers.length > 0 ? await members() : [];
+      const held = followers.filter(({ peer }) => known.includes(peer)).length + 1;
+      count = Math.min(info.config.num_replicas, held);
+      return count === this.#replicas;
     }).catch(() => undefined);
     return count;
   }
