@@ -1,10 +1,7 @@
+import * as library from '@nats-io/transport-node';
 import { NATS_PORTS, NATS_TLS, natsCertificate, type NatsSet } from './nats-cluster.ts';
 
-/** The part of the official client that tests use. Its own declarations fail this project's compiler settings. */
-interface Library {
-  connect(options: object): Promise<Connection>;
-}
-
+/** What tests use of the official client, beyond the declarations in `src/messaging/library.d.ts`. */
 interface Connection {
   request(
     subject: string,
@@ -19,8 +16,7 @@ interface Message {
   string(): string;
 }
 
-const LIBRARY: string = '@nats-io/transport-node';
-const library = (await import(LIBRARY)) as Library;
+const { connect } = library as unknown as { connect(options: object): Promise<Connection> };
 
 /** Milliseconds. */
 const TIMEOUT = 3_000;
@@ -84,7 +80,7 @@ export class NatsClient {
     if (address === undefined) throw new Error('no pod runs');
     const { login, tls, handshakeFirst = false } = this.#access;
     const { cert, key } = natsCertificate();
-    return library.connect({
+    return connect({
       servers: `${address}:${NATS_PORTS.nats}`,
       reconnect: false,
       ignoreClusterUpdates: true,

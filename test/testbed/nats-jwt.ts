@@ -1,11 +1,12 @@
+import * as library from '@nats-io/transport-node';
+
 interface KeyPair {
   getPublicKey(): string;
   sign(data: Uint8Array): Uint8Array;
 }
 
 // The library's own declarations fail this project's compiler settings.
-const LIBRARY: string = '@nats-io/transport-node';
-const { nkeys } = (await import(LIBRARY)) as { nkeys: Record<'createOperator' | 'createAccount', () => KeyPair> };
+const { nkeys } = library as unknown as { nkeys: Record<'createOperator' | 'createAccount', () => KeyPair> };
 
 /** Server settings for operator mode, with a new operator and a system account that it has signed. */
 export function jwtSettings(): string {

@@ -51,8 +51,8 @@ func newTracer(nats *server.Server, pod string, log requestLog) *tracer {
 // Tracef is called in the connection's read loop, before the server processes the message.
 func (t *tracer) Tracef(format string, values ...any) {
 	if !strings.Contains(format, " cid:") {
-		if t.freezeAfterCopying.Load() > 0 && copying.MatchString(fmt.Sprintf(format, values...)) && t.freezeAfterCopying.Add(-1) == 0 {
-			freeze()
+		if t.freezeAfterCopying.Load() > 0 && copying.MatchString(fmt.Sprintf(format, values...)) {
+			t.countCopy()
 		}
 		return
 	}
@@ -92,6 +92,14 @@ func (t *tracer) receive(request line, payload string) {
 	t.open.Store(request.Remote, request)
 	t.log.write(request, received)
 	if request.Member != "" && t.freezeOnRemoval.Swap(false) {
+		freeze()
+	}
+}
+
+// countCopy slows the copy down, so that the earlier messages have left the write buffer at the freeze.
+func (t *tracer) countCopy() {
+	time.Sleep(5 * time.Millisecond)
+	if t.freezeAfterCopying.Add(-1) == 0 {
 		freeze()
 	}
 }
