@@ -161,7 +161,7 @@ test('the connection of the plugin cannot carry a removal or an evacuation', asy
     ];
   });
   expect(result).toMatchObject([
-    { message: 'the plugin does not publish to $JS.API.SERVER.REMOVE' },
+    { kind: 'forbidden' },
     { message: 'the plugin does not publish to $JS.API.SERVER.EVACUATE' },
   ]);
   expect(received.filter((line) => line.startsWith('CONNECT'))).toHaveLength(2);
