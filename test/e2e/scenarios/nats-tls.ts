@@ -10,9 +10,10 @@ import type { StoreOptions } from '../harness/store.ts';
 
 type Admin = Record<string, unknown>;
 
-/** Fields of `spec.admin` that are wrong, and the message that they cause. */
-type Mistake = readonly [Admin, RegExp];
+/** Fields of `spec.admin` that are wrong, and the message that they cause. A timeout may pass, so it is only a wait. */
+type Mistake = readonly [wrong: Admin, message: RegExp, verdict?: 'Waiting'];
 
+const noGreeting = /no greeting\. If it has handshake_first, set spec\.admin\.nats\.tls to HandshakeFirst/;
 const noTls = { caSecretRef: undefined, serverName: undefined };
 const unknownCa: Mistake = [{ caSecretRef: undefined }, /Set spec\.admin\.caSecretRef to the CA/];
 const wrongName: Mistake = [{ serverName: 'other.test' }, /Set spec\.admin\.serverName to a name/];
@@ -50,8 +51,8 @@ export const natsMutualTls = onNats('2.15', 'TLS: on both ports, with a client c
 export const natsHandshakeFirst = onNats('2.15', 'TLS: with the handshake first', async (scene) => {
   const options = { tls: 'client', handshakeFirst: true } as const;
   await scaleDownDespite(scene, await healthyNats(scene, 4, options), natsAdmin(options), [
-    [clientPort('Enabled'), /HandshakeFirst if the server has handshake_first/],
-    [{ ...noTls, ...clientPort('Disabled') }, /HandshakeFirst if the server has handshake_first/],
+    [clientPort('Enabled'), noGreeting, 'Waiting'],
+    [{ ...noTls, ...clientPort('Disabled') }, noGreeting, 'Waiting'],
   ]);
 });
 
@@ -75,7 +76,7 @@ async function expectUnreadable({ raft, store }: HealthyNats, admin: Admin, mist
   await raft.settledAs({ voters: ids(4) }, store);
 }
 
-/** Scales 4→3. Each mistake about the client port keeps the dead voter, and the correct settings remove it. */
+/** Scales 4→3. The first mistake about the client port shows before that, and each keeps the dead voter. */
 async function scaleDownDespite(
   scene: Scene,
   { raft, store }: HealthyNats,
@@ -83,10 +84,11 @@ async function scaleDownDespite(
   mistakes: readonly Mistake[],
 ) {
   scene.timeNothing();
-  for (const [wrong, message] of mistakes) {
+  for (const [wrong, message, verdict = 'Blocked'] of mistakes) {
     await raft.apply({ admin: { ...admin, ...wrong } });
+    await raft.conditionIs('Ready', { message });
     await store.scaleTo(3);
-    await raft.verdictIs('arc-3', 'Blocked', 'DataAtRisk', message);
+    await raft.verdictIs('arc-3', verdict, 'DataAtRisk', message);
   }
   expect(store.evacuated).toEqual([]);
   scene.expectDeletes([]);
