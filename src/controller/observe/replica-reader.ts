@@ -1,5 +1,6 @@
 import { mayMemberLeave } from '../../membership/checks/data-checks.ts';
 import type { Reading, ReplicaPlacement } from '../../membership/model/evidence.ts';
+import { hasGuardedRollout } from '../../membership/plan/disruption/rollout.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
 import type { Caches } from '../cache/caches.ts';
@@ -37,7 +38,7 @@ export class ReplicaReader {
   }
 
   /**
-   * Runs `poll`, after reading the placement if a member may be leaving. The other way round, a slow placement would make the
+   * Runs `poll`, after reading the placement if a member may be leaving or restarting. The other way round, a slow placement would make the
    * responses too old to show any member as live.
    *
    * The placement gets 5 s ahead of the fence's 3 s. A member is removed only after 10 s of silence, so it cannot have accepted
@@ -60,7 +61,7 @@ export class ReplicaReader {
   #isNeeded({ cluster }: ReplicaQuery, readings: readonly Reading[]): boolean {
     const facts = factsOf(this.#caches, cluster, readings, 'unknown');
     const { settings } = facts.cluster;
-    return !('invalid' in settings) && mayMemberLeave(facts, settings);
+    return !('invalid' in settings) && (mayMemberLeave(facts, settings) || hasGuardedRollout(facts, settings));
   }
 
   async #read(

@@ -42,7 +42,7 @@ export interface Facts {
   readonly disks?: DiskFacts | undefined;
   /** Read for this observation only, and only when a removal could destroy data. */
   readonly placement?: DataPlacement | undefined;
-  /** Read for this observation only, before `readings`, and only when a member is leaving. */
+  /** Read for this observation only, before `readings`, and only when a member is leaving or restarting. */
   readonly replicaPlacement?: ReplicaPlacement | undefined;
   /** Absent if the store cannot compare its members' data. */
   readonly comparison?: DataComparison | undefined;

@@ -3,8 +3,10 @@ import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { nounOf } from '../../checks/evacuation-checks.ts';
 import { isDesired } from '../../model/observation.ts';
+import type { PodFacts } from '../../model/observation.ts';
 import { laggingVoters } from '../../views/replicas.ts';
 import { isDown, isVoter, runningPod } from './guard-context.ts';
+import type { Wait } from './rollout-checks.ts';
 
 // One budget cannot describe the quorum of each replica group. It allows a single eviction instead, and only while every group
 // is at full strength. For other stores, every function here returns nothing.
@@ -56,4 +58,27 @@ export function describeImpaired(cluster: ClusterAssessment): string | undefined
   const names = impairedVoters(cluster).map(({ target }) => labelOf(target));
   if (names.length === 0) return undefined;
   return `A ${nounOf(cluster.context)} may have no replica to spare. Restore or remove these voters first: ${someOf(names)}.`;
+}
+
+/** Milliseconds until the placement is read again for a rollout that waits for it. */
+const rereadAfter = 5000;
+
+/** Why the eviction of a live voter must wait: its process may hold the only copy of a group. */
+export function erasesGroup({ name, uid }: PodFacts, { context }: ClusterAssessment): Wait | undefined {
+  const { facts, raft, traits, now } = context;
+  if (traits.data.kind !== 'replicas') return undefined;
+  const { noun } = traits.data;
+  const { replicaPlacement: placement } = facts;
+  const id = String(raft.views.find(({ podUid }) => podUid === uid)?.view.memberId);
+  const until = now.monotonic + rereadAfter;
+  if (placement?.kind !== 'known' || !placement.reporters.includes(id))
+    return { message: `Pod ${name} has not listed its ${noun}s.`, until };
+  const erased = placement.groups
+    .filter(({ members, replicas, isInMemory }) => isInMemory === true && replicas === 1 && members.includes(id))
+    .map((group) => group.name);
+  if (erased.length === 0) return undefined;
+  const message =
+    `A restart would erase ${noun}s whose only copy is in its memory: ${someOf(erased)}. ` +
+    'Raise their replicas, or delete the pod yourself to accept that.';
+  return { message, until };
 }

@@ -1,7 +1,9 @@
+import { knownSet } from '../../assess/min-safe-replicas.ts';
 import { firstFailure } from '../../checks/check.ts';
 import type { EvictPod, TransferLeadership } from '../../model/action.ts';
 import { desiredPodsOf, podName } from '../../model/observation.ts';
-import type { SetFacts } from '../../model/observation.ts';
+import type { Facts, SetFacts } from '../../model/observation.ts';
+import type { Settings } from '../../model/settings.ts';
 import type { Memory } from '../../state/memory.ts';
 import { recipient } from '../../views/leadership.ts';
 import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } from '../../assess/successors.ts';
@@ -9,6 +11,7 @@ import { runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { releaseChecks } from './release-checks.ts';
 import type { ReleaseCheck } from './release-checks.ts';
+import { erasesGroup } from './replica-groups.ts';
 import { evictionChecks, releaseWaits, rolloutChecks } from './rollout-checks.ts';
 import type { RolloutStep, Wait } from './rollout-checks.ts';
 
@@ -36,7 +39,22 @@ export function planRollout(guarded: GuardContext): RolloutPlan | undefined {
   const next = nextVoter(replaceable, guarded);
   if (!next) return undefined;
   const stranded = releasesAmong(outdated, guarded).find(({ step }) => !replaceable.includes(step))?.step;
-  return { ...(planRelease(replaceable, guarded, guarded.own) ?? planEviction(next, guarded)), stranded };
+  return { ...(planRelease(replaceable, guarded, guarded.own) ?? planVoter(next, guarded)), stranded };
+}
+
+/** `kubectl raft restart` shares `planEviction`, but reads the placement itself. */
+function planVoter(step: RolloutStep, guarded: GuardContext): RolloutPlan {
+  const plan = planEviction(step, guarded);
+  const wait = plan.action && erasesGroup(step.pod, guarded);
+  return wait ? { step, ...wait } : plan;
+}
+
+/** Whether the operator may be about to evict an outdated pod. */
+export function hasGuardedRollout(facts: Facts, { disruptionGuard, statefulSets }: Settings): boolean {
+  if (disruptionGuard?.rollouts !== true) return false;
+  return statefulSets
+    .flatMap((memberSet) => knownSet(memberSet, facts) ?? [])
+    .some((set) => set.strategy !== 'OnDelete' && outdatedPods(set, { context: { facts } }).length > 0);
 }
 
 /** The pod that a user should evict next in a StatefulSet with the OnDelete strategy. */
@@ -55,7 +73,7 @@ export function heldSets(guarded: GuardContext): readonly SetFacts[] {
 /** Highest ordinal first, down to the partition. */
 export function outdatedPods(
   set: SetFacts,
-  { context: { facts } }: Pick<GuardContext, 'context'>,
+  { context: { facts } }: { readonly context: { readonly facts: Facts } },
 ): readonly RolloutStep[] {
   return desiredPodsOf(set)
     .slice(set.partition)

@@ -1,12 +1,15 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { assess } from '../../../../src/membership/assess/assess.ts';
+import type { SetFacts } from '../../../../src/membership/model/observation.ts';
 import { planRestart } from '../../../../src/membership/plan/disruption/restart.ts';
+import { hasGuardedRollout } from '../../../../src/membership/plan/disruption/rollout.ts';
 import type { Cluster } from '../../cluster.ts';
-import { natsCluster, reports } from '../../replicated.ts';
+import { listing, natsCluster, reports, stream } from '../../replicated.ts';
 import { failure, Guarded, guarded } from './guarded.ts';
 
 const all = ['arc-0', 'arc-1', 'arc-2', 'arc-3', 'arc-4'];
+const inMemory = { isInMemory: true };
 const lagging = (world: Cluster, ordinal: number) => reports(world, ordinal, { isCurrent: false });
 const stopped = (world: Cluster, pod: string) => world.pod(pod, { ready: false }).answers(pod, failure('unreachable'));
 
@@ -61,8 +64,31 @@ describe('the budget of a store with replica groups', () => {
     guard.world.set('arc', { revision: 'new', rolling: 1 }).pod('arc-4', { uid: 'new', revision: 'new' });
     lagging(guard.world, 4);
     expect(guard.settle()).toBeUndefined();
-    reports(guard.world, 4, {});
+    listing(reports(guard.world, 4, {}), []);
     expect(guard.settle()).toMatchObject({ kind: 'EvictPod', pod: 'arc-3' });
+  });
+
+  test.each<[string, (world: Cluster) => unknown, RegExp | undefined]>([
+    ['was not read', () => {}, /arc-4 has not listed its streams/],
+    ['is not among the reporters', (w) => listing(w, [], { silent: [4] }), /arc-4 has not listed its streams/],
+    ['has the only copy in memory', (w) => listing(w, [stream('CACHE', [4], inMemory)]), /erase streams .*: CACHE\./],
+    ['has one of three copies in memory', (w) => listing(w, [stream('CACHE', [0, 1, 4], inMemory)]), undefined],
+    ['has the only copy on disk', (w) => listing(w, [stream('LOG', [4]), stream('CACHE', [0], inMemory)]), undefined],
+  ])('decides on a rollout whose next pod %s', (_, change, wait) => {
+    const guard = guarded(5, { rollouts: true }, natsCluster(5));
+    change(guard.world.set('arc', { revision: 'new', rolling: 1 }));
+    expect(guard.settle()?.kind).toBe(wait ? undefined : 'EvictPod');
+    expect(guard.condition).toMatch(wait ?? /RolloutWaiting/);
+  });
+
+  test.each<[object, Partial<SetFacts>, boolean]>([
+    [{ rollouts: true }, { revision: 'new' }, true],
+    [{ rollouts: true }, {}, false],
+    [{ rollouts: true }, { revision: 'new', strategy: 'OnDelete' }, false],
+    [{}, { revision: 'new' }, false],
+  ])('with the guard %j and the StatefulSet %j, needs the placement: %s', (settings, set, expected) => {
+    const world = guarded(5, settings, natsCluster(5)).world.set('arc', set).missing('other');
+    expect(hasGuardedRollout(world.observe(), world.settings())).toBe(expected);
   });
 });
 
