@@ -18,6 +18,7 @@ export interface StreamPlan {
   readonly on: readonly number[];
   /** It keeps the placement tags that put it there. */
   readonly isPinned?: boolean;
+  readonly storage?: 'file' | 'memory';
 }
 
 interface Group {
@@ -52,10 +53,12 @@ export class NatsStream {
   readonly client: NatsClient;
   readonly #written: Written[] = [];
   readonly #positions = new Map<string, number>();
+  readonly #storage: string;
   #replicas: number;
   #attempts = 0;
 
-  constructor({ name, on }: StreamPlan, client: NatsClient) {
+  constructor({ name, on, storage = 'file' }: StreamPlan, client: NatsClient) {
+    this.#storage = storage;
     this.name = name;
     this.client = client;
     this.#replicas = on.length;
@@ -223,7 +226,7 @@ export class NatsStream {
     return {
       name: this.name,
       subjects: [`${this.#prefix}.>`],
-      storage: 'file',
+      storage: this.#storage,
       num_replicas: this.#replicas,
       ...(this.#isBucket && { ...bucket, allow_direct: true }),
     };

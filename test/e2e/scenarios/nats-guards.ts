@@ -48,14 +48,18 @@ interface Holdings {
 }
 
 export const natsGuardedRollout = guarded(
-  'a rollout under writes replaces one server at a time, and the leader last',
+  'a rollout under writes spares a stream in memory, and replaces one server at a time',
   async (scene, guard) => {
     const { store, raft } = await healthyNats(scene, 3, {}, bothGuards);
     await store.leadBy('arc-2');
     await raft.becomes('the new leader', ({ leader }) => leader === 'arc-2');
     await guard.holds('arc-2');
     const { length: before } = raft.history;
+    const cache = await store.data.add({ name: 'CACHE', on: [1], storage: 'memory' });
     await store.restartAll();
+    await raft.conditionIs('DisruptionGuarded', { status: 'True', message: /would erase streams .*CACHE/ });
+    expect(guard.evicted).toEqual([]);
+    await cache.update(3);
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     expect(guard.evicted).toEqual(['arc-1', 'arc-0', 'arc-2']);
