@@ -180,7 +180,9 @@ function configOf(set: NatsSet): string {
     [set.tls === 'both' ? 'https_port' : 'http_port']: NATS_PORTS.monitor,
     ...(set.tls !== undefined && { tls }),
     ...(clustered && { cluster }),
-    ...(jetStream && { jetstream: { store_dir: '<< $STORE_DIR >>', max_file_store: 2 ** 30, max_memory_store: 0 } }),
+    ...(jetStream && {
+      jetstream: { store_dir: '<< $STORE_DIR >>', max_file_store: 2 ** 30, max_memory_store: 2 ** 24 },
+    }),
     ...accountSettings(accounts).config,
   };
   const json = JSON.stringify(settings, undefined, 2).replaceAll(/"<< (.*?) >>"/g, '$1');
