@@ -29,6 +29,16 @@ describe('a planned step down', () => {
 
   test.each<[string, (world: Cluster) => Cluster, RegExp]>([
     ['a pod is not live', (w) => w.hangs('arc-2'), /Waits: .*arc-2 is not a live member/],
+    [
+      'the step would cost quorum',
+      (w) => ['a', 'b', 'c'].reduce((all, id) => all.member(id), w),
+      /Too few voters are live/,
+    ],
+    [
+      'a dead member cannot be evacuated',
+      (w) => listing(w.member('arc-5'), [orders, stream('PINNED', [0, 1, 5], { pinnedBy: 'tags' })]).settled(),
+      /Blocked: .*Dead member arc-5 may hold data/,
+    ],
     ['the mode is Observe', (w) => w.spec({ removal: { mode: 'Observe' } }), /Blocked: .*Observe/],
     ['the step would pass minVoters', (w) => w.spec({ removal: { minVoters: 5 } }), /Blocked: .*minVoters/],
     [

@@ -12,6 +12,7 @@ test.each([
   ['a leader that cannot commit is not read without pause while pods keep changing', -70_117],
   ['volumes are not all read again whenever one pod is evicted', -30_168],
   ['two members that are restored from snapshots keep the committed log', -70_227],
+  ['a planned step evacuates no server beside a dead one that holds streams', -1_000_005_044],
 ])('%s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);

@@ -29,6 +29,8 @@ const afterEvacuation = new Set(['dataKept', 'minSafeReplicas', 'minSafePublishe
 const stepEvacuationChecks: StepChecks<PodStep> = [
   ...scaleDownChecks.filter(([name]) => !afterEvacuation.has(name)),
   ['allLive', allLive],
+  ['noStrandedMember', noStrandedMember],
+  ['quorumAfterStop', quorumAfterStop],
 ];
 
 /** Deletes the last pod, once it holds no replicas. If it still has a member, that is removed afterwards like any dead member. */
@@ -44,6 +46,23 @@ export function planScaleDown(step: PodStep, scaling: ScalingContext): Outcome {
       message: `Deleting pod ${lastPodOf(scaling.set)}.`,
     }
   );
+}
+
+/** The groups of a dead member that cannot be evacuated need every replica that they have left. */
+function noStrandedMember(_: Step, { assessments }: ScalingContext): Refusal | undefined {
+  const stranded = assessments.find(({ refusal }) => refusal.reason === 'DataAtRisk');
+  return (
+    stranded && blocked(`Dead member ${labelOf(stranded.target)} may hold data. See the RemovalBlocked condition.`)
+  );
+}
+
+/** `minSafeReplicas` cannot show this while it covers the member's groups. */
+function quorumAfterStop(_: Step, { set, context: { raft } }: ScalingContext): Refusal | undefined {
+  return raft.stayingVoters.size > raft.quorum ? undefined : tooFewLive(set);
+}
+
+function tooFewLive(set: ScalingContext['set']): Refusal {
+  return waiting(`Too few voters are live to delete pod ${lastPodOf(set)} safely.`);
 }
 
 /** Once one of two voters stops, the other has no quorum to remove it. A member that is down may still recover. */
@@ -74,7 +93,7 @@ function minSafeReplicas({ to }: Step, { set, setRows, context }: ScalingContext
   if (row && to >= row.minSafeReplicas) return undefined;
   // The member took on a group after the placement was read.
   if (row?.minSafeCause !== undefined) return waiting(row.minSafeCause, context.now.monotonic + guardLag);
-  return waiting(`Too few voters are live to delete pod ${lastPodOf(set)} safely.`);
+  return tooFewLive(set);
 }
 
 /** How long the guard takes to see a new status. Milliseconds. */
