@@ -87,13 +87,15 @@ export function describePending(request: PendingRemoval, context: Inputs): strin
 /** No request can be recalled, so only the user can keep a returning member from losing its replicas. Starts with a space. */
 export function lateRemovalAdvice(
   request: { readonly receiverUid?: string | undefined },
-  { facts, settings, traits: { data } }: Inputs,
+  { facts, settings, state, traits: { data } }: Inputs,
 ): string {
-  if (data.kind !== 'replicas') return '';
   const pod = receiverOf(request, facts);
+  // Without a leader nothing can be verified, and a scale-up may be what restores quorum.
+  if (data.kind !== 'replicas' || (pod === undefined && !state.leader)) return '';
+  const wait = state.leader ? ' and wait until this message clears' : '';
   const remedy =
     pod === undefined
       ? 'Do not scale up until then.'
-      : `Before you scale up, run \`kubectl delete pod ${pod} -n ${settings.namespace}\` and wait until this message clears.`;
+      : `Before you scale up, run \`kubectl delete pod ${pod} -n ${settings.namespace}\`${wait}.`;
   return ` A member that returns would lose its ${data.noun}s. ${remedy}`;
 }

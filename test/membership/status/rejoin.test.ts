@@ -65,6 +65,14 @@ describe('a removal whose receiver is frozen', () => {
     expect(conditionOf(world, 'Scaled')).toMatch(advice);
   });
 
+  test('does not tell the user to wait while quorum is lost', () => {
+    const world = frozen().hangs('arc-1', 'arc-2');
+    const messageOf = () => world.pass().status.members?.at(-1)?.message;
+    expect(messageOf()).toMatch(/`kubectl delete pod arc-0 -n db`\.$/);
+    world.pod('arc-0', { uid: 'new' });
+    expect(messageOf()).not.toContain('scale up');
+  });
+
   test('is repeated through the new leader, unless the scale-down was taken back', () => {
     const retried = (replicas: number) => frozen().spec({ replicas }).after(60_000).verdictOn('arc-4');
     expect(retried(4)).toBe('Removing RemovingVoter, to be removed');

@@ -13,6 +13,7 @@ test.each([
   ['volumes are not all read again whenever one pod is evicted', -30_168],
   ['two members that are restored from snapshots keep the committed log', -70_227],
   ['a planned step evacuates no server beside a dead one that holds streams', -1_000_005_044],
+  ['a server whose streams still serve is not released when the meta group loses quorum', -1_000_007_116],
 ])('%s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);

@@ -92,6 +92,22 @@ describe('the budget of a store with replica groups', () => {
   });
 });
 
+test.each([
+  [1, undefined],
+  [0, 'EvictPod'],
+])('without quorum, a rollout decides on a running pod that holds %i streams: %s', (count, action) => {
+  const guard = guarded(5, { rollouts: true }, natsCluster(5));
+  const { world } = guard;
+  world
+    .set('arc', { revision: 'new', rolling: 1, claims: ['data'], isParallel: true })
+    .scale('arc', 2)
+    .leader(undefined);
+  for (const ordinal of [0, 1]) reports(world, ordinal, { count });
+  guard.settle();
+  world.after(31_000);
+  expect(guard.settle()?.kind).toBe(action);
+});
+
 describe('a restart', () => {
   function next(world: Cluster, selected: readonly string[]) {
     const uids = new Set(selected.map((pod) => `${pod}-uid`));
