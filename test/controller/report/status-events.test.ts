@@ -102,6 +102,7 @@ describe('removals', () => {
 describe('members', () => {
   const notesOf = [
     ['Waiting', 'Settling', ['Normal Settling arc-4: why']],
+    ['Waiting', 'DataAtRisk', ['Normal DataAtRisk arc-4: why']],
     ['Blocked', 'ObserveOnly', ['Normal ObserveOnly arc-4: why']],
     ['Blocked', 'StillAlive', ['Warning StillAlive arc-4: why']],
     ['Waiting', 'RemovalUnconfirmed', ['Warning RemovalUnconfirmed arc-4: why']],
