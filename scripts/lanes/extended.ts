@@ -45,10 +45,10 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     { ...script('GitHub workflows', 'scripts/actionlint.ts'), shown: /^(building|downloading) / },
     ...endToEndFiles
       .filter((file) => !admissionFiles.includes(file))
-      .map((file) => endToEnd(`end-to-end tests: ${file}`, file, file === 'plugin' ? { env: { NATS: '2.15' } } : {})),
-    endToEnd('end-to-end tests: NATS', 'e2e', {
+      .map((file) => endToEnd(`end-to-end tests: ${file}`, file)),
+    endToEnd('end-to-end tests: NATS', '(e2e|plugin)', {
       env: { NATS: '2.15' },
-      select: { titles: ['^nats 2.15, dead servers: 5→3 '] },
+      select: { titles: ['^nats 2.15, dead servers: 5→3 ', 'chart: NATS without credentials'] },
     }),
     endToEnd('end-to-end tests: harness', 'harness/.*'),
     real(script('documents: commands on a fresh cluster', 'test/documents/documents.check.ts')),
