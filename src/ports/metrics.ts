@@ -17,19 +17,21 @@ interface Labels {
   readonly rest_client_requests_total: { readonly code: string; readonly method: string; readonly host: string };
   readonly raftcluster_admin_request_duration_seconds: {
     readonly store: string;
-    readonly operation:
-      | 'read'
-      | 'recheck'
-      | 'mayRemove'
-      | 'remove'
-      | 'handOver'
-      | 'admit'
-      | 'readPlacement'
-      | 'evacuate'
-      | 'logIn';
+    readonly operation: AdminOperation;
     readonly result: string;
   };
 }
+
+export type AdminOperation =
+  | 'read'
+  | 'recheck'
+  | 'mayRemove'
+  | 'remove'
+  | 'handOver'
+  | 'admit'
+  | 'readPlacement'
+  | 'evacuate'
+  | 'logIn';
 
 type Timed = Extract<keyof Labels, `${string}_seconds`>;
 

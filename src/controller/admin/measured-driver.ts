@@ -1,20 +1,11 @@
 import type { Clock } from '../../ports/clock.ts';
-import type { Metrics } from '../../ports/metrics.ts';
+import type { AdminOperation, Metrics } from '../../ports/metrics.ts';
 import type { StoreDriver } from '../../stores/common/driver.ts';
 
 /** Wraps a driver so that the duration of each request is recorded. */
 export function measuredDriver(store: string, driver: StoreDriver, clock: Clock, metrics: Metrics): StoreDriver {
   const timed = async <T extends { readonly kind: string }>(
-    operation:
-      | 'read'
-      | 'recheck'
-      | 'mayRemove'
-      | 'remove'
-      | 'handOver'
-      | 'admit'
-      | 'readPlacement'
-      | 'evacuate'
-      | 'logIn',
+    operation: AdminOperation,
     run: () => Promise<T>,
   ): Promise<T> => {
     const start = clock.now().monotonic;
