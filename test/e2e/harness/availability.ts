@@ -13,10 +13,10 @@ export interface Availability {
   readonly tolerance: number;
 }
 
-/** Milliseconds that suffice for an election by timeout. Like a deadline, it stretches with the load. */
+/** Milliseconds that suffice for an election by timeout. Like a deadline, it stretches with the load, up to 15 s. */
 export function longestOutage(): number {
   const [load = 0] = loadavg();
-  return 5_000 * Math.max(1, load / availableParallelism());
+  return 5_000 * Math.min(3, Math.max(1, load / availableParallelism()));
 }
 
 /**
