@@ -1,6 +1,6 @@
 import { parseTime } from '../../ports/wall-time.ts';
 import { isCrashLooping } from '../model/observation.ts';
-import type { Facts, RememberedDisk, Volume } from '../model/observation.ts';
+import type { Facts, PodFacts, RememberedDisk, Volume } from '../model/observation.ts';
 import type { FinishedRemoval } from '../model/records.ts';
 import type { Settings } from '../model/settings.ts';
 import type { Context } from '../state/context.ts';
@@ -93,7 +93,7 @@ export function pvcsOfInterest(
 
 /**
  * The PVCs of all voters, if they may show that quorum is permanently lost, or that a new leader has another history.
- * Empty while a store that cannot compare data has a leader, or is merely unreachable.
+ * Empty while a store that cannot compare data has a leader, or is unreachable although its pods are Ready.
  */
 export function pvcsOfVoters(
   facts: Facts,
@@ -104,11 +104,15 @@ export function pvcsOfVoters(
   if (isHibernating(facts, settings) && facts.readings.length === 0) return [];
   const { configuration, voters, missing } = leaderlessVoters(facts, settings, raft);
   const { status } = facts.cluster;
-  const isFailing = (pod: string) => isCrashLooping(pod, facts) || raft.newest.get(pod)?.result.kind === 'notClustered';
+  // A pod on an empty volume crashes, waits without becoming Ready, or reports that it has no cluster.
+  const isFailing = ([name, pod]: readonly [string, PodFacts | 'absent']) =>
+    isCrashLooping(name, facts) ||
+    (pod !== 'absent' && pod.ready === false) ||
+    raft.newest.get(name)?.result.kind === 'notClustered';
   const isWorthIt =
     comparesData && (raft.claims.highest !== undefined || status.leader !== undefined)
       ? status.members !== undefined && !isSameLeader(status, facts.readings)
-      : !raft.claims.highest && (missing.length > 0 || facts.pods.keys().some(isFailing));
+      : !raft.claims.highest && (missing.length > 0 || facts.pods.entries().some(isFailing));
   const members = isWorthIt ? configuration.filter(({ id }) => voters.includes(id)) : [];
   return members.flatMap((member) => pvcsOfMember(member, facts, settings));
 }

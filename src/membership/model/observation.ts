@@ -174,7 +174,7 @@ export interface PodFacts extends Placement {
   readonly ip: string | null;
   /** The revision of the template from which it was created. */
   readonly revision: string | undefined;
-  /** A Ready pod need not be a live voter. Only the disruption guard reads this, because Kubernetes counts by it. */
+  /** A Ready pod need not be a live voter. The disruption guard reads this, because Kubernetes counts by it. No removal does. */
   readonly ready?: boolean;
   /** A container has restarted repeatedly and exited soon each time. No removal depends on it. */
   readonly crashLooping?: boolean;

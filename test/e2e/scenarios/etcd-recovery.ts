@@ -2,6 +2,7 @@
 import { expect } from '@jest/globals';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { buildEtcdutl } from '../../testbed/build/etcdutl.ts';
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
@@ -92,7 +93,10 @@ export const recoverEtcd = scenario(
       // The survivor is not the first pod, and it crashes, so it serves no snapshot.
       store.ungraceful();
       await scene.suite.bed.agent.killAndStayDown(store.pod('arc-2'));
+      await scene.suite.bed.agent.killAndStayDown(store.pod('arc-0'));
+      await afterOutageIsNoticed(raft);
       await replaceVolumes(scene, 'arc-0', 'arc-1');
+      scene.suite.bed.agent.release(store.pod('arc-0'));
       await waitUntil('the empty pods to wait', waitOptions, () =>
         ['arc-0', 'arc-1'].every((pod) => user.logOf(pod).split('Waiting for the cluster').length > 3),
       );
@@ -113,6 +117,12 @@ export const recoverEtcd = scenario(
     }
   },
 );
+
+/** The operator recognizes a replaced PVC only if it was created in a later second than the start of the outage. */
+async function afterOutageIsNoticed(raft: RaftCluster): Promise<void> {
+  await raft.conditionIs('MembersInSync', { status: 'Unknown' });
+  await sleep(1000);
+}
 
 /** 3→1, and the PVCs are deleted. */
 async function loseMajority(scene: Scene, store: Store, raft: RaftCluster): Promise<void> {

@@ -130,6 +130,8 @@ describe('the PVCs of the voters', () => {
     ['when the leader has just been lost', silent, 0, 3],
     ['without quorum', (world) => world.scale('arc', 1).leader(undefined), 3, 3],
     ['while a pod crash-loops and none responds', (world) => silent(world).pod('arc-1', { crashLooping: true }), 3, 3],
+    ['while a pod is not Ready and none responds', (world) => silent(world).pod('arc-1', { ready: false }), 3, 3],
+    ['while a pod is not Ready under the same leader', (world) => world.pod('arc-1', { ready: false }), 0, 0],
     ['in hibernation', (world) => world.scale('arc', 0), 0, 0],
   ])('%s', (_, change, otherwise, ifCompared) => {
     const world = cluster()
@@ -138,6 +140,13 @@ describe('the PVCs of the voters', () => {
     world.reconcile();
     change(world);
     expect([read(world, false), read(world, true)]).toEqual([otherwise, ifCompared]);
+  });
+
+  test('are still read once the status has no leader, while empty pods wait without crashing', () => {
+    const world = scaledToOne([old, recent, recent]).scale('arc', 3);
+    silent(world).pod('arc-1', { ready: false }).pod('arc-2', { ready: false }).reconcile();
+    expect(world.status.leader).toBeUndefined();
+    expect(read(world, true)).toBe(3);
   });
 });
 
