@@ -75,8 +75,10 @@ function templateWorks({ set, pod }: RolloutStep, rolling: RolloutContext): Hold
   const { facts } = rolling.context;
   const own = severityOf(pod.name, rolling);
   const isLive = own < severity.notLive;
-  if (!isLive && pod.revision === set.revision) return undefined;
-  const replaced = (isLive ? votingSets(rolling) : [set]).flatMap((each) =>
+  const isOutdated = pod.revision !== set.revision;
+  if (!isLive && !isOutdated) return undefined;
+  // The template may be the fix for a broken pod, and pods of other StatefulSets show nothing about it.
+  const replaced = (own > severity.healthy && isOutdated ? [set] : votingSets(rolling)).flatMap((each) =>
     desiredPodsOf(each).filter((name, index, names) => {
       const other = runningPod(name, facts);
       if (other) return isLive ? !rolling.isPending(other, each) : other.revision === set.revision;

@@ -35,6 +35,11 @@ describe('a broken pod is replaced outside the budget if', () => {
     ['a quorum is verified without it', (world) => world.hangs('arc-1'), 'arc-1'],
     ['it leads a cluster of its own', (world) => stray(world, 'arc-2'), 'arc-2'],
     ['it is live but not Ready', (world) => unready(world, 'arc-2'), 'arc-2'],
+    [
+      'it is live but not Ready, and a voter of another StatefulSet is down',
+      (world) => unready(stop(world.set('b', { replicas: 2, revision: 'old' }).voters(2, 'b'), 'b-1'), 'arc-2'),
+      'arc-2',
+    ],
     ['every pod is live but not Ready', (world) => unready(world, ...all), 'arc-2', parallel],
     [
       'the template has failed elsewhere, but it keeps failing on its own',
