@@ -25,6 +25,20 @@ test.each([
   expect(violations).toEqual([]);
 });
 
+test('a voter that was scaled away from a restored quorum is removed once the user has let it be compared', async () => {
+  const { end, counts } = await runSeed(4239);
+  expect(counts).toContainEqual(['remedy followed: a voter is started for a comparison', 1]);
+  expect(end).toBe('settled');
+});
+
+test.each([
+  ['a fixed template reaches an unready pod while a voter of another StatefulSet is down', -123],
+  ['a stream that went with a deleted PVC is not charged to a later remedy', -1_000_000_098],
+])('with a hazard: %s', async (_, seed) => {
+  const { violations } = await runSeed(seed);
+  expect(violations).toEqual([]);
+});
+
 test('the suggested commands end a deadlock between a scale-down and a pod without a member', async () => {
   const { violations, world } = await runSeed(1989);
   const scaled = () => world.status.conditions?.find(({ type }) => type === 'Scaled');

@@ -6,6 +6,7 @@ import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
 import { blamesStreamsWrongly, isHeldByStreams } from './stuck-streams.ts';
 import type { Stage } from './fault.ts';
+import { startUncomparedVoter } from './user/start-uncompared.ts';
 
 /** Milliseconds allowed for recovery: a backoff of up to 5 minutes, a Lease expiry and a poll. */
 const patience = 20 * 60_000;
@@ -51,6 +52,7 @@ async function endOf(world: World, oracles: Oracles, isBroken: () => boolean, at
   const obstacle = isAtRest || isBroken() ? undefined : excuseOf(world);
   if (obstacle !== undefined) return obstacle;
   if (!isAtRest) isAtRest = await world.until(rests, patience - firstRead);
+  if (!isAtRest && (await startUncomparedVoter(world))) isAtRest = await world.until(rests, patience);
   const isSpent = (world.status.members ?? []).some(({ reason }) => reason === 'BudgetSpent');
   if (!isAtRest && isSpent) isAtRest = await world.until(rests, budget);
   if (isBroken()) return 'violated';

@@ -1,5 +1,6 @@
 import { isTerminating } from '../../kubernetes/sets/pod-of-set.ts';
 import type { PodObject } from '../../kubernetes/storage/objects-of.ts';
+import type { Stream } from '../../nats/stream.ts';
 import type { Entry } from '../../store/raft/entry.ts';
 import { namespace, type World } from '../../world/world.ts';
 
@@ -33,12 +34,26 @@ export function isCommitted({ store }: World, entry: Entry): boolean {
   return store.ledger.real?.entries[entry.index - 1] === entry;
 }
 
-function streamsOnlyOn({ nats }: World, storage: string, others: readonly string[]): readonly string[] {
-  const { member: server = '' } = nats.disk(storage);
-  const holders = others.flatMap((other) => nats.disk(other).member ?? []);
-  return nats.streams.all.flatMap(({ config: { name }, copies, consumers }) => {
-    const elsewhere = Math.max(0, ...holders.map((holder) => copies.get(holder) ?? 0));
-    if ((copies.get(server) ?? 0) > elsewhere) return `stream ${name}`;
-    return [...consumers.values()].includes(server) ? `the consumer of stream ${name}` : [];
+/** The acknowledged NATS messages that no volume holds. A stream itself notices that only when the emptied server starts. */
+export function lostMessages(world: World): number {
+  if (world.options.store !== 'Nats') return 0;
+  const storages = lastingStorages(world);
+  return world.nats.streams.all.reduce(
+    (sum, stream) => sum + stream.lost + stream.acknowledged - longestCopy(world, stream, storages),
+    0,
+  );
+}
+
+function longestCopy({ nats }: World, { copies }: Stream, storages: readonly string[]): number {
+  const holders = storages.flatMap((storage) => nats.disk(storage).member ?? []);
+  return Math.max(0, ...holders.map((holder) => copies.get(holder) ?? 0));
+}
+
+function streamsOnlyOn(world: World, storage: string, others: readonly string[]): readonly string[] {
+  const { member: server = '' } = world.nats.disk(storage);
+  return world.nats.streams.all.flatMap((stream) => {
+    const { config, copies, consumers } = stream;
+    if ((copies.get(server) ?? 0) > longestCopy(world, stream, others)) return `stream ${config.name}`;
+    return [...consumers.values()].includes(server) ? `the consumer of stream ${config.name}` : [];
   });
 }

@@ -1,5 +1,6 @@
 import { isHealthy, outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
 import type { PodObject } from '../../kubernetes/storage/objects-of.ts';
+import { lostMessages } from '../../oracles/evictions/copies.ts';
 import type { Oracles } from '../../oracles/oracles.ts';
 import { namespace, type World } from '../../world/world.ts';
 import { remediesOf, type Remedy } from './remedies.ts';
@@ -93,6 +94,5 @@ function outdated({ kubernetes: { objects } }: World): readonly PodObject[] {
 }
 
 function lostData(world: World, { ownEvictions }: Oracles): number {
-  const streams = world.options.store === 'Nats' ? world.nats.streams.all : [];
-  return streams.reduce((sum, { lost }) => sum + lost, ownEvictions.erasures.lost.length);
+  return lostMessages(world) + ownEvictions.erasures.lost.length;
 }

@@ -1,0 +1,31 @@
+import { quorumOf, votersOf } from '../../store/raft/configuration.ts';
+import { namespace, type World } from '../../world/world.ts';
+
+const advice = /may hold data that the others lack: ((\S+)-(\d+))\. Keep their PVCs, and start them/;
+
+/** Covers the start of the pod, a poll and the comparison. Milliseconds. */
+const patience = 10 * 60_000;
+
+/**
+ * The status may ask for a scaled-away voter to be started, so that its data can be compared. If a quorum really has newer
+ * PVCs than that voter, the user scales up, waits for the comparison, and scales down again. Returns whether the user did.
+ */
+export async function startUncomparedVoter(world: World): Promise<boolean> {
+  const { objects, users } = world.kubernetes;
+  const health = world.status.conditions?.find(({ type }) => type === 'QuorumHealthy');
+  const [, pod = '', name = '', ordinal] = advice.exec(health?.message ?? '') ?? [];
+  const spec = objects.get('statefulsets', namespace, name)?.spec;
+  if (!spec || !quorumHasNewerPvcs(world, pod)) return false;
+  world.counts.add('remedy followed: a voter is started for a comparison');
+  users.scale(world.set(name), Number(ordinal) - (spec.ordinals?.start ?? 0) + 1);
+  await world.until(() => world.status.dataCheck === undefined, patience);
+  users.scale(world.set(name), spec.replicas);
+  return true;
+}
+
+function quorumHasNewerPvcs({ store, kubernetes }: World, than: string): boolean {
+  const createdAt = (pod: string): number =>
+    Date.parse(kubernetes.volumes.claimObject(namespace, `data-${pod}`)?.metadata.creationTimestamp ?? '');
+  const newer = votersOf(store.committed).filter(({ id }) => createdAt(store.podOf(id)) > createdAt(than));
+  return newer.length >= quorumOf(store.committed);
+}
