@@ -7,7 +7,7 @@ const advice = /may hold data that the others lack: ((\S+)-(\d+))\. Keep their P
 const patience = 10 * 60_000;
 
 /**
- * The status may ask for a scaled-away voter to be started, so that its data can be compared. If a quorum really has newer
+ * The status may advise starting a scaled-away voter, so that its data can be compared. If a quorum really has newer
  * PVCs than that voter, the user scales up, waits for the comparison, and scales down again. Returns whether the user did.
  */
 export async function startUncomparedVoter(world: World): Promise<boolean> {
