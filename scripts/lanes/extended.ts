@@ -33,6 +33,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     // The core lane runs seed 1.
     { ...suite('simulation: scenarios with more seeds', 'test/simulation/scenarios/main.ts'), env: { SEED: '2,3' } },
     suite('simulation: crashes in the scenarios', 'test/simulation/crash/main.ts', '--brief', '--most=350'),
+    suite('simulation: crashes while the budget closes', 'test/simulation/crash/main.ts', '--only=57a', '--store=Arc'),
     suite('simulation: random scaling against the scale-down guard', 'test/simulation/guarded/main.ts', '--seeds=150'),
     {
       name: 'go vet: arcd and the wrappers of etcd and NATS',

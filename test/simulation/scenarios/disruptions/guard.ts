@@ -40,9 +40,16 @@ export function guarded(
   return scenario(number, title, { replicas: 3, settings: { leaves: false }, ...options, spec }, play, endWithBudget);
 }
 
+/**
+ * A closed budget keeps its highest `minAvailable`, which depends on what the operator saw before. Every value above the
+ * number of selected pods refuses every eviction, so those values are one state.
+ */
 function endWithBudget(stage: Stage): End & { readonly budget: string; readonly outdated: readonly string[] } {
   const guard = new Guard(stage);
-  return { ...endOf(stage), budget: guard.budget, outdated: guard.outdated };
+  const stored = stage.oracles.budgets.budget;
+  const pods = stored ? podsOf(stored).toSorted() : [];
+  const isClosed = Number(stored?.spec.minAvailable) > pods.length;
+  return { ...endOf(stage), budget: isClosed ? `closed on ${pods.join()}` : guard.budget, outdated: guard.outdated };
 }
 
 /** What a scenario does to the disruption guard, and expects of it. */
