@@ -29,12 +29,14 @@ function unfinished(head: string, piece: string): Mock {
   });
 }
 
-const anyLimit = /exceeds? the (?:size )?limit[^".]*|too many large responses|timed out|within \d s/;
+const anyLimit = /exceeds? the (?:size )?limit[^".]*|too many large responses|timed out|within [\d.]+ s/;
+
+/** Several long lists compete for one CPU, so some miss their deadline. */
+const orRefused = (result: string): RegExp => new RegExp(`\\b${result}|${anyLimit.source}|too slow`);
 
 export const cases: readonly Case[] = [
   { name: '12,000 streams', mock: () => nats(always(streamList())), raftClusters: 1, expected: /\b12000 streams/ },
   { name: '200,000 tenants', mock: () => weaviate(200_000), raftClusters: 1, expected: /\b200000 shards/ },
-  { name: '340,000 empty objects', mock: emptyObjects, raftClusters: 64, expected: /limit of 100000 values/ },
   {
     name: '15 MiB of brackets',
     mock: () => nats(always('['.repeat(7.5 * MiB) + ']'.repeat(7.5 * MiB))),
@@ -46,6 +48,26 @@ export const cases: readonly Case[] = [
     name: 'chunks of one byte',
     mock: () => unfinished('transfer-encoding: chunked', '1\r\n \r\n'.repeat(8 * MiB)),
     raftClusters: 1,
+    expected: anyLimit,
+  },
+  {
+    name: '12,000 streams each',
+    mock: () => nats(always(streamList())),
+    raftClusters: 8,
+    expected: orRefused('12000 streams'),
+  },
+  {
+    name: '200,000 tenants each',
+    mock: () => weaviate(200_000),
+    raftClusters: 8,
+    expected: orRefused('200000 shards'),
+  },
+  { name: '40 MiB each', mock: () => nats(always(' '.repeat(40 * MiB))), raftClusters: 16, expected: anyLimit },
+  { name: '340,000 empty objects each', mock: emptyObjects, raftClusters: 250, expected: /limit of 100000 values/ },
+  {
+    name: 'one byte missing',
+    mock: () => unfinished(`content-length: ${MiB}`, ' '.repeat(MiB - 1)),
+    raftClusters: 64,
     expected: anyLimit,
   },
 ];

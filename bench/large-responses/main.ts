@@ -7,6 +7,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -54,16 +56,18 @@ async function run({ name, mock, raftClusters, expected }: Case): Promise<boolea
     last = status;
     if (expected.test(status) && !reportedAt.has(store)) reportedAt.set(store, elapsed());
   });
-  const operator = startOperator(api.origin);
+  const healthPort = await freePort();
+  const operator = startOperator(api.origin, healthPort);
   const exited = once(operator, 'exit');
   const isRunning = (): boolean => operator.exitCode === null && operator.signalCode === null;
   const isDone = (): boolean => reportedAt.size === raftClusters && readiness.size > 0 && polls > 1;
-  let [peak, ticks] = [0, 0];
+  let [peak, ticks, slowestProbe] = [0, 0, 0];
   while (isRunning() && elapsed() < (isDone() ? minDuration : maxDuration)) {
     const status = readFileSync(`/proc/${operator.pid}/status`, 'utf8');
     peak = Math.max(peak, Number(/^VmHWM:\s+(\d+)/m.exec(status)?.[1] ?? 0) / 1024);
     const [user, system] = readFileSync(`/proc/${operator.pid}/stat`, 'utf8').split(' ').slice(13);
     ticks = Number(user) + Number(system);
+    slowestProbe = Math.max(slowestProbe, await probe(healthPort));
     await sleep(100);
   }
   const hasPassed = isRunning() && isDone() && peak < memoryLimit && !readiness.has(false);
@@ -71,6 +75,7 @@ async function run({ name, mock, raftClusters, expected }: Case): Promise<boolea
     ['operator', isRunning() ? 'running' : `exited (${operator.signalCode ?? operator.exitCode})`],
     ['peak memory', `${Math.round(peak)} MiB`],
     ['CPU', `${ticks / 100} s in ${Math.round(elapsed() / 1000)} s`],
+    ['slowest liveness probe', `${Math.round(slowestProbe)} ms`],
     ['reported', `${reportedAt.size}, ${(Math.max(0, ...reportedAt.values()) / 1000).toFixed(1)} s after the start`],
     ['healthy RaftCluster', `Ready: ${[...readiness].join(', ')}. Polled ${polls} times`],
     ...(hasPassed ? [] : [['last messages', messagesIn(last)] as const]),
@@ -79,6 +84,24 @@ async function run({ name, mock, raftClusters, expected }: Case): Promise<boolea
   await exited;
   for (const server of [api.server, ...stores.flatMap(({ servers }) => servers)]) server.close();
   return hasPassed;
+}
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return port;
+}
+
+/** Milliseconds until the operator responds. It refuses connections while it starts. */
+async function probe(port: number): Promise<number> {
+  const startedAt = performance.now();
+  await fetch(`http://127.0.0.1:${port}/healthz`).then(
+    (response) => response.text(),
+    () => '',
+  );
+  return performance.now() - startedAt;
 }
 
 function messagesIn(status: string): string {
@@ -90,7 +113,7 @@ function isReady(status: string): boolean {
   return conditions.some((condition) => condition.type === 'Ready' && condition.status === 'True');
 }
 
-function startOperator(server: string) {
+function startOperator(server: string, healthPort: number) {
   const kubeconfig = join(folder, 'kubeconfig');
   const connection = {
     'current-context': 'bench',
@@ -100,7 +123,7 @@ function startOperator(server: string) {
   };
   writeFileSync(kubeconfig, JSON.stringify(connection));
   const node = [...nodeFlags, `--max-old-space-size=${memoryLimit / 2}`, process.env['BUNDLE'] ?? 'dist/operator.js'];
-  const ports = ['--health-address=127.0.0.1:0', '--metrics-address=0', '--log-level=error'];
+  const ports = [`--health-address=127.0.0.1:${healthPort}`, '--metrics-address=0', '--log-level=error'];
   const flags = [`--kubeconfig=${kubeconfig}`, '--leader-elect=false', `--memory-limit=${memoryLimit}Mi`, ...ports];
   return spawn(process.execPath, [...node, ...flags], { env: smallMalloc, stdio: 'inherit' });
 }

@@ -111,7 +111,7 @@ class UndiciClient implements HttpClient {
 
   async #run(exchange: Exchange, dispatcher: Pick<Dispatcher, 'dispatch'>, timeout: number): Promise<HttpResponse> {
     const { request } = exchange;
-    const timer = clock.after(timeout, () => exchange.fail(new DOMException('Deadline exceeded', 'TimeoutError')));
+    const timer = clock.after(timeout, () => exchange.expire());
     const watch = new AbortWatch(request.signal, () => exchange.fail(request.signal?.reason));
     try {
       request.signal?.throwIfAborted();

@@ -3,6 +3,7 @@ import type { HttpRequest, HttpResponse } from '../ports/http.ts';
 import { BodyBuffer } from './body-buffer.ts';
 import type { BodyBudget } from './body-buffer.ts';
 import { overBudget, tooLarge } from './errors.ts';
+import { pace, pacedBodySize } from './pacing.ts';
 
 type Headers = Readonly<Record<string, string | string[] | undefined>>;
 
@@ -20,6 +21,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
   #controller: Dispatcher.DispatchController | undefined;
   #hasFailed = false;
   #isWritten = false;
+  #isReceived = false;
 
   /** `mayWrite` is called once, in the turn of the event loop that writes the request. */
   constructor(request: HttpRequest, budget: BodyBudget, mayWrite?: () => boolean) {
@@ -39,6 +41,11 @@ export class Exchange implements Dispatcher.DispatchHandler {
 
   get hasResponse(): boolean {
     return this.#head !== undefined;
+  }
+
+  /** Fails, unless the whole response has arrived and only waits for its turn. */
+  expire(): void {
+    if (!this.#isReceived) this.fail(new DOMException('Deadline exceeded', 'TimeoutError'));
   }
 
   /** Fails at once, even while queued. A socket that carries the request is closed. */
@@ -75,18 +82,25 @@ export class Exchange implements Dispatcher.DispatchHandler {
 
   onResponseEnd(): void {
     this.#controller = undefined;
-    const body = this.#buffer?.finish() ?? this.#firstChunk ?? new Uint8Array();
-    // A later failure must not free the body.
-    this.#buffer = undefined;
-    if (!this.#head) return this.#result.reject(new Error('No final response'));
-    const { status, headers } = this.#head;
-    this.#result.resolve({ status, headers, body });
+    this.#isReceived = true;
+    // A body that waits still counts against the budget.
+    if (this.#size > pacedBodySize) pace(() => this.#deliver());
+    else this.#deliver();
   }
 
   onResponseError(_: Dispatcher.DispatchController, error: Error): void {
     this.#controller = undefined;
     this.#buffer?.discard();
     this.#result.reject(error);
+  }
+
+  #deliver(): void {
+    const body = this.#buffer?.finish() ?? this.#firstChunk ?? new Uint8Array();
+    // A later failure must not free the body.
+    this.#buffer = undefined;
+    if (!this.#head) return this.#result.reject(new Error('No final response'));
+    const { status, headers } = this.#head;
+    this.#result.resolve({ status, headers, body });
   }
 }
 
