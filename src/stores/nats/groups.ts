@@ -15,6 +15,8 @@ interface Replica {
   readonly account: string;
   readonly report: Report;
   readonly stream: Stream;
+  /** The IDs of the servers that it shows in the stream's group. */
+  readonly members: readonly string[];
 }
 
 /**
@@ -22,9 +24,16 @@ interface Replica {
  * stream, and keeps a server in the stream's group until its consumers have moved.
  */
 export function groupsOf(reports: readonly Report[]): readonly ReplicaGroup[] | UnknownPlacement {
+  const leaderIds = new Map<string, string>();
   const all = reports.flatMap((report) =>
     report.holdings.account_details.flatMap(({ id, stream_detail }) =>
-      stream_detail.map((stream) => ({ name: groupName(id, stream.name), account: id, report, stream })),
+      stream_detail.map((stream) => ({
+        name: groupName(id, stream.name),
+        account: id,
+        report,
+        stream,
+        members: membersOf(report, stream, leaderIds),
+      })),
     ),
   );
   const byName = [...Map.groupBy(all, ({ name }) => name)].toSorted(([a], [b]) => Number(a > b) - Number(a < b));
@@ -43,7 +52,7 @@ function showsGroup(replica: Replica): boolean {
   if (stream_raft_group === undefined) return false;
   if (cluster.raft_group === undefined) return config.num_replicas === 1;
   // Before 2.15, an assigned server is omitted until it has joined the Raft group.
-  return canEvacuate(replica.report.server) || new Set(membersOf(replica)).size >= config.num_replicas;
+  return canEvacuate(replica.report.server) || new Set(replica.members).size >= config.num_replicas;
 }
 
 function toGroup(name: string, replicas: readonly Replica[], reports: readonly Report[]): ReplicaGroup {
@@ -58,7 +67,7 @@ function toGroup(name: string, replicas: readonly Replica[], reports: readonly R
   return {
     name,
     replicas: Math.max(...streams.map(({ config }) => config.num_replicas)),
-    members: union(replicas.flatMap(membersOf)),
+    members: union(replicas.flatMap(({ members }) => members)),
     assigned: union(replicas.flatMap(assignedOf)),
     receivers: union(receivers.map(({ meta }) => meta.id)),
     footprint: footprintOf(streams),
@@ -82,16 +91,22 @@ function moveCommandsOf(replicas: readonly Replica[]): ReadonlyMap<string, strin
   );
 }
 
-/** Peers are identified by ID, because a restarted server does not know the names of dead ones. */
-function membersOf({ report, stream: { cluster } }: Replica): readonly string[] {
+/**
+ * Peers are identified by ID, because a restarted server does not know the names of dead ones. `leaderIds` caches the
+ * hashes of the few names that thousands of streams repeat.
+ */
+function membersOf(report: Report, { cluster }: Stream, leaderIds: Map<string, string>): readonly string[] {
   const peers = [...cluster.replicas, ...(cluster.desired?.replicas ?? [])].map(({ peer }) => peer);
-  return [report.meta.id, ...peers, ...(cluster.leader === undefined ? [] : [peerIdOf(cluster.leader)])];
+  if (cluster.leader === undefined) return [report.meta.id, ...peers];
+  const leader = leaderIds.get(cluster.leader) ?? peerIdOf(cluster.leader);
+  leaderIds.set(cluster.leader, leader);
+  return [report.meta.id, ...peers, leader];
 }
 
 /** While a stream is scaled down, the servers that stay have not been chosen yet. */
 function assignedOf(replica: Replica): readonly string[] {
   const desired = replica.stream.cluster.desired?.replicas ?? [];
-  return desired.length > 0 ? desired.map(({ peer }) => peer) : membersOf(replica);
+  return desired.length > 0 ? desired.map(({ peer }) => peer) : replica.members;
 }
 
 function union(ids: readonly string[]): readonly string[] {

@@ -1,5 +1,6 @@
 import { sh } from '../../api/shell.ts';
 import type { Immovable } from '../../membership/model/evidence.ts';
+import { isObject } from '../common/json.ts';
 import { displayName } from './names.ts';
 import type { Report, Stream } from './report.ts';
 import { canEvacuate } from './support.ts';
@@ -29,54 +30,70 @@ export const verifiedSettings: ReadonlyMap<string, readonly string[] | undefined
 
 /** Why an evacuation must not include the stream, and what a user can do instead. Undefined if it may. */
 export function immovableBecause(replicas: readonly Stream[], reports: readonly Report[]): Immovable | undefined {
-  const settings = replicas.flatMap(({ config }) => settingsOf(config));
-  const stream = replicas.map(({ name }) => name).find((name) => /^\w[\w-]{0,47}$/.test(name)) ?? 'STREAM';
   // A new replica discards every message that arrives before the consumers have been placed on its server.
-  if (settings.some(([name, value]) => name === 'retention' && value === 'interest'))
+  if (replicas.some(({ config }) => config['retention'] === 'interest'))
     return {
       cause: 'NATS loses messages when an interest stream gets a new replica',
-      remedy: sh`Set the retention to limits meanwhile: \`nats stream edit ${stream} --retention=limits\`.`,
+      remedy: sh`Set the retention to limits meanwhile: \`nats stream edit ${nameInCommands(replicas)} --retention=limits\`.`,
       losesData: true,
     };
-  // Unlike the evacuation of a server, this request is refused if no other server can take the replica.
-  const request = reports.every(({ server }) => canEvacuate(server))
-    ? sh`\`nats request ${`$JS.API.STREAM.PEER.EVACUATE.${stream}`} '{"peer":"{member}"}'\`.`
-    : 'docs/stores/nats.md#scale-down-before-215.';
-  const [unverified] = settings.flatMap(describeUnverified);
+  const unverified = firstUnverified(replicas);
   if (unverified !== undefined)
     return {
       cause: `a move with ${unverified} is not known to be safe`,
-      remedy: `Stop the publishers, and move each stream yourself: ${request}`,
+      remedy: `Stop the publishers, and move each stream yourself: ${manualMove(replicas, reports)}`,
     };
   if (!reports.some(({ holdings }) => holdings.config.unique_tag !== undefined)) return undefined;
-  return { cause: 'with unique_tag, NATS could drop a replica', remedy: `Move each stream yourself: ${request}` };
+  return {
+    cause: 'with unique_tag, NATS could drop a replica',
+    remedy: `Move each stream yourself: ${manualMove(replicas, reports)}`,
+  };
+}
+
+function nameInCommands(replicas: readonly Stream[]): string {
+  return replicas.map(({ name }) => name).find((name) => /^\w[\w-]{0,47}$/.test(name)) ?? 'STREAM';
+}
+
+/** Unlike the evacuation of a server, this request is refused if no other server can take the replica. */
+function manualMove(replicas: readonly Stream[], reports: readonly Report[]): string {
+  return reports.every(({ server }) => canEvacuate(server))
+    ? sh`\`nats request ${`$JS.API.STREAM.PEER.EVACUATE.${nameInCommands(replicas)}`} '{"peer":"{member}"}'\`.`
+    : 'docs/stores/nats.md#scale-down-before-215.';
 }
 
 type Setting = readonly [name: string, value: unknown];
 
-/** The settings that are in use. A newer server may report a setting that is off. */
-export function settingsOf(config: object): readonly Setting[] {
-  return Object.entries(config)
-    .filter(isInUse)
-    .flatMap(([name, value]: Setting): readonly Setting[] =>
-      ['placement', 'mirror', 'sources'].includes(name)
-        ? [value]
-            .flat()
-            .flatMap((each) => Object.entries(each ?? {}).map(([key, own]) => [`${name}.${key}`, own] as const))
-        : [[name, value]],
-    )
-    .filter(isInUse);
+/**
+ * The settings that are in use. A newer server may report a setting that is off. This runs for every replica of every
+ * stream, so it builds no intermediate lists.
+ */
+export function settingsOf(config: Readonly<Record<string, unknown>>): readonly Setting[] {
+  const settings: Setting[] = [];
+  for (const name in config) {
+    const value = config[name];
+    if (!isInUse(value)) continue;
+    if (name !== 'placement' && name !== 'mirror' && name !== 'sources') settings.push([name, value]);
+    else
+      for (const each of Array.isArray(value) ? value : [value])
+        for (const [key, own] of Object.entries(each ?? {})) if (isInUse(own)) settings.push([`${name}.${key}`, own]);
+  }
+  return settings;
 }
 
-function isInUse([, value]: Setting): boolean {
-  return Boolean(value) && (typeof value !== 'object' || Object.keys(Object(value)).length > 0);
+function isInUse(value: unknown): boolean {
+  if (Array.isArray(value)) return value.length > 0;
+  return isObject(value) ? Object.keys(value).length > 0 : Boolean(value);
 }
 
-function describeUnverified([name, value]: Setting): readonly string[] {
-  if (!verifiedSettings.has(name)) return [`the setting ${displayName(name)}`];
-  const allowed = verifiedSettings.get(name);
-  if (!allowed) return [];
-  // `String` throws for an object with a key named `toString`.
-  const text = typeof value === 'string' ? value : JSON.stringify(value);
-  return allowed.includes(text) ? [] : [`${name} ${displayName(text)}`];
+function firstUnverified(replicas: readonly Stream[]): string | undefined {
+  for (const { config } of replicas)
+    for (const [name, value] of settingsOf(config)) {
+      if (!verifiedSettings.has(name)) return `the setting ${displayName(name)}`;
+      const allowed = verifiedSettings.get(name);
+      if (!allowed) continue;
+      // `String` throws for an object with a key named `toString`.
+      const text = typeof value === 'string' ? value : JSON.stringify(value);
+      if (!allowed.includes(text)) return `${name} ${displayName(text)}`;
+    }
+  return undefined;
 }
