@@ -3,15 +3,17 @@ import { test } from '@jest/globals';
 import { startBed } from '../testbed/bed.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
 import { RunFolder } from '../testbed/run-folder.ts';
+import { Installation } from './installation/installation.ts';
+import { helmInstaller, kustomizeInstaller } from './installation/installers.ts';
 import { OperatorExecutable, operatorImage } from './installation/operator-image.ts';
 import { buildReleased, hasReleasedCommit, releasedCommit } from './installation/released-operator.ts';
 import { upgradeAndRollBack } from './installation/upgrade-and-rollback.ts';
 
 if (!hasReleasedCommit) console.info('the rollback test is skipped: this clone lacks the history');
 
-(hasReleasedCommit ? test : test.skip)(
-  'the guides upgrade from the previous release and roll back to it, with guards on and a removal in flight',
-  async () => {
+(hasReleasedCommit ? test : test.skip).each(['Helm', 'kustomize'])(
+  '%s: the guides upgrade from the previous release and roll back to it, with guards on and a removal in flight',
+  async (tool) => {
     const source = new RunFolder();
     const executables: OperatorExecutable[] = [];
     try {
@@ -27,7 +29,10 @@ if (!hasReleasedCommit) console.info('the rollback test is skipped: this clone l
       const bed = await startBed({ images });
       const helm = { file, home: bed.run.folder('helm-home'), kubeconfig: bed.adminKubeconfig };
       try {
-        await upgradeAndRollBack(bed, helm, released.chart);
+        const operator = new Installation(bed, 'raftcluster-system');
+        const installer =
+          tool === 'Helm' ? helmInstaller(bed, operator, released, helm) : kustomizeInstaller(bed, operator, released);
+        await upgradeAndRollBack(bed, operator, installer);
       } finally {
         await bed.stop();
       }

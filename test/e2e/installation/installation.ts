@@ -32,18 +32,23 @@ export class Installation {
     return bedEnvironment(this.#bed.run.file(`${this.namespace}-${account}.kubeconfig`));
   }
 
-  /** A kustomization of `config/` with what the test bed needs. */
-  overlay(folder: string): string {
-    const path = this.#bed.run.folder('installation', this.namespace, folder);
-    mkdirSync(path, { recursive: true });
+  /** The kustomize patches that add `environment`. */
+  get patches(): readonly object[] {
     const patch = this.environment.map((value) => ({
       op: 'add',
       path: '/spec/template/spec/containers/0/env/-',
       value,
     }));
+    return [{ target: { kind: 'Deployment' }, patch: stringify(patch) }];
+  }
+
+  /** A kustomization of `config/` with what the test bed needs. */
+  overlay(folder: string): string {
+    const path = this.#bed.run.folder('installation', this.namespace, folder);
+    mkdirSync(path, { recursive: true });
     const kustomization = {
       resources: [relative(path, `${root}config/${folder}`)],
-      patches: [{ target: { kind: 'Deployment' }, patch: stringify(patch) }],
+      patches: this.patches,
     };
     this.#bed.run.file(relative(this.#bed.run.path, `${path}/kustomization.yaml`), stringify(kustomization));
     return path;

@@ -18,15 +18,20 @@ export const hasReleasedCommit = spawnSync('git', ['cat-file', '-e', earlyCommit
 export interface Released {
   readonly bundle: string;
   readonly chart: string;
+  readonly config: string;
 }
 
 /** Builds the operator of `commit` in `folder`, with the packages that are installed here. */
 export async function buildReleased(folder: string, commit: string): Promise<Released> {
   const archive = join(folder, 'source.tar');
-  const parts = ['src', 'scripts', 'charts', 'package.json', 'package-lock.json'];
+  const parts = ['src', 'scripts', 'charts', 'config', 'crds', 'package.json', 'package-lock.json'];
   await run('git', ['archive', '--output', archive, commit, ...parts], { cwd: root });
   await run('tar', ['-xf', archive, '-C', folder]);
   symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
   await run(process.execPath, ['scripts/build.ts'], { cwd: folder });
-  return { bundle: join(folder, 'dist/operator.js'), chart: join(folder, 'charts/raftcluster-operator') };
+  return {
+    bundle: join(folder, 'dist/operator.js'),
+    chart: join(folder, 'charts/raftcluster-operator'),
+    config: join(folder, 'config'),
+  };
 }

@@ -1,4 +1,3 @@
-import { dirname } from 'node:path';
 import { expect } from '@jest/globals';
 
 import packageJson from '../../../package.json' with { type: 'json' };
@@ -10,8 +9,6 @@ import type { Bed } from '../../testbed/bed.ts';
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { helm } from '../chart/helm.ts';
-import type { HelmSetup } from '../chart/helm.ts';
 import { followPage } from '../harness/follow-page.ts';
 import { accepted } from '../manifests/accepted.ts';
 import { documents } from '../manifests/kubectl.ts';
@@ -19,10 +16,10 @@ import { manifest } from '../manifests/manifest.ts';
 import { shell, userEnvironment } from '../plugin/shell.ts';
 import type { Variables } from '../plugin/shell.ts';
 import { GuardedStore, isReady } from './guarded-store.ts';
-import { Installation } from './installation.ts';
+import type { Installation } from './installation.ts';
+import type { Installer } from './installers.ts';
 
 const rollbackPage = 'docs/guides/rollback.md';
-const release = 'raftcluster-operator';
 /** Holds RaftClusters that use every spec field between them. Their StatefulSets do not exist. */
 const specimens = 'specimens';
 const raftClusters = { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster', namespace: specimens };
@@ -43,29 +40,13 @@ interface Stage {
  * Installs the previous release, and follows the upgrade guide and the rollback guide, each during a removal. Then it
  * runs the current operator with the previous CRD and roles.
  */
-export async function upgradeAndRollBack(bed: Bed, place: HelmSetup, releasedChart: string): Promise<void> {
-  const operator = new Installation(bed, 'raftcluster-system');
-  const withHelm = (script: string) => `PATH=${dirname(place.file)}:$PATH\n${script}`;
-  const applyReleasedChart = (tag: string) =>
-    helm(
-      place,
-      'upgrade',
-      '--install',
-      release,
-      releasedChart,
-      `--namespace=${operator.namespace}`,
-      '--create-namespace',
-      '--wait',
-      '--timeout=90s',
-      `--set=image.tag=${tag},disruptionGuard.rollouts=true,scaleDownGuard.enabled=true`,
-      `--set-json=extraEnv=${JSON.stringify(operator.environment)}`,
-    );
+export async function upgradeAndRollBack(bed: Bed, operator: Installation, installer: Installer): Promise<void> {
   // A leader that finds a request in flight sends that store no other until it expires, so each direction has a store.
   const [store, otherStore, plugin] = await Promise.all([
     GuardedStore.start(bed, 'upgrade', 4),
     GuardedStore.start(bed, 'rollback', 4),
     installPlugin(bed.run.folder('plugin')),
-    applyReleasedChart('0.1.0'),
+    installer.applyReleased('0.1.0'),
     operator.identify(),
   ]);
   const [stage, otherStage] = [
@@ -78,7 +59,7 @@ export async function upgradeAndRollBack(bed: Bed, place: HelmSetup, releasedCha
     enableGuards(stage).then(() => hangRemoval(stage)),
     enableGuards(otherStage),
   ]);
-  await followPage(bed, 'docs/guides/upgrade.md', 'With Helm', withHelm);
+  await installer.upgrade();
   await onlyImage(operator, packageJson.version);
   const [beforeRollback, specs] = await Promise.all([
     hangRemoval(otherStage),
@@ -89,7 +70,7 @@ export async function upgradeAndRollBack(bed: Bed, place: HelmSetup, releasedCha
   ]);
 
   await followPage(bed, rollbackPage, '3. Set NATS and Weaviate RaftClusters to Observe', (script) => script);
-  await followPage(bed, rollbackPage, '4. Change the image', withHelm);
+  await installer.rollBack();
   await onlyImage(operator, 'previous');
   await operator.kubectl('annotate', 'raft/arc', '-n', store.namespace, '--overwrite', `${requestAnnotation}=again`);
   await Promise.all([
@@ -105,7 +86,7 @@ export async function upgradeAndRollBack(bed: Bed, place: HelmSetup, releasedCha
   expect(observed).not.toEqual(specs);
   expect(await reconciledSpecs(bed)).toEqual(observed);
 
-  await applyReleasedChart(packageJson.version);
+  await installer.applyReleased(packageJson.version);
   await onlyImage(operator, packageJson.version);
   await expectOutdatedManifests(stage);
   expect(await reconciledSpecs(bed)).not.toEqual(observed);
@@ -241,7 +222,7 @@ async function rewriteStatuses(bed: Bed, operator: Installation): Promise<void> 
   });
 }
 
-/** Helm waits for the new pods, not for the old ones to stop. */
+/** The installers wait for the new pods, not for the old ones to stop. */
 async function onlyImage(operator: Installation, tag: string): Promise<void> {
   await waitUntil(`only pods of the image ${tag}`, waitOptions, async () => {
     const path = '-o=jsonpath={.items[*].spec.containers[*].image}';
