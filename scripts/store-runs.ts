@@ -25,15 +25,18 @@ export function storeRuns(args: readonly string[], env: Environment): readonly S
   );
 }
 
-/** The `--testNamePattern` for a run's scenarios and its tests of the plugin. In `only`, `^` may skip the store's label. */
+/**
+ * The `--testNamePattern` for a run's scenarios and its tests of the plugin. Jest ignores case. In `only`, `^` may skip the
+ * store's label.
+ */
 export function titlePattern({ store, version }: StoreRun, only: string | undefined): string {
   const prefix = `${labelOf(store, version).replaceAll('.', '\\.')}, `;
   // Arc's scenarios have no label. They start with a number or a word and a colon, unlike the plugin's tests.
   const scenarios = store === 'arc' ? `(?!the plugin )[^,:]+:` : prefix;
   const all = `^${scenarios}|chart: .*${store}`;
-  if (only === undefined) return `(?i:${all})`;
+  if (only === undefined) return all;
   const anchored = new RegExp(only).source.replaceAll(/(?<![[\\])\^/g, `(?<=^|^${prefix})`);
-  return `(?i:^(?=.*(?:${all})).*(?:${anchored}))`;
+  return `^(?=.*(?:${all})).*(?:${anchored})`;
 }
 
 function storeNamed(text: string): StoreName {

@@ -29,7 +29,7 @@ export function selectedJestTests(file: string, { titles, atLeast = titles.lengt
     const ran = read(file).testResults.flatMap(({ assertionResults }) =>
       assertionResults.filter(({ status }) => status === 'passed'),
     );
-    const unmatched = titles.filter((title) => !ran.some(({ fullName }) => new RegExp(title).test(fullName)));
+    const unmatched = titles.filter((title) => !ran.some(({ fullName }) => new RegExp(title, 'i').test(fullName)));
     if (unmatched.length > 0) return { passed, failed: 1, error: `No test matches ${unmatched.join(' or ')}` };
     if (passed < atLeast) return { passed, failed: 1, error: `Expected at least ${atLeast} tests, but ${passed} ran` };
     return { passed, failed };

@@ -50,7 +50,7 @@ describe('the title pattern', () => {
     [arc, undefined, ['3: on Arc, too', 'the plugin chart: Arc']],
     [arc, '^3:', ['3: on Arc, too']],
   ])('of %j with ONLY=%s selects %j', (run, only, selected) => {
-    const pattern = new RegExp(titlePattern(run, only));
+    const pattern = new RegExp(titlePattern(run, only), 'i');
     expect(titles.filter((title) => pattern.test(title))).toEqual(selected);
   });
 
