@@ -10,3 +10,8 @@ test('the excerpt starts at the failure and omits empty lines', () => {
 test('without a failure marker, the excerpt is the end of the output', () => {
   expect(reasonIn(['1', '2', '3', '4', '5', '6', '7'].join('\n'))).toBe(['3', '4', '5', '6', '7'].join('\n'));
 });
+
+test("Jest's console output is not a failure", () => {
+  const output = ['  ● Console', '1', '2', '3', '4', '5', '  ● a test', '  its error'].join('\n');
+  expect(reasonIn(output)).toBe('  ● a test\n  its error');
+});
