@@ -9,7 +9,7 @@ export const pageTests: Readonly<Record<string, string>> = {
   'docs/installation.md': 'test/documents/documents.check.ts',
   'docs/guides/protect.md': 'test/documents/protect.check.ts',
   'docs/guides/rollback.md': 'test/e2e/installation/upgrade-and-rollback.ts',
-  'docs/guides/upgrade.md': 'test/e2e/installation/upgrade-and-rollback.ts',
+  'docs/guides/upgrade.md': 'test/e2e/installation/installers.ts',
   'docs/guides/scaling.md': 'test/e2e/scenarios/47-planned.ts',
   'docs/reference/rbac.md': 'test/documents/documents.check.ts',
   'docs/runbooks/dead-voter-stays.md': 'test/documents/runbooks.check.ts',
