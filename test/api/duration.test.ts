@@ -25,10 +25,10 @@ test.each(['', '5', 's', '1.5s', '-5s', '5 s', '500ms', '1d', '1S', '100000s', '
   },
 );
 
-test('sums the parts of a duration', () => {
+test('sums the parts of a duration', async () => {
   const parts = fc.array(fc.tuple(fc.nat(99_999), fc.constantFrom('h', 'm', 's')), { minLength: 1, maxLength: 3 });
   const seconds = { h: 3_600, m: 60, s: 1 };
-  fc.assert(
+  await fc.assert(
     fc.property(parts, (list) => {
       const sum = list.reduce((total, [amount, unit]) => total + amount * seconds[unit] * 1_000, 0);
       expect(parseDuration(list.map(([amount, unit]) => `${amount}${unit}`).join(''))).toBe(sum);
@@ -36,8 +36,8 @@ test('sums the parts of a duration', () => {
   );
 });
 
-test('accepts exactly the strings that match the pattern', () => {
-  fc.assert(
+test('accepts exactly the strings that match the pattern', async () => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^[0-9hms .-]{0,8}$/), (text) => {
       const parse = () => parseDuration(text);
       if (durationPattern.test(text)) expect(parse()).toBeGreaterThanOrEqual(0);

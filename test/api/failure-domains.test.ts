@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { criticalDomain, describeTolerances, domainTolerances } from '../../src/api/failure-domains.ts';
 import type { PlacedVoter } from '../../src/api/failure-domains.ts';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { sh } from '../../src/api/shell.ts';
 import { advice } from '../../src/stores/etcd/driver.ts';
@@ -12,9 +12,9 @@ function argumentsOf(command: string): readonly string[] {
   return execFileSync('/bin/sh', ['-c', script], { encoding: 'utf8' }).split('\0').slice(0, -1);
 }
 
-test('any text is one word to the shell', () => {
+test('any text is one word to the shell', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'a \'"\\$`;*~#(){}!=-\n'.split('')) });
-  const words = fc.sample(text, { seed: 1, numRuns: 300 });
+  const words = await fc.sample(text, { seed: 1, numRuns: 300 });
   expect(argumentsOf(sh`program ${words}`)).toEqual(words);
 });
 

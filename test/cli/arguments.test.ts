@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { parseSecret, parseTargets, resolveSwitches } from '../../src/cli/io/arguments.ts';
 import { CommandError } from '../../src/cli/io/outcome.ts';
@@ -16,8 +16,8 @@ const spelling = fc.constantFrom(
   'statefulsets.v1.apps',
 );
 
-test('every spelling that kubectl accepts names the same StatefulSet', () => {
-  fc.assert(
+test('every spelling that kubectl accepts names the same StatefulSet', async () => {
+  await fc.assert(
     fc.property(name, spelling, (set, kind) => {
       for (const words of [[`${kind}/${set}`], [kind, set], [` ${kind}/${set}\r`], [`${kind}/${set}`, `sts/${set}`]])
         expect(parseTargets(words, 'RaftCluster')).toEqual({ kind: 'StatefulSet', names: [set] });
@@ -44,12 +44,12 @@ test.each([
   expect(() => parseTargets(line.split(' '), 'RaftCluster')).toThrow(cause);
 });
 
-test('arbitrary text yields valid names or an error message', () => {
+test('arbitrary text yields valid names or an error message', async () => {
   const word = fc.oneof(
     fc.string(),
     fc.string().map((text) => `sts/${text}`),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { minLength: 1, maxLength: 3 }), (words) => {
       let names: readonly string[];
       try {
@@ -63,8 +63,8 @@ test('arbitrary text yields valid names or an error message', () => {
   );
 });
 
-test('a Secret is read with or without its kind and key', () => {
-  fc.assert(
+test('a Secret is read with or without its kind and key', async () => {
+  await fc.assert(
     fc.property(name, fc.stringMatching(/^[-.\w]{1,20}$/), (secret, key) => {
       expect(parseSecret(`secret/${secret}`, '--flag')).toEqual({ flag: '--flag', name: secret });
       for (const text of [`${secret}:${key}`, `secret/${secret}:${key} `, `Secret/${secret}/${key}`])

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { Command } from 'commander';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { Api } from '../../src/cli/kube/api.ts';
 import { addConnectionFlags, parseTimeout } from '../../src/cli/kube/connection-flags.ts';
@@ -64,11 +64,11 @@ test('the request timeout applies to requests and tunnels', async () => {
   await expect(forward(port)).rejects.toThrow(/timed out|Timeout/);
 });
 
-test('a timeout is whole seconds or the sum of its parts', () => {
+test('a timeout is whole seconds or the sum of its parts', async () => {
   const property = fc.property(fc.nat(99), fc.nat(99), fc.nat(999), (m, s, ms) => {
     expect([`${s}`, `${m}m${s}s${ms}ms`].map(parseTimeout)).toEqual([s * 1000, m * 60_000 + s * 1000 + ms]);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test.each([

@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { Container } from '../../src/cli/discover/container.ts';
 import { withheldFrom } from '../../src/cli/discover/credentials.ts';
 
 const seeded = { seed: 1, numRuns: 300 };
 
-test('a flag has the same value however it is written', () => {
-  fc.assert(
+test('a flag has the same value however it is written', async () => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^[\w/][-\w/.:,]{0,30}$/), fc.constantFrom('-', '--'), (value, dashes) => {
       const flag = `${dashes}cert-file`;
       const forms = [
@@ -55,7 +55,7 @@ test.each([
   expect(container.references({ kind: 'Secret', name: 'other', key: 'k' })).toBe(false);
 });
 
-test('a path or variable resolves only to keys that the container references', () => {
+test('a path or variable resolves only to keys that the container references', async () => {
   const small = fc.constantFrom('a', 'b', 'a/b');
   const path = fc
     .array(fc.constantFrom('a', 'b', '..', '.', ''), { maxLength: 4 })
@@ -68,7 +68,7 @@ test('a path or variable resolves only to keys that the container references', (
     envFrom: fc.array(fc.record({ secretRef: fc.record({ name: key }) }), { maxLength: 1 }),
   });
   let files = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(spec, fc.array(fc.record({ name: key, secret })), path, (given, volumes, file) => {
       const container = new Container(given, { volumes });
       files += container.fileAt(file).length;

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { deriveMemberId } from '../../src/cli/discover/manifest.ts';
 import { isTrustAnchor, serverNameIn } from '../../src/cli/discover/tls.ts';
@@ -90,21 +90,21 @@ test('groups read-only rqlite nodes with their voters, and another release separ
   expect(groupsIn(sets).map((group) => group.map((each) => each.set.name))).toEqual([['a', 'a-readonly'], ['b']]);
 });
 
-test('a pod template of any shape is read without an error', () => {
+test('a pod template of any shape is read without an error', async () => {
   const keys = ['image', 'args', 'command', 'env', 'envFrom', 'volumeMounts'];
   const shapes = fc.dictionary(
     fc.constantFrom(...keys),
     fc.oneof(fc.jsonValue({ maxDepth: 2 }), fc.constantFrom('etcd', 'rqlite')),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(shapes, (shape) => groupsIn([set('a', shape)]).length <= 1),
     seeded,
   );
 });
 
-test('a derived memberId also yields the IDs of deleted pods', () => {
+test('a derived memberId also yields the IDs of deleted pods', async () => {
   const text = fc.stringMatching(/^[a-z0-9.-]{0,6}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.constantFrom('{pod}', '{ordinal}'), text, fc.nat(20), (prefix, placeholder, suffix, start) => {
       const idOf = (template: string, ordinal: number) => memberNameFor(template, { set: 'db-1', ordinal }, 'demo');
       const template = prefix + placeholder + suffix;

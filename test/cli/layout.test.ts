@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { evictCommand, liftCommand } from '../../src/api/disruption-guard.ts';
 import { patchCommand } from '../../src/api/manual-change.ts';
@@ -47,9 +47,9 @@ test('a command with the flags of the run stays one line', () => {
   );
 });
 
-test('prose fits 80 columns, and keeps every word', () => {
+test('prose fits 80 columns, and keeps every word', async () => {
   const words = fc.array(fc.stringMatching(/^[a-zA-Z]{1,30}[.,]?$/), { minLength: 1, maxLength: 60, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(words, words, (first, second) => {
       const lines = printed([[`${first.join(' ')}: `, { text: second.join(' '), tone: 'findings' }]]);
       expect(lines.filter((line) => line.length > 80)).toEqual([]);

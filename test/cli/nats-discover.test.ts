@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { endpointsOf } from '../../src/cli/discover/endpoints.ts';
 import { settingsIn } from '../../src/cli/discover/nats-config.ts';

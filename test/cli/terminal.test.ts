@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse } from 'yaml';
 
 import { escapeText, table } from '../../src/cli/io/terminal.ts';
@@ -45,8 +45,8 @@ const hostile = fc.oneof(
 );
 const control = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
 
-test('text from the cluster adds no control character and no line to any output', () => {
-  fc.assert(
+test('text from the cluster adds no control character and no line to any output', async () => {
+  await fc.assert(
     fc.property(hostile, (text) => {
       const { terminal, written } = screen();
       terminal.print([text, [text, { text, tone: 'findings' }], ...table([[text, text]])]);
@@ -60,8 +60,8 @@ test('text from the cluster adds no control character and no line to any output'
   );
 });
 
-test('text from the cluster stays one string in JSON, and in YAML 1.1 and 1.2', () => {
-  fc.assert(
+test('text from the cluster stays one string in JSON, and in YAML 1.1 and 1.2', async () => {
+  await fc.assert(
     fc.property(hostile, (text) => {
       const [json, yaml] = (['json', 'yaml'] as const).map((format) => {
         const { terminal, written } = screen();

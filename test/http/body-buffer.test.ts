@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { BodyBudget, BodyBuffer } from '../../src/http/body-buffer.ts';
 import { createHttpClient } from '../../src/http/client.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import { connect, loadKubeConfig } from '../../src/kube/kube-config.ts';
 import { createClock } from '../../src/ports/clock.ts';
@@ -130,7 +130,7 @@ test('no damage to a kubeconfig makes an error quote a credential', async () => 
   const text = stringify(JSON.parse(await readFile(kubeconfig, 'utf8')));
   const damage = fc.constantFrom('"', ': ', '\n', '\t', '*', '&', '!', '[', '{', '- ', '%', '\0');
   const at = fc.integer({ min: text.indexOf('users'), max: text.indexOf('contexts') });
-  const property = fc.asyncProperty(at, damage, async (index, inserted) => {
+  const property = fc.property(at, damage, async (index, inserted) => {
     await writeFile(kubeconfig, text.slice(0, index) + inserted + text.slice(index));
     const outcome = await loadKubeConfig(kubeconfig).then(() => 'loaded', String);
     expect(outcome).toMatch(/^(loaded|Error: Cannot load the kubeconfig: (?![^]*canary))/);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { decide } from '../../src/membership/decide.ts';
 import { reasons } from '../../src/api/reasons.ts';
@@ -223,8 +223,8 @@ describe('deciding again a moment later', () => {
     fc.boolean(),
   );
 
-  test('does not change the status unless a timer expired', () => {
-    fc.assert(
+  test('does not change the status unless a timer expired', async () => {
+    await fc.assert(
       fc.property(worlds, fc.nat(200), (given, moment) => {
         const world = worldOf(...given);
         world.reconcile();
@@ -236,8 +236,8 @@ describe('deciding again a moment later', () => {
     );
   });
 
-  test('emits only documented reasons, and no removal without a verified leader', () => {
-    fc.assert(
+  test('emits only documented reasons, and no removal without a verified leader', async () => {
+    await fc.assert(
       fc.property(worlds, (given) => {
         const world = worldOf(...given).settled();
         const { status, removal } = world.freshReconcile();
@@ -249,8 +249,8 @@ describe('deciding again a moment later', () => {
     );
   });
 
-  test('does not depend on the order of the responses', () => {
-    fc.assert(
+  test('does not depend on the order of the responses', async () => {
+    await fc.assert(
       fc.property(worlds, fc.array(fc.nat(), { minLength: 30, maxLength: 30 }), (given, order) => {
         const world = worldOf(...given);
         world.reconcile();

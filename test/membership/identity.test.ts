@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import {
@@ -60,8 +60,8 @@ describe('an ID maps back to its ordinal', () => {
   );
   const sets = fc.constantFrom('arc', 'arc-1', 'a-b-c', 'x', '0');
 
-  test('under any template that formed it', () => {
-    fc.assert(
+  test('under any template that formed it', async () => {
+    await fc.assert(
       fc.property(templates, sets, fc.nat(2 ** 31 - 1), (template, set, ordinal) => {
         const id = memberNameFor(template, { set, ordinal }, 'db');
         expect(podOrdinalOf(id, settingsFor([set, template]))).toEqual({ set, ordinal });

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { createMessaging } from '../../src/messaging/client.ts';
 import { framesOf } from '../../src/messaging/frames.ts';
@@ -79,7 +79,7 @@ test('nothing is printed whatever precedes a response', async () => {
     .map((each) => each.join(''))
     .map((text) => (reply: string) => `HMSG ${reply} 1 ${text.length} ${text.length}\r\n${text}\r\n`);
   await fc.assert(
-    fc.asyncProperty(fc.oneof(line, headers), async (before) => {
+    fc.property(fc.oneof(line, headers), async (before) => {
       let reply = '';
       const onLine = (received: string) => {
         if (received.startsWith('PUB')) reply = received.split(' ')[2] ?? '';
@@ -104,7 +104,7 @@ test('frames are the same however the bytes are split', async () => {
   ];
   const bytes = Buffer.from(frames.join('INFO {}\r\n'));
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.nat(bytes.length), { size: 'medium' }), async (cuts) => {
+    fc.property(fc.array(fc.nat(bytes.length), { size: 'medium' }), async (cuts) => {
       const starts = [0, ...cuts.toSorted((a, b) => a - b)];
       const chunks = Readable.from(starts.map((start, index) => bytes.subarray(start, starts[index + 1])));
       const found: string[] = [];

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { html } from '../../src/page/html.ts';
 
@@ -20,8 +20,8 @@ test('backslashes are kept in templates and in values', () => {
   expect(html`a${'\\n'}b`.text).toBe('a\\nb');
 });
 
-test('no value can open or close an element or attribute', () => {
-  fc.assert(
+test('no value can open or close an element or attribute', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (value) => {
       expect(html`${value}`.text).not.toMatch(/[<>"']|&(?!(amp|lt|gt|quot|#39);)/);
     }),

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { startupIn } from '../../../src/controller/cache/pod-template.ts';
 import { field } from '../../../src/kube/kube-object.ts';
@@ -91,7 +91,7 @@ test.each<[EtcdStartup, string | undefined]>([
   expect(startupIn(field(field(field(set, 'spec'), 'template'), 'spec'))?.kind).toBe(kind);
 });
 
-test('finds the same peers however the flag is spelled, and keeps nothing of their URLs', () => {
+test('finds the same peers however the flag is spelled, and keeps nothing of their URLs', async () => {
   const names = fc.uniqueArray(fc.stringMatching(/^[a-z][a-z0-9-]{0,12}$/), { minLength: 1, maxLength: 7 });
   const spelling = fc.record({
     dashes: fc.constantFrom('-', '--'),
@@ -104,13 +104,13 @@ test('finds the same peers however the flag is spelled, and keeps nothing of the
     const containers = [etcd('--initial-cluster-token=t', ...flag, '--initial-cluster-state=existing')];
     expect(startupIn({ containers })).toEqual({ kind: 'joinsFixedPeers', peers: members });
   });
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 
-test('accepts any JSON as a container', () => {
+test('accepts any JSON as a container', async () => {
   const container = fc.dictionary(fc.constantFrom('command', 'args', 'env', 'envFrom'), fc.jsonValue({ maxDepth: 2 }));
   const property = fc.property(container, (value) => startupIn({ containers: [value] }) === undefined);
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 
 test('bounds the expansion of variables that double each other', () => {

@@ -59,8 +59,8 @@ test('clear emits a deletion for every object', () => {
   expect({ size: store.size, all: [...store.list()] }).toEqual({ size: 0, all: [] });
 });
 
-test('orders resource versions as integers', () => {
-  fc.assert(
+test('orders resource versions as integers', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0n }), fc.bigInt({ min: 0n }), (a, b) => {
       expect(isNewer(String(a), String(b))).toBe(a > b);
     }),

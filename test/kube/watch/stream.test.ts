@@ -9,9 +9,9 @@ function parse(chunks: readonly Uint8Array[], maxBytes = 10_000): unknown[] {
   return chunks.flatMap((chunk) => [...lines.push(chunk)]);
 }
 
-test('yields the same values for any chunk boundaries', () => {
+test('yields the same values for any chunk boundaries', async () => {
   const documents = fc.array(fc.json({ stringUnit: 'binary' }), { maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(documents, fc.array(fc.nat(200)), (texts, cuts) => {
       const bytes = Buffer.from(texts.map((text) => `${text}\n`).join(''));
       const ends = [...new Set([...cuts.filter((cut) => cut < bytes.length), bytes.length])].toSorted((a, b) => a - b);

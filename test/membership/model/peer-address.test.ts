@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { raftClusterSpec } from '../../../src/api/raftcluster.ts';
 import type { ReadResult } from '../../../src/membership/model/evidence.ts';
@@ -79,10 +79,10 @@ test('nothing is matched unless the node lists itself at the queried pod', () =>
     expect(matchByAddress(result, 'etcd-1', settings)).toBe(result);
 });
 
-test('an address outside the domain of the queried pod is never matched', () => {
+test('an address outside the domain of the queried pod is never matched', async () => {
   const part = fc.constantFrom('etcd', '-', '1', '.', ':', 'db', 'svc', '2380', '[', '\n');
   const address = fc.string({ unit: part }).map((rest) => `etcd-1${rest}`);
-  fc.assert(
+  await fc.assert(
     fc.property(address, (text) => {
       fc.pre(!text.includes('.etcd.db.svc'));
       expect(namesIn([own, ['far', text]])).toEqual(['etcd-0', ['etcd-0', 'far']]);

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { EventQueue } from './event-queue.ts';
 import type { Timer } from '../../../src/ports/clock.ts';
 
 const step = fc.tuple(fc.constantFrom('add', 'add', 'add', 'cancel', 'take'), fc.nat(40));
 
-test('the event queue behaves like a sorted list, even if a timer is cancelled twice or too late', () => {
+test('the event queue behaves like a sorted list, even if a timer is cancelled twice or too late', async () => {
   const property = fc.property(fc.array(step, { maxLength: 150, size: 'max' }), (steps) => {
     const queue = new EventQueue();
     const timers: Timer[] = [];
@@ -30,5 +30,5 @@ test('the event queue behaves like a sorted list, even if a timer is cancelled t
     }
     expect(done).toEqual(expected);
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });

@@ -21,7 +21,7 @@ export class SimulatedOperator {
   #isOver = false;
 
   constructor(options: SimulatedOperatorOptions) {
-    const { name, network, random, trace, server, token, through = (driver) => driver } = options;
+    const { name, network, random, trace, server, token, through = (driver: StoreDriver) => driver } = options;
     this.process = new SimulatedProcess(name, network.timeline, options.clock);
     this.elects = options.elects;
     const createHttpClient = network.clientsOf(this.process);

@@ -89,8 +89,8 @@ describe('properties', () => {
     .uniqueArray(member, { maxLength: 64, comparator: (a, b) => a.id === b.id || a.address === b.address })
     .filter((members) => members.length === 0 || members.some(({ suffrage }) => suffrage === 'Voter'));
 
-  test('any printed configuration parses back', () => {
-    fc.assert(
+  test('any printed configuration parses back', async () => {
+    await fc.assert(
       fc.property(configuration, (members) => {
         const named = members.map((each) => ({ ...each, name: each.id }));
         expect(parseConfiguration(configurationText(members))).toEqual(named);
@@ -119,13 +119,13 @@ describe('properties', () => {
     fc.array(piece, { maxLength: 40 }).map((pieces) => pieces.join('')),
   );
 
-  test('any text yields only members that it contains, or throws InvalidResponse', () => {
-    fc.assert(fc.property(text, expectOnlyWhatIsWritten), { numRuns: 10_000 });
+  test('any text yields only members that it contains, or throws InvalidResponse', async () => {
+    await fc.assert(fc.property(text, expectOnlyWhatIsWritten), { numRuns: 10_000 });
   });
 
-  test('a corrupted configuration yields only members that it contains, or throws InvalidResponse', () => {
+  test('a corrupted configuration yields only members that it contains, or throws InvalidResponse', async () => {
     const mutilated = fc.tuple(configuration, fc.nat(), fc.nat(9), fc.string({ unit: 'binary', maxLength: 4 }));
-    fc.assert(
+    await fc.assert(
       fc.property(mutilated, ([members, position, length, inserted]) => {
         const whole = configurationText(members);
         const at = position % whole.length;

@@ -146,9 +146,9 @@ describe('an error response', () => {
 });
 
 describe('properties', () => {
-  test('arbitrary bytes and JSON yield a failed read', () => {
+  test('arbitrary bytes and JSON yield a failed read', async () => {
     const body = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 100, max: 599 }), body, (status, each) => {
         expect(classifyRead(httpResponse(status, each)).kind).toMatch(/^failed$|^notClustered$/);
       }),
@@ -156,9 +156,9 @@ describe('properties', () => {
     );
   });
 
-  test('a response with an arbitrary value in one field never throws', () => {
+  test('a response with an arbitrary value in one field never throws', async () => {
     const membership = { servers: [{ id: 'arc-writer-0', suffrage: 'voter' }] };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(50), fc.jsonValue(), (at, value) => {
         let place = 0;
         const body = JSON.stringify(clusterBody({ membership }), (_, each: unknown) => (place++ === at ? value : each));

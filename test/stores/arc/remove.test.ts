@@ -125,8 +125,8 @@ describe('properties', () => {
   );
   const body = fc.oneof({ weight: 4, arbitrary: words }, fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
 
-  test('never throws, and the outcome is unknown unless the store’s exact message matches', () => {
-    fc.assert(
+  test('never throws, and the outcome is unknown unless the store’s exact message matches', async () => {
+    await fc.assert(
       fc.property(status, body, (code, each) => {
         const response = httpResponse(code, each);
         const { kind } = classifyRemoval(response, id);

@@ -45,8 +45,8 @@ describe('rejects', () => {
   ])('%s', (_, bytes) => expect(() => parseJson(new Uint8Array(bytes))).toThrow());
 });
 
-test('parses any JSON without duplicate keys', () => {
-  fc.assert(
+test('parses any JSON without duplicate keys', async () => {
+  await fc.assert(
     fc.property(fc.json(), (text) => {
       expect(parse(text)).toEqual(JSON.parse(text));
     }),
@@ -110,26 +110,26 @@ test.each(
 )('rejects %j', (text) => expect(parseGoDuration(text)).toBeUndefined());
 
 describe('properties', () => {
-  test('reads back what Go prints, to the nanosecond', () => {
+  test('reads back what Go prints, to the nanosecond', async () => {
     const nanoseconds = fc.oneof(
       fc.bigInt(0n, 2n ** 53n),
       fc.bigInt(0n, 10n ** 9n),
       fc.bigInt(0n, 10n ** 6n),
       fc.bigInt(0n, 9_007_199n).map((seconds) => seconds * 10n ** 9n),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(nanoseconds, (each) => expect(parseGoDuration(printLikeGo(each))).toBe(Number(each) / 1e6)),
       { numRuns: 5_000 },
     );
   });
 
-  test('any text is a duration in Go’s range or is rejected', () => {
+  test('any text is a duration in Go’s range or is rejected', async () => {
     const pieces = fc.array(fc.constantFrom('0', '1', '99', '.', 'ns', 'µs', 'us', 'ms', 's', 'm', 'h', '-', ' '));
     const text = fc.oneof(
       fc.string(),
       pieces.map((each) => each.join('')),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, (each) => {
         const milliseconds = parseGoDuration(each);
         return milliseconds === undefined || (milliseconds >= 0 && milliseconds < 1e13);

@@ -47,10 +47,10 @@ test('redacts the secret at any position, before truncating', () => {
   expect(excerpt(`${secret} ${filler}${secret}${secret}`, secret)).toBe(`*** ${filler}*...`);
 });
 
-test('is short, printable and without the secret, whatever the text', () => {
+test('is short, printable and without the secret, whatever the text', async () => {
   const secret = fc.string({ unit: fc.constantFrom(...'abcXYZ019-_'.split('')), minLength: 16, maxLength: 40 });
   const around = fc.string({ unit: 'binary', maxLength: 120 });
-  fc.assert(
+  await fc.assert(
     fc.property(secret, fc.array(around), (token, texts) => {
       const result = excerpt(texts.join(token), token);
       expect(result).toMatch(/^[\x20-\x7e]{0,100}$/);
@@ -103,9 +103,9 @@ describe('a secret is masked when the server echoes it escaped', () => {
   };
   const character = fc.constantFrom(...'an41"\'\\/<>&%;ä€\t'.split(''), '😀');
 
-  test.each(Object.entries(encodings))('%s', (_, encode) => {
+  test.each(Object.entries(encodings))('%s', async (_, encode) => {
     for (const secret of ['p&ss"w<o>rd\\', 'пароль']) expect(excerpt(`(${encode(secret)})`, secret)).toBe('(***)');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: character, maxLength: 12 }), (middle) => {
         const secret = `K${middle}Z`;
         expect(excerpt(`(${encode(secret)})`, secret)).toBe('(***)');

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { HttpError } from '../../../src/ports/http.ts';
 import { httpResponse } from '../scripted-http.ts';
@@ -57,8 +57,8 @@ describe.each(reads)('reading %s', (_, read) => {
   test('yields bounded, printable text whatever replaces a value', async () => {
     const request = fc.noBias(fc.nat((await countRequests()) - 1));
     await fc.assert(
-      fc.asyncProperty(request, fc.noBias(fc.nat(9999)), edits, async (...where) =>
-        expectSafeText(await read(editing(...where))),
+      fc.property(request, fc.noBias(fc.nat(9999)), edits, async (nth, position, edit) =>
+        expectSafeText(await read(editing(nth, position, edit))),
       ),
       { ...runs, numRuns: 150 },
     );
@@ -80,7 +80,7 @@ describe.each(reads)('reading %s', (_, read) => {
       fc.constantFrom<unknown>(text, { error: text, errors: [text], code: 2, message: text }),
     );
     await fc.assert(
-      fc.asyncProperty(request, fc.constantFrom(400, 403, 404, 500, 503), body, async (nth, status, error) => {
+      fc.property(request, fc.constantFrom(400, 403, 404, 500, 503), body, async (nth, status, error) => {
         let count = 0;
         const result = await read((response) => (count++ === nth ? httpResponse(status, error) : response));
         expectSafeText(result);

@@ -11,9 +11,9 @@ test.each([
   [['memberID:1 alarm:FUTURE'], /^etcd raised the FUTURE alarm on member 1\. /],
 ])('names the alarms in %j', (errors, message) => expect(describeAlarms(errors).alarm).toMatch(message));
 
-test('other errors are not alarms, whatever their text', () => {
+test('other errors are not alarms, whatever their text', async () => {
   const text = fc.oneof(fc.constant('etcdserver: no leader'), fc.string()).filter((each) => !each.includes('alarm:'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text), (errors) => expect(describeAlarms(errors)).toEqual({})),
     { numRuns: 200, seed: 1 },
   );

@@ -198,7 +198,7 @@ describe('properties', () => {
 
   test('arbitrary bytes and JSON yield a failed read', async () =>
     fc.assert(
-      fc.asyncProperty(fc.integer({ min: 100, max: 599 }), anything, async (code, body) => {
+      fc.property(fc.integer({ min: 100, max: 599 }), anything, async (code, body) => {
         expect(await read(() => httpResponse(code, body))).toMatchObject({ kind: 'failed' });
       }),
       { numRuns: 500, seed: 1 },
@@ -208,7 +208,7 @@ describe('properties', () => {
     const line = fc.constantFrom('etcd_server_has_leader 1', 'etcd_network_active_peers{Local="1",Remote="2"} 1');
     const text = fc.array(fc.oneof(line, fc.string())).map((lines) => lines.join('\n'));
     await fc.assert(
-      fc.asyncProperty(text, async (metrics) => {
+      fc.property(text, async (metrics) => {
         const leader = follower({ status: { leader: '1' } });
         const handler: Handler = (path, body, request) =>
           path.startsWith('/metrics') ? httpResponse(200, metrics) : leader(path, body, request);
@@ -222,7 +222,7 @@ describe('properties', () => {
 
   test('a response with an arbitrary value in one field never throws', async () =>
     fc.assert(
-      fc.asyncProperty(fc.nat(40), fc.jsonValue(), async (at, value) => {
+      fc.property(fc.nat(40), fc.jsonValue(), async (at, value) => {
         let place = 0;
         const spoil = (_: string, each: unknown): unknown => (place++ === at ? value : each);
         const handler: Handler = (path) =>

@@ -131,9 +131,9 @@ describe('similar responses are an unknown outcome', () => {
 test('a missing gateway is reported as unsupported', () =>
   expect(classifyRemoval(httpResponse(404, '404 page not found\n'), 'ff', node)).toEqual({ kind: 'unsupported' }));
 
-test('arbitrary bytes and JSON never count as a removal', () => {
+test('arbitrary bytes and JSON never count as a removal', async () => {
   const body = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 100, max: 599 }), body, (status, each) => {
       expect(classifyRemoval(httpResponse(status, each), 'ff', node).kind).toBe('unknown');
     }),

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { subjects } from '../../../src/stores/nats/client.ts';
 import { groupName } from '../../../src/stores/nats/names.ts';
@@ -21,7 +21,7 @@ function spoiled(at: number, value: unknown) {
 
 test('arbitrary bytes from the monitor port yield a failed read', async () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom('/varz', '/raftz'),
       fc.integer({ min: 100, max: 599 }),
       anything,
@@ -35,7 +35,7 @@ test('arbitrary bytes from the monitor port yield a failed read', async () =>
 
 test('a read with an arbitrary value in one field has a printable result', async () =>
   fc.assert(
-    fc.asyncProperty(fc.nat(60), fc.jsonValue({ stringUnit: 'binary' }), async (at, value) => {
+    fc.property(fc.nat(60), fc.jsonValue({ stringUnit: 'binary' }), async (at, value) => {
       const result = await driver.read(new Replay('leader').map(spoiled(at, value)).node());
       const texts = result.kind === 'view' ? result.view.configuration.map(({ name }) => name) : [result.message];
       expect(texts.join(' ')).not.toMatch(/\p{C}/u);
@@ -45,7 +45,7 @@ test('a read with an arbitrary value in one field has a printable result', async
 
 test('an arbitrary value in one field of one server never clears a dead server', async () =>
   fc.assert(
-    fc.asyncProperty(fc.nat(2), fc.nat(160), fc.jsonValue(), async (ordinal, at, value) => {
+    fc.property(fc.nat(2), fc.nat(160), fc.jsonValue(), async (ordinal, at, value) => {
       const damaged = new Replay('nats-3 stopped').map(spoiled(at, value));
       const intact = new Replay('nats-3 stopped');
       const nodes = intact
@@ -61,7 +61,7 @@ test('an arbitrary value in one field of one server never clears a dead server',
 
 test('an arbitrary response confirms no removal and no listing', async () =>
   fc.assert(
-    fc.asyncProperty(anything, async (body) => {
+    fc.property(anything, async (body) => {
       const response = httpResponse(0, body).body;
       const removal = new Replay('removal').onRequest(subjects.remove, () => response);
       expect(await driver.remove(removal.node(), ids[3], () => true)).toMatchObject({ kind: 'unknown' });
@@ -85,7 +85,7 @@ test('the leader contact is the Go duration in milliseconds', async () => {
   const leader = peerIdOf(new Replay('leader').server);
   const durations = fc.integer({ min: 1, max: 15 }).chain((digits) => fc.integer({ min: 1, max: 10 ** digits }));
   await fc.assert(
-    fc.asyncProperty(durations, async (nanoseconds) => {
+    fc.property(durations, async (nanoseconds) => {
       const replay = new Replay('follower').setMeta(`peers.${leader}.last_seen`, formatDuration(nanoseconds));
       expect(await driver.read(replay.node())).toMatchObject({
         view: { leaderContact: expect.closeTo(nanoseconds / 1e6, 5) },
@@ -95,11 +95,11 @@ test('the leader contact is the Go duration in milliseconds', async () => {
   );
 });
 
-test('different streams have different names, which are printable and bounded', () => {
+test('different streams have different names, which are printable and bounded', async () => {
   const name = fc
     .tuple(fc.constantFrom('', 'x'.repeat(47)), fc.string({ unit: 'grapheme' }))
     .map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(name, name, (a, b) => {
       expect(groupName('APP', a) === groupName('APP', b)).toBe(a === b);
       expect(groupName(a, b)).toMatch(/^[\x21-\x7e]{1,115}$/);

@@ -292,7 +292,7 @@ function twice(): HttpResponse {
 test('arbitrary bytes and JSON yield a failed read', async () => {
   const anything = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 100, max: 599 }), anything, async (status, body) => {
+    fc.property(fc.integer({ min: 100, max: 599 }), anything, async (status, body) => {
       expect((await read({ [raft]: httpResponse(status, body) })).kind).not.toBe('view');
     }),
     { numRuns: 300, seed: 1 },

@@ -55,9 +55,9 @@ test('a 404 from OpenBao means that removal is unsupported', () => {
   expect(classifyRemoval(httpResponse(404, 'not here'), node)).toMatchObject({ kind: 'unknown' });
 });
 
-test('an error that is unknown or not from OpenBao is an unknown outcome', () => {
+test('an error that is unknown or not from OpenBao is an unknown outcome', async () => {
   const body = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.constant({ errors: ['not leader'] }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(200, 202, 500, 502, 503), body, (status, each) => {
       expect(classifyRemoval(httpResponse(status, each), node).kind).toBe('unknown');
     }),

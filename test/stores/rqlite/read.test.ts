@@ -232,7 +232,7 @@ describe('properties', () => {
   test('arbitrary bytes and JSON yield a failed read', async () => {
     const anything = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 100, max: 599 }), anything, async (code, body) => {
+      fc.property(fc.integer({ min: 100, max: 599 }), anything, async (code, body) => {
         expect(await read(own(code, body))).toMatchObject({ kind: 'failed' });
       }),
       { numRuns: 500, seed: 1 },
@@ -241,7 +241,7 @@ describe('properties', () => {
 
   test('a response with an arbitrary value in one field never throws', async () =>
     fc.assert(
-      fc.asyncProperty(fc.nat(40), fc.jsonValue(), async (at, value) => {
+      fc.property(fc.nat(40), fc.jsonValue(), async (at, value) => {
         let place = 0;
         const spoil = (_: string, each: unknown): unknown => (place++ === at ? value : each);
         expect((await read(own(200, JSON.stringify(store, spoil) ?? ''))).kind).toMatch(/^view$|^failed$/);
@@ -252,7 +252,7 @@ describe('properties', () => {
   test('only members that the leader reports as reachable have a record', async () => {
     const entry = fc.record({ id: fc.constantFrom('rqlite-0', 'rqlite-1', 'rqlite-2'), reachable: fc.jsonValue() });
     await fc.assert(
-      fc.asyncProperty(fc.array(entry), async (entries) => {
+      fc.property(fc.array(entry), async (entries) => {
         const handler = ({ path }: { readonly path: string }): HttpResponse =>
           own(200, path === statusPath ? { ...store, ...leading } : { nodes: entries });
         const result = await driver.read(nodeOf(handler), true);

@@ -95,9 +95,9 @@ test.each([404, 405])('%d means that removal is unsupported', (status) =>
   expect(classifyRemoval(own(status), node)).toEqual({ kind: 'unsupported' }),
 );
 
-test('a response without rqlite’s header never counts as a removal', () => {
+test('a response without rqlite’s header never counts as a removal', async () => {
   const body = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 100, max: 599 }), body, (status, each) => {
       expect(classifyRemoval(httpResponse(status, each), node).kind).toBe('unknown');
     }),
@@ -105,9 +105,9 @@ test('a response without rqlite’s header never counts as a removal', () => {
   );
 });
 
-test('an arbitrary body makes both a 200 and a server error an unknown outcome', () => {
+test('an arbitrary body makes both a 200 and a server error an unknown outcome', async () => {
   const body = fc.oneof(fc.uint8Array({ minLength: 1 }), fc.string({ minLength: 1 }), fc.json());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(200, 500, 503), body, (status, each) => {
       expect(classifyRemoval(own(status, each), node).kind).toBe('unknown');
     }),

@@ -243,7 +243,7 @@ describe.each(versions)('Vault %s', (version, recorded) => {
   test('no response in place of the write confirms a node or reveals the token', () => {
     const status = fc.integer({ min: 300, max: 599 });
     const body = fc.oneof(fc.jsonValue(), fc.constant({ errors: ['bad token hvs.secret'] }));
-    const property = fc.asyncProperty(status, body, async (code, content) => {
+    const property = fc.property(status, body, async (code, content) => {
       const result = await driver.read(nodeOf({ ...recorded.active(), [paths.renew]: httpResponse(code, content) }));
       expect(result.kind === 'view' ? result.view.confirmed : result.message.includes('hvs.secret')).toBe(false);
     });

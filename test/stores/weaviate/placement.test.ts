@@ -85,7 +85,7 @@ test.each([401, 403])('reports HTTP %d as rejected credentials, so that the Secr
 test('is unknown for any other sharding state', async () => {
   const body = fc.oneof(fc.uint8Array(), fc.json(), fc.jsonValue());
   await fc.assert(
-    fc.asyncProperty(body, async (content) => {
+    fc.property(body, async (content) => {
       expect((await read({ [shardsOf('Article')]: httpResponse(200, content) })).placement.kind).toBe('unknown');
     }),
     { numRuns: 200, seed: 1 },

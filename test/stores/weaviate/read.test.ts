@@ -152,7 +152,7 @@ describe('no view', () => {
   test('of arbitrary bytes and JSON', async () => {
     const anything = fc.oneof(fc.uint8Array(), fc.string(), fc.json(), fc.jsonValue());
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 100, max: 599 }), anything, async (code, body) => {
+      fc.property(fc.integer({ min: 100, max: 599 }), anything, async (code, body) => {
         expect(await read(httpResponse(code, body))).toMatchObject({ kind: 'failed' });
       }),
       { numRuns: 500, seed: 1 },

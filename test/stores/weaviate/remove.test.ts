@@ -63,9 +63,9 @@ test.each<[string, number, unknown, RemovalResponse['kind']]>([
   expect(classifyRemoval(httpResponse(status, body), node)).toMatchObject({ kind }),
 );
 
-test('any other response is an unknown outcome', () => {
+test('any other response is an unknown outcome', async () => {
   const body = fc.oneof(fc.uint8Array({ minLength: 1 }), fc.string({ minLength: 1 }), fc.json());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(200, 202, 301, 400, 404, 500, 502, 503), body, (status, each) => {
       expect(classifyRemoval(httpResponse(status, each), node).kind).toBe('unknown');
     }),

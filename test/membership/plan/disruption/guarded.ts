@@ -35,7 +35,7 @@ export class Guarded {
   }
 
   publish(): Cluster {
-    const { own, healthy = (selected) => selected } = this;
+    const { own, healthy = (selected: number) => selected } = this;
     const budgets = {
       own: own && { ...own, healthy: healthy(own.pods.size) },
       others: [],

@@ -55,8 +55,8 @@ describe('a response to GET /api/v1/cluster yields only members that it contains
   test('with bytes spliced', () => fc.assert(fc.property(spliced(cluster), isFaithful), runs));
 });
 
-test('a response to GET /api/v1/cluster with any duplicate key is invalid', () => {
-  fc.assert(
+test('a response to GET /api/v1/cluster with any duplicate key is invalid', async () => {
+  await fc.assert(
     fc.property(cluster, keyTwice, (body, twice) => classifyRead(httpResponse(200, twice(body))).kind === 'failed'),
     runs,
   );
@@ -68,8 +68,8 @@ describe('a response to DELETE yields only an outcome that it states, and never 
   test('with bytes spliced', () => fc.assert(fc.property(status, spliced(outcome), isToTheLetter), runs));
 });
 
-test('a response to DELETE with any duplicate key is an unknown outcome', () => {
-  fc.assert(
+test('a response to DELETE with any duplicate key is an unknown outcome', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(200, 400, 404, 405, 500), outcome, keyTwice, (code, body, twice) => {
       return classifyRemoval(httpResponse(code, twice(body)), id).kind === 'unknown';
     }),
