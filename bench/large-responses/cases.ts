@@ -7,6 +7,8 @@ export interface Case {
   readonly raftClusters: number;
   /** What the status of each must say. */
   readonly expected: RegExp;
+  /** The healthy RaftCluster may lose Ready, but must regain it. SECURITY.md states this limit. */
+  readonly mayDelayOthers?: boolean;
 }
 
 const MiB = 1_048_576;
@@ -62,7 +64,13 @@ export const cases: readonly Case[] = [
     raftClusters: 8,
     expected: orRefused('200000 shards'),
   },
-  { name: '40 MiB each', mock: () => nats(always(' '.repeat(40 * MiB))), raftClusters: 16, expected: anyLimit },
+  {
+    name: '40 MiB each',
+    mock: () => nats(always(' '.repeat(40 * MiB))),
+    raftClusters: 16,
+    expected: anyLimit,
+    mayDelayOthers: true,
+  },
   { name: '340,000 empty objects each', mock: emptyObjects, raftClusters: 250, expected: /limit of 100000 values/ },
   {
     name: 'one byte missing',

@@ -34,7 +34,7 @@ for (const each of cases.filter(({ name }) => selected.test(name))) if (!(await 
 rmSync(folder, { recursive: true });
 process.exit(hasFailed ? 1 : 0);
 
-async function run({ name, mock, raftClusters, expected }: Case): Promise<boolean> {
+async function run({ name, mock, raftClusters, expected, mayDelayOthers = false }: Case): Promise<boolean> {
   const shared = mock();
   const stores: Store[] = [];
   for (let index = 1; index <= raftClusters; index++) stores.push(await startStore(`large-${index}`, index, shared));
@@ -49,10 +49,10 @@ async function run({ name, mock, raftClusters, expected }: Case): Promise<boolea
   const started = performance.now();
   const elapsed = (): number => performance.now() - started;
   const reportedAt = new Map<string, number>();
-  const readiness = new Set<boolean>();
+  const readiness: boolean[] = [];
   let last = '';
   const api = await startApiServer(stores, (store, status) => {
-    if (store === 'healthy') return void readiness.add(isReady(status));
+    if (store === 'healthy') return void readiness.push(isReady(status));
     last = status;
     if (expected.test(status) && !reportedAt.has(store)) reportedAt.set(store, elapsed());
   });
@@ -60,7 +60,7 @@ async function run({ name, mock, raftClusters, expected }: Case): Promise<boolea
   const operator = startOperator(api.origin, healthPort);
   const exited = once(operator, 'exit');
   const isRunning = (): boolean => operator.exitCode === null && operator.signalCode === null;
-  const isDone = (): boolean => reportedAt.size === raftClusters && readiness.size > 0 && polls > 1;
+  const isDone = (): boolean => reportedAt.size === raftClusters && readiness.at(-1) === true && polls > 1;
   let [peak, ticks, slowestProbe] = [0, 0, 0];
   while (isRunning() && elapsed() < (isDone() ? minDuration : maxDuration)) {
     const status = readFileSync(`/proc/${operator.pid}/status`, 'utf8');
@@ -70,14 +70,14 @@ async function run({ name, mock, raftClusters, expected }: Case): Promise<boolea
     slowestProbe = Math.max(slowestProbe, await probe(healthPort));
     await sleep(100);
   }
-  const hasPassed = isRunning() && isDone() && peak < memoryLimit && !readiness.has(false);
+  const hasPassed = isRunning() && isDone() && peak < memoryLimit && (mayDelayOthers || !readiness.includes(false));
   printTable(`${name}, ${raftClusters} RaftClusters: ${hasPassed ? 'passed' : 'FAILED'}`, [
     ['operator', isRunning() ? 'running' : `exited (${operator.signalCode ?? operator.exitCode})`],
     ['peak memory', `${Math.round(peak)} MiB`],
     ['CPU', `${ticks / 100} s in ${Math.round(elapsed() / 1000)} s`],
     ['slowest liveness probe', `${Math.round(slowestProbe)} ms`],
     ['reported', `${reportedAt.size}, ${(Math.max(0, ...reportedAt.values()) / 1000).toFixed(1)} s after the start`],
-    ['healthy RaftCluster', `Ready: ${[...readiness].join(', ')}. Polled ${polls} times`],
+    ['healthy RaftCluster', `Ready: ${readiness.join(', ')}. Polled ${polls} times`],
     ...(hasPassed ? [] : [['last messages', messagesIn(last)] as const]),
   ]);
   operator.kill('SIGKILL');
