@@ -104,7 +104,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
   }
 }
 
-/** undici's own timeouts are off: the request's deadline covers the whole exchange. */
+/** undici's own timeouts are off: the request's deadline runs until the last byte. */
 export function toDispatchOptions(request: HttpRequest): Dispatcher.DispatchOptions {
   const { origin, path, method, repeatedHeaders, body } = request;
   const repeated = Object.entries(repeatedHeaders ?? {}).map(([name, all]): [string, string[]] => [name, [...all]]);

@@ -1,6 +1,6 @@
 import { createClock } from '../ports/clock.ts';
 
-/** Bytes. A shorter body is decoded within about 10 ms. */
+/** Bytes. The responses of a usual poll are smaller, and never wait. */
 export const pacedBodySize = 524_288;
 
 /** The pause after a body, as a share of the time that it blocked the event loop, and at most in milliseconds. */
@@ -12,8 +12,8 @@ const clock = createClock();
 const queue: (() => void)[] = [];
 
 /**
- * Delivers large bodies one at a time, with a pause after each. Decoding one blocks the event loop for up to a
- * second, and a poll takes several round trips. Without the pause, each of them would wait behind every large body.
+ * Delivers large bodies one at a time, with a pause after each. Decoding one blocks the event loop, and a poll takes
+ * several round trips. Without the pause, each of them would wait behind every large body.
  */
 export function pace(deliver: () => void): void {
   if (queue.push(deliver) === 1) setImmediate(deliverFirst);

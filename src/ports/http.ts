@@ -29,7 +29,10 @@ export interface HttpRequest {
   /** Headers that are sent once for each value. */
   readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>>;
   readonly body?: string;
-  /** Milliseconds for the whole exchange, connecting included. */
+  /**
+   * Milliseconds until the last byte of the response, connecting included. A large response may then wait for its turn
+   * to be decoded, which only `signal` cuts short.
+   */
   readonly timeout: number;
   /** A larger body fails with code `tooLarge`. */
   readonly maxBytes: number;
