@@ -7,12 +7,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { freePorts } from '../../test/testbed/network.ts';
 import { nodeFlags } from '../../test/testbed/node-flags.ts';
 import { smallMalloc } from '../small-malloc.ts';
 import { printTable } from '../table.ts';
@@ -56,7 +55,7 @@ async function run({ name, mock, raftClusters, expected, mayDelayOthers = false 
     last = status;
     if (expected.test(status) && !reportedAt.has(store)) reportedAt.set(store, elapsed());
   });
-  const healthPort = await freePort();
+  const [healthPort = 0] = await freePorts('127.0.0.1', 1);
   const operator = startOperator(api.origin, healthPort);
   const exited = once(operator, 'exit');
   const isRunning = (): boolean => operator.exitCode === null && operator.signalCode === null;
@@ -84,14 +83,6 @@ async function run({ name, mock, raftClusters, expected, mayDelayOthers = false 
   await exited;
   for (const server of [api.server, ...stores.flatMap(({ servers }) => servers)]) server.close();
   return hasPassed;
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
 }
 
 /** Milliseconds until the operator responds. It refuses connections while it starts. */
