@@ -15,6 +15,8 @@ export interface Deletion {
   readonly fault: string | undefined;
 }
 
+export type ExpectedDeletion = Pick<Deletion, 'member'> & Partial<Deletion>;
+
 /** The removal delay, less the time by which the test's watch may lag behind the operator's. Milliseconds. */
 export const shortestDelays = {
   /** The default for all scenarios. */
@@ -56,14 +58,14 @@ interface RemovalContext {
   readonly presence: PodPresence;
   readonly removals: Removals;
   readonly shortestDelay: number;
-  /** Whether the scenario moved leadership on purpose before the DELETE at this index arrived. */
-  readonly isMeantForFollower: (index: number) => boolean;
+  /** The DELETEs that arrived after the scenario moved leadership on purpose. */
+  readonly toFollowers: readonly Deletion[];
 }
 
 /** Checks the invariants that apply to removals in every scenario, and returns the violations. */
 export function violationsIn(
   deletions: readonly Deletion[],
-  { namespace, presence, removals, shortestDelay, isMeantForFollower }: RemovalContext,
+  { namespace, presence, removals, shortestDelay, toFollowers }: RemovalContext,
 ): readonly string[] {
   return deletions.flatMap((deletion, index) => {
     const { member, on, onLeader, receivedAt } = deletion;
@@ -72,10 +74,11 @@ export function violationsIn(
     if (goneFor < shortestDelay) goneFor = receivedAt - presence.endedAt(namespace, member, receivedAt);
     // The pod may exist: a planned removal precedes its deletion, and after a lost disk it was recreated.
     const hasPod = removals.some((removal) => removal.member === member && (removal.planned || removal.lostDisk));
+    const isMeantForFollower = toFollowers.some((other) => other.receivedAt === receivedAt);
     const openBefore = deletions.slice(0, index).filter((other) => inFlightUntil(other, removals) > receivedAt);
     return [
       ...(member === on ? [`${what}: sent to the member that it removes`] : []),
-      ...(onLeader || isMeantForFollower(index) ? [] : [`${what}: not the leader`]),
+      ...(onLeader || isMeantForFollower ? [] : [`${what}: not the leader`]),
       ...(!hasPod && presence.existed(namespace, member, receivedAt) ? [`${what}: its pod exists`] : []),
       ...(hasPod || goneFor >= shortestDelay ? [] : [`${what}: its pod was gone for only ${goneFor} ms`]),
       ...openBefore.map((other) => `${what}: while the DELETE of ${other.member} was still in flight`),

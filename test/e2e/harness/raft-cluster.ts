@@ -6,6 +6,7 @@ import { waitUntil } from '../../testbed/wait-until.ts';
 import { raftClusters } from './histories.ts';
 import type { RaftClusterObject, Seen } from './histories.ts';
 import type { MemberNames } from './member-names.ts';
+import { wasRefused, withoutRefusedRemovals } from './refusals.ts';
 import type { StoreRow } from './store-row.ts';
 import type { Store } from './store.ts';
 import type { Suite } from './suite.ts';
@@ -143,7 +144,7 @@ export class RaftCluster {
   async shows(what: string, holds: (status: RaftClusterStatus) => boolean): Promise<RaftClusterStatus> {
     return this.#waitFor(what, () => {
       const index = this.history.findIndex(
-        ({ object }, position) => position >= this.#position && this.#isCurrent(object) && holds(object.status ?? {}),
+        ({ object }, position) => position >= this.#position && this.#isCurrent(object) && holds(this.#awaited(object)),
       );
       if (index < 0) return undefined;
       this.#position = index;
@@ -153,7 +154,7 @@ export class RaftCluster {
 
   /** Waits until the newest status satisfies `holds`. */
   async becomes(what: string, holds: (status: RaftClusterStatus) => boolean): Promise<void> {
-    await this.#waitFor(what, () => this.latest && this.#isCurrent(this.latest) && holds(this.status));
+    await this.#waitFor(what, () => this.latest && this.#isCurrent(this.latest) && holds(this.#awaited(this.latest)));
     this.#position = this.history.length - 1;
   }
 
@@ -204,9 +205,10 @@ export class RaftCluster {
     for (const store of stores) await store.everyNodeLists(voters);
   }
 
-  /** The finished removals, as `arc-4 Removed`. */
+  /** The finished removals, as `arc-4 Removed`. One that the store refused at first counts once. */
   expectRemovals(expected: readonly string[]): void {
-    expect(this.status.removals?.map(({ member, result }) => `${member} ${result}`) ?? []).toEqual(expected);
+    const removals = withoutRefusedRemovals(this.#row.type, this.status.removals ?? []);
+    expect(removals.map(({ member, result }) => `${member} ${result}`)).toEqual(expected);
   }
 
   /** Expects that no member ever had this reason. */
@@ -229,6 +231,12 @@ export class RaftCluster {
     const events = { apiVersion: 'events.k8s.io/v1', kind: 'Event', namespace: this.#namespace };
     const all = await this.#suite.bed.kube.list<RaftClusterEvent>(events);
     return all.filter(({ regarding }) => regarding.name === this.#name && regarding.kind === 'RaftCluster');
+  }
+
+  /** The status as waits see it. A removal that the store refused for a moment has not finished, because it is retried. */
+  #awaited({ status = {} }: RaftClusterObject): RaftClusterStatus {
+    const removals = status.removals?.filter((removal) => !wasRefused(this.#row.type, removal));
+    return { ...status, ...(removals && { removals }) };
   }
 
   #isCurrent({ metadata, status }: RaftClusterObject): boolean {

@@ -6,7 +6,7 @@ import type { LoggedRequest } from '../../testbed/request-log.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { stores } from '../stores.ts';
 import { deletionsIn, shortestDelays, violationsIn } from './deletions.ts';
-import type { Deletion } from './deletions.ts';
+import type { Deletion, ExpectedDeletion } from './deletions.ts';
 import { Golden } from './golden.ts';
 import { leaksIn } from './leaks.ts';
 import { maskedDescription, maskedTable } from './masked.ts';
@@ -14,6 +14,7 @@ import { MemberNames } from './member-names.ts';
 import type { OperatorOptions, SceneOperator } from './operator-process.ts';
 import { RaftCluster } from './raft-cluster.ts';
 import type { SpecOptions } from './raft-cluster.ts';
+import { withoutRefusedRequests } from './refusals.ts';
 import type { Capabilities, StoreRow } from './store-row.ts';
 import { selectedVersion } from './store-versions.ts';
 import type { Store, StoreOptions } from './store.ts';
@@ -25,8 +26,6 @@ import type { Generation, Scenario } from './scenario.ts';
 
 /** Milliseconds. Less than the poll interval of 10 s, because jitter makes polls up to 10% early. */
 const betweenPolls = 8_000;
-
-type ExpectedDeletion = Pick<Deletion, 'member'> & Partial<Deletion>;
 
 /** The readers of a generation B store. */
 const readerSet = { name: 'arc-reader', role: 'reader', seedSet: 'arc' } as const;
@@ -151,7 +150,12 @@ export class Scene {
     return this.suite.bed.requestLog(this.namespace);
   }
 
+  /** The removal requests. One that the store refused at first counts once, as its successful retry. */
   get deletions(): readonly Deletion[] {
+    return withoutRefusedRequests(this.#row.type, this.#sent);
+  }
+
+  get #sent(): readonly Deletion[] {
     return deletionsIn(this.requests).filter(({ member }) => !this.#byHand.includes(member));
   }
 
@@ -240,14 +244,13 @@ export class Scene {
   }
 
   #violations(): readonly string[] {
-    const context = {
+    return violationsIn(this.#sent, {
       namespace: this.namespace,
       presence: this.suite.presence,
       removals: this.#removals,
       shortestDelay: this.#shortestDelay,
-    };
-    const isMeantForFollower = (index: number) => this.#expected[index]?.onLeader === false;
-    return violationsIn(this.deletions, { ...context, isMeantForFollower });
+      toFollowers: this.deletions.filter((_, index) => this.#expected[index]?.onLeader === false),
+    });
   }
 
   #record(title: string): void {
@@ -281,7 +284,7 @@ export class Scene {
   }
 
   async #describe(): Promise<string> {
-    const sent = this.deletions.map((deletion) => `  ${JSON.stringify(deletion)}`);
+    const sent = this.#sent.map((deletion) => `  ${JSON.stringify(deletion)}`);
     const logs = await operatorDiagnostics(this.#operators);
     // `scripts/steps/failure.ts` matches this prefix, and never attributes such a failure to a busy machine.
     const unsafe = this.#violations().map((violation) => `UNSAFE: ${violation}`);
