@@ -1,7 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
+
+interface Manifest extends Readonly<Record<string, unknown>> {
+  readonly version: string;
+  readonly files: readonly string[];
+}
 
 /**
  * Packs the npm package into `target` and returns its path. The file is renamed, because npm's default name is the same
@@ -9,26 +14,25 @@ import { join, resolve } from 'node:path';
  * Dependencies are dropped because the bundle contains them.
  */
 export function packNpm(target: string): string {
+  const {
+    scripts: _,
+    dependencies: __,
+    devDependencies: ___,
+    ...manifest
+  } = JSON.parse(readFileSync('package.json', 'utf8')) as Manifest;
+  // A copy is packed, because npm 10 runs `prepare` despite --ignore-scripts, and prints its output.
   const folder = mkdtempSync(join(tmpdir(), 'raftcluster-operator-package-'));
   try {
-    execFileSync('tar', ['-xzf', pack('.', folder), '-C', folder]);
-    const file = join(folder, 'package/package.json');
-    const {
-      scripts: _,
-      dependencies: __,
-      devDependencies: ___,
-      ...manifest
-    } = JSON.parse(readFileSync(file, 'utf8')) as Record<string, unknown>;
-    writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`);
-    const path = join(target, `raftcluster-operator-npm-${String(manifest['version'])}.tgz`);
-    renameSync(pack(join(folder, 'package'), target), path);
+    for (const file of ['LICENSE', 'README.md', ...manifest.files])
+      cpSync(file, join(folder, file), { recursive: true });
+    writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`);
+    const packed = execFileSync('npm', ['pack', folder, '--silent', '--pack-destination', target], {
+      encoding: 'utf8',
+    });
+    const path = join(target, `raftcluster-operator-npm-${manifest.version}.tgz`);
+    renameSync(join(target, packed.trim()), path);
     return path;
   } finally {
     rmSync(folder, { recursive: true });
   }
-}
-
-function pack(source: string, target: string): string {
-  const args = ['pack', resolve(source), '--ignore-scripts', '--silent', '--pack-destination', target];
-  return join(target, execFileSync('npm', args, { encoding: 'utf8' }).trim());
 }
