@@ -25,8 +25,8 @@ node() {
 
 go() {
   version=$(command go env GOVERSION 2>/dev/null | sed 's/^go//')
-  if [ -z "$version" ] || ! at_least "$version" 1.26; then
-    lacks "Go 1.26 or newer is required (found: ${version:-none}), to build the Kubernetes control plane and the Raft store that the demo and the end-to-end tests run on: https://go.dev/dl"
+  if [ -z "$version" ] || ! at_least "$version" 1.26.0; then
+    lacks "Go 1.26.0 or newer is required (found: ${version:-none}), to build the Kubernetes control plane and the Raft store that the demo and the end-to-end tests run on: https://go.dev/dl"
   fi
 }
 

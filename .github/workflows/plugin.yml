@@ -24,7 +24,6 @@ jobs:
         include:
           - { platform: linux-amd64, machine: ubuntu-24.04 }
           - { platform: linux-arm64, machine: ubuntu-24.04-arm }
-          - { platform: darwin-amd64, machine: macos-15-intel }
           - { platform: darwin-arm64, machine: macos-15 }
           - { platform: windows-amd64, machine: windows-2025 }
     runs-on: ${{ matrix.machine }}
@@ -65,7 +64,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        machine: [ubuntu-24.04, macos-15, macos-15-intel]
+        machine: [ubuntu-24.04, macos-15]
     runs-on: ${{ matrix.machine }}
     timeout-minutes: 20
     steps:

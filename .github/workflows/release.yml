@@ -1,4 +1,4 @@
-# Publishes a tag such as v1.2.3 as a release, once all three test lanes pass: docs/development/releasing.md.
+# Publishes a tag such as v1.2.3 as a release, if the long lane has passed on its commit: docs/development/releasing.md.
 name: release
 
 on:
@@ -9,26 +9,34 @@ permissions:
   contents: read
 
 jobs:
-  # A wrong version or a missing changelog entry fails now, not after hours of tests.
+  # A wrong version, a missing changelog entry or an untested commit fails before anything is built.
   tag:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
+    permissions:
+      contents: read
+      actions: read
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - run: make install
       - run: node_modules/.bin/node scripts/check-tag.ts "$GITHUB_REF_NAME"
+      - run: node_modules/.bin/node scripts/check-long-lane.ts "$(git rev-parse HEAD)"
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
 
   test:
     needs: tag
     uses: ./.github/workflows/test.yml
 
-  test-long:
+  # Builds and tests the images that are published.
+  packaging:
     needs: tag
     uses: ./.github/workflows/test-long.yml
     with:
-      skip-daily-seeds: true
+      part: packaging
 
   plugin:
     needs: tag
@@ -36,7 +44,7 @@ jobs:
 
   # Separate from `publish`, so that no npm package runs with a token that can write or sign. It restores no cache.
   assemble:
-    needs: [test-long, plugin]
+    needs: [packaging, plugin]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -45,7 +53,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: test/testbed/control-plane/go.mod
+          # The module that needs the newest Go.
+          go-version-file: test/cluster/build/containerd/go.mod
           cache: false
       # Helm and kubectl come from conda-forge.
       - run: echo "$CONDA/condabin" >> "$GITHUB_PATH"

@@ -4,14 +4,20 @@ name: test-long
 on:
   schedule:
     - cron: '17 2 * * *'
+  # Before a release, which needs a run that passed on its commit.
   workflow_dispatch:
-  # Before a release.
-  workflow_call:
     inputs:
       skip-daily-seeds:
         description: Skips the seeds that change daily, so that the result does not depend on the date.
         type: boolean
         default: false
+  # For a release.
+  workflow_call:
+    inputs:
+      part:
+        description: The only part to run.
+        type: string
+        required: true
 
 permissions:
   contents: read
@@ -30,7 +36,10 @@ jobs:
       - id: list
         run: |
           names=$(node_modules/.bin/node scripts/list-lanes.ts --parts)
+          if [ -n "$PART" ]; then names="[\"$PART\"]"; fi
           echo "names=$names" >> "$GITHUB_OUTPUT"
+        env:
+          PART: ${{ inputs.part }}
 
   # The packaging part tests these images, and a release publishes them.
   # They are built natively, because the compile cache cannot be cross-built.
@@ -60,6 +69,7 @@ jobs:
           retention-days: 7
 
   part:
+    # scripts/release/long-lane.ts looks for these names.
     name: ${{ matrix.part }}
     needs: [parts, image]
     # Only one part needs the images.
@@ -81,13 +91,14 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: test/testbed/control-plane/go.mod
+          # The module that needs the newest Go.
+          go-version-file: test/cluster/build/containerd/go.mod
           cache-dependency-path: '**/go.sum'
       # Each part builds different binaries.
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: ~/.cache/raftcluster-operator
-          key: long-${{ matrix.part }}-${{ hashFiles('test/testbed/**/*.sum', 'test/testbed/**/*.go') }}
+          key: long-${{ matrix.part }}-${{ hashFiles('test/testbed/**/*.sum', 'test/testbed/**/*.go', 'test/cluster/build/**/go.sum') }}
           restore-keys: testbed-
       # Vault and the older Kubernetes versions come from conda-forge.
       - run: echo "$CONDA/condabin" >> "$GITHUB_PATH"
@@ -102,6 +113,8 @@ jobs:
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - if: matrix.part != 'cluster'
         run: make test-long PART="$PART"
-      # Real nodes need root.
+      # Real nodes need root. sudo resets HOME, so root would not use the restored caches.
       - if: matrix.part == 'cluster'
-        run: sudo env "PATH=$PATH" make test-long PART="$PART"
+        run: |
+          sudo env "PATH=$PATH" "XDG_CACHE_HOME=$HOME/.cache" "GOPATH=$HOME/go" make test-long PART="$PART"
+          sudo chown -R "$USER" "$HOME/.cache" "$HOME/go"

@@ -23,7 +23,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: test/testbed/control-plane/go.mod
+          # The module that needs the newest Go.
+          go-version-file: test/cluster/build/containerd/go.mod
           cache-dependency-path: '**/go.sum'
       # The test bed's binaries are slow to build.
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5

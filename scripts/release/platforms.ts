@@ -4,11 +4,13 @@ export interface Platform {
   readonly arch: string;
 }
 
-/** The plugin is released for these. .github/workflows/plugin.yml has a runner for each. */
+/**
+ * The plugin is released for these. .github/workflows/plugin.yml has a runner for each. Node.js does not support single
+ * executables on Intel macOS (nodejs/node#62893).
+ */
 export const platforms: readonly Platform[] = [
   { os: 'linux', arch: 'amd64' },
   { os: 'linux', arch: 'arm64' },
-  { os: 'darwin', arch: 'amd64' },
   { os: 'darwin', arch: 'arm64' },
   { os: 'windows', arch: 'amd64' },
 ];

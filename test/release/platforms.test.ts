@@ -26,6 +26,7 @@ test('the krew manifest has the archive of every platform', () => {
   const text = krewManifest(copyPlugins(folder, target, '1.2.3'), '1.2.3', 'https://example.com/operator');
   const { spec } = parse(text) as { spec: { platforms: object[] } };
   expect(spec.platforms).toHaveLength(platforms.length);
+  expect(text).not.toContain('darwin-amd64');
   expect(spec.platforms).toContainEqual({
     selector: { matchLabels: { os: 'windows', arch: 'amd64' } },
     uri: 'https://example.com/operator/releases/download/v1.2.3/kubectl-raft-1.2.3-windows-amd64.tar.gz',
@@ -57,5 +58,5 @@ test('`make plugin` installs Node.js on every platform but Windows', () => {
     .filter(({ bin, integrity }) => bin?.node !== undefined && integrity !== undefined)
     .map(({ os, cpu }) => `${String(os)}-${String(cpu).replace('x64', 'amd64')}`);
   const needed = platforms.filter(({ os }) => os !== 'windows').map(({ os, arch }) => `${os}-${arch}`);
-  expect(installed.toSorted()).toEqual(needed.toSorted());
+  expect(installed).toEqual(expect.arrayContaining(needed));
 });

@@ -1,0 +1,23 @@
+/** Fails unless every part of the long lane passed on GitHub for a commit: `node scripts/check-long-lane.ts COMMIT`. Needs gh. */
+import { execFileSync } from 'node:child_process';
+
+import { parts } from './lanes/long.ts';
+import { passedLongLane } from './release/long-lane.ts';
+
+/** A run takes about 15 kB of a response. */
+const maxBuffer = 16 * 1024 * 1024;
+
+/** gh fills in the repository of the clone. */
+function api(path: string): unknown {
+  return JSON.parse(execFileSync('gh', ['api', `repos/{owner}/{repo}/${path}`], { encoding: 'utf8', maxBuffer }));
+}
+
+try {
+  const names = parts.map(({ name }) => name);
+  console.log(
+    `All ${names.length} parts of the long lane passed: ${passedLongLane(api, process.argv[2] ?? '', names)}`,
+  );
+} catch (error) {
+  console.error((error as Error).message);
+  process.exitCode = 1;
+}
