@@ -15,6 +15,11 @@ export interface Timer {
 /** The source of time. The simulation supplies its own, and no code outside `ports/` reads a real clock. */
 export interface Clock {
   now(): Moment;
+  /**
+   * Milliseconds so far in which the event loop was not waiting for events. That includes the time in which its work was
+   * throttled or preempted.
+   */
+  busyTime(): number;
   /** Runs `action` once, `delay` milliseconds from now, unless cancelled. Never keeps the process alive by itself. */
   after(delay: number, action: () => void): Timer;
   /** Resolves after `delay` milliseconds; rejects with the signal's reason as soon as it aborts. */
@@ -33,6 +38,11 @@ export abstract class TimerClock implements Clock {
   abstract now(): Moment;
 
   abstract after(delay: number, action: () => void): Timer;
+
+  /** In simulated time, work takes none. */
+  busyTime(): number {
+    return 0;
+  }
 
   async sleep(delay: number, signal?: AbortSignal): Promise<void> {
     signal?.throwIfAborted();
@@ -77,6 +87,10 @@ export function createClock(): Clock {
 class RealClock extends TimerClock {
   now(): Moment {
     return { monotonic: performance.now(), wall: Date.now() };
+  }
+
+  override busyTime(): number {
+    return performance.now() - performance.nodeTiming.idleTime;
   }
 
   after(delay: number, action: () => void): Timer {

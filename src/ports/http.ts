@@ -121,3 +121,10 @@ export class HttpError extends Error {
     this.tlsProblem = tlsProblem;
   }
 }
+
+/** A timeout during which this process was short of CPU. Its message has the remedy, so no other advice should follow. */
+export class ShortOfCpu extends HttpError {
+  constructor(message: string, cause: HttpError) {
+    super('timeout', message, cause);
+  }
+}

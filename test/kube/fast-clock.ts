@@ -5,6 +5,7 @@ import type { Clock } from '../../src/ports/clock.ts';
 export function fastClock(speed = 100): Clock {
   const clock = createClock();
   return {
+    busyTime: () => 0,
     now: () => ({ monotonic: clock.now().monotonic * speed, wall: clock.now().wall }),
     after: (delay, action) => clock.after(delay / speed, action),
     sleep: (delay, signal) => clock.sleep(delay / speed, signal),

@@ -9,6 +9,10 @@ export class ManualClock implements Clock {
     return { monotonic: this.#now, wall: Date.UTC(2027, 0, 1) + this.#now };
   }
 
+  busyTime(): number {
+    return 0;
+  }
+
   /** The number of pending timers. */
   get timers(): number {
     return this.#timers.size;

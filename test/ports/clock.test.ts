@@ -67,3 +67,13 @@ test('does not abort a deadline after done', async () => {
   parent.abort();
   expect(deadline.signal.aborted).toBe(false);
 });
+
+test('counts all the time in which the event loop does not turn as busy', async () => {
+  await clock.sleep(1);
+  const before = clock.busyTime();
+  const start = clock.now().monotonic;
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
+  const blocked = clock.now().monotonic - start;
+  expect(clock.busyTime() - before).toBeGreaterThanOrEqual(blocked - 0.001);
+  expect(clock.busyTime()).toBeLessThan(clock.now().monotonic);
+});

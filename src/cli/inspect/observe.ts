@@ -170,6 +170,7 @@ function adminAccess({ spec, username, credentials, tunnels, clock }: Route, htt
     clock,
     latencyFactor,
     skipsProbe: true,
+    shortOfCpu: 'kubectl raft was short of CPU. Run it again when this machine is less busy',
     connectMessaging: messaging && createTunnelMessaging(tunnels, messaging.readOnlySubjects),
   });
 }

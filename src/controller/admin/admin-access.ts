@@ -4,11 +4,14 @@ import { defaultRestPort } from '../../api/spec-admin.ts';
 import type { Store } from '../../api/stores.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { Facts } from '../../membership/model/observation.ts';
+import { operatorShortOfCpu } from '../../membership/views/short-of-cpu.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { HttpClient, HttpRequest } from '../../ports/http.ts';
 import type { ConnectMessaging } from '../../ports/messaging.ts';
 import type { AdminNode, StoreDriver } from '../../stores/common/driver.ts';
 import type { CachedPod } from '../cache/projections.ts';
+import { explainedMessaging, explainingTimeouts } from './cpu-shortage.ts';
+import type { ExplainTimeout } from './cpu-shortage.ts';
 import type { Credentials } from './credentials.ts';
 import type { KubernetesLogin } from './kubernetes-login.ts';
 import { messagingEndpoint } from './messaging-endpoint.ts';
@@ -45,6 +48,8 @@ interface AdminAccessOptions {
   readonly latencyFactor?: number;
   /** The removal permission is never probed. For some stores, that probe is a removal request. */
   readonly skipsProbe?: boolean;
+  /** Completes "request timed out while", for a process other than the operator. */
+  readonly shortOfCpu?: string;
 }
 
 interface Transport {
@@ -66,6 +71,7 @@ export class AdminAccess {
   readonly #login: KubernetesLogin | undefined;
   readonly #expiry: TokenExpiry | undefined;
   readonly #clock: Clock;
+  readonly #explain: ExplainTimeout;
   readonly #connectMessaging: ConnectMessaging | undefined;
   /** Describes the missing Secret or key that prevents all queries, if any. */
   readonly missing: string | undefined;
@@ -84,6 +90,7 @@ export class AdminAccess {
     before,
     latencyFactor = 1,
     skipsProbe = false,
+    shortOfCpu = operatorShortOfCpu,
   }: AdminAccessOptions) {
     this.driver = driver;
     this.latencyFactor = latencyFactor;
@@ -93,8 +100,10 @@ export class AdminAccess {
     this.#clients = clients;
     this.#login = login;
     this.#clock = clock;
+    this.#explain = explainingTimeouts(clock, shortOfCpu);
     this.hasMessagingPort = store.hasMessagingPort === true;
-    this.#connectMessaging = this.hasMessagingPort ? connectMessaging : undefined;
+    this.#connectMessaging =
+      this.hasMessagingPort && connectMessaging ? explainedMessaging(connectMessaging, this.#explain) : undefined;
     this.missing = credentials.kind === 'missing' ? credentials.message : undefined;
     const { username: named, password, token } = credentials.kind === 'read' ? credentials : {};
     const expiry = before === undefined ? undefined : before.#expiry;
@@ -202,7 +211,7 @@ export class AdminAccess {
     const { scheme } = this.#admin;
     const host = nameOf(pod, this.#admin, port);
     return {
-      http: podClient(http, pod.uid, host),
+      http: podClient(http, pod.uid, host, this.#explain),
       origin: `${scheme.toLowerCase()}://${ip.includes(':') ? `[${ip}]` : ip}:${port}`,
       pod: pod.name,
       timeout: parseDuration(timeout),
@@ -225,7 +234,7 @@ function nameOf(pod: AddressedPod, { scheme, serverName = '' }: RaftClusterSpec[
  * `client` for the pod with this UID: a connection or TLS session is never reused for another pod at the same address.
  * `host` is sent as the Host header. With TLS, the server certificate must contain it.
  */
-function podClient(client: HttpClient, uid: string, host: string | undefined): HttpClient {
+function podClient(client: HttpClient, uid: string, host: string | undefined, explain: ExplainTimeout): HttpClient {
   const addressed = (request: HttpRequest): HttpRequest => ({
     ...request,
     peer: uid,
@@ -233,9 +242,9 @@ function podClient(client: HttpClient, uid: string, host: string | undefined): H
   });
   return {
     ...client,
-    send: (request) => client.send(addressed(request)),
-    sendNow: async (request, mayStillSend) => client.sendNow(addressed(request), mayStillSend),
-    stream: async (request) => client.stream(addressed(request)),
+    send: (request) => explain(() => client.send(addressed(request))),
+    sendNow: async (request, mayStillSend) => explain(() => client.sendNow(addressed(request), mayStillSend)),
+    stream: async (request) => explain(() => client.stream(addressed(request))),
     close: async () => client.close(),
   };
 }

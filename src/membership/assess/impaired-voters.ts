@@ -1,6 +1,8 @@
 import { labelOf, someOf } from '../../api/text.ts';
 import type { ClusterAssessment } from './assess.ts';
 import { nounOf } from '../data/evacuation-checks.ts';
+import { isUncheckedForLackOfCpu } from '../views/replicas.ts';
+import { operatorShortOfCpu } from '../views/short-of-cpu.ts';
 import { dataPolicyOf } from '../data/policies.ts';
 
 /** Names the live voters among `pods` that are still catching up. */
@@ -14,6 +16,8 @@ export function describeLagging(
   );
   if (lagging.length === 0) return undefined;
   const names = someOf(lagging.map(({ target }) => labelOf(target)));
+  if (lagging.every(({ target }) => isUncheckedForLackOfCpu(target.id, context.raft)))
+    return `The health check of the ${nounOf(context)}s timed out while ${operatorShortOfCpu}.`;
   return `Not yet current in all their ${nounOf(context)}s: ${names}. If this lasts, check their logs.`;
 }
 

@@ -93,10 +93,15 @@ export interface View {
  */
 export type RemovalEffect = 'keeps' | 'destroys' | 'mayDestroy' | 'unknown';
 
+interface Delay {
+  /** The operator was short of CPU during the read. Only messages depend on it. */
+  readonly wasShortOfCpu?: boolean;
+}
+
 /** Which members hold shards, according to the leader. */
-export type DataPlacement =
+export type DataPlacement = Delay &
   /** The number of shards by member ID, inactive ones included. A member that is not listed holds none. */
-  { readonly kind: 'known'; readonly shards: ReadonlyMap<string, number> } | UnknownPlacement;
+  ({ readonly kind: 'known'; readonly shards: ReadonlyMap<string, number> } | UnknownPlacement);
 
 export interface HeldReplicas {
   /** The number of groups of which the node holds a replica. */
@@ -238,7 +243,7 @@ export type ReadFailure =
   | 'leaderless';
 
 export type ReadResult =
-  | { readonly kind: 'view'; readonly view: View }
+  | ({ readonly kind: 'view'; readonly view: View } & Delay)
   /** The node responds that it is not part of any cluster. With `usesRaft`, it is not configured to be. */
   | { readonly kind: 'notClustered'; readonly message: string; readonly usesRaft?: false }
   | {

@@ -10,6 +10,7 @@ import { isCredibleClaim, isInOwnConfiguration, newestTerm } from './leadership.
 import type { PodView } from './leadership.ts';
 import { leaderless, problem, whyUnknown } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
+import { operatorShortOfCpu } from './short-of-cpu.ts';
 
 /** Whether the cluster has a verified leader. The checks `leaderAccepts` and `viewsAgree` read this. */
 export type ClusterState = WithLeader | WithoutLeader;
@@ -241,11 +242,16 @@ export function slowStore(
   // The wait for a pod that failed afterwards is not the slowness of those that responded.
   const end = readings.some(({ respondedAt }) => respondedAt > lastResponse) ? lastResponse : now;
   const total = end - Math.min(...responses.map(({ queriedAt }) => queriedAt));
-  const [part, duration] =
+  const [part, duration, read] =
     placement && end - lastResponse > durationOf(slowest)
-      ? ['the shard placement', end - lastResponse]
-      : [`pod ${slowest.pod}`, durationOf(slowest)];
+      ? ['the shard placement', end - lastResponse, placement]
+      : [`pod ${slowest.pod}`, durationOf(slowest), slowest.result];
   if (total < readBudget * latencyFactor || duration < slowResponse) return undefined;
+  if ('wasShortOfCpu' in read && read.wasShortOfCpu)
+    return problem(
+      'AdminUnreachable',
+      `Reading the store took over ${seconds(readBudget)} while ${operatorShortOfCpu}.`,
+    );
   // A new reason would make the status unreadable to older versions after a rollback.
   return problem(
     'AdminUnreachable',

@@ -40,6 +40,15 @@ export function laggingVoters(raft: RaftState): readonly string[] {
   return raft.liveVoters.filter((id) => replicasOf(id, raft)?.isCurrent !== true || isUnheard(id, raft));
 }
 
+/** The member's health check got no response in time, while the operator was short of CPU. */
+export function isUncheckedForLackOfCpu(id: string, { newest }: Pick<RaftState, 'newest'>): boolean {
+  return newest.values().some(({ result }) => {
+    if (result.kind !== 'view' || result.view.memberId !== id || result.wasShortOfCpu !== true) return false;
+    const { replicas } = result.view;
+    return replicas?.isCurrent === false && replicas.problem === undefined;
+  });
+}
+
 /** Longer than the gap between two responses of a working follower. Milliseconds. */
 const longestGap = 3000;
 

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { sh } from '../../api/shell.ts';
 import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { StoreTraits } from '../../membership/model/observation.ts';
+import { ShortOfCpu } from '../../ports/http.ts';
 import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
 import { decodeResponse, uint64 } from '../common/decode.ts';
 import { createDriver, invalidId, sendOnce } from '../common/driver.ts';
@@ -263,8 +264,8 @@ async function readHash(node: AdminNode, revision: bigint): Promise<Hash> {
 
 function comparisonFailure(error: unknown, node: AdminNode): DataMatch {
   if (!(error instanceof StatusError)) {
-    const cause = `${describeError(error)}. A large database may need a longer spec.admin.requestTimeout`;
-    return { kind: 'failed', cause, isForbidden: false };
+    const hint = error instanceof ShortOfCpu ? '' : '. A large database may need a longer spec.admin.requestTimeout';
+    return { kind: 'failed', cause: `${describeError(error)}${hint}`, isForbidden: false };
   }
   const isForbidden = ['forbidden', 'unauthorized'].includes(errorKindOf(error.response));
   return { kind: 'failed', cause: describeResponse(error.response, node), isForbidden };

@@ -73,3 +73,21 @@ test('a slow read of the shard placement is named', () => {
     'took 2.1s, and the shard placement alone took 1.4s',
   );
 });
+
+test.each([
+  ['a member', true, false, 1700],
+  ['the shard placement', false, true, 300],
+])('a slow read of %s names the lack of CPU that delayed it', (_, duringRead, duringPlacement, duration) => {
+  const reading = settled().reading('arc-0', 0, duration);
+  const factsWith = (ofRead: boolean, ofPlacement: boolean) =>
+    ({
+      readings: [{ ...reading, result: { ...reading.result, wasShortOfCpu: ofRead } }],
+      placement: { kind: 'known', shards: new Map(), wasShortOfCpu: ofPlacement },
+    }) as const;
+  const now = reading.queriedAt + 2100;
+  expect(slowStore(factsWith(duringRead, duringPlacement), now)).toEqual({
+    reason: 'AdminUnreachable',
+    message: expect.stringMatching(/^Reading the store took over 2s while the operator was short of CPU\./),
+  });
+  expect(slowStore(factsWith(!duringRead, !duringPlacement), now)?.message).toContain('The store is too slow');
+});

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 
+import { HttpError, ShortOfCpu } from '../../../src/ports/http.ts';
 import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
 import { compareData } from '../../../src/stores/etcd/driver.ts';
 import { httpResponse, ScriptedHttp } from '../scripted-http.ts';
@@ -54,4 +55,14 @@ test.each([
   const member = new Member(hash(7, 50, at));
   await compareData(nodeOf(new Member(hash(7, 50, at))), [nodeOf(member)]);
   expect(member.requests).toEqual(['barrier', revision]);
+});
+
+const timeout = new HttpError('timeout', 'timed out');
+
+test.each([
+  [timeout, 'timed out. A large database may need a longer spec.admin.requestTimeout'],
+  [new ShortOfCpu('short of CPU', timeout), 'short of CPU'],
+])('a timeout is blamed on the database only if the operator had CPU to spare: %s', async (error, cause) => {
+  const matches = await compareData(nodeOf(new Member(hash(7))), [nodeOf(new ScriptedHttp(error))]);
+  expect(matches).toEqual([{ kind: 'failed', cause, isForbidden: false }]);
 });
