@@ -9,6 +9,8 @@ export interface Case {
   readonly expected: RegExp;
   /** The healthy RaftCluster may lose Ready, but must regain it. SECURITY.md states this limit. */
   readonly mayDelayOthers?: boolean;
+  /** The share of the time in which the operator may run. */
+  readonly cpuShare?: number;
 }
 
 const MiB = 1_048_576;
@@ -31,13 +33,22 @@ function unfinished(head: string, piece: string): Mock {
   });
 }
 
-const anyLimit = /exceeds? the (?:size )?limit[^".]*|too many large responses|timed out|within [\d.]+ s/;
+const anyLimit = /exceeds? the (?:size )?limit[^".]*|too many large responses|timed out|within [\d.]+ s|short of CPU/;
 
 /** Several long lists compete for one CPU, so some miss their deadline. */
 const orRefused = (result: string): RegExp => new RegExp(`\\b${result}|${anyLimit.source}|too slow`);
 
 export const cases: readonly Case[] = [
   { name: '12,000 streams', mock: () => nats(always(streamList())), raftClusters: 1, expected: /\b12000 streams/ },
+  {
+    name: '12,000 streams, short of CPU',
+    mock: () => nats(always(streamList())),
+    raftClusters: 1,
+    expected: /short of CPU/,
+    mayDelayOthers: true,
+    cpuShare: 0.15,
+  },
+  { name: 'no response', mock: () => nats(() => null), raftClusters: 1, expected: /no network policy drops packets/ },
   { name: '200,000 tenants', mock: () => weaviate(200_000), raftClusters: 1, expected: /\b200000 shards/ },
   {
     name: '15 MiB of brackets',

@@ -3,8 +3,11 @@
  * Fails unless each status names the cause, a healthy RaftCluster stays Ready, and memory stays within the limit.
  *
  * node bench/large-responses/main.ts [part of a case's name]
+ *
+ * MESSAGES=1 prints the status messages of a case that passes, too.
  */
 import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -33,7 +36,8 @@ for (const each of cases.filter(({ name }) => selected.test(name))) if (!(await 
 rmSync(folder, { recursive: true });
 process.exit(hasFailed ? 1 : 0);
 
-async function run({ name, mock, raftClusters, expected, mayDelayOthers = false }: Case): Promise<boolean> {
+async function run(each: Case): Promise<boolean> {
+  const { name, mock, raftClusters, expected, mayDelayOthers = false, cpuShare } = each;
   const shared = mock();
   const stores: Store[] = [];
   for (let index = 1; index <= raftClusters; index++) stores.push(await startStore(`large-${index}`, index, shared));
@@ -49,14 +53,16 @@ async function run({ name, mock, raftClusters, expected, mayDelayOthers = false 
   const elapsed = (): number => performance.now() - started;
   const reportedAt = new Map<string, number>();
   const readiness: boolean[] = [];
-  let last = '';
+  const messages = new Set<string>();
   const api = await startApiServer(stores, (store, status) => {
+    if (store === 'healthy' && !isReady(status)) messages.add(`healthy: ${messagesIn(status)}`);
     if (store === 'healthy') return void readiness.push(isReady(status));
-    last = status;
+    messages.add(messagesIn(status));
     if (expected.test(status) && !reportedAt.has(store)) reportedAt.set(store, elapsed());
   });
   const [healthPort = 0] = await freePorts('127.0.0.1', 1);
   const operator = startOperator(api.origin, healthPort);
+  const throttling = cpuShare === undefined ? undefined : throttle(operator, cpuShare);
   const exited = once(operator, 'exit');
   const isRunning = (): boolean => operator.exitCode === null && operator.signalCode === null;
   const isDone = (): boolean => reportedAt.size === raftClusters && readiness.at(-1) === true && polls > 1;
@@ -77,12 +83,21 @@ async function run({ name, mock, raftClusters, expected, mayDelayOthers = false 
     ['slowest liveness probe', `${Math.round(slowestProbe)} ms`],
     ['reported', `${reportedAt.size}, ${(Math.max(0, ...reportedAt.values()) / 1000).toFixed(1)} s after the start`],
     ['healthy RaftCluster', `Ready: ${readiness.join(', ')}. Polled ${polls} times`],
-    ...(hasPassed ? [] : [['last messages', messagesIn(last)] as const]),
   ]);
+  if (!hasPassed || process.env['MESSAGES']) console.log([...messages].join('\n'));
+  clearInterval(throttling);
   operator.kill('SIGKILL');
   await exited;
   for (const server of [api.server, ...stores.flatMap(({ servers }) => servers)]) server.close();
   return hasPassed;
+}
+
+/** Lets the process run for `share` of every 100 ms, as a CPU limit does. */
+function throttle(operator: ChildProcess, share: number): NodeJS.Timeout {
+  return setInterval(() => {
+    operator.kill('SIGCONT');
+    setTimeout(() => operator.kill('SIGSTOP'), 100 * share);
+  }, 100);
 }
 
 /** Milliseconds until the operator responds. It refuses connections while it starts. */
