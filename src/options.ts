@@ -86,7 +86,7 @@ const flags = {
   },
   'leader-elect-renew-deadline': {
     argument: 'DURATION',
-    help: 'How long the leader stays active without renewing. Increase for a slow API server (default: 10s)',
+    help: 'How long the leader keeps retrying a renewal. Increase for a slow API server (default: 10s)',
     schema: duration.default(10_000),
   },
   'leader-elect-retry-period': {

@@ -28,7 +28,7 @@ leaderElection:
   # -- How long standby replicas wait before taking over an unrenewed Lease. Default: `15s`. If the API server takes
   # seconds to respond, set this and the next two values to `60s`, `40s` and `5s`.
   leaseDuration: ''
-  # -- How long the leader stays active without renewing the Lease. Default: `10s`.
+  # -- How long the leader keeps retrying a renewal of the Lease. Default: `10s`.
   renewDeadline: ''
   # -- Interval between attempts to acquire or renew the Lease. Default: `2s`.
   retryPeriod: ''

@@ -28,7 +28,7 @@ export interface LeaseElectorOptions {
 export interface LeaseTimes {
   /** How long other candidates wait after the holder stops renewing. Must be whole seconds. */
   readonly leaseDuration: number;
-  /** How long the holder keeps leading without a successful renewal. */
+  /** How long the holder keeps leading once a renewal is due. */
   readonly renewDeadline: number;
   /** The interval between attempts to renew or acquire. */
   readonly retryPeriod: number;
@@ -46,12 +46,17 @@ interface LeaseSpec {
   readonly leaseTransitions?: number | undefined;
 }
 
-/** The share of the renew deadline that one request may take, so that a hung request leaves time for a retry. */
-const requestShare = 0.3;
+/** The result of one attempt to acquire or renew the Lease. `sentAt` is when the successful write was sent. */
+type Attempt = { readonly kind: 'held'; readonly sentAt: number } | { readonly kind: 'heldByOther' | 'failed' };
+
+/** Milliseconds for each of the two requests that release the Lease, so that both fit into the shutdown. */
+const releaseTimeout = 4000;
 
 /**
  * Leader election with a Lease. It uses only the local monotonic clock: another process's Lease expires once it has
  * been observed unchanged for its duration. The timestamps in the Lease are only informational.
+ *
+ * The timing follows client-go's `tools/leaderelection`, except that leadership never outlasts the Lease.
  */
 export class LeaseElector {
   /** Identifies this process, in the Lease and elsewhere. */
@@ -79,48 +84,64 @@ export class LeaseElector {
   /** Runs the election until the signal aborts, then releases the Lease. Throws only if a listener throws. */
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await this.#round(signal);
-      const pause = this.#options.times.retryPeriod * (1 + this.#options.random.fraction() / 5);
-      await this.#options.clock.sleep(pause, signal).catch(() => {});
+      const startedAt = this.#now();
+      const attempt = await this.#round(signal);
+      await this.#options.clock.sleep(this.#pauseAfter(attempt, startedAt), signal).catch(() => {});
     }
     this.#stop('the process is shutting down');
     await this.#release();
   }
 
-  async #round(signal: AbortSignal): Promise<void> {
+  async #round(signal: AbortSignal): Promise<Attempt> {
     if (!this.isLeader()) this.#stop('the renew deadline has passed');
-    // Count from before the request, because the server may renew the Lease long before its response arrives.
-    const start = this.#now();
-    const holds = await this.#acquireOrRenew(signal);
-    if (signal.aborted || holds === undefined) return;
-    if (holds) this.#lead(start + this.#options.times.renewDeadline);
-    else this.#stop('another process holds the Lease');
+    const attempt = await this.#acquireOrRenew(signal);
+    if (signal.aborted) return attempt;
+    if (attempt.kind === 'held') this.#lead(this.#leadershipEnd(attempt.sentAt));
+    if (attempt.kind === 'heldByOther') this.#stop('another process holds the Lease');
+    return attempt;
   }
 
-  /** Whether this process holds the Lease now. Undefined if a request failed. */
-  async #acquireOrRenew(signal: AbortSignal): Promise<boolean | undefined> {
+  /** The leader counts from the start of its attempt, so that a slow response does not postpone the next renewal. */
+  #pauseAfter(attempt: Attempt, startedAt: number): number {
+    const { times, random } = this.#options;
+    if (!this.isLeader()) return times.retryPeriod * (1 + random.fraction() / 5);
+    const interval = attempt.kind === 'held' ? times.retryPeriod : times.retryPeriod / 4;
+    return Math.max(0, startedAt + interval - this.#now());
+  }
+
+  /**
+   * As in client-go, the renew deadline starts one retry period after the response. But the server may have stored the
+   * renewal as soon as it was sent, and other candidates count from then. The margin covers clock drift.
+   */
+  #leadershipEnd(sentAt: number): number {
+    const { leaseDuration, renewDeadline, retryPeriod } = this.#options.times;
+    const margin = (leaseDuration - renewDeadline) / 5;
+    return Math.min(this.#now() + retryPeriod + renewDeadline, sentAt + leaseDuration - margin);
+  }
+
+  async #acquireOrRenew(signal: AbortSignal): Promise<Attempt> {
     const { log, name } = this.#options;
     try {
       // The holder skips the GET and updates its cached Lease. If that fails, it reads the Lease like any other
       // candidate.
-      if (!this.isLeader()) await this.#getLease(signal);
+      if (!this.isLeader()) await this.#getLease(this.#callOptions(signal));
       return await this.#tryAcquire(signal).catch(async (error: unknown) => {
         if (!(error instanceof KubeError) || (error.code !== 'conflict' && error.code !== 'notFound')) throw error;
-        await this.#getLease(signal);
+        await this.#getLease(this.#callOptions(signal));
         return this.#tryAcquire(signal);
       });
     } catch (thrown) {
       const error = KubeError.from(thrown, `Lease ${name}`);
       const level = error.code === 'conflict' || error.code === 'alreadyExists' || signal.aborted ? 'debug' : 'warn';
       log[level]({ lease: name, code: error.code, error: error.message }, 'Failed to read or update the Lease');
-      return undefined;
+      return { kind: 'failed' };
     }
   }
 
-  async #getLease(signal?: AbortSignal): Promise<void> {
+  async #getLease(options: CallOptions): Promise<void> {
     const { client, namespace, name } = this.#options;
     try {
-      this.#observe(await client.get(leases, { namespace, name }, this.#callOptions(signal)));
+      this.#observe(await client.get(leases, { namespace, name }, options));
     } catch (error) {
       if (!(error instanceof KubeError) || error.code !== 'notFound') throw error;
       this.#observed = undefined;
@@ -128,8 +149,9 @@ export class LeaseElector {
   }
 
   /** Acquires or renews the Lease if it is free, expired or already held by this process. */
-  async #tryAcquire(signal: AbortSignal): Promise<boolean> {
+  async #tryAcquire(signal: AbortSignal): Promise<Attempt> {
     const { client, namespace, name } = this.#options;
+    const sentAt = this.#now();
     const annotations = this.#options.annotationsOf(this.identity);
     if (this.#observed === undefined) {
       const created = {
@@ -139,13 +161,13 @@ export class LeaseElector {
         spec: this.#ownSpec({}),
       };
       this.#observe(await client.create(leases, created, this.#callOptions(signal)));
-      return true;
+      return { kind: 'held', sentAt };
     }
     const { lease, since } = this.#observed;
     const spec = specOf(lease);
     const { holderIdentity = '', leaseDurationSeconds = this.#options.times.leaseDuration / 1000 } = spec;
     const isExpired = this.#now() - since >= leaseDurationSeconds * 1000;
-    if (holderIdentity !== '' && holderIdentity !== this.identity && !isExpired) return false;
+    if (holderIdentity !== '' && holderIdentity !== this.identity && !isExpired) return { kind: 'heldByOther' };
     const claimed = {
       ...lease,
       apiVersion,
@@ -154,7 +176,7 @@ export class LeaseElector {
       spec: this.#ownSpec(spec),
     };
     this.#observe(await client.update(leases, claimed, this.#callOptions(signal)));
-    return true;
+    return { kind: 'held', sentAt };
   }
 
   #ownSpec(before: LeaseSpec): LeaseSpec {
@@ -204,12 +226,12 @@ export class LeaseElector {
   async #release(): Promise<void> {
     const { client, log, name } = this.#options;
     try {
-      await this.#getLease();
+      await this.#getLease({ timeout: releaseTimeout });
       const lease = this.#observed?.lease;
       if (lease === undefined || specOf(lease).holderIdentity !== this.identity) return;
       const { holderIdentity: _, ...rest } = specOf(lease);
       const released = { ...lease, apiVersion, kind: 'Lease', spec: { ...rest, leaseDurationSeconds: 1 } };
-      await client.update(leases, released, this.#callOptions());
+      await client.update(leases, released, { timeout: releaseTimeout });
     } catch (error) {
       log.warn(
         { lease: name, error: KubeError.from(error, name).message },
@@ -218,9 +240,9 @@ export class LeaseElector {
     }
   }
 
-  #callOptions(signal?: AbortSignal): CallOptions {
-    const timeout = this.#options.times.renewDeadline * requestShare;
-    return signal === undefined ? { timeout } : { timeout, signal };
+  /** The timeout of client-go's `resourcelock.NewFromKubeconfig`: a hung request leaves time for a retry. */
+  #callOptions(signal: AbortSignal): CallOptions {
+    return { timeout: Math.max(this.#options.times.renewDeadline / 2, 1000), signal };
   }
 
   #now(): number {

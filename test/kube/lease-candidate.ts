@@ -35,6 +35,8 @@ export class Candidate {
   readonly running: Promise<void>;
   fail: 'before' | 'after' | undefined;
   delay = 0;
+  /** The next request never reaches the server, as on a connection to a lost node. */
+  hangsOnce = false;
   readonly #server: LeaseServer;
   readonly #clock: ManualClock;
 
@@ -70,6 +72,10 @@ export class Candidate {
     const late = this.#clock.sleep(timeout).then(() => {
       throw new KubeError('timeout', 'too late');
     });
+    if (this.hangsOnce) {
+      this.hangsOnce = false;
+      return late;
+    }
     // A request may take effect long after its caller timed out.
     return Promise.race([this.#exchange(act), late]);
   }

@@ -96,7 +96,8 @@ test('stops leading at the renew deadline, whatever the server does', async () =
   const a = join('a');
   await clock.advance(0);
   a.fail = 'before';
-  await clock.advance(9_999);
+  // As in client-go, the deadline starts when the renewal is due.
+  await clock.advance(2_000 + 9_999);
   expect(a.elector.isLeader()).toBe(true);
   await clock.advance(1);
   expect(a.elector.isLeader()).toBe(false);
@@ -114,25 +115,26 @@ test('keeps leading if each response takes ten seconds and the lease times allow
   expect(a.transitions).toEqual(['started']);
   expect(server.spec('leaseDurationSeconds')).toBe(60);
   a.fail = 'before';
-  await clock.advance(40_000);
+  await clock.advance(10_000 + 45_000);
   expect(a.elector.isLeader()).toBe(false);
 });
 
-test('counts the deadline from before the request, not from its response', async () => {
+test('stops leading a second before the Lease can expire, counted from before the request', async () => {
   const a = join('a');
   await clock.advance(0);
-  a.delay = 2_900;
-  await clock.advance(2_400 + 2_900);
+  a.delay = 4_900;
+  await clock.advance(2_000);
   a.fail = 'before';
-  await clock.advance(2_000 + 10_000 - 2_400 - 2_900);
-  await clock.advance(400);
+  await clock.advance(13_999);
+  expect(a.elector.isLeader()).toBe(true);
+  await clock.advance(1);
   expect(a.elector.isLeader()).toBe(false);
 });
 
 test('notices immediately that it was frozen beyond the deadline', async () => {
   const a = join('a');
   await clock.advance(0);
-  clock.freeze(10_000);
+  clock.freeze(12_000);
   expect(a.elector.isLeader()).toBe(false);
   await clock.advance(0);
   expect(a.transitions[1]).toBe('stopped');
@@ -143,7 +145,8 @@ test('does not start leading on a response that it reads after the deadline', as
   const a = join('a');
   a.delay = 1_000;
   await clock.advance(900);
-  clock.freeze(10_000);
+  expect(server.spec('holderIdentity')).toBe(a.elector.identity);
+  clock.freeze(14_000);
   a.fail = 'before';
   await clock.advance(1_000);
   expect(a.transitions).toEqual([]);
@@ -227,7 +230,7 @@ test('never lets two processes lead at once, whatever fails', async () => {
   const fault = fc.record({
     target: fc.nat(2),
     fail: fc.constantFrom('before' as const, 'after' as const, undefined),
-    delay: fc.constantFrom(0, 200, 2_900, 6_000),
+    delay: fc.constantFrom(0, 200, 2_900, 4_900, 6_000),
     steps: fc.integer({ min: 1, max: 40 }),
   });
   await fc.assert(
