@@ -48,7 +48,7 @@ const queueCapacities = [10_000, 1_000, 1_000];
 const [maxDeferral, busyPollInterval] = [10_000, 100];
 /** A longer queue is not deferred, because a shutdown leaves only two seconds to write it. */
 const maxDeferredEvents = 500;
-/** Concurrent writes: half of the connections to the API server. */
+/** Concurrent writes. They share their connections with status writes, which matter more. */
 const maxWriters = 4;
 const requestTimeout = 5_000;
 const maxAttempts = 3;

@@ -2,6 +2,7 @@ import type { Clock } from '../ports/clock.ts';
 import { noMetrics } from '../ports/metrics.ts';
 import type { Metrics } from '../ports/metrics.ts';
 import type { CreateHttpClient, HttpRequest, HttpResponse } from '../ports/http.ts';
+import { reservedPool } from './connection-pools.ts';
 import type { KubeConnection } from './kube-config.ts';
 import { KubeError } from './kube-error.ts';
 import { field, isVersioned, type KubeObject } from './kube-object.ts';
@@ -235,6 +236,7 @@ export class KubeClient {
       path: pathOf(resource, target, query),
       timeout: options?.timeout ?? defaultTimeout,
       signal: options?.signal,
+      pool: reservedPool(resource, method),
       ...(body === undefined ? {} : { body: JSON.stringify(body), headers: { 'content-type': type } }),
     });
   }

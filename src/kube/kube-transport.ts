@@ -1,7 +1,9 @@
 import type { Clock } from '../ports/clock.ts';
 import { HttpError } from '../ports/http.ts';
-import type { CreateHttpClient, HttpClient, HttpRequest, HttpResponse, TlsOptions } from '../ports/http.ts';
+import type { CreateHttpClient, HttpClient, HttpRequest, HttpResponse } from '../ports/http.ts';
 import type { Metrics } from '../ports/metrics.ts';
+import { ConnectionPools } from './connection-pools.ts';
+import type { PoolName } from './connection-pools.ts';
 import type { Authorization, KubeConnection } from './kube-config.ts';
 import { KubeError } from './kube-error.ts';
 
@@ -16,9 +18,11 @@ export interface KubeRequest {
   /** Milliseconds. For a stream, this covers only the wait for its headers. */
   readonly timeout: number;
   readonly signal?: AbortSignal | undefined;
+  /** The connections to use. Default: `reads` for a GET, otherwise `writes`. */
+  readonly pool?: PoolName | undefined;
 }
 
-type Send<A> = (clients: ApiClientPair, request: HttpRequest) => Promise<A>;
+type Send<A> = (client: HttpClient, request: HttpRequest) => Promise<A>;
 
 /** Far above etcd's limit for one object (1.5 MiB), and enough for a page of 500 large objects. */
 const maxBytes = 64 * 1024 * 1024;
@@ -36,7 +40,7 @@ export class KubeTransport {
   readonly #connection: KubeConnection;
   readonly #clock: Clock;
   readonly #metrics: Metrics;
-  readonly #clients: ApiClients;
+  readonly #pools: ConnectionPools;
   readonly #origin: string;
   readonly #host: string;
   readonly #prefix: string;
@@ -52,13 +56,13 @@ export class KubeTransport {
     this.#origin = origin;
     this.#host = host;
     this.#prefix = pathname.replace(/\/$/, '');
-    this.#clients = new ApiClients(createHttpClient, clock, connection.proxy);
+    this.#pools = new ConnectionPools(createHttpClient, clock, connection.proxy);
   }
 
   /** Returns a 2xx response, and throws for any other. */
   async send(request: KubeRequest): Promise<HttpResponse> {
     try {
-      const response = await this.#authorized(request, ({ requests }, authorized) => requests.send(authorized));
+      const response = await this.#authorized(request, (client, authorized) => client.send(authorized));
       if (response.status >= 200 && response.status <= 299) return response;
       throw KubeError.fromResponse(response, request.what);
     } catch (error) {
@@ -69,7 +73,9 @@ export class KubeTransport {
   /** Streams the body of a 200 response. Iteration throws `KubeError` if the stream breaks. */
   async stream(request: KubeRequest & { readonly signal: AbortSignal }): Promise<AsyncIterable<Uint8Array>> {
     try {
-      const response = await this.#authorized(request, ({ watches }, authorized) => this.#open(watches, authorized));
+      const response = await this.#authorized({ ...request, pool: 'watches' }, (client, authorized) =>
+        this.#open(client, authorized),
+      );
       if (response.status === 200 && 'stream' in response) return withKubeErrors(response.stream, request.what);
       throw KubeError.fromResponse(response, request.what);
     } catch (error) {
@@ -79,7 +85,7 @@ export class KubeTransport {
 
   /** Closes all connections. Calls in flight fail with `aborted`. */
   async close(): Promise<void> {
-    await this.#clients.close();
+    await this.#pools.close();
   }
 
   async #authorized<A extends { readonly status: number }>(request: KubeRequest, send: Send<A>): Promise<A> {
@@ -90,8 +96,9 @@ export class KubeTransport {
   /** `fresh` reloads cached credentials. */
   async #try<A extends { readonly status: number }>(request: KubeRequest, send: Send<A>, fresh: boolean): Promise<A> {
     const authorization = await this.#credentials(request, fresh);
+    const pool = request.pool ?? (request.method === 'GET' ? 'reads' : 'writes');
     try {
-      const response = await send(this.#clients.with(authorization.tls), this.#toHttp(request, authorization));
+      const response = await send(this.#pools.with(authorization.tls)[pool], this.#toHttp(request, authorization));
       this.#count(request, String(response.status));
       this.#hasTlsFailed = false;
       return response;
@@ -197,79 +204,4 @@ async function* withKubeErrors(body: AsyncIterable<Uint8Array>, what: string): A
   } catch (error) {
     throw KubeError.from(error, what);
   }
-}
-
-/** Watches have their own pool, because each holds a connection for its whole lifetime. */
-interface ApiClientPair {
-  readonly requests: HttpClient;
-  readonly watches: HttpClient;
-}
-
-const connectTimeout = 5_000;
-/** With 32, a startup with thousands of objects saturated the CPU and was slower. */
-const requestConnections = 8;
-const watchConnections = 32;
-/** Milliseconds for requests in flight to finish after their pool is replaced. */
-const drainTimeout = 60_000;
-
-/**
- * The connection pools for one API server. They are replaced when the CA or client certificate changes: the server
- * verifies the certificate on every request, so a connection is useless once its certificate has expired.
- */
-class ApiClients {
-  readonly #create: CreateHttpClient;
-  readonly #clock: Clock;
-  readonly #proxy: string | undefined;
-  readonly #retired = new Set<ApiClientPair>();
-  #current: { readonly tls: TlsOptions | undefined; readonly pair: ApiClientPair } | undefined;
-  #closed = false;
-
-  constructor(create: CreateHttpClient, clock: Clock, proxy: string | undefined) {
-    this.#create = create;
-    this.#clock = clock;
-    this.#proxy = proxy;
-  }
-
-  /** The pools for `tls`. Pools with other TLS options are retired. */
-  with(tls: TlsOptions | undefined): ApiClientPair {
-    if (this.#current !== undefined && isSameTls(this.#current.tls, tls)) return this.#current.pair;
-    if (this.#current !== undefined) this.#retire(this.#current.pair);
-    const options = { ...(tls && { tls }), ...(this.#proxy !== undefined && { proxy: this.#proxy }), connectTimeout };
-    const pair = {
-      requests: this.#create({ ...options, connections: requestConnections }),
-      watches: this.#create({ ...options, connections: watchConnections }),
-    };
-    this.#current = { tls, pair };
-    if (this.#closed) void closePair(pair);
-    return pair;
-  }
-
-  /** Closes all connections permanently. */
-  async close(): Promise<void> {
-    this.#closed = true;
-    await Promise.all([...this.#retired, ...(this.#current ? [this.#current.pair] : [])].map(closePair));
-  }
-
-  #retire(pair: ApiClientPair): void {
-    this.#retired.add(pair);
-    this.#clock.after(drainTimeout, () => {
-      this.#retired.delete(pair);
-      void closePair(pair);
-    });
-  }
-}
-
-async function closePair({ requests, watches }: ApiClientPair): Promise<void> {
-  await Promise.all([requests.close(), watches.close()]);
-}
-
-function isSameTls(one: TlsOptions | undefined, other: TlsOptions | undefined): boolean {
-  if (one === undefined || other === undefined) return one === other;
-  return (
-    one.ca === other.ca &&
-    one.cert === other.cert &&
-    one.key === other.key &&
-    one.serverName === other.serverName &&
-    one.insecureSkipVerify === other.insecureSkipVerify
-  );
 }

@@ -49,8 +49,7 @@ test('creates, replaces, patches and deletes', async () => {
     client.patch(leases, key, { spec: null }),
     client.delete(leases, { ...key, uid: 'u' }),
   ];
-  const received = await Promise.all(done.map(() => server.next()));
-  for (const each of received) each.respond(lease);
+  const received = await Promise.all(done.map(async () => (await server.next()).respond(lease)));
   await Promise.all(done);
   const byRequest = Object.fromEntries(
     received.map((each) => [`${each.method} ${each.path.slice(path.length)}`, each]),
