@@ -1,11 +1,8 @@
 import { expect } from '@jest/globals';
-import { once } from 'node:events';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
 
 import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import { addHangingWebhook } from '../harness/hanging-webhook.ts';
 import { ids } from '../harness/scene.ts';
-import type { Scene } from '../harness/scene.ts';
 import { bothGuards, evictions, guarded, onDeleteStrategy } from './guarded.ts';
 
 export const strayPod = guarded(
@@ -38,7 +35,8 @@ export const strayPod = guarded(
 export const slowWebhook = guarded('a webhook that is down delays each budget write by 3 s', async (scene, guard) => {
   const { store, raft } = await scene.healthy(3, evictions);
   await guard.needs(2, ids(3));
-  await addSilentWebhook(scene);
+  const condition = `request.namespace == "${scene.namespace}"`;
+  await addHangingWebhook(scene, { resource: 'poddisruptionbudgets', timeoutSeconds: 3, condition });
   await store.scaleTo(5);
   await raft.conditionIs('DisruptionGuarded', { status: 'False', reason: 'BudgetPending', message: /out of date/ });
   await guard.needs(3, ids(5));
@@ -74,27 +72,3 @@ export const orphaned = guarded(
     expect(store.uidsOf(ids(2))).toEqual(before);
   },
 );
-
-/** As Gatekeeper is configured by default, with a server that accepts connections and never responds. */
-async function addSilentWebhook(scene: Scene): Promise<void> {
-  const server = createServer((socket) =>
-    socket
-      .on('error', () => undefined)
-      .resume()
-      .unref(),
-  ).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  scene.onCleanup(() => server.close());
-  const webhook = {
-    name: 'silent.raftcluster.dev',
-    clientConfig: { url: `https://127.0.0.1:${(server.address() as AddressInfo).port}/` },
-    namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': scene.namespace } },
-    rules: [{ apiGroups: ['policy'], apiVersions: ['v1'], operations: ['*'], resources: ['poddisruptionbudgets'] }],
-    failurePolicy: 'Ignore',
-    timeoutSeconds: 3,
-    sideEffects: 'None',
-    admissionReviewVersions: ['v1'],
-  };
-  const type = { apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingWebhookConfiguration' };
-  await scene.suite.bed.kube.apply([{ ...type, metadata: { name: scene.namespace }, webhooks: [webhook] }]);
-}
