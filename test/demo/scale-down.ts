@@ -90,11 +90,13 @@ function facts(
   const deadVoters = dead.map(podOf).toSorted();
   const names = deadVoters.join(' and ');
   expectThat(
+    // etcd may refuse a removal for a moment, and the operator then retries.
     removals
+      .filter(({ status }) => status === undefined || status === 200)
       .map(({ member }) => member)
       .toSorted()
       .join(' and ') === names,
-    `the store received exactly one removal request for each of ${names}`,
+    `the store accepted exactly one removal request for each of ${names}`,
   );
   expectThat(
     dead.every(({ id }) => records.some(({ member, result }) => member === id && result === 'Removed')),

@@ -6,6 +6,7 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
+import { withoutRefusedRemovals } from '../e2e/harness/refusals.ts';
 import { Installation } from '../e2e/installation/installation.ts';
 import { OperatorExecutable, operatorImage } from '../e2e/installation/operator-image.ts';
 import { arcCluster, tokenSecret } from '../testbed/arc-cluster.ts';
@@ -134,7 +135,8 @@ async function readmeAndQuickstart(reader: Reader): Promise<void> {
   assert.match(reader.output, /2 dead voters\.[^]*exit status 1/);
   await step('3. Create a RaftCluster', { voters: 5, faultTolerance: 0 });
   const { removals } = await step('4. Remove them', { voters: 3, faultTolerance: 1 });
-  assert.deepEqual(removals?.map(({ pod, result }) => `${pod} ${result}`).toSorted(), [
+  const finished = withoutRefusedRemovals('Etcd', removals ?? []);
+  assert.deepEqual(finished.map(({ pod, result }) => `${pod} ${result}`).toSorted(), [
     'etcd-3 Removed',
     'etcd-4 Removed',
   ]);
