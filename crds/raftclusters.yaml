@@ -1265,6 +1265,76 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 253
+                    releasedPods:
+                      description: Held pods that the StatefulSet controller may delete nevertheless.
+                      type: array
+                      maxItems: 64
+                      items:
+                        type: object
+                        required:
+                          - name
+                          - uid
+                        properties:
+                          name:
+                            description: Name of the pod.
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                          uid:
+                            description: UID of the pod. Its replacement is held again.
+                            type: string
+                            maxLength: 64
+                          whileStopped:
+                            description: If true, the pod may be deleted only while it is not Ready and one of its containers is not running.
+                            type: boolean
+                    rollouts:
+                      description: The guarded rolling updates that have outdated pods.
+                      type: array
+                      maxItems: 16
+                      items:
+                        type: object
+                        required:
+                          - statefulSet
+                          - revision
+                        properties:
+                          statefulSet:
+                            description: Name of the StatefulSet.
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                          revision:
+                            description: The revision that is being rolled out.
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                          bypassRisk:
+                            description: What a bypass of this rollout may cost. kubectl raft guard bypass then asks for confirmation.
+                            type: string
+                            maxLength: 1024
+                    bypasses:
+                      description: The raftcluster.dev/bypass-rollout-guard annotations of the StatefulSets and their pod templates.
+                      type: array
+                      maxItems: 32
+                      items:
+                        type: object
+                        required:
+                          - statefulSet
+                          - request
+                        properties:
+                          statefulSet:
+                            description: Name of the StatefulSet.
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                          request:
+                            description: Value of the annotation.
+                            type: string
+                            maxLength: 1024
+                          revision:
+                            description: The revision that the StatefulSet controller rolls out unguarded. Absent once the bypass has ended.
+                            type: string
+                            minLength: 1
+                            maxLength: 253
                 deletionGuard:
                   description: The objects that spec.deletionGuard applies to. Only present while it is enabled.
                   type: object

@@ -35,8 +35,17 @@ spec:
       expression: params.metadata.?annotations[?'raftcluster.dev/disruption-guard'].orValue('') != 'disabled'
     - name: running
       expression: oldObject.status.phase == 'Running' && !has(oldObject.metadata.deletionTimestamp)
+  variables:
+    - name: isStopped
+      expression: |-
+        !oldObject.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True') &&
+        oldObject.status.?containerStatuses.orValue([]).exists(c,
+        c.?state.?waiting.hasValue() || c.?state.?terminated.hasValue())
   validations:
-    - expression: '!(oldObject.metadata.name in params.?status.?disruptionGuard.?heldPods.orValue([]))'
+    - expression: |-
+        !(oldObject.metadata.name in params.?status.?disruptionGuard.?heldPods.orValue([])) ||
+        params.status.disruptionGuard.?releasedPods.orValue([]).exists(pod,
+        pod.uid == oldObject.metadata.uid && (!pod.?whileStopped.orValue(false) || variables.isStopped))
       message: The disruption guard of a RaftCluster holds this pod until the quorum can spare it.
       messageExpression: |-
         'This is expected: the disruption guard of RaftCluster ' + params.metadata.name + ' holds pod ' +

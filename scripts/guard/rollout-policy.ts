@@ -7,7 +7,8 @@ export const statefulSetController = 'system:serviceaccount:kube-system:stateful
 
 /**
  * The policy of `spec.disruptionGuard.rollouts`, and its binding. It stops the StatefulSet controller from deleting the
- * pods in `status.disruptionGuard.heldPods`. The operator evicts them instead, which charges the PodDisruptionBudget.
+ * pods in `status.disruptionGuard.heldPods`, unless `releasedPods` lists them. The operator evicts them instead, which
+ * charges the PodDisruptionBudget.
  */
 export function rolloutPolicyObjects(): readonly object[] {
   return policyWithBinding(rolloutPolicyName, ['Deny'], {
@@ -33,9 +34,24 @@ export function rolloutPolicyObjects(): readonly object[] {
         expression: "oldObject.status.phase == 'Running' && !has(oldObject.metadata.deletionTimestamp)",
       },
     ],
+    variables: [
+      {
+        // The pod's own state, so that a release ends with the failure even while the operator is down.
+        name: 'isStopped',
+        expression: [
+          "!oldObject.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True') &&",
+          'oldObject.status.?containerStatuses.orValue([]).exists(c,',
+          'c.?state.?waiting.hasValue() || c.?state.?terminated.hasValue())',
+        ].join('\n'),
+      },
+    ],
     validations: [
       {
-        expression: '!(oldObject.metadata.name in params.?status.?disruptionGuard.?heldPods.orValue([]))',
+        expression: [
+          '!(oldObject.metadata.name in params.?status.?disruptionGuard.?heldPods.orValue([])) ||',
+          'params.status.disruptionGuard.?releasedPods.orValue([]).exists(pod,',
+          'pod.uid == oldObject.metadata.uid && (!pod.?whileStopped.orValue(false) || variables.isStopped))',
+        ].join('\n'),
         message: 'The disruption guard of a RaftCluster holds this pod until the quorum can spare it.',
         messageExpression: [
           "'This is expected: the disruption guard of RaftCluster ' + params.metadata.name + ' holds pod ' +",

@@ -8,6 +8,9 @@ export const disruptionGuardKey = 'raftcluster.dev/disruption-guard';
 /** The value of the annotation that lifts the guard. */
 export const liftedValue = 'disabled';
 
+/** A new value on a StatefulSet, or on its pod template, hands the current revision's rollout to the StatefulSet controller. */
+export const bypassKey = 'raftcluster.dev/bypass-rollout-guard';
+
 /** The ValidatingAdmissionPolicy and its binding. */
 export const rolloutPolicyName = 'raftcluster-rollout-guard';
 

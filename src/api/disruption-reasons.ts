@@ -7,11 +7,14 @@ export const disruptionReasons = {
   },
   RolloutWaiting: {
     meaning: 'The disruption guard is active, and a rolling update is waiting to replace its next pod.',
-    remedy: 'If this lasts, follow the first remedy in the message. Lifting the guard risks quorum.',
+    remedy:
+      'If this lasts, follow the first remedy in the message. kubectl raft guard bypass hands the rollout to Kubernetes.',
   },
   RolloutsUnprotected: {
-    meaning: 'Evictions are guarded, but the admission policy for rollouts is missing or cannot be verified.',
-    remedy: 'Install the admission policy from config/rbac-disruption.',
+    meaning:
+      'Evictions are guarded, but a rollout bypasses the guard, or the admission policy for rollouts is missing or ' +
+      'cannot be verified.',
+    remedy: 'A bypass ends with its rollout. Otherwise install the admission policy from config/rbac-disruption.',
   },
   BudgetPending: {
     meaning:

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import { limits } from './limits.ts';
+import { deletionGuard, disruptionGuard } from './status-guards.ts';
 import { absentees, dataCheck, disks, members, statefulSets } from './status-members.ts';
 import { decommissioned, leftovers, pendingRemovals, removal, removals } from './status-removals.ts';
 import { count, counter, memberId, message, time } from './status-values.ts';
@@ -66,36 +67,6 @@ const scaling = z
       'The last step towards spec.replicas. If the replicas of the StatefulSet match neither this step nor ' +
       'spec.replicas, another client set them and the operator leaves them unchanged.',
   });
-
-const disruptionGuard = z
-  .object({
-    podDisruptionBudget: z.string().min(1).max(300).meta({ description: 'Name of the PodDisruptionBudget.' }),
-    minAvailable: count.meta({
-      description:
-        'The pods that the stored PodDisruptionBudget keeps available, or 0 if there is none. While that is every pod that ' +
-        'it selects, its own minAvailable is one higher.',
-    }),
-    evictionsAllowed: count.meta({ description: 'Number of evictions that the stored budget allows.' }),
-    heldPods: z.array(z.string().min(1).max(253)).max(limits.members).optional().meta({
-      description: 'Pods that the StatefulSet controller may not delete. The operator evicts them during a rollout.',
-    }),
-  })
-  .meta({ description: 'State of spec.disruptionGuard. Only present while the guard protects pods.' });
-
-const objectNames = z.array(z.string().min(1).max(limits.objectName));
-
-const deletionGuard = z
-  .object({
-    persistentVolumeClaims: objectNames.max(limits.pvcs).meta({
-      description: 'The PVCs of all members, live or not. They are protected if spec.deletionGuard.volumes is true.',
-    }),
-    pods: objectNames.max(limits.members).meta({
-      description:
-        'The pods of live voters, or of all voters while no leader is verified. They are protected if ' +
-        'spec.deletionGuard.pods is true.',
-    }),
-  })
-  .meta({ description: 'The objects that spec.deletionGuard applies to. Only present while it is enabled.' });
 
 export { verdicts } from './status-members.ts';
 

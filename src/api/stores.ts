@@ -9,6 +9,7 @@ export const stores = {
     data: 'files',
     dataDirectory: '/app/data',
     withoutData: { variable: 'ARC_CLUSTER_ROLE', value: 'reader' },
+    seedsVariable: 'ARC_CLUSTER_SEEDS',
     versions: { oldest: '26.05', newest: '27.01', servers: [], recordings: ['26.05.1', '26.06.3'] },
     auth: { token: true, password: false, removalRight: 'admin permission in Arc' },
     capabilities: {
@@ -166,6 +167,8 @@ export interface Store {
   readonly dataDirectory?: string;
   /** The setting of a pod that only serves copies of other members' data. */
   readonly withoutData?: { readonly variable: string; readonly value: string };
+  /** If a follower leaves the cluster when it stops: the variable with the addresses through which it joins again. */
+  readonly seedsVariable?: string;
   /** The block of `spec.admin` that applies only to this store. */
   readonly adminOptions?: 'restApi' | 'nats';
   /** Changes go to a messaging port, which can fail while reads of the admin port work. */

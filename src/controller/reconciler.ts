@@ -9,7 +9,7 @@ import type { Intent } from '../membership/model/action.ts';
 import type { BudgetChange } from '../membership/model/budget.ts';
 import type { Moment, Observation } from '../membership/model/observation.ts';
 import { pollIntervalOf } from '../membership/model/settings.ts';
-import { closing, closingOnChange } from '../membership/plan/disruption/desired-budget.ts';
+import { closing, closingOnChange } from '../membership/plan/disruption/budget/closed-budget.ts';
 import type { Context } from '../membership/state/context.ts';
 import type { Memory } from '../membership/state/memory.ts';
 import { fenceWindow } from '../membership/state/verify-removal.ts';

@@ -16,7 +16,7 @@ import { invalidSpecStatus, suspendedStatus } from './status/unpolled.ts';
 import { recordsAfter, renderStatus } from './status/status.ts';
 import type { BudgetChange } from './model/budget.ts';
 import { knownMembers } from './model/identity.ts';
-import { closing } from './plan/disruption/desired-budget.ts';
+import { closing } from './plan/disruption/budget/closed-budget.ts';
 import { suspendedGuard } from './plan/disruption/guard-state.ts';
 
 /** The result of one reconcile: the whole new status, at most one action, and when to reconcile again. */
@@ -65,7 +65,8 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
     unsettled,
     scalingWait: scaling?.scalingWait,
     failingSince: guard.failingSince,
-    releasedPod: guard.releasedPod,
+    exemptPod: guard.exemptPod,
+    rolloutWait: guard.rolloutWait,
     refusedBudget: guard.refusedBudget,
     predictedRemoval: predictRemoval(next, context),
   };
@@ -88,7 +89,8 @@ function idle(status: RaftClusterStatus, memory: Memory): Decision<never> {
   const unobserved = {
     predictedRemoval: undefined,
     failingSince: undefined,
-    releasedPod: undefined,
+    exemptPod: undefined,
+    rolloutWait: undefined,
     replicaProblems: undefined,
   };
   return { status, action: undefined, memory: { ...memory, ...unobserved }, requeueAt: Infinity };

@@ -1,4 +1,5 @@
-import type { SetFacts, Startup } from '../../src/membership/model/observation.ts';
+import type { SetFacts } from '../../src/membership/model/observation.ts';
+import type { Startup } from '../../src/membership/model/startup.ts';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 import { verifiedBy } from './proof.ts';

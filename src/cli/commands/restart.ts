@@ -1,6 +1,7 @@
 import { sh } from '../../api/shell.ts';
-import { nonVoterPods, planRestart } from '../../membership/plan/disruption/restart.ts';
-import type { RestartPlan } from '../../membership/plan/disruption/restart.ts';
+import { nonVoterPods } from '../../membership/plan/disruption/restart/request.ts';
+import { planRestart } from '../../membership/plan/disruption/restart/restart.ts';
+import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';

@@ -4,7 +4,7 @@ import { raftClusters } from '../../controller/cache/resource.ts';
 import { readOwnBudget } from '../../controller/observe/own-budget.ts';
 import { podDisruptionBudgets } from '../../kube/resource.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
-import type { OperatorFacts } from '../../membership/plan/disruption/restart.ts';
+import type { OperatorFacts } from '../../membership/plan/disruption/restart/request.ts';
 import { isResizing } from '../../membership/state/memory.ts';
 import { Refusal } from '../io/outcome.ts';
 import { listAt, textAt } from '../kube/api.ts';

@@ -2,7 +2,7 @@ import { sh } from '../../api/shell.ts';
 import type { Absentee } from '../../membership/assess/absentees.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { oldDataGuide } from '../../membership/assess/storage.ts';
-import { runningPod } from '../../membership/plan/disruption/guard-context.ts';
+import { runningPod } from '../../membership/plan/disruption/budget/guard-context.ts';
 import type { Selection } from './selection.ts';
 
 export interface LostMember {

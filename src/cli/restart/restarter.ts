@@ -1,8 +1,8 @@
 import { KubeError } from '../../kube/kube-error.ts';
 import type { EvictPod, TransferLeadership } from '../../membership/model/action.ts';
 import { labelIn } from '../../membership/model/identity.ts';
-import { planRestart } from '../../membership/plan/disruption/restart.ts';
-import type { RestartPlan } from '../../membership/plan/disruption/restart.ts';
+import { planRestart } from '../../membership/plan/disruption/restart/restart.ts';
+import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import { CommandError, Refusal } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';

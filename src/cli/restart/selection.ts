@@ -1,5 +1,5 @@
 import { desiredPodsOf } from '../../membership/model/observation.ts';
-import type { Restart } from '../../membership/plan/disruption/restart.ts';
+import type { Restart } from '../../membership/plan/disruption/restart/request.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';

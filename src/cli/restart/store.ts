@@ -5,7 +5,7 @@ import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import type { TransferLeadership } from '../../membership/model/action.ts';
 import type { ReplicaPlacement } from '../../membership/model/evidence.ts';
-import type { OperatorFacts } from '../../membership/plan/disruption/restart.ts';
+import type { OperatorFacts } from '../../membership/plan/disruption/restart/request.ts';
 import type { AdminNode, TransferResult } from '../../stores/common/driver.ts';
 import { drivers } from '../../stores/drivers.ts';
 import { eligiblePods } from '../inspect/inspect.ts';

@@ -1,5 +1,7 @@
+import { stores } from '../../api/stores.ts';
+import type { Store } from '../../api/stores.ts';
 import { field } from '../../kube/kube-object.ts';
-import type { Startup } from '../../membership/model/observation.ts';
+import type { Startup } from '../../membership/model/startup.ts';
 import type { ContainerSpec } from '../../stores/common/driver.ts';
 import { containerReaders } from '../../stores/drivers.ts';
 
@@ -11,6 +13,16 @@ export function startupIn(podSpec: unknown): Startup | undefined {
   return listIn(field(podSpec, 'containers'))
     .flatMap((container) => containerReaders.map(({ startupOf }) => startupOf(specOf(container))))
     .find((startup) => startup !== undefined);
+}
+
+const seedsVariables = Object.values<Store>(stores).flatMap(({ seedsVariable }) => seedsVariable ?? []);
+
+/** The addresses through which the pods of this spec join their cluster. Empty if the spec shows none. */
+export function seedsIn(podSpec: unknown): readonly string[] {
+  return listIn(field(podSpec, 'containers'))
+    .flatMap((container) => seedsVariables.flatMap((name) => specOf(container).env.get(name) ?? []))
+    .flatMap((list) => list.split(/[\s,]+/))
+    .filter((seed) => seed !== '');
 }
 
 /** Whether the container is recognised as the store's server. */

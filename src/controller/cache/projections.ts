@@ -1,5 +1,7 @@
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { DecodedRaftCluster } from '../../api/decode.ts';
+import { bypassKey } from '../../api/disruption-guard.ts';
+import { clipped } from '../../api/limits.ts';
 import { manualManager } from '../../api/manual-change.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { intern } from '../../api/recent-cache.ts';
@@ -8,7 +10,7 @@ import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.
 import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { packLabels, selectorText } from './labels.ts';
-import { listIn, startupIn } from './pod-template.ts';
+import { listIn, seedsIn, startupIn } from './pod-template.ts';
 
 // The caches keep only the fields of a watched object that decisions need.
 
@@ -54,7 +56,10 @@ export function projectSet(object: KubeObject): CachedSet {
   const strategy = field(spec, 'updateStrategy');
   // The API server defaults an absent `replicas` to 1 when it stores the set.
   const replicas = numberOr(field(spec, 'replicas'), 1);
-  const startup = startupIn(field(field(spec, 'template'), 'spec'));
+  const template = field(spec, 'template');
+  const startup = startupIn(field(template, 'spec'));
+  const seeds = seedsIn(field(template, 'spec'));
+  const bypassRequests = [object, template].flatMap(bypassRequestOf);
   const strategyType = field(strategy, 'type');
   const release = releaseIn(object.metadata);
   return {
@@ -84,8 +89,15 @@ export function projectSet(object: KubeObject): CachedSet {
     }),
     selector: selectorText(field(spec, 'selector')),
     ...(startup && { startup }),
+    ...(seeds.length > 0 && { seeds }),
+    ...(bypassRequests.length > 0 && { bypassRequests }),
     ...(release && { release }),
   };
+}
+
+function bypassRequestOf(object: unknown): string | [] {
+  const value = textOr(field(field(field(object, 'metadata'), 'annotations'), bypassKey), undefined);
+  return value === undefined ? [] : clipped(value);
 }
 
 export function projectPod(object: KubeObject): CachedPod {
@@ -117,10 +129,17 @@ export function projectPod(object: KubeObject): CachedPod {
     node: sharedOr(field(field(object, 'spec'), 'nodeName'), undefined),
     zone: sharedOr(labels?.['topology.kubernetes.io/zone'], undefined),
     labels: packLabels(labels),
+    pvcVolumes: intern(pvcVolumesOf(field(object, 'spec')).join(',')),
     ready: isReady(field(field(object, 'status'), 'conditions')),
     ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),
   };
+}
+
+function pvcVolumesOf(podSpec: unknown): readonly string[] {
+  return listIn(field(podSpec, 'volumes'))
+    .filter((volume) => field(volume, 'persistentVolumeClaim') !== undefined)
+    .map((volume) => String(field(volume, 'name')));
 }
 
 function sharedOr<T>(value: unknown, otherwise: T): string | T {

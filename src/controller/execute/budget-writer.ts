@@ -101,7 +101,7 @@ export class BudgetWriter {
   }
 
   /** Throws `StaleReadError` unless the RaftCluster owns the budget and it matches what the decision assumed. */
-  async #read(cluster: CachedCluster, { from, quorum }: BudgetChange): Promise<KubeObject | undefined> {
+  async #read(cluster: CachedCluster, { from, remainingVoters }: BudgetChange): Promise<KubeObject | undefined> {
     const { client, budgets, stopping: signal } = this.#options;
     const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name) };
     const object = await client
@@ -111,7 +111,7 @@ export class BudgetWriter {
     if (found) budgets.put(found);
     if ((found && found.ownerUid !== cluster.uid) || !isSameBudget(found?.budget, from))
       throw staleBudget(cluster, 'has changed since it was read');
-    if (quorum) await this.#expectRunning(cluster, quorum, object);
+    if (remainingVoters) await this.#expectRunning(cluster, remainingVoters, object);
     return object;
   }
 

@@ -24,8 +24,8 @@ interface EvictorOptions {
 /** Replaces a pod for a rolling update. The Eviction API makes it compete with node drains for the same budget. */
 export class Evictor {
   readonly #options: EvictorOptions;
-  /** Evictions of released pods that are in flight, by the UID of their RaftCluster. No budget stops these. */
-  readonly #released = new Map<string, { readonly podUid: string; readonly cancel: AbortController }>();
+  /** Evictions of exempt pods that are in flight, by the UID of their RaftCluster. No budget stops these. */
+  readonly #exempt = new Map<string, { readonly podUid: string; readonly cancel: AbortController }>();
 
   constructor(options: EvictorOptions) {
     this.#options = options;
@@ -37,18 +37,18 @@ export class Evictor {
     await finishesSoon(this.#send(execution), clock, () => requeue(keyOf(execution.cluster)));
   }
 
-  /** Cancels the eviction of a released pod once a decision no longer releases it, as when quorum has returned. */
-  review({ uid, releasedPod }: Memory): void {
-    const eviction = this.#released.get(uid);
-    if (eviction && eviction.podUid !== releasedPod) eviction.cancel.abort();
+  /** Cancels the eviction of an exempt pod once a decision no longer exempts it, as when quorum is lost. */
+  review({ uid, exemptPod }: Memory): void {
+    const eviction = this.#exempt.get(uid);
+    if (eviction && eviction.podUid !== exemptPod) eviction.cancel.abort();
   }
 
   /** Remembers a failure for the next status. */
-  async #send({ action: { pod, podUid, release }, cluster, log }: Execution<EvictPod>): Promise<void> {
+  async #send({ action: { pod, podUid, exemption }, cluster, log }: Execution<EvictPod>): Promise<void> {
     const { client, memories, clock, stopping } = this.#options;
     const cancel = new AbortController();
     const signal = AbortSignal.any([stopping, cancel.signal]);
-    if (release) this.#released.set(cluster.uid, { podUid, cancel });
+    if (exemption) this.#exempt.set(cluster.uid, { podUid, cancel });
     memories.update(cluster, {
       refusedEviction: { message: 'Its eviction is in progress.', until: Infinity },
     });
@@ -58,7 +58,7 @@ export class Evictor {
         { timeout: admissionTimeout, signal },
       );
       memories.update(cluster, { refusedEviction: undefined });
-      log.info({ pod }, `Evicted pod ${pod} for a rolling update${release ? ` (the pod was ${release})` : ''}`);
+      log.info({ pod }, `Evicted pod ${pod} for a rolling update${exemption ? ` (the pod was ${exemption})` : ''}`);
     } catch (thrown) {
       const error = KubeError.from(thrown, `Evicting pod ${pod}`);
       const isTaken = error.code === 'throttled';
@@ -69,7 +69,7 @@ export class Evictor {
       memories.update(cluster, { refusedEviction: { message, until } });
       log[isTaken ? 'debug' : 'warn']({ pod, code: error.code }, `Pod ${pod} was not evicted: ${error.message}`);
     } finally {
-      this.#released.delete(cluster.uid);
+      this.#exempt.delete(cluster.uid);
     }
   }
 }

@@ -1,5 +1,5 @@
 import type { Reading, ReplicaPlacement } from '../../membership/model/evidence.ts';
-import { guardedOutdatedPods } from '../../membership/plan/disruption/rollout.ts';
+import { guardedOutdatedPods } from '../../membership/plan/disruption/budget/outdated-pods.ts';
 import { mayMemberLeave } from '../../membership/state/planned-removal.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';

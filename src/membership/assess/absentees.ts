@@ -11,6 +11,7 @@ import { isInOwnConfiguration } from '../views/leadership.ts';
 import { keepsVolumes } from '../views/volumes.ts';
 import { overrideFor } from './deletion-guard.ts';
 import { rejoinAdvice } from './rejoin-advice.ts';
+import { describeMissingSeed } from './seeds.ts';
 
 /** A pod that exists but is not known to run its expected member, and why. */
 export interface Absentee {
@@ -46,7 +47,7 @@ export function absenteesIn(context: Context, members: ReadonlySet<string>): rea
     absentees.push({
       pod,
       ...(podOrdinal && inRange && !isMember
-        ? (afterRemoval(pod, context) ?? withAdvice(found, podOrdinal, context))
+        ? (afterRemoval(pod, context) ?? withoutSeed(podOrdinal, context) ?? withAdvice(found, podOrdinal, context))
         : found),
       inRange,
     });
@@ -97,6 +98,11 @@ function afterRemoval(pod: string, context: Context): Found | undefined {
   if (!(now.wall < from + joinTime)) return undefined;
   const refusal = `${settings.store.name} refuses a removed member for ${traits.rejoinDelay / 60_000} minutes.`;
   return { why: 'RejoinDelay', message: `${refusal} The pod joins by itself at about ${formatTime(from)}.` };
+}
+
+function withoutSeed({ set, ordinal }: PodOrdinal, context: Context): Found | undefined {
+  const message = describeMissingSeed(set, podName(set, ordinal), context);
+  return message === undefined ? undefined : { why: 'Joining', message };
 }
 
 /** A desired pod that does not respond may be unable to start. One that responds may be running on a removed member's data. */

@@ -131,10 +131,15 @@ export function rollingIn(set: SetFacts, facts: RolloutFacts, settings: Settings
  * must not wait for it in turn. Both draw on one budget, so they cannot stop a voter each.
  */
 function isRolloutHeld(pods: readonly string[], { cluster, budgets }: RolloutFacts, settings: Settings): boolean {
-  const { disruptionGuard: { heldPods = [], evictionsAllowed } = {}, liveVoters, voters } = cluster.status;
+  const {
+    disruptionGuard: { heldPods = [], releasedPods, evictionsAllowed } = {},
+    liveVoters,
+    voters,
+  } = cluster.status;
   const isEnabled = settings.disruptionGuard?.rollouts === true && cluster.isGuardLifted !== true;
   const isEnforced = isEnabled && budgets?.kind === 'known' && budgets.policyProblem === undefined;
-  return isEnforced && pods.every((pod) => heldPods.includes(pod)) && evictionsAllowed === 0 && liveVoters === voters;
+  const areHeld = releasedPods === undefined && pods.every((pod) => heldPods.includes(pod));
+  return isEnforced && areHeld && evictionsAllowed === 0 && liveVoters === voters;
 }
 
 /** The status of one StatefulSet of the spec. */

@@ -60,7 +60,7 @@ export interface EvictPod {
   readonly pod: string;
   readonly podUid: string;
   /** Why the pod is evicted outside the budget. Absent for a healthy pod. */
-  readonly release?: 'stopped' | 'failing';
+  readonly exemption?: 'stopped' | 'failing';
 }
 
 /** Changes the replicas of one StatefulSet by one. */
@@ -108,11 +108,7 @@ export type Confirmed<A extends Action = Action> = A & {
 };
 
 export function confirm(action: Action, { firstReadAt, readings }: FreshObservation): Confirmed {
-  // A stopped pod is read from Kubernetes after the store is polled, and other pods can prolong that poll by hanging.
-  const oldest =
-    action.kind === 'EvictPod' && action.release === 'stopped'
-      ? Math.max(firstReadAt, ...readings.map(({ respondedAt }) => respondedAt))
-      : Math.min(firstReadAt, ...readings.map(({ queriedAt }) => queriedAt));
+  const oldest = Math.min(firstReadAt, ...readings.map(({ queriedAt }) => queriedAt));
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the brand exists for the compiler only
   return { ...action, firstReadAt: oldest } as Confirmed;
 }

@@ -70,7 +70,7 @@ export interface BudgetChange {
    * Set if a running pod leaves the selector because these pods, by name and UID, are a quorum without it. The write is made
    * only if none of them is being evicted, which the cache may not show yet.
    */
-  readonly quorum?: Budget['pods'];
+  readonly remainingVoters?: Budget['pods'];
 }
 
 /** Takes one of the operator's own steps out of the budget, by raising `minAvailable` before it. */
@@ -83,4 +83,8 @@ export function isSameBudget(a: Budget | undefined, b: Budget | undefined): bool
   if (!a || !b) return a === b;
   const isSameSize = a.minAvailable === b.minAvailable && a.pods.size === b.pods.size;
   return isSameSize && a.labels === b.labels && [...a.pods].every(([name, uid]) => b.pods.get(name) === uid);
+}
+
+export function changeOf(from: Budget | undefined, to: Budget | undefined): BudgetChange | undefined {
+  return isSameBudget(from, to) ? undefined : { from, to };
 }

@@ -5,6 +5,7 @@ import type { StoreCapabilities } from '../../api/stores.ts';
 import type { BudgetFacts } from './budget.ts';
 import type { DataComparison, DataPlacement, Reading, RemovalEffect, ReplicaPlacement } from './evidence.ts';
 import type { Settings } from './settings.ts';
+import type { Startup } from './startup.ts';
 import type { PodStorage, PvcFacts } from './storage.ts';
 
 /**
@@ -150,6 +151,10 @@ export interface SetFacts {
   readonly deletesClaims?: boolean;
   /** Absent if the pod template does not show it. No removal depends on it. */
   readonly startup?: Startup | undefined;
+  /** The addresses through which its next pods join, if members leave when they stop. No removal depends on it. */
+  readonly seeds?: readonly string[];
+  /** The values of the annotation that bypasses the rollout guard, on it and on its pod template. */
+  readonly bypassRequests?: readonly string[];
   /** Its label selector, as text. */
   readonly selector: string;
   /** No removal depends on it. */
@@ -174,6 +179,8 @@ export interface PodFacts extends Placement {
   readonly ip: string | null;
   /** The revision of the template from which it was created. */
   readonly revision: string | undefined;
+  /** The names of its volumes that are PVCs, separated by commas so that pods share one string. */
+  readonly pvcVolumes?: string;
   /** A Ready pod need not be a live voter. The disruption guard reads this, because Kubernetes counts by it. No removal does. */
   readonly ready?: boolean;
   /** A container has restarted repeatedly and exited soon each time. No removal depends on it. */
@@ -247,17 +254,6 @@ export function desiredPodsOf({ name, start, replicas }: SetFacts): readonly str
 export function podName(set: string, ordinal: number): string {
   return `${set}-${ordinal}`;
 }
-
-/** What a pod with an empty volume does, as far as its pod template shows. Members are given by name. */
-export type Startup =
-  /** It starts a new cluster. With `only`, a pod that is not listed may still join. */
-  | { readonly kind: 'bootstraps'; readonly only?: readonly string[] }
-  /** It joins once it has been added, if `peers` are exactly the members. An unreadable list is absent. */
-  | { readonly kind: 'joinsFixedPeers'; readonly peers?: readonly string[] }
-  /** Its start script adds its member. */
-  | { readonly kind: 'addsItself' }
-  /** It adds itself, and also discards the data of a removed member. */
-  | { readonly kind: 'repairsItself' };
 
 /** A store's own words for the steps by which a user lets a pod join. */
 interface JoinAdvice {

@@ -9,7 +9,7 @@ import { planPromoteLearner } from './actions/promote-learner.ts';
 import { planRemoveLearner } from './actions/remove-learner.ts';
 import { blocked, lastMember, lastPodOf, nextPodOf } from './step/context.ts';
 import type { Outcome, ScalingContext } from './step/context.ts';
-import { isVoter, runningPod } from './disruption/guard-context.ts';
+import { isVoter, runningPod } from './disruption/budget/guard-context.ts';
 import { planStepDown } from './step-down.ts';
 
 /**

@@ -48,7 +48,9 @@ export interface Memory {
   /** Since when each pod has been failing, by its UID and the severity. Only with guarded rollouts. */
   readonly failingSince?: ReadonlyMap<string, number> | undefined;
   /** The UID of the broken pod that may be evicted outside the budget. */
-  readonly releasedPod?: string | undefined;
+  readonly exemptPod?: string | undefined;
+  /** Since when a guarded rollout has replaced no pod. */
+  readonly rolloutWait?: Unsettled | undefined;
   /** A problem that is polled more often than the poll interval. */
   readonly unsettled: Unsettled | undefined;
   /** The next removal, as the last decision predicted it. It only schedules a confirmation, and no check reads it. */

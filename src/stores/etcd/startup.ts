@@ -1,4 +1,4 @@
-import type { Startup } from '../../membership/model/observation.ts';
+import type { Startup } from '../../membership/model/startup.ts';
 import type { ContainerSpec } from '../common/driver.ts';
 
 /**

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { pvcsOfInterest } from '../../../src/membership/assess/storage.ts';
 import type { Member, View } from '../../../src/membership/model/evidence.ts';
-import type { Startup } from '../../../src/membership/model/observation.ts';
+import type { Startup } from '../../../src/membership/model/startup.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import { verifiedBy } from '../proof.ts';

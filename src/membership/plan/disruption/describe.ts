@@ -1,28 +1,22 @@
-import { manualManager } from '../../../api/manual-change.ts';
-import { sh } from '../../../api/shell.ts';
-import { counted, labelOf, someOf } from '../../../api/text.ts';
-import { budgetNameOf, evictCommand } from '../../../api/disruption-guard.ts';
+import { budgetNameOf } from '../../../api/disruption-guard.ts';
 import { limits } from '../../../api/limits.ts';
+import { counted, labelOf, someOf } from '../../../api/text.ts';
 import type { Assessment } from '../../assess/assessment.ts';
+import { describeLagging } from '../../assess/impaired-voters.ts';
 import { dataPolicyOf } from '../../data/policies.ts';
 import { isSameBudget } from '../../model/budget.ts';
 import type { Budget } from '../../model/budget.ts';
-import type { ReadFailure } from '../../model/evidence.ts';
 import { desiredPodsOf, isDesired } from '../../model/observation.ts';
 import type { Finding } from '../../model/records.ts';
 import { scaleCommand } from '../../model/scale-command.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
-import { futureQuorum, joiningPods, strayedPods, unverifiedPods } from './desired-budget.ts';
-import { evictionsAllowed, isVoter, runningPod, votingSets } from './guard-context.ts';
-import type { GuardContext } from './guard-context.ts';
+import { futureQuorum, joiningPods, strayedPods, unverifiedPods } from './budget/desired-budget.ts';
+import { evictionsAllowed, isReady, isVoter, runningPod, votingSets } from './budget/guard-context.ts';
+import type { GuardContext } from './budget/guard-context.ts';
 import { liftAdvice, plainLiftAdvice } from './guard-state.ts';
 import type { Enabled } from './guard-state.ts';
-import { describeLagging } from '../../assess/impaired-voters.ts';
-import { severity, severityOf } from './pod-health.ts';
-import type { RolloutContext } from './pod-health.ts';
-import type { RolloutStep } from './stop-rule.ts';
-import { heldSets, isOutdated, leaderLast, outdatedPods, planNext } from './rollout.ts';
-import type { RolloutPlan } from './rollout.ts';
+import { describeBypass, describeOnDelete, describeOverrides, describeRollout } from './rollout/describe-rollout.ts';
+import type { RolloutPlan } from './rollout/rollout.ts';
 
 interface Situation {
   /** The budget that Kubernetes enforces. */
@@ -32,7 +26,6 @@ interface Situation {
   /** Why the last write failed. */
   readonly failure: string | undefined;
   /** Undefined unless rollouts are guarded. */
-  readonly rolling: RolloutContext | undefined;
   readonly rollout: RolloutPlan | undefined;
 }
 
@@ -41,13 +34,10 @@ type Sentence = string | readonly string[] | false | undefined;
 
 /** The `DisruptionGuarded` condition of a cluster whose guard is enabled. It is True only if the stored budget is the safe one. */
 export function describeGuard(situation: Situation, guarded: GuardContext, { budgets, conflict }: Enabled): Finding {
-  const { stored, safe, failure, rolling, rollout } = situation;
-  const { facts, settings } = guarded.context;
+  const { stored, safe, failure, rollout } = situation;
+  const { facts } = guarded.context;
   const name = `PodDisruptionBudget ${budgetNameOf(facts.cluster.name)}`;
-  const deleting = describeDeletingPvcs(facts);
-  const risk = rollout?.risksData === true || deleting !== undefined ? 'losing quorum and data' : 'quorum';
-  const liftForms = [liftAdvice(facts, settings, risk), plainLiftAdvice(facts, settings, risk)];
-  const lift = guarded.isActive && liftForms;
+  const lift = guarded.isActive && liftForms(guarded, rollout);
   const isStale = !isSameBudget(stored, safe);
   const stale = isStale && `${name} is ${stored ? 'out of date' : 'missing'}, so an eviction can break quorum.`;
   if (failure !== undefined) return inactive('BudgetUnavailable', failure, stale, lift);
@@ -55,22 +45,54 @@ export function describeGuard(situation: Situation, guarded: GuardContext, { bud
   if (isStale) return inactive('BudgetPending', stale, 'The operator is writing it.');
   if (!stored) {
     const pending = `${name} is created once a leader and its live voters are verified. Keep any other budget until then.`;
-    return inactive('BudgetPending', guarded.desired ? `Creating ${name}.` : pending);
+    return inactive('BudgetPending', guarded.desiredBudget ? `Creating ${name}.` : pending);
   }
   if (budgets.problem !== undefined) return inactive('BudgetUnavailable', budgets.problem);
   const allowed = evictionsAllowed(stored, facts);
+  const effect = allowed > 0 ? `allows ${counted(allowed, 'eviction')}` : 'refuses to evict a live voter';
+  const bypass = describeBypass(guarded);
+  const isRollingOut = rollout?.next !== undefined;
   const details = [
-    ...(rolling && rollout ? describeRollout(rollout, rolling) : []),
-    `${name} ${allowed > 0 ? `allows ${counted(allowed, 'eviction')}` : 'refuses to evict a live voter'}: ${counts(stored, guarded)}`,
-    ...(allowed > 0 ? [] : [rollout?.isLasting !== true && deleting, ...whyBlocked(guarded)]),
-    rollout?.override,
-    rolling && describeOnDelete(rolling),
+    ...(rollout ? describeRollout(rollout) : []),
+    `${name} ${effect}: ${counts(stored, guarded)}`,
+    ...(allowed > 0 ? [] : [describeDeletingPvcs(facts), ...whyBlocked(guarded)]),
+    ...(rollout ? [...describeOverrides(rollout), describeOnDelete(rollout.rolling)] : []),
     budgets.pvcProblem,
-    (allowed === 0 || rollout !== undefined) && liftForms,
   ];
-  if (budgets.policyProblem !== undefined) return inactive('RolloutsUnprotected', budgets.policyProblem, ...details);
-  const reason = allowed > 0 ? 'EvictionsAllowed' : 'EvictionsBlocked';
-  return { status: 'True', reason: rollout ? 'RolloutWaiting' : reason, message: joined(details) };
+  const unprotected = budgets.policyProblem ?? bypass;
+  if (unprotected !== undefined) return inactive('RolloutsUnprotected', unprotected, ...details);
+  if (isRollingOut) return active('RolloutWaiting', ...details);
+  if (allowed > 0) return active('EvictionsAllowed', ...details);
+  return active('EvictionsBlocked', ...details, hasNothingToRepair(guarded) && lift);
+}
+
+function liftForms(
+  { context: { facts, settings } }: GuardContext,
+  rollout: RolloutPlan | undefined,
+): readonly string[] {
+  const risksData = rollout?.risksData === true || describeDeletingPvcs(facts) !== undefined;
+  const risk = risksData ? 'losing quorum and data' : 'quorum';
+  return [liftAdvice(facts, settings, risk), plainLiftAdvice(facts, settings, risk)];
+}
+
+/** A lifted guard leaves no budget at all. While a pod is failing, that is worse than the budget of a chart. */
+function hasNothingToRepair(guarded: GuardContext): boolean {
+  const voters = guarded.assessments.filter(isVoter);
+  const isScaledAway = ({ target }: Assessment) => !isDesired(target.podOrdinal, guarded.context.facts);
+  return (
+    guarded.desiredBudget !== undefined &&
+    voters.every((voter) => isScaledAway(voter) || isAvailable(voter, guarded)) &&
+    joiningPods(guarded).length === 0 &&
+    describeLagging(guarded) === undefined
+  );
+}
+
+function isAvailable({ target: { pod } }: Assessment, { desiredBudget, context }: GuardContext): boolean {
+  return desiredBudget?.pods.has(String(pod)) === true && isReady(String(pod), context.facts);
+}
+
+function active(reason: Finding['reason'], ...sentences: readonly Sentence[]): Finding {
+  return { status: 'True', reason, message: joined(sentences) };
 }
 
 function inactive(reason: Finding['reason'], ...sentences: readonly Sentence[]): Finding {
@@ -86,8 +108,10 @@ function joined(sentences: readonly Sentence[]): string {
   }, String(first));
 }
 
-function counts({ pods, minAvailable }: Budget, { desired, context: { raft } }: GuardContext): string {
-  const counting = desired ? `${pods.size} of ${counted(raft.voters.length, 'voter')}` : counted(pods.size, 'pod');
+function counts({ pods, minAvailable }: Budget, { desiredBudget, context: { raft } }: GuardContext): string {
+  const counting = desiredBudget
+    ? `${pods.size} of ${counted(raft.voters.length, 'voter')}`
+    : counted(pods.size, 'pod');
   return `it counts ${counting}, and ${minAvailable} must stay available.`;
 }
 
@@ -97,12 +121,10 @@ export const addVoters =
 
 /** Each cause with a remedy that keeps quorum. */
 function whyBlocked(guarded: GuardContext): readonly Sentence[] {
-  const { desired, guard, assessments, context } = guarded;
+  const { desiredBudget, guard, assessments, context } = guarded;
   const { facts, settings, raft } = context;
-  if (!desired) return [whyClosed(guarded)];
-  const isAvailable = ({ target: { pod } }: Assessment) =>
-    desired.pods.has(String(pod)) && runningPod(String(pod), facts)?.ready === true;
-  const missing = assessments.filter((member) => isVoter(member) && !isAvailable(member));
+  if (!desiredBudget) return [whyClosed(guarded)];
+  const missing = assessments.filter((member) => isVoter(member) && !isAvailable(member, guarded));
   const missingWhere = (isInSpec: boolean) =>
     missing
       .filter(({ target }) => isDesired(target.podOrdinal, facts) === isInSpec)
@@ -139,7 +161,7 @@ function describeJoining(guarded: GuardContext): readonly Sentence[] {
   const { facts } = guarded.context;
   const members = new Set(guarded.assessments.map(({ target }) => target.pod));
   const joining = joiningPods(guarded);
-  const isStuck = (pod: string) => joining.includes(pod) && !members.has(pod) && runningPod(pod, facts)?.ready !== true;
+  const isStuck = (pod: string) => joining.includes(pod) && !members.has(pod) && !isReady(pod, facts);
   const commands = votingSets(guarded).flatMap((set) => {
     const replicas = desiredPodsOf(set).findLastIndex((pod) => !isStuck(pod)) + 1;
     return replicas < set.replicas ? scaleCommand(set, replicas, guarded.context) : [];
@@ -156,71 +178,4 @@ function describeJoining(guarded: GuardContext): readonly Sentence[] {
 
 export function listed(what: string, names: readonly string[]): string | undefined {
   return names.length > 0 ? `${what}: ${someOf(names)}.` : undefined;
-}
-
-/** What a rolling update waits for, in sentences. */
-function describeRollout({ step, message }: RolloutPlan, rolling: RolloutContext): readonly (string | undefined)[] {
-  return [
-    `The rollout of StatefulSet ${step.set.name} is waiting to replace pod ${step.pod.name}.`,
-    describeStranded(step, rolling),
-    message,
-    changesAccess(step, rolling)
-      ? 'The operator can reach only the updated pods or only the outdated ones. If the update changes the admin ' +
-        'port or TLS, follow docs/guides/tls-and-auth.md#turn-on-tls-under-the-disruption-guard.'
-      : undefined,
-  ];
-}
-
-/** With OnDelete the controller updates no pod, so the user has to, and only an eviction consults the budget. */
-function describeOnDelete(rolling: RolloutContext): string | undefined {
-  const { facts, settings, traits } = rolling.context;
-  const sets = heldSets(rolling).filter(({ strategy }) => strategy === 'OnDelete');
-  if (sets.length === 0) return undefined;
-  const names = sets.map(({ name }) => name).join(', ');
-  const deletion = settings.deletionGuard?.pods ? 'is subject to spec.deletionGuard' : 'bypasses the guard';
-  const bypass = `StatefulSet ${names} uses OnDelete, and deleting a pod ${deletion}.`;
-  const steps = leaderLast(
-    sets.flatMap((set) => outdatedPods(set, facts)),
-    rolling,
-  );
-  const context = { ...rolling.context, traits: { ...traits, transfersLeadership: false } };
-  const plan = planNext(steps, { ...rolling, context });
-  if (!plan) return bypass;
-  const restart = sh`kubectl raft restart sts/${plan.step.set.name} -n ${settings.namespace} --outdated`;
-  const byHand = plan.action
-    ? `To update the next pod without the plugin, evict it (${evictCommand(plan.step.pod.name, settings.namespace)}).`
-    : plan.message;
-  return [bypass, `Run \`${restart}\`.`, byHand, plan.override].filter(Boolean).join(' ');
-}
-
-/** A broken pod that Kubernetes recreates from the old template. It counts while it is missing too, so that the text is steady. */
-function describeStranded({ set, pod }: RolloutStep, rolling: RolloutContext): string | undefined {
-  const { facts, settings } = rolling.context;
-  const pods = desiredPodsOf(set);
-  const stranded = pods.slice(0, pods.indexOf(pod.name)).find((name) => {
-    const lower = runningPod(name, facts);
-    const isFailing =
-      severityOf(name, rolling) > severity.healthy && (rolling.quorum !== undefined || lower?.ready !== true);
-    return isFailing && (!lower || isOutdated(lower, set));
-  });
-  if (set.isUnpartitioned !== true || stranded === undefined) return undefined;
-  const patch = JSON.stringify({ spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
-  const command = sh`kubectl -n ${settings.namespace} patch statefulset ${set.name} --field-manager=${manualManager} -p ${patch}`;
-  return `Pod ${stranded} is broken, but Kubernetes would recreate it from the old template. To have it updated first, set a partition (${command}).`;
-}
-
-const connectionFailures: ReadonlySet<ReadFailure> = new Set(['tls', 'unreachable', 'invalid']);
-
-/** Every Ready pod of one template refuses the operator's connection, and every Ready pod of the other accepts it. */
-function changesAccess({ set }: RolloutStep, { context: { facts, raft } }: GuardContext): boolean {
-  const pods = desiredPodsOf(set)
-    .flatMap((name) => runningPod(name, facts) ?? [])
-    .filter(({ ready }) => ready === true)
-    .map(({ name, revision }) => {
-      const result = raft.newest.get(name)?.result;
-      const isRefused = result?.kind === 'failed' && connectionFailures.has(result.failure);
-      return { isUpdated: revision === set.revision, isRefused };
-    });
-  const isMixed = new Set(pods.map(({ isUpdated }) => isUpdated)).size > 1;
-  return isMixed && new Set(pods.map(({ isUpdated, isRefused }) => isUpdated === isRefused)).size === 1;
 }

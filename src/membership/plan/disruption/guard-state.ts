@@ -1,9 +1,11 @@
 import { budgetNameOf, liftCommand } from '../../../api/disruption-guard.ts';
+import { limits } from '../../../api/limits.ts';
 import type { RaftClusterStatus } from '../../../api/raftcluster.ts';
 import { sh } from '../../../api/shell.ts';
 import { knownSet } from '../../assess/min-safe-replicas.ts';
 import { conflictIn } from '../../checks/identity-checks.ts';
 import { dataPolicyOf } from '../../data/policies.ts';
+import { changeOf } from '../../model/budget.ts';
 import type { Budget, BudgetChange, KnownBudgets, OtherBudget } from '../../model/budget.ts';
 import type { Member } from '../../model/evidence.ts';
 import type { Facts } from '../../model/observation.ts';
@@ -12,9 +14,10 @@ import type { GuardSettings, Settings } from '../../model/settings.ts';
 import type { Context } from '../../state/context.ts';
 import { quorumOf } from '../../views/quorum.ts';
 import { ordinalIn } from '../../views/responses.ts';
-import { evictionsAllowed, isVoter } from './guard-context.ts';
-import { podsOfMembers, protectedPods } from './protected-pods.ts';
-import { changeOf } from './desired-budget.ts';
+import { bypassedPods, bypassesOf } from './budget/bypass.ts';
+import { evictionsAllowed, isVoter } from './budget/guard-context.ts';
+import { podsOfMembers, protectedPods } from './budget/protected-pods.ts';
+import type { RolloutPlan } from './rollout/rollout.ts';
 
 /** What the disruption guard contributes to a decision, besides an action. It describes the budget as it is stored. */
 export interface GuardReport {
@@ -98,15 +101,31 @@ export function heldPods(members: readonly Member[], facts: Facts, settings: Set
 export function statusOf(
   stored: Budget | undefined,
   held: readonly string[],
-  facts: Facts,
-  { disruptionGuard }: Settings,
+  context: Pick<Context, 'facts' | 'settings'>,
+  rollout?: RolloutPlan,
 ): GuardReport['status'] {
+  const { facts, settings } = context;
   const budget = stored ?? { pods: new Map(held.map((pod) => [pod, ''])), minAvailable: 0, labels: '' };
   return {
     podDisruptionBudget: budgetNameOf(facts.cluster.name),
     minAvailable: budget.minAvailable,
     evictionsAllowed: evictionsAllowed(budget, facts),
-    ...(disruptionGuard?.rollouts === true && { heldPods: [...held] }),
+    ...(settings.disruptionGuard?.rollouts === true && { heldPods: [...held], ...rolloutStatus(context, rollout) }),
+  };
+}
+
+/** A bypass needs neither the store nor the budget, so it also works without a `plan`. */
+function rolloutStatus(context: Pick<Context, 'facts' | 'settings'>, plan: RolloutPlan | undefined) {
+  const { releasedPods: stopped = [], rollouts = [] } = plan ?? {};
+  const bypasses = bypassesOf(context);
+  const releasedPods = [
+    ...bypassedPods(context).map(({ pod: { name, uid } }) => ({ name, uid })),
+    ...stopped.map(({ name, uid }) => ({ name, uid, whileStopped: true })),
+  ].slice(0, limits.members);
+  return {
+    ...(releasedPods.length > 0 && { releasedPods }),
+    ...(rollouts.length > 0 && { rollouts }),
+    ...(bypasses.length > 0 && { bypasses }),
   };
 }
 
@@ -128,7 +147,7 @@ export function plainLiftAdvice({ cluster }: Pick<Facts, 'cluster'>, { namespace
 function keptStatus(members: readonly Member[], facts: Facts, settings: Settings): GuardReport['status'] {
   const [own, before] = [ownBudget(facts), facts.cluster.status.disruptionGuard];
   if (!own && !before) return undefined;
-  const status = statusOf(own, heldPods(members, facts, settings), facts, settings);
+  const status = statusOf(own, heldPods(members, facts, settings), { facts, settings });
   if (!before || facts.budgets?.kind === 'known') return status;
   return status && { ...status, minAvailable: before.minAvailable, evictionsAllowed: before.evictionsAllowed };
 }
@@ -144,7 +163,7 @@ function withdrawn(finding: Finding | undefined, facts: Facts): GuardState {
   const change = changeOf(own, undefined);
   if (!before || (facts.budgets?.kind === 'known' && !own))
     return { kind: 'inactive', report: { finding, status: undefined, change } };
-  const { heldPods: _, ...status } = before;
+  const { heldPods: _held, releasedPods: _released, rollouts: _rollouts, bypasses: _bypasses, ...status } = before;
   return { kind: 'inactive', report: { finding, status, change } };
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import type { Budget } from '../../../../src/membership/model/budget.ts';
 import type { PodFacts } from '../../../../src/membership/model/observation.ts';
-import { closingOnChange } from '../../../../src/membership/plan/disruption/desired-budget.ts';
+import { closingOnChange } from '../../../../src/membership/plan/disruption/budget/closed-budget.ts';
 import { cluster } from '../../cluster.ts';
 import type { Cluster } from '../../cluster.ts';
 import { Guarded, guarded, summary } from './guarded.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { assess } from '../../../../src/membership/assess/assess.ts';
-import { planRestart } from '../../../../src/membership/plan/disruption/restart.ts';
+import { planRestart } from '../../../../src/membership/plan/disruption/restart/restart.ts';
 import type { Cluster } from '../../cluster.ts';
 import { listing, natsCluster, reports, stream } from '../../replicated.ts';
 import { withoutPvc } from '../../storage.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { guardedOutdatedPods } from '../../../../src/membership/plan/disruption/rollout.ts';
+import { guardedOutdatedPods } from '../../../../src/membership/plan/disruption/budget/outdated-pods.ts';
 import { cluster, scaledDown } from '../../cluster.ts';
 import { failure, Guarded, guarded, lift, rolling, updated } from './guarded.ts';
 

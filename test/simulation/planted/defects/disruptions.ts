@@ -6,8 +6,8 @@ function defect(name: string, why: string, likely: string, ...edits: readonly [E
   return { name: `guard: ${name}`, why, likely, edits };
 }
 
-const rule = 'src/membership/plan/disruption/stop-rule.ts';
-const health = 'src/membership/plan/disruption/pod-health.ts';
+const rule = 'src/membership/plan/disruption/rollout/stop-rule.ts';
+const health = 'src/membership/plan/disruption/rollout/pod-health.ts';
 
 function withoutCheck(name: string): Edit {
   return { file: rule, find: `  ['${name}', ${name}],\n`, replace: '' };
@@ -15,32 +15,32 @@ function withoutCheck(name: string): Edit {
 
 const budgetDefects = [
   defect('quorum of live voters only', 'dead voters count toward quorum', '50a', {
-    file: 'src/membership/plan/disruption/desired-budget.ts',
+    file: 'src/membership/plan/disruption/budget/desired-budget.ts',
     find: 'Math.max(futureQuorum(guarded) + guard.spareVoters',
     replace: 'Math.max(quorumOf(pods.size) + guard.spareVoters',
   }),
   defect('selects voters that are not live', 'a Ready pod may be cut off', '50b', {
-    file: 'src/membership/plan/disruption/desired-budget.ts',
+    file: 'src/membership/plan/disruption/budget/desired-budget.ts',
     find: 'raft.stayingVoters.has(id) && isDesired',
     replace: 'isDesired',
   }),
   defect('ignores spareVoters', 'users rely on the spare voters above quorum', '50j', {
-    file: 'src/membership/plan/disruption/desired-budget.ts',
+    file: 'src/membership/plan/disruption/budget/desired-budget.ts',
     find: 'futureQuorum(guarded) + guard.spareVoters',
     replace: 'futureQuorum(guarded)',
   }),
   defect('ignores joining pods', 'a new voter raises the quorum before the operator sees it', '51f', {
-    file: 'src/membership/plan/disruption/desired-budget.ts',
+    file: 'src/membership/plan/disruption/budget/desired-budget.ts',
     find: ' + joiningPods(cluster).length + more',
     replace: ' + more',
   }),
   defect('stays open without a leader', 'any pod may be needed while the voters are unknown', '50d', {
-    file: 'src/membership/plan/disruption/desired-budget.ts',
+    file: 'src/membership/plan/disruption/budget/desired-budget.ts',
     find: 'Math.max(budget.minAvailable, budget.pods.size)',
     replace: 'budget.minAvailable',
   }),
   defect('drops replaced pods without a leader', 'a pod that is not selected is evicted freely', '50h', {
-    file: 'src/membership/plan/disruption/desired-budget.ts',
+    file: 'src/membership/plan/disruption/budget/desired-budget.ts',
     find: '.filter((name) => name !== released',
     replace: '.filter((name) => runningPod(name, facts)?.uid === own?.pods.get(name) && name !== released',
   }),
@@ -50,7 +50,7 @@ const budgetDefects = [
     replace: '',
   }),
   defect('keeps a crash-looping pod selected', 'a broken pod must stay replaceable without quorum', '52i', {
-    file: 'src/membership/plan/disruption/desired-budget.ts',
+    file: 'src/membership/plan/disruption/budget/desired-budget.ts',
     find: ' && !isReplaceable(name, guarded)',
     replace: '',
   }),
@@ -108,7 +108,7 @@ const stepDefects = [
     replace: 'futureQuorum(guarded)',
   }),
   defect('learners are not future voters', 'a promotion raises the quorum', '51e', {
-    file: 'src/membership/plan/disruption/desired-budget.ts',
+    file: 'src/membership/plan/disruption/budget/desired-budget.ts',
     find: 'isVoter(member) || traits.promotesLearners !== true',
     replace: 'isVoter(member) || traits !== undefined',
   }),
@@ -151,7 +151,7 @@ const rolloutDefects = [
     replace: '{ heldPods: [...facts.sets.values()].some((set) => set.strategy) ? [] : [...held] }',
   }),
   defect('holds no pod without its StatefulSet', 'orphaned pods keep running', '55d', {
-    file: 'src/membership/plan/disruption/protected-pods.ts',
+    file: 'src/membership/plan/disruption/budget/protected-pods.ts',
     find: '(set === undefined || inRange(set, ordinal))',
     replace: 'set !== undefined && inRange(set, ordinal)',
   }),
@@ -161,17 +161,17 @@ const rolloutDefects = [
     replace: 'statusOf(stored, failure ? [] : held, facts, settings)',
   }),
   defect('holds pods that are scaled away', 'the StatefulSet controller must delete them', '55i', {
-    file: 'src/membership/plan/disruption/protected-pods.ts',
+    file: 'src/membership/plan/disruption/budget/protected-pods.ts',
     find: '.filter((pod) => !isScaledAway(pod, facts, settings))\n',
     replace: '',
   }),
   defect('evicts a pod that returns outdated', 'it would be evicted again and again', '56c', {
-    file: 'src/membership/plan/disruption/rollout.ts',
+    file: 'src/membership/plan/disruption/rollout/rollout.ts',
     find: 'step.set.isUnpartitioned !== true ||',
     replace: 'true ||',
   }),
   defect('evicts the leader first', 'that can cost a second election', '56e', {
-    file: 'src/membership/plan/disruption/rollout.ts',
+    file: 'src/membership/plan/disruption/rollout/rollout.ts',
     find: ': leaderLast(replaceable, rolling)',
     replace: ': replaceable',
   }),
@@ -182,7 +182,7 @@ const rolloutDefects = [
     withoutCheck('templateWorks'),
   ),
   defect('evicts the leader without a transfer', 'that stops writes for an election', '52a', {
-    file: 'src/membership/plan/disruption/rollout.ts',
+    file: 'src/membership/plan/disruption/rollout/rollout.ts',
     find: 'traits.transfersLeadership !== true',
     replace: 'traits !== undefined',
   }),
@@ -192,7 +192,7 @@ const rolloutDefects = [
     replace: '',
   }),
   defect('replaces a broken pod in its turn', 'the pods before it wait for it', '52d', {
-    file: 'src/membership/plan/disruption/rollout.ts',
+    file: 'src/membership/plan/disruption/rollout/rollout.ts',
     find: 'broken.length > 0 ? broken : steps',
     replace: 'steps',
   }),
@@ -235,7 +235,7 @@ const rolloutDefects = [
     replace: 'held.length < 0',
   }),
   defect('charges the budget for an unready pod', 'a revert must reach a pod that is not Ready', '57h', {
-    file: 'src/membership/plan/disruption/rollout-checks.ts',
+    file: 'src/membership/plan/disruption/rollout/rollout-checks.ts',
     find: 'pod.ready === true && desired',
     replace: 'desired',
   }),

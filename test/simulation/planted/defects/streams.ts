@@ -4,7 +4,7 @@ const checks = 'src/membership/data/evacuation-checks.ts';
 const holdings = 'src/membership/views/replicas.ts';
 const evacuate = 'src/membership/plan/actions/evacuate.ts';
 const scaleDown = 'src/membership/plan/actions/scale-down.ts';
-const budget = 'src/membership/plan/disruption/desired-budget.ts';
+const budget = 'src/membership/plan/disruption/budget/desired-budget.ts';
 
 /** Leaves a named check out of its table. */
 function without(name: string, file = checks): Edit {

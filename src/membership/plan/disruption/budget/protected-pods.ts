@@ -1,11 +1,11 @@
-import { limits } from '../../../api/limits.ts';
-import { knownSet } from '../../assess/min-safe-replicas.ts';
-import type { Member } from '../../model/evidence.ts';
-import { podOfMember } from '../../model/identity.ts';
-import { desiredPodsOf, inRange } from '../../model/observation.ts';
-import type { Facts } from '../../model/observation.ts';
-import type { Settings } from '../../model/settings.ts';
-import { ordinalIn } from '../../views/responses.ts';
+import { limits } from '../../../../api/limits.ts';
+import { knownSet } from '../../../assess/min-safe-replicas.ts';
+import type { Member } from '../../../model/evidence.ts';
+import { podOfMember } from '../../../model/identity.ts';
+import { desiredPodsOf, inRange } from '../../../model/observation.ts';
+import type { Facts } from '../../../model/observation.ts';
+import type { Settings } from '../../../model/settings.ts';
+import { ordinalIn } from '../../../views/responses.ts';
 import { isVoter } from './guard-context.ts';
 
 /**

@@ -1,0 +1,10 @@
+/** What a pod with an empty volume does, as far as its pod template shows. Members are given by name. */
+export type Startup =
+  /** It starts a new cluster. With `only`, a pod that is not listed may still join. */
+  | { readonly kind: 'bootstraps'; readonly only?: readonly string[] }
+  /** It joins once it has been added, if `peers` are exactly the members. An unreadable list is absent. */
+  | { readonly kind: 'joinsFixedPeers'; readonly peers?: readonly string[] }
+  /** Its start script adds its member. */
+  | { readonly kind: 'addsItself' }
+  /** It adds itself, and also discards the data of a removed member. */
+  | { readonly kind: 'repairsItself' };

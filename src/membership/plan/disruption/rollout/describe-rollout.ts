@@ -1,0 +1,119 @@
+import { bypassKey, evictCommand } from '../../../../api/disruption-guard.ts';
+import { manualManager } from '../../../../api/manual-change.ts';
+import { sh } from '../../../../api/shell.ts';
+import { someOf } from '../../../../api/text.ts';
+import { firstFailure } from '../../../model/check.ts';
+import type { ReadFailure } from '../../../model/evidence.ts';
+import type { SetFacts } from '../../../model/observation.ts';
+import { bypassedPods } from '../budget/bypass.ts';
+import { runningPod, runningPods } from '../budget/guard-context.ts';
+import type { GuardContext } from '../budget/guard-context.ts';
+import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
+import type { RolloutStep } from '../budget/outdated-pods.ts';
+import { outageRiskOf, wouldContinue } from './bypass-risk.ts';
+import { lacksPvc, lowerPods } from './controller-checks.ts';
+import { evictionChecks, nextStep } from './next-step.ts';
+import { leaderLast, recreatableFirst } from './order.ts';
+import { failingSinceOf } from './pod-health.ts';
+import type { RolloutContext } from './pod-health.ts';
+import { heldSets } from './rollout.ts';
+import type { RolloutPlan } from './rollout.ts';
+
+type Sentences = readonly (string | undefined)[];
+
+/** What a rolling update waits for. */
+export function describeRollout({ next, rolling }: RolloutPlan): Sentences {
+  if (!next) return [];
+  const { step, hold } = next;
+  return [
+    `The rollout of StatefulSet ${step.set.name} is waiting to replace pod ${step.pod.name}.`,
+    describeStranded(step, rolling),
+    hold?.message,
+    changesAccess(step, rolling)
+      ? 'The operator can reach only the updated pods or only the outdated ones. If the update changes the admin ' +
+        'port, TLS or the CA, follow docs/guides/tls-and-auth.md.'
+      : undefined,
+  ];
+}
+
+/** What a user can decide once a rollout has stalled: to let Kubernetes continue, or to do more than it would. */
+export function describeOverrides(plan: RolloutPlan): Sentences {
+  const { next, isStalled, releasedPods, rolling } = plan;
+  if (!next?.hold || isStalled !== true || next.hold.kind === 'recentFailure') return [];
+  const restart = `If the new template is the fix, replace the stopped pods with \`${restartCommand(next.step.set, rolling)}\`.`;
+  return [adviseBypass(plan), releasedPods && restart];
+}
+
+function adviseBypass({ outdated, risksData, next, rolling }: RolloutPlan): string | undefined {
+  if (!outdated.some(({ set }) => wouldContinue(set, rolling))) return undefined;
+  if (outageRiskOf(outdated, rolling) !== undefined) return undefined;
+  const { facts, settings } = rolling.context;
+  const command = sh`kubectl raft guard bypass ${facts.cluster.name} -n ${settings.namespace}`;
+  const advice = `To hand this rollout to Kubernetes, which may ${risksData ? 'lose data' : 'break quorum'}, run \`${command}\`.`;
+  if (next?.hold?.failingPod === undefined) return advice;
+  return `Old and new pods cannot connect after a change of the TLS CA or of cluster credentials. ${advice}`;
+}
+
+/** Undefined unless a rollout bypasses the guard. */
+export function describeBypass({ context }: GuardContext): string | undefined {
+  const sets = new Set(bypassedPods(context).map(({ set }) => set.name));
+  if (sets.size === 0) return undefined;
+  return (
+    `Kubernetes is rolling out StatefulSet ${someOf([...sets])} without regard to quorum, because of the annotation ` +
+    `${bypassKey}. The guard resumes when the rollout ends or the template changes.`
+  );
+}
+
+/** With OnDelete the controller updates no pod, so the user has to, and only an eviction consults the budget. */
+export function describeOnDelete(rolling: RolloutContext): string | undefined {
+  const { facts, settings } = rolling.context;
+  const sets = heldSets(rolling).filter(({ strategy }) => strategy === 'OnDelete');
+  if (sets.length === 0) return undefined;
+  const names = sets.map(({ name }) => name).join(', ');
+  const deletion = settings.deletionGuard?.pods ? 'is subject to spec.deletionGuard' : 'bypasses the guard';
+  const state = `StatefulSet ${names} uses OnDelete, and deleting a pod ${deletion}.`;
+  const outdated = sets.flatMap((set) => outdatedPods(set, facts));
+  const next = nextStep(recreatableFirst(leaderLast(outdated, rolling)), rolling);
+  if (!next) return state;
+  const { step, hold = firstFailure(evictionChecks, step, rolling) } = next;
+  const byHand = `To update the next pod without the plugin, evict it (${evictCommand(step.pod.name, settings.namespace)}).`;
+  const advice = `${state} Run \`${restartCommand(step.set, rolling)}\`.`;
+  return hold?.kind === 'budget' ? advice : `${advice} ${hold?.message ?? byHand}`;
+}
+
+function restartCommand({ name }: SetFacts, { context }: GuardContext): string {
+  return sh`kubectl raft restart sts/${name} -n ${context.settings.namespace} --outdated`;
+}
+
+/** A lower pod that has to be replaced first, but that Kubernetes recreates from the old template. */
+function describeStranded(step: RolloutStep, rolling: RolloutContext): string | undefined {
+  const { set } = step;
+  const stranded = lowerPods(step).find((name) => mustGoFirst(name, set, rolling));
+  if (set.isUnpartitioned !== true || stranded === undefined) return undefined;
+  const patch = JSON.stringify({ spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
+  const command = sh`kubectl -n ${rolling.context.settings.namespace} patch statefulset ${set.name} --field-manager=${manualManager} -p ${patch}`;
+  return `Kubernetes would recreate pod ${stranded} from the old template. To have it updated first, set a partition (${command}).`;
+}
+
+/** A pod counts while it is missing too, so that the text is steady. */
+function mustGoFirst(name: string, set: SetFacts, rolling: RolloutContext): boolean {
+  const pod = runningPod(name, rolling.context.facts);
+  if (!pod) return true;
+  const isFailing = pod.ready !== true || failingSinceOf(pod, rolling) !== undefined;
+  return isOutdated(pod, set) && (isFailing || lacksPvc(pod, set));
+}
+
+const connectionFailures: ReadonlySet<ReadFailure> = new Set(['tls', 'unreachable', 'invalid']);
+
+/** Every Ready pod of one template refuses the operator's connection, and every Ready pod of the other accepts it. */
+function changesAccess({ set }: RolloutStep, { context: { facts, raft } }: GuardContext): boolean {
+  const pods = runningPods(set, facts)
+    .filter(({ ready }) => ready === true)
+    .map(({ name, revision }) => {
+      const result = raft.newest.get(name)?.result;
+      const isRefused = result?.kind === 'failed' && connectionFailures.has(result.failure);
+      return { isUpdated: revision === set.revision, isRefused };
+    });
+  const isMixed = new Set(pods.map(({ isUpdated }) => isUpdated)).size > 1;
+  return isMixed && new Set(pods.map(({ isUpdated, isRefused }) => isUpdated === isRefused)).size === 1;
+}
