@@ -1,5 +1,7 @@
 import { Agent, request } from 'node:http';
 
+import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
+
 /** The ports on 127.0.0.1 in a run's network namespace. */
 export const ports = { api: 7000, storeControl: 7001, metrics: 7080, health: 7081 } as const;
 
@@ -64,6 +66,14 @@ export interface Verified {
   readonly example?: unknown;
 }
 
+/** One stored spec of a PodDisruptionBudget. */
+export interface BudgetVersion {
+  readonly at: number;
+  /** The names that it selects. */
+  readonly pods: readonly string[];
+  readonly minAvailable: number;
+}
+
 /** Reads the fake API server's counters, and scales its StatefulSets. */
 export const api = {
   figures: async (): Promise<ApiFigures> => control(ports.api, '/control/figures'),
@@ -74,6 +84,14 @@ export const api = {
   verified: async (scaling: Scaling) => control<Verified>(ports.api, '/control/verified', scaling),
   /** For each scaled-down cluster, when its last pod was deleted. */
   gone: async (): Promise<Counts> => control(ports.api, '/control/gone'),
+  /** Replaces this pod of each cluster with one that stays Pending. */
+  losePods: async (clusters: readonly number[], ordinal: number) =>
+    control<object>(ports.api, '/control/lose-pods', { clusters, ordinal }),
+  /** For each cluster, every version of its budget. */
+  budgets: async (clusters: readonly number[]) =>
+    control<readonly (readonly BudgetVersion[])[]>(ports.api, '/control/budgets', { clusters }),
+  statuses: async (clusters: readonly number[]) =>
+    control<readonly RaftClusterStatus[]>(ports.api, '/control/statuses', { clusters }),
 };
 
 export interface Removal {

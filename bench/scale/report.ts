@@ -2,15 +2,16 @@ import { median, printTable } from '../table.ts';
 import type { OperatorName } from './run/operators.ts';
 import type { RunResult } from './run-isolated.ts';
 
-/** The printed rows, in order. The figures are named in run/phases.ts. */
+/** The printed rows, in order. The figures are named in run/phases.ts and run/guards.ts. */
 const rows: readonly (readonly [title: string, of: (result: RunResult) => number, unit: string])[] = [
   ['start until all are Ready', figure('start'), 's'],
   ['at rest: CPU per minute', figure('cpu'), 's'],
   ['at rest: store requests per minute', figure('requests'), ''],
+  ['at rest: API requests per minute', figure('apiRequests'), ''],
   ['at rest: new connections per minute', figure('connections'), ''],
   ['longest interval between polls of a member', figure('pause'), 's'],
   ['at rest: memory (RSS)', figure('memory'), 'MB'],
-  ['peak memory before the removals', figure('peak'), 'MB'],
+  ['peak memory until then', figure('peak'), 'MB'],
   ['slowest /livez', figure('livez'), 'ms'],
   ['/metrics', figure('scrape'), 'ms'],
   ['slowest /livez during the scrape', figure('livezScraped'), 'ms'],
@@ -32,6 +33,17 @@ const rows: readonly (readonly [title: string, of: (result: RunResult) => number
   ['per removal: store requests', figure('requestsEach'), ''],
   ['per removal: status writes', figure('writesEach'), ''],
   ['removal events lost', figure('lostEvents'), ''],
+  ['pod lost to budget closed: median', figure('closedP50'), 'ms'],
+  ['pod lost to budget closed: p99', figure('closedP99'), 'ms'],
+  ['pod lost to budget closed: max', figure('closedMax'), 'ms'],
+  ['of those, a poll dropped the voter first', figure('dropped'), ''],
+  ['pod lost to budget open on the other pods: median', figure('reopenedP50'), 'ms'],
+  ['pod lost to budget open on the other pods: p99', figure('reopenedP99'), 'ms'],
+  ['per lost pod: budget writes', figure('budgetWrites'), ''],
+  ['silent failure to budget tightened: median', figure('silentP50'), 'ms'],
+  ['silent failure to budget tightened: p99', figure('silentP99'), 'ms'],
+  ['silent failure to budget tightened: max', figure('silentMax'), 'ms'],
+  ['budgets of healthy clusters that changed', figure('flapped'), ''],
   ['peak memory', figure('highest'), 'MB'],
   ['load average of the machine, 5 minutes', figure('load'), ''],
 ];

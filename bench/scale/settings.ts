@@ -1,8 +1,11 @@
 /** MiB. It sizes this operator's connection budget and is the peer's GOMEMLIMIT. It is not enforced. */
 export const memoryLimit = Number(process.env['MEMORY'] ?? 512);
 
-/** Whether to skip the removals. */
+/** Whether to skip the removals and the failures. */
 export const isRestOnly = process.env['REST'] === '1';
+
+/** Seconds for which CPU and memory are measured at rest. The default is a multiple of both poll intervals. */
+export const restSeconds = Number(process.env['REST_SECONDS'] ?? 60);
 
 /** A system's OpenSSL configuration may add key shares, which makes every handshake of Node.js more expensive. */
 export const defaultOpenSsl = { OPENSSL_CONF: '/dev/null' } as const;

@@ -1,5 +1,5 @@
 const verbs = ['get', 'list', 'watch', 'update', 'patch', 'create', 'delete'];
-const groups = { apps: 'v1', 'raftcluster.dev': 'v1alpha1', 'events.k8s.io': 'v1' } as const;
+const groups = { apps: 'v1', policy: 'v1', 'raftcluster.dev': 'v1alpha1', 'events.k8s.io': 'v1' } as const;
 
 interface Resource {
   readonly name: string;
@@ -40,6 +40,7 @@ export const discovery: ReadonlyMap<string, object> = new Map([
     ]),
   ],
   ['/apis/apps/v1', resources('apps/v1', [{ name: 'statefulsets', kind: 'StatefulSet' }])],
+  ['/apis/policy/v1', resources('policy/v1', [{ name: 'poddisruptionbudgets', kind: 'PodDisruptionBudget' }])],
   [
     '/apis/raftcluster.dev/v1alpha1',
     resources('raftcluster.dev/v1alpha1', [

@@ -4,6 +4,8 @@ export const podsEach = 5;
 export const adminPort = 8000;
 /** `spec.removal.delay` in seconds: the minimum allowed. */
 export const removalDelay = 10;
+/** `spec.disruptionGuard.pollInterval` in seconds: the default. */
+export const guardPollInterval = 10;
 
 /** Each pod has its own address, starting at 127.16.0.0. */
 const firstByte = 16;

@@ -23,15 +23,15 @@ const kinds = {
 } as const;
 
 /** Writes the clusters' pods, StatefulSets and certificates, unless they exist. `frames` is the protobuf encoder. */
-export function prepare(folder: string, clusters: number, frames: string): string {
-  const ready = join(folder, `${clusters}-clusters`);
+export function prepare(folder: string, clusters: number, frames: string, hasPvcs: boolean): string {
+  const ready = join(folder, `${clusters}-clusters${hasPvcs ? '-with-pvcs' : ''}`);
   if (existsSync(ready)) return ready;
   const temporary = `${ready}.unfinished`;
   mkdirSync(temporary, { recursive: true });
   for (const [plural, { each, make }] of Object.entries(kinds)) {
     const json = join(temporary, `${plural}.json`);
     const file = openSync(json, 'w');
-    for (let index = 0; index < clusters * each; index++) writeSync(file, lineOf('ADDED', make(index)));
+    for (let index = 0; index < clusters * each; index++) writeSync(file, lineOf('ADDED', make(index, hasPvcs)));
     closeSync(file);
     const [input, output] = [openSync(json, 'r'), openSync(join(temporary, `${plural}.protobuf`), 'w')];
     const { status } = spawnSync(frames, { stdio: [input, output, 'inherit'] });

@@ -1,12 +1,18 @@
 import { serverName } from '../stores.ts';
 import type { Store } from '../stores.ts';
 import { fields, items, managedBy } from './managed-fields.ts';
-import { adminPort, nameOf, namespaceOf, removalDelay, uidOf } from './numbering.ts';
+import { adminPort, guardPollInterval, nameOf, namespaceOf, removalDelay, uidOf } from './numbering.ts';
 
 const apiVersion = 'raftcluster.dev/v1alpha1';
 
+const allGuards = {
+  scaleDownGuard: 'Enforce',
+  disruptionGuard: { evictions: true, rollouts: true, spareVoters: 0, pollInterval: `${guardPollInterval}s` },
+  deletionGuard: { volumes: true, pods: true },
+};
+
 /** Includes the API server's defaults and managed fields. Those of the status are larger than a small status. */
-export function raftCluster(cluster: number, store: Store): object {
+export function raftCluster(cluster: number, store: Store, isGuarded: boolean): object {
   const members = [0, 1, 2, 3, 4].map((ordinal) => `${nameOf(cluster)}-${ordinal}`);
   const name = nameOf(cluster);
   const tls = {
@@ -38,6 +44,7 @@ export function raftCluster(cluster: number, store: Store): object {
       decommission: [],
       scaleDownGuard: 'Off',
       suspend: false,
+      ...(isGuarded && allGuards),
     },
   };
 }

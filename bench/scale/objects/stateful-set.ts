@@ -1,8 +1,10 @@
 import { fields, managedBy } from './managed-fields.ts';
 import { nameOf, namespaceOf, podsEach, uidOf } from './numbering.ts';
 import { annotationsOf, labelsOf, podSpec } from './pod.ts';
+import { pvcTemplate } from './pvc.ts';
 
-export function statefulSet(cluster: number): object {
+/** The deletion guard needs `hasPvcs`. */
+export function statefulSet(cluster: number, hasPvcs = false): object {
   const labels = labelsOf(cluster);
   const revision = `${nameOf(cluster)}-6d5f7c9b8`;
   return {
@@ -24,6 +26,7 @@ export function statefulSet(cluster: number): object {
       replicas: podsEach,
       selector: { matchLabels: labels },
       template: { metadata: { labels, annotations: annotationsOf(cluster) }, spec: podSpec(cluster) },
+      ...(hasPvcs && { volumeClaimTemplates: [pvcTemplate] }),
       serviceName: `${nameOf(cluster)}-headless`,
       podManagementPolicy: 'Parallel',
       updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },

@@ -1,5 +1,6 @@
 // A minimal controller-runtime operator, for comparison only. It removes a voter whose pod has been out of range and
-// absent for the removal delay, with no other safety check.
+// absent for the removal delay, with no other safety check. With the disruption guard it also keeps a
+// PodDisruptionBudget on the pods that respond.
 package main
 
 import (
@@ -73,7 +74,11 @@ func main() {
 	}
 	mgr, err := ctrl.NewManager(ctrl.GetConfigOrDie(), options)
 	must(err)
-	r := &reconciler{Client: mgr.GetClient(), secrets: mgr.GetAPIReader()}
+	inJSON := *mgr.GetConfig()
+	inJSON.ContentType = runtime.ContentTypeJSON
+	budgets, err := client.New(&inJSON, client.Options{Scheme: scheme, Mapper: mgr.GetRESTMapper()})
+	must(err)
+	r := &reconciler{Client: mgr.GetClient(), secrets: mgr.GetAPIReader(), budgets: budgets}
 	must(mgr.GetFieldIndexer().IndexField(context.Background(), &RaftCluster{}, bySet, func(o client.Object) []string {
 		var names []string
 		for _, member := range o.(*RaftCluster).Spec.Members {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -12,6 +13,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -32,6 +34,8 @@ type reconciler struct {
 	client.Client
 	// secrets reads uncached, once per RaftCluster.
 	secrets client.Reader
+	// budgets writes JSON, because the fake API server cannot decode protobuf.
+	budgets client.Writer
 	stores  sync.Map
 	// absences holds when each absence began. The status has only whole seconds.
 	absences sync.Map
@@ -60,6 +64,19 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		running[pod.Name] = true
 	}
 
+	next := poll
+	var budget *policyv1.PodDisruptionBudget
+	if guard := rc.Spec.DisruptionGuard; guard.Evictions {
+		next = guard.PollInterval.Duration
+		var err error
+		if budget, err = r.budgetOf(ctx, &rc); err != nil {
+			return ctrl.Result{}, err
+		}
+		if err := r.closeOnChange(ctx, budget, pods.Items); err != nil {
+			return ctrl.Result{}, err
+		}
+	}
+
 	status := rc.Status.DeepCopy()
 	status.ObservedGeneration = rc.Generation
 	admin, err := r.storeOf(ctx, &rc)
@@ -72,7 +89,12 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: retry}, r.writeStatus(ctx, &rc, status)
 	}
 
-	next := poll
+	if budget != nil {
+		if err := r.writeBudget(ctx, budget, found.responding, len(found.voters)/2+1); err != nil {
+			return ctrl.Result{}, err
+		}
+	}
+
 	missing := []Missing{}
 	left := len(found.voters)
 	for _, member := range found.voters {
@@ -125,23 +147,31 @@ type leader struct {
 	address string
 	name    string
 	voters  []voter
+	// responding has the sorted names of all pods that responded.
+	responding []string
 }
 
 // findLeader queries every pod, in parallel, and returns the one that reports that it is the leader.
 func findLeader(ctx context.Context, admin store, pods []corev1.Pod, port int) (*leader, error) {
 	var found atomic.Pointer[leader]
 	var queries sync.WaitGroup
+	responding := make([]string, len(pods))
 	for i := range pods {
 		pod := &pods[i]
-		if pod.Status.PodIP == "" || pod.DeletionTimestamp != nil {
+		if !isAddressed(pod) {
 			continue
 		}
 		address := fmt.Sprintf("%s:%d", pod.Status.PodIP, port)
 		queries.Add(1)
 		go func() {
 			defer queries.Done()
-			if name, voters, err := admin.voters(ctx, address); err == nil && len(voters) > 0 {
-				found.Store(&leader{address, name, voters})
+			name, voters, err := admin.voters(ctx, address)
+			if err != nil {
+				return
+			}
+			responding[i] = pod.Name
+			if len(voters) > 0 {
+				found.Store(&leader{address: address, name: name, voters: voters})
 			}
 		}()
 	}
@@ -149,7 +179,13 @@ func findLeader(ctx context.Context, admin store, pods []corev1.Pod, port int) (
 	if found.Load() == nil {
 		return nil, errors.New("no pod reports that it is the leader")
 	}
+	slices.Sort(responding)
+	found.Load().responding = slices.DeleteFunc(responding, func(name string) bool { return name == "" })
 	return found.Load(), nil
+}
+
+func isAddressed(pod *corev1.Pod) bool {
+	return pod.Status.PodIP != "" && pod.DeletionTimestamp == nil
 }
 
 func (r *reconciler) writeStatus(ctx context.Context, rc *RaftCluster, status *Status) error {

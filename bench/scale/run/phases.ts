@@ -28,7 +28,7 @@ export async function untilAllReady(operator: Managed, clusters: number, started
 
 /** Measures a period in which the operator only polls. */
 export async function atRest(operator: Managed, seconds: number): Promise<Figures> {
-  const before = { at: now(), cpu: cpuSeconds(operator), store: await store.figures() };
+  const before = { at: now(), cpu: cpuSeconds(operator), api: await api.figures(), store: await store.figures() };
   const memory: number[] = [];
   while (now() < before.at + seconds * 1000) {
     await sleep(Math.min(5000, seconds * 1000));
@@ -39,6 +39,7 @@ export async function atRest(operator: Managed, seconds: number): Promise<Figure
   return {
     cpu: (cpuSeconds(operator) - before.cpu) / minutes,
     requests: (sum(after.requests) - sum(before.store.requests)) / minutes,
+    apiRequests: (sum((await api.figures()).requests) - sum(before.api.requests)) / minutes,
     connections: (after.connections - before.store.connections) / minutes,
     pause: (await store.longestPause()) / 1000,
     memory: memory.toSorted((a, b) => a - b)[memory.length >> 1] ?? Number.NaN,
@@ -47,15 +48,15 @@ export async function atRest(operator: Managed, seconds: number): Promise<Figure
 }
 
 /**
- * Waits until every member has been polled twice, so that all connections are open and all statuses are final. Probes
+ * Waits until every member has had that many polls, so that all connections are open and all statuses are final. Probes
  * /livez meanwhile, because at rest the probes would cost more CPU than the polls.
  */
-export async function untilSettled(livezPath: string): Promise<Figures> {
+export async function untilSettled(livezPath: string, polls: number): Promise<Figures> {
   const slowest = watchLivez(livezPath);
   const latest = now() + timeouts.settling;
-  while ((await store.fewestPolls()) < 2 && now() < latest) await sleep(500);
+  while ((await store.fewestPolls()) < polls && now() < latest) await sleep(500);
   const livez = await slowest();
-  if (now() >= latest) throw new Error(`some members were not polled twice in ${timeouts.settling / 1000} s`);
+  if (now() >= latest) throw new Error(`some members were not polled ${polls} times in ${timeouts.settling / 1000} s`);
   // Otherwise the next poll of those members could fall on either side of the end of the measurement.
   await sleep(2000);
   return { livez };

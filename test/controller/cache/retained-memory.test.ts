@@ -42,7 +42,7 @@ test('the caches retain little memory for thousands of RaftClusters with five po
     for (let ordinal = 0; ordinal < 5; ordinal++)
       for (const event of pods.set(projectPod(received(pod(index, ordinal))))) caches.indexPod(event);
     sets.set(projectSet(received(statefulSet(index))));
-    const cluster = received(raftCluster(index, 'arc-http'));
+    const cluster = received(raftCluster(index, 'arc-http', false));
     const metadata = { ...cluster.metadata, resourceVersion: '1' };
     const itsStatus = received(JSON.parse(status.replaceAll('arc-', `${cluster.metadata.name}-`)));
     const object = { ...cluster, metadata, status: itsStatus };
