@@ -7,7 +7,7 @@ import { field } from '../../kube/kube-object.ts';
 import { admissionPolicies, admissionPolicyBindings, podDisruptionBudgets } from '../../kube/resource.ts';
 import type { StoreEvent } from '../../kube/watch/object-store.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
-import type { BudgetFacts } from '../../membership/model/budget.ts';
+import type { BudgetFacts, KnownBudgets } from '../../membership/model/budget.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Random } from '../../ports/random.ts';
@@ -32,12 +32,20 @@ interface BudgetWatchOptions {
   readonly onChange: (scope: BudgetScope) => void;
 }
 
+/** The result of `knownBudgets` for these versions of the pods. */
+interface Matched {
+  readonly pods: readonly CachedPod[];
+  readonly budgets: KnownBudgets;
+}
+
 /** Watches PodDisruptionBudgets and PVCs, but only once a RaftCluster needs them, because the RBAC permission is optional. */
 export class BudgetWatch implements BudgetSource {
   readonly #options: BudgetWatchOptions;
   readonly #reflector: Reflector<CachedBudget>;
   readonly #policy: PolicyProbe;
   readonly #pvcs: PvcWatch;
+  /** By namespace, until one of its budgets changes. Otherwise every poll would match every budget against every pod. */
+  readonly #matched = new Map<string, WeakMap<CachedCluster, Matched>>();
   #running: Promise<unknown> | undefined;
 
   constructor(options: BudgetWatchOptions) {
@@ -73,7 +81,7 @@ export class BudgetWatch implements BudgetSource {
     const guardsRollouts = !('invalid' in spec) && spec.disruptionGuard?.rollouts === true;
     const policy = guardsRollouts ? this.#policy.result() : { problem: undefined };
     if (!synced || !policy) return undefined;
-    const budgets = knownBudgets(cluster, pods, [...this.#reflector.store.list(namespace)]);
+    const budgets = this.#match(cluster, pods);
     return {
       ...budgets,
       ...this.#pvcs.factsOf(namespace, pods),
@@ -84,6 +92,7 @@ export class BudgetWatch implements BudgetSource {
 
   put(budget: CachedBudget): void {
     this.#reflector.put(budget);
+    this.#matched.delete(budget.namespace);
   }
 
   /** Resolves once the watch has ended, or if it never began. */
@@ -91,7 +100,19 @@ export class BudgetWatch implements BudgetSource {
     await this.#running;
   }
 
+  #match(cluster: CachedCluster, pods: readonly CachedPod[]): KnownBudgets {
+    const { namespace } = cluster;
+    const matched = this.#matched.get(namespace) ?? new WeakMap<CachedCluster, Matched>();
+    const known = matched.get(cluster);
+    if (known?.pods.length === pods.length && known.pods.every((pod, index) => pod === pods[index]))
+      return known.budgets;
+    const budgets = knownBudgets(cluster, pods, [...this.#reflector.store.list(namespace)]);
+    this.#matched.set(namespace, matched.set(cluster, { pods, budgets }));
+    return budgets;
+  }
+
   #onEvent(event: StoreEvent<CachedBudget>): void {
+    this.#matched.delete(event.object.namespace);
     if (!this.#reflector.state.synced) return;
     const { namespace, ownerUid } = event.object;
     if (event.type !== 'updated' || event.previous.ownerUid !== ownerUid) return this.#options.onChange({ namespace });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 
-import { budgetObject } from '../../../src/controller/budgets/budget.ts';
+import { budgetObject, projectBudget } from '../../../src/controller/budgets/budget.ts';
 import { BudgetWatch } from '../../../src/controller/budgets/budget-watch.ts';
 import type { BudgetScope } from '../../../src/controller/budgets/budget-watch.ts';
 import { projectCluster, projectPod } from '../../../src/controller/cache/projections.ts';
@@ -53,7 +53,7 @@ async function watchOf(resource: string) {
   return stream;
 }
 
-function own(resourceVersion: string, currentHealthy: number): object {
+function own(resourceVersion: string, currentHealthy: number) {
   const object = budgetObject(cluster, { pods: new Map([['arc-0', 'uid-arc-0']]), minAvailable: 1, labels: '' });
   const metadata = { ...object.metadata, uid: 'own', resourceVersion, generation: 1 };
   return { ...object, metadata, status: { observedGeneration: 1, currentHealthy } };
@@ -76,6 +76,25 @@ test('budgets are watched from the first request, and only changes that affect a
     own: { minAvailable: 1, healthy: 1 },
     others: [{ name: 'chart', pods: ['arc-0'] }],
   });
+});
+
+test('budgets are matched against the pods again only after either has changed', async () => {
+  const known = (current = pods) => {
+    const facts = watch.factsOf(cluster, current);
+    return facts?.kind === 'known' ? facts : undefined;
+  };
+  known();
+  const stream = await watchOf('poddisruptionbudgets');
+  stream.event('ADDED', own('1', 0)).bookmark('2', true);
+  await eventually('the sync', () => changes.length > 0);
+  expect(known()?.others).toBe(known([...pods])?.others);
+  watch.put(projectBudget(own('3', 1)));
+  expect(known()?.own?.healthy).toBe(1);
+  stream.event('ADDED', other('4', 0));
+  await eventually('the other budget', () => changes.length > 1);
+  expect(known()?.others).toMatchObject([{ pods: ['arc-0'] }]);
+  expect(known([projectPod(pod('arc-1'))])?.others).toMatchObject([{ pods: ['arc-1'] }]);
+  expect(known([projectPod(pod('arc-1')), ...pods])?.others).toMatchObject([{ pods: ['arc-1', 'arc-0'] }]);
 });
 
 test('a budget that lets unready pods be evicted is a problem, and so is a broken watch', async () => {
