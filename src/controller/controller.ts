@@ -19,8 +19,11 @@ import type { Reconciler } from './reconciler.ts';
 import type { ReconcileLogs } from './report/reconcile-logs.ts';
 import type { StatusStore } from './report/status-store.ts';
 
-/** Concurrent reconciles. They mostly wait for I/O, and for seconds if a cluster hangs. */
-const workers = 64;
+/**
+ * Concurrent reconciles. The queue limits how many use the CPU. The others wait for a hung store or a slow write, for
+ * seconds, and must not keep another RaftCluster's budget open meanwhile.
+ */
+const workers = 256;
 /**
  * Milliseconds after which a reconcile counts as hung. Every step has a timeout, and even confirming a removal with the
  * longest allowed timeouts takes only a few minutes.
@@ -30,7 +33,10 @@ const labels = { controller: 'raftcluster' } as const;
 
 export interface ControllerOptions {
   readonly queue: WorkQueue;
-  readonly reconciler: Pick<Reconciler, 'reconcile' | 'raiseMinSafeReplicas' | 'startAbsenceTimers'>;
+  readonly reconciler: Pick<
+    Reconciler,
+    'reconcile' | 'closeBudgetOnChange' | 'raiseMinSafeReplicas' | 'startAbsenceTimers'
+  >;
   readonly caches: Caches;
   readonly memories: MemoryStore;
   readonly statuses: Pick<StatusStore, 'isWriting' | 'isWritingStatefulSets'>;
@@ -104,7 +110,10 @@ export class Controller {
 
   /** Called when leadership changes, and once the caches have synced. */
   enqueueAll(): void {
-    for (const cluster of this.#options.caches.clusters()) this.#enqueue(keyOf(cluster));
+    for (const cluster of this.#options.caches.clusters()) {
+      this.#closeBudget(cluster);
+      this.#enqueue(keyOf(cluster));
+    }
   }
 
   /** Ignores the operator's own status writes. A spec change also queues RaftClusters that share a StatefulSet. */
@@ -143,9 +152,12 @@ export class Controller {
 
   /** Called when a PodDisruptionBudget or the state of its watch changes. */
   onBudgets({ namespace, uid }: BudgetScope): void {
-    for (const cluster of this.#options.caches.clusters(namespace))
-      if (usesBudgets(cluster) && (uid === undefined || uid === cluster.uid))
-        this.#enqueue(keyOf(cluster), true, false);
+    for (const cluster of this.#options.caches.clusters(namespace)) {
+      if (!usesBudgets(cluster) || (uid !== undefined && uid !== cluster.uid)) continue;
+      // Its budget may have been read or loosened only after a pod left. Other budgets in the namespace cannot cause that.
+      if (uid !== undefined || namespace === undefined) this.#closeBudget(cluster);
+      this.#enqueue(keyOf(cluster), true, false);
+    }
   }
 
   /** The reconcile that is writing this status requeues itself, even if the write fails. */
@@ -168,7 +180,10 @@ export class Controller {
     if (!this.#isSynced) return;
     const { caches } = this.#options;
     const keys = new Set(others);
-    for (const set of sets) for (const cluster of caches.clustersOf(namespace, set)) keys.add(keyOf(cluster));
+    for (const cluster of sets.flatMap((set) => caches.clustersOf(namespace, set))) {
+      this.#closeBudget(cluster);
+      keys.add(keyOf(cluster));
+    }
     for (const key of keys) this.#enqueue(key, isDebounced, mayCauseAbsence);
     this.#notifyMinSafe(namespace, sets);
   }
@@ -179,6 +194,14 @@ export class Controller {
     this.#undisturbed.delete(key);
     if (isDebounced) this.#debouncer.add(key);
     if (hasNewAbsence || !isDebounced) this.#queue.add(key);
+  }
+
+  #closeBudget(cluster: CachedCluster): void {
+    if (!this.#isSynced || !usesBudgets(cluster)) return;
+    const key = keyOf(cluster);
+    this.#options.reconciler
+      .closeBudgetOnChange(key)
+      .catch((error: unknown) => this.#logFailure(key, 'Closing the budget', error));
   }
 
   #notifyMinSafe(namespace: string, sets: readonly string[], pod?: string): void {

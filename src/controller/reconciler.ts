@@ -76,6 +76,8 @@ export class Reconciler {
   readonly #confirmations: Semaphore;
   readonly #polls = new PollSchedule();
   readonly #rechecker: Rechecker;
+  /** The writes that `closeBudgetOnChange` has begun, by key. */
+  readonly #closings = new Map<string, Promise<unknown>>();
 
   constructor(options: ReconcilerOptions) {
     this.#options = options;
@@ -117,6 +119,22 @@ export class Reconciler {
     return context !== undefined && memories.startAbsenceTimers(cluster, context.memory.absenceTimers);
   }
 
+  /**
+   * Closes the budget if the caches show that a selected pod is leaving or was replaced. Watch events call this, so it waits
+   * for no debounce, worker or store. A failed write is left to the next reconcile.
+   */
+  async closeBudgetOnChange(key: string): Promise<void> {
+    const { caches, isLeading } = this.#options;
+    const [namespace = '', name = ''] = key.split('/');
+    const cluster = caches.cluster(namespace, name);
+    if (!cluster || !isReadable(cluster) || cluster.metadata.deletionTimestamp !== undefined || !isLeading()) return;
+    const change = !this.#closings.has(key) && this.#budgetChange(cluster, closingOnChange);
+    if (!change) return;
+    const write = this.#tightenBudget(cluster, change).finally(() => this.#closings.delete(key));
+    this.#closings.set(key, write);
+    await write;
+  }
+
   /** Runs independently of reconciles. See the function of the same name. */
   async raiseMinSafeReplicas(key: string, suspectPods: ReadonlySet<string>, options: RaiseOptions): Promise<boolean> {
     return raiseMinSafeReplicas(this.#options, key, suspectPods, options);
@@ -150,11 +168,13 @@ export class Reconciler {
 
   async #reconcileAsLeader(key: string, before: ReadableCluster, signal: AbortSignal): Promise<ReconcileResult> {
     const { accesses, observer } = this.#options;
-    await this.#closeBudget(before, closingOnChange);
     const access = await this.#closeBudgetOnError(before, accesses.of(key, before, signal));
     const atRest = { cluster: before, access, memory: this.#inputs(before)[0] };
     if (await this.#rechecker.isUnchanged(key, atRest, signal))
       return this.#schedule(before, this.#options.clock.now().monotonic + pollIntervalOf(before.spec));
+    // A decision during an event's write could neither repeat it nor report its failure.
+    await this.#closings.get(key);
+    await this.closeBudgetOnChange(key);
     const [memory, { monotonic: now }] = this.#inputs(before);
     const { predictedRemoval } = memory;
     if (predictedRemoval && isDue(predictedRemoval, before, memory, now)) {
@@ -209,14 +229,14 @@ export class Reconciler {
   /** While the store cannot be observed, no voter is known to be live. */
   async #closeBudgetOnError<T>(cluster: CachedCluster, step: Promise<T>): Promise<T> {
     return step.catch(async (error: unknown) => {
-      if (this.#options.isLeading()) await this.#closeBudget(cluster, closing);
+      const change = this.#options.isLeading() && this.#budgetChange(cluster, closing);
+      if (change) await this.#tightenBudget(cluster, change);
       throw error;
     });
   }
 
-  async #closeBudget(cluster: CachedCluster, rule: typeof closingOnChange): Promise<void> {
-    const change = usesBudgets(cluster) && rule(this.#options.observer.withoutPoll(cluster));
-    if (change) await this.#tightenBudget(cluster, change);
+  #budgetChange(cluster: CachedCluster, rule: typeof closingOnChange): BudgetChange | undefined {
+    return usesBudgets(cluster) ? rule(this.#options.observer.withoutPoll(cluster)) : undefined;
   }
 
   /** Returns whether the change is stored. */

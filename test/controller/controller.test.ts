@@ -286,3 +286,14 @@ test('an event cancels an absence timer before any reconcile', async () => {
   world.apply(statefulSet({ replicas: 5, generation: 3 }));
   expect(world.memories.getOrCreate(cluster, 0).absenceTimers.size).toBe(0);
 });
+
+test('a RaftCluster is reconciled while the reconciles of 200 others wait for slow writes', async () => {
+  const world = World.healthy();
+  for (let index = 0; index < 200; index++)
+    world.apply(raftCluster({ name: `slow-${index}`, spec: { members: [{ statefulSet: `slow-${index}` }] } }));
+  const never = Promise.withResolvers<number>().promise;
+  const { controller, next } = running(world, async (key) => (key === 'store/arc' ? Infinity : never));
+  await next(5000);
+  controller.onPod({ type: 'deleted', object: projectPod(pod('arc-4')) });
+  expect(await next(debounce)).toEqual(['store/arc']);
+});

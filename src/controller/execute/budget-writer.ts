@@ -148,7 +148,7 @@ export class BudgetWriter {
     const text = to
       ? `${name} keeps ${to.minAvailable} of ${[...to.pods.keys()].join(', ')} available`
       : `${name} deleted`;
-    logs.of(keyOf(cluster)).info({}, text);
+    logs.ofAmendment(keyOf(cluster)).info({}, text);
   }
 
   async #send(cluster: CachedCluster, { to }: BudgetChange, existing?: KubeObject): Promise<KubeObject | void> {
@@ -171,7 +171,7 @@ export class BudgetWriter {
     const message = describeRefusal('write its PodDisruptionBudget', 'evictions', error);
     const pause = code === 'forbidden' || code === 'invalid' ? retryAfter.refusal : retryAfter.error;
     memories.update(cluster, { refusedBudget: { message, until: clock.now().monotonic + pause } });
-    logs.of(keyOf(cluster)).warn({ code }, `Writing the budget failed, will retry: ${error.message}`);
+    logs.ofAmendment(keyOf(cluster)).warn({ code }, `Writing the budget failed, will retry: ${error.message}`);
     throw error;
   }
 }

@@ -29,7 +29,7 @@ export class ReconcileLogs {
     return this.#with(key, this.#ids.get(key));
   }
 
-  /** The log of a status update that does not wait for a reconcile. It has its own ID if none is running. */
+  /** The log of a status or budget write that does not wait for a reconcile. It has its own ID if none is running. */
   ofAmendment(key: string): Log {
     return this.#with(key, this.#ids.get(key) ?? this.#newId());
   }

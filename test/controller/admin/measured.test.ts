@@ -84,7 +84,7 @@ test('metrics show the queue and its active workers', async () => {
   gates[0]?.resolve(Infinity);
   await world.clock.advance(2000);
   expect(await world.series()).toMatchObject({
-    [ofController('max_concurrent_reconciles')]: 64,
+    [ofController('max_concurrent_reconciles')]: 256,
     [ofController('active_workers')]: 1,
     [ofQueue('depth')]: 0,
     [ofQueue('adds_total')]: 2,
@@ -99,7 +99,7 @@ test('metrics show the queue and its active workers', async () => {
 
 test('a RaftCluster that waits for a worker counts as queue depth, and its wait is measured', async () => {
   const world = new World();
-  for (let index = 0; index < 65; index++) {
+  for (let index = 0; index < 257; index++) {
     world.apply(raftCluster({ name: `c${index}`, spec: { members: [{ statefulSet: `s${index}` }] } }));
   }
   const gates: PromiseWithResolvers<number>[] = [];
@@ -110,11 +110,11 @@ test('a RaftCluster that waits for a worker counts as queue depth, and its wait 
   });
   await world.clock.advance(0);
   await world.clock.advance(4000);
-  expect(await world.series()).toMatchObject({ [ofController('active_workers')]: 64, [ofQueue('depth')]: 1 });
+  expect(await world.series()).toMatchObject({ [ofController('active_workers')]: 256, [ofQueue('depth')]: 1 });
   gates[0]?.resolve(Infinity);
   await world.clock.advance(0);
-  // The hanging reconciles started in groups of sixteen, 250 ms apart.
-  const others = 16 * (0.25 + 0.5 + 0.75);
+  // The hanging reconciles started in sixteen groups of sixteen, 250 ms apart.
+  const others = 16 * 0.25 * ((15 * 16) / 2);
   expect(await world.series()).toMatchObject({
     [ofQueue('depth')]: 0,
     [ofQueue('queue_duration_seconds_sum')]: 4 + others,

@@ -22,6 +22,7 @@ export function running(
   const reconciler = {
     reconcile,
     raiseMinSafeReplicas,
+    closeBudgetOnChange: async (key: string) => world.reconciler.closeBudgetOnChange(key),
     startAbsenceTimers: (key: string): boolean => world.reconciler.startAbsenceTimers(key),
   };
   const controller = new Controller({ queue, reconciler, clock, logs, metrics, caches, memories, statuses });

@@ -46,8 +46,8 @@ const budgetDefects = [
   }),
   defect('waits for the store before closing', 'a replaced pod counts as soon as it is Ready', '50l', {
     file: 'src/controller/reconciler.ts',
-    find: 'await this.#closeBudget(before, closingOnChange);',
-    replace: '',
+    find: 'this.#budgetChange(cluster, closingOnChange)',
+    replace: 'undefined',
   }),
   defect('keeps a crash-looping pod selected', 'a broken pod must stay replaceable without quorum', '52i', {
     file: 'src/membership/plan/disruption/desired-budget.ts',
