@@ -229,6 +229,10 @@ export function storesWith(test: (store: Store) => boolean): readonly StoreType[
   return storeTypes.filter((type) => test(stores[type]));
 }
 
+export function typeOf({ name }: Store): StoreType {
+  return storeTypes.find((type) => stores[type].name === name) ?? placeholderType;
+}
+
 /** Whether a version is in the tested range. A version without a number, such as a development build, is not. */
 export function isTested({ versions: { oldest, newest } }: Store, version: string): boolean {
   return rankOf(oldest) <= rankOf(version) && rankOf(version) <= rankOf(newest);

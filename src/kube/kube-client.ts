@@ -23,6 +23,11 @@ export interface PatchOptions extends CallOptions {
   readonly isApply?: boolean;
 }
 
+export interface Preconditions {
+  readonly uid?: string;
+  readonly resourceVersion?: string;
+}
+
 export interface ObjectKey {
   /** Absent for cluster-scoped kinds. */
   readonly namespace?: string;
@@ -160,10 +165,10 @@ export class KubeClient {
     return this.#call('PATCH', resource, key, { options, query, type, body: patch });
   }
 
-  /** With a UID, fails with `conflict` if another object has taken the name. */
-  async delete(resource: Resource, key: ObjectKey & { readonly uid?: string }, options?: CallOptions): Promise<void> {
-    const { uid, ...target } = key;
-    const body = uid === undefined ? {} : { preconditions: { uid } };
+  /** Fails with `conflict` if a precondition does not hold. */
+  async delete(resource: Resource, key: ObjectKey & Preconditions, options?: CallOptions): Promise<void> {
+    const { uid, resourceVersion, ...target } = key;
+    const body = (uid ?? resourceVersion) === undefined ? {} : { preconditions: { uid, resourceVersion } };
     await this.#send(`DELETE ${describeTarget(resource, target)}`, 'DELETE', resource, target, { options, body });
   }
 

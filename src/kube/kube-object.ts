@@ -46,3 +46,19 @@ export function isVersioned(value: unknown): value is KubeObject {
   const resourceVersion = field(field(value, 'metadata'), 'resourceVersion');
   return typeof resourceVersion === 'string' && resourceVersion !== '';
 }
+
+/** A nested field of an object from the API server. */
+export function at(value: unknown, ...path: readonly string[]): unknown {
+  return path.reduce(field, value);
+}
+
+export function listAt(value: unknown, ...path: readonly string[]): readonly unknown[] {
+  const found = at(value, ...path);
+  return Array.isArray(found) ? found : [];
+}
+
+/** Undefined unless the field is a non-empty string. */
+export function textAt(value: unknown, ...path: readonly string[]): string | undefined {
+  const found = at(value, ...path);
+  return typeof found === 'string' && found !== '' ? found : undefined;
+}

@@ -10,7 +10,13 @@ const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
 
 describe('a new store touches only its folder, the table, the list of drivers and the plugin’s table', () => {
   const folders = storeTypes.map((type) => `src/stores/${type.toLowerCase()}/`);
-  const own = [...folders, 'src/api/stores.ts', 'src/stores/drivers.ts', 'src/cli/discover/stores.ts'];
+  const own = [
+    ...folders,
+    'src/api/stores.ts',
+    'src/stores/drivers.ts',
+    'src/cli/discover/stores.ts',
+    'src/controller/observe/servers.ts',
+  ];
   const shared = globSync('src/**/*.ts', { cwd: root }).filter((path) => !own.some((start) => path.startsWith(start)));
 
   const types = storeTypes.join('|');

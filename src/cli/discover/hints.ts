@@ -1,5 +1,5 @@
 import type { clientTlsModes } from '../io/arguments.ts';
-import type { KeyRef, Source } from './container.ts';
+import type { KeyRef, Source } from '../../controller/observe/container.ts';
 
 /** Admin API settings derived from a container. Each list holds candidates, and the first that exists is used. */
 export interface Hints {

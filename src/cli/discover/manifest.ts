@@ -6,7 +6,7 @@ import type { Store } from '../../api/stores.ts';
 import { memberNameFor } from '../../membership/model/identity.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import { CommandError } from '../io/outcome.ts';
-import type { KeyRef } from './container.ts';
+import type { KeyRef } from '../../controller/observe/container.ts';
 import type { Credential, StoreCredentials } from './credentials.ts';
 import type { ClientPort } from './hints.ts';
 import type { Group } from './workloads.ts';

@@ -1,6 +1,7 @@
 /** How a NATS server is configured. Flags take precedence over its configuration file, as in the server. */
 import { defaultClientPort } from '../../api/spec-admin.ts';
-import type { Container } from './container.ts';
+import type { Container } from '../../controller/observe/container.ts';
+import { natsStoreDirectory } from '../../controller/observe/servers.ts';
 import { portIn } from './hints.ts';
 import type { ClientPort, Hints } from './hints.ts';
 import { settingsIn, unquoted } from './nats-config.ts';
@@ -15,14 +16,6 @@ const monitoringDisabled =
 
 /** The first of these settings that the configuration file has. */
 type Setting = (...paths: readonly string[]) => string | undefined;
-
-export function natsConfigFile(container: Container): string | undefined {
-  return flagIn(container, 'config', 'c');
-}
-
-export function natsStoreDirectory(container: Container): string | undefined {
-  return flagIn(container, 'store_dir', 'sd');
-}
 
 export function natsHints(container: Container, config?: string): Hints {
   const settings = settingsIn(config ?? '');

@@ -4,7 +4,7 @@ import type { SecretFlag } from '../io/arguments.ts';
 import { CommandError } from '../io/outcome.ts';
 import { at, Forbidden, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
-import type { KeyRef, Source } from './container.ts';
+import type { KeyRef, Source } from '../../controller/observe/container.ts';
 
 export interface ResolvedValue<S extends Source = Source> {
   readonly source: S;

@@ -2,10 +2,11 @@ import { stores, storeTypes } from '../../api/stores.ts';
 import type { StoreType } from '../../api/stores.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
+import { serverEvidence, servers } from '../../controller/observe/servers.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { CommandError } from '../io/outcome.ts';
 import { at, textAt } from '../kube/api.ts';
-import { Container } from './container.ts';
+import { Container } from '../../controller/observe/container.ts';
 import type { Hints } from './hints.ts';
 import { withSiblings } from './siblings.ts';
 import { profiles } from './stores.ts';
@@ -79,11 +80,11 @@ function workloadOf(object: KubeObject, forced?: StoreType): Workload | undefine
   const containers = Container.allIn(podSpec);
   const matches = containers.flatMap((container) =>
     (forced ? [forced] : storeTypes)
-      .filter((type) => profiles[type].matches(container))
+      .filter((type) => servers[type].matches(container))
       .map((type) => ({ type, container })),
   );
   const [first] = containers;
-  const [best] = matches.toSorted((a, b) => serverEvidence(b) - serverEvidence(a));
+  const [best] = matches.toSorted((a, b) => evidenceOf(b) - evidenceOf(a));
   const found = best ?? (forced && first && { type: forced, container: first });
   if (!found) return undefined;
   const controller = object.metadata.ownerReferences?.find((each) => each.controller === true);
@@ -91,11 +92,8 @@ function workloadOf(object: KubeObject, forced?: StoreType): Workload | undefine
   return { ...found, set: projectSet(object), podSpec, hints: profiles[found.type].hints(found.container), owner };
 }
 
-/** A sidecar may share the server's image or variables. The server is the container that listens and starts the program. */
-function serverEvidence({ type, container }: Pick<Workload, 'type' | 'container'>): number {
-  const { program, hints } = profiles[type];
-  const signs = [container.starts(program), container.hasPorts, hints(container).port !== undefined];
-  return signs.filter(Boolean).length;
+function evidenceOf({ type, container }: Pick<Workload, 'type' | 'container'>): number {
+  return serverEvidence(type, container) + Number(profiles[type].hints(container).port !== undefined);
 }
 
 /**

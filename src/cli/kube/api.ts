@@ -1,7 +1,7 @@
 import { manualManager } from '../../api/manual-change.ts';
 import { createHttpClient } from '../../http/client.ts';
 import { KubeClient } from '../../kube/kube-client.ts';
-import type { ObjectKey, PatchOptions, Selection, Writable } from '../../kube/kube-client.ts';
+import type { ObjectKey, PatchOptions, Preconditions, Selection, Writable } from '../../kube/kube-client.ts';
 import type { KubeConnection } from '../../kube/kube-config.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
@@ -14,6 +14,8 @@ import type { Clock } from '../../ports/clock.ts';
 import { noMetrics } from '../../ports/metrics.ts';
 import { CommandError, messageOf } from '../io/outcome.ts';
 import { withRetries } from './retry.ts';
+
+export { at, listAt, textAt } from '../../kube/kube-object.ts';
 
 export interface Permission {
   readonly verb: string;
@@ -128,8 +130,8 @@ export class Api {
   }
 
   /** Succeeds if the object is already gone. */
-  async delete(resource: Resource, { uid, ...key }: ObjectKey & { readonly uid: string }): Promise<void> {
-    await this.#call('write', async (options) => this.#client.delete(resource, { ...key, uid }, options)).catch(
+  async delete(resource: Resource, key: ObjectKey & Preconditions & { readonly uid: string }): Promise<void> {
+    await this.#call('write', async (options) => this.#client.delete(resource, key, options)).catch(
       (error: unknown) => {
         if (error instanceof KubeError && error.status === 404) return;
         throw translateError(error, { verb: 'delete', resource, ...key });
@@ -199,20 +201,4 @@ function translateError(error: unknown, permission: Permission): unknown {
   // Admission policies, webhooks and quotas also deny a write with 403. Only authorization has this wording.
   const isAdmission = !['get', 'list'].includes(permission.verb) && !/ cannot \w+ resource "/.test(error.message);
   return new Forbidden(permission, isAdmission ? error.message : undefined);
-}
-
-/** A nested field of an object from the API server. */
-export function at(value: unknown, ...path: readonly string[]): unknown {
-  return path.reduce(field, value);
-}
-
-export function listAt(value: unknown, ...path: readonly string[]): readonly unknown[] {
-  const found = at(value, ...path);
-  return Array.isArray(found) ? found : [];
-}
-
-/** Undefined unless the field is a non-empty string. */
-export function textAt(value: unknown, ...path: readonly string[]): string | undefined {
-  const found = at(value, ...path);
-  return typeof found === 'string' && found !== '' ? found : undefined;
 }

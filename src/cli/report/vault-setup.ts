@@ -2,6 +2,7 @@
 import { sh } from '../../api/shell.ts';
 import { stores } from '../../api/stores.ts';
 import type { ReadResult } from '../../membership/model/evidence.ts';
+import { servers } from '../../controller/observe/servers.ts';
 import { profiles } from '../discover/stores.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { storeWords, withoutLogin } from '../io/printed-commands.ts';
@@ -27,7 +28,8 @@ export function tokenCommands(inspection: Inspection): readonly string[] {
   const { group } = inspection.discovered;
   const [{ set, type, container }] = group;
   const [pod] = podsWhere(inspection, isUnsealed);
-  const { program: cli, identityPath } = profiles[type];
+  const { program: cli } = servers[type];
+  const { identityPath } = profiles[type];
   if (identityPath === undefined || pod === undefined) return [];
   const variable = `${cli.toUpperCase()}_TOKEN`;
   const { namespace } = set;
@@ -54,7 +56,8 @@ export function tokenCommands(inspection: Inspection): readonly string[] {
 export function startAdvice(inspection: Inspection): readonly string[] {
   const { discovered, snapshot, context } = inspection;
   const [{ set, type, container }] = discovered.group;
-  const { program: cli, identityPath } = profiles[type];
+  const { program: cli } = servers[type];
+  const { identityPath } = profiles[type];
   if (identityPath === undefined) return [];
   const run = (pod: string, ...command: readonly string[]) =>
     sh`kubectl exec -it -n ${set.namespace} ${pod} -c ${container.name} -- ${cli} operator ${command}`;

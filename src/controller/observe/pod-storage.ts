@@ -1,18 +1,10 @@
-import { posix } from 'node:path';
-
 import type { Store } from '../../api/stores.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
 import { listIn, specOf } from '../cache/pod-template.ts';
-
-/** Where a pod spec puts the store's data. Undefined if the spec does not show that. */
-export type LocateData = (podSpec: unknown) => readonly DataPath[] | undefined;
-
-interface DataPath {
-  readonly container: unknown;
-  readonly path: string;
-}
+import { mountAt } from './data-location.ts';
+import type { LocateData } from './data-location.ts';
 
 interface StorageQuery {
   readonly pod: { readonly name: string; readonly spec: unknown; readonly hasNeverRun: boolean };
@@ -61,43 +53,17 @@ export async function storageOf({ pod, template, locate, withoutData, findPvc }:
       cause: outside ? `${outside.path} is not on a PVC` : 'it has no PVC',
       ...(hasSetting(pod.spec, withoutData) && { keepsNoData: true }),
     };
+  if (current && !next) return { kind: 'volatile', cause: 'the new template does not show where it is kept' };
   const stays =
     current && next
       ? current.every(({ claim, within }) => next.some((place) => place.claim === claim && place.within === within))
-      : !current && claims.some((claim) => claimsIn(template.spec, template.claims).includes(claim));
+      : claims.some((claim) => claimsIn(template.spec, template.claims).includes(claim));
   return stays ? { kind: 'kept' } : { kind: 'volatile', cause: 'the new template keeps it in another place' };
 }
 
 function hasSetting(podSpec: unknown, setting: Store['withoutData']): boolean {
   const containers = listIn(field(podSpec, 'containers'));
   return setting !== undefined && containers.some((each) => specOf(each).env.get(setting.variable) === setting.value);
-}
-
-/** The directory of the store's chart, in the containers that mount a volume there. A volume that is a PVC is preferred. */
-export function chartDirectory(path: string | undefined): LocateData {
-  return (podSpec) => {
-    const volumes = listIn(field(podSpec, 'volumes'));
-    const isVolatile = (data: DataPath) =>
-      volumes.some((each) => field(each, 'name') === mountAt(data).volume && !field(each, 'persistentVolumeClaim'));
-    const mounted = listIn(field(podSpec, 'containers'))
-      .flatMap((container) => (path === undefined ? [] : { container, path }))
-      .filter((data) => mountAt(data).volume !== undefined);
-    const found = mounted.find((data) => !isVolatile(data)) ?? mounted[0];
-    return found && [found];
-  };
-}
-
-/** The innermost volume that holds the path, and the path within it. */
-function mountAt({ container, path }: DataPath): { readonly volume: string | undefined; readonly within: string } {
-  const [found] = listIn(field(container, 'volumeMounts'))
-    .map((mount) => ({
-      mount,
-      rest: posix.relative(posix.resolve('/', textOf(field(mount, 'mountPath')) ?? ''), path),
-    }))
-    .filter(({ rest }) => rest !== '..' && !rest.startsWith('../'))
-    .toSorted((a, b) => a.rest.length - b.rest.length);
-  const subPath = textOf(field(found?.mount, 'subPath')) ?? textOf(field(found?.mount, 'subPathExpr')) ?? '';
-  return { volume: textOf(field(found?.mount, 'name')), within: posix.join(subPath, found?.rest ?? '') };
 }
 
 /** Whether no container of the pod has ever started, so that it has written nothing. */

@@ -1,3 +1,4 @@
+import { typeOf } from '../../api/stores.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
@@ -10,7 +11,8 @@ import { guardedOutdatedPods } from '../../membership/plan/disruption/budget/out
 import type { RolloutStep } from '../../membership/plan/disruption/budget/outdated-pods.ts';
 import { deletingPvcsOf } from '../../membership/views/volumes.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { chartDirectory, hasNeverRun, storageOf } from './pod-storage.ts';
+import { locateData } from './data-location.ts';
+import { hasNeverRun, storageOf } from './pod-storage.ts';
 
 /** Milliseconds for each read. A confirmation that takes too long misses the fence, and is repeated. */
 const timeout = 1500;
@@ -55,7 +57,12 @@ export class StorageReader {
     return new Map(await Promise.all(entries));
   }
 
-  async #read({ set, pod }: RolloutStep, { namespace, store }: Settings, signal: AbortSignal): Promise<PodStorage> {
+  async #read(
+    { set, pod }: RolloutStep,
+
+    { namespace, store }: Settings,
+    signal: AbortSignal,
+  ): Promise<PodStorage> {
     const get = async (resource: Resource, name: string) =>
       this.#client.get(resource, { namespace, name }, { timeout, signal });
     const [podObject, setObject] = await Promise.all([get(pods, pod.name), get(statefulSets, set.name)]);
@@ -64,7 +71,7 @@ export class StorageReader {
     return storageOf({
       pod: { name: pod.name, spec: field(podObject, 'spec'), hasNeverRun: hasNeverRun(field(podObject, 'status')) },
       template: { spec: field(field(field(setObject, 'spec'), 'template'), 'spec'), claims: set.claims },
-      locate: chartDirectory(store.dataDirectory),
+      locate: locateData(typeOf(store)),
       withoutData: store.withoutData,
       findPvc: async (name) =>
         get(persistentVolumeClaims, name).catch((error: unknown) => {

@@ -1,7 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { stores } from '../../../src/api/stores.ts';
-import { chartDirectory, hasNeverRun, storageOf } from '../../../src/controller/observe/pod-storage.ts';
+import { locateData } from '../../../src/controller/observe/data-location.ts';
+import { hasNeverRun, storageOf } from '../../../src/controller/observe/pod-storage.ts';
 import { before, conditionOf, failing, guarded } from '../execute/guarded-world.ts';
 import { namespace, pod, statefulSet } from '../fakes/objects.ts';
 import type { World } from '../fakes/world.ts';
@@ -21,6 +22,11 @@ describe('a guarded rollout', () => {
     const world = await guarded();
     const spec = { replicas: 5, volumeClaimTemplates: [{ metadata: { name: 'data' } }] };
     world.kube.put(pvc());
+    for (const name of ['arc-0', 'arc-1', 'arc-2', 'arc-3']) {
+      const { metadata: own, ...rest } = pod(name);
+      const labels = { ...own.labels, 'controller-revision-hash': 'b' };
+      world.apply({ ...rest, metadata: { ...own, labels }, spec: { volumes: [onPvc('data')] } });
+    }
     world.apply({ ...pod('arc-4'), spec: { volumes: [onPvc('data')] } });
     world.apply({ ...statefulSet(), spec, status: { observedGeneration: 1, replicas: 5, updateRevision: 'b' } });
     return world;
@@ -81,7 +87,7 @@ describe('without discovery', () => {
     const storage = await storageOf({
       pod: { name: 'arc-4', spec: current, hasNeverRun: false },
       template: { spec: next, claims: [] },
-      locate: chartDirectory('/data'),
+      locate: locateData('Nats'),
       findPvc: async () => ({ metadata }),
     });
     expect(storage.kind).toBe(kind);
@@ -108,7 +114,7 @@ test.each([
   const storage = await storageOf({
     pod: { name: 'arc-4', spec, hasNeverRun: false },
     template: { spec, claims: [] },
-    locate: chartDirectory('/app/data'),
+    locate: locateData('Arc'),
     withoutData,
     findPvc: async () => undefined,
   });

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
-import { Container } from '../../src/cli/discover/container.ts';
-import { withheldFrom } from '../../src/cli/discover/credentials.ts';
+import { Container } from '../../../src/controller/observe/container.ts';
+import { withheldFrom } from '../../../src/cli/discover/credentials.ts';
 
 const seeded = { seed: 1, numRuns: 300 };
 

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 
-import { specOf } from '../../controller/cache/pod-template.ts';
+import { at, listAt, textAt } from '../../kube/kube-object.ts';
 import type { ContainerSpec } from '../../stores/common/driver.ts';
-import { at, listAt, textAt } from '../kube/api.ts';
+import { specOf } from '../cache/pod-template.ts';
 
 /** A key of a Secret or ConfigMap in the namespace of the pod. */
 export interface KeyRef {
@@ -44,6 +44,10 @@ export class Container {
   starts(program: string): boolean {
     const command = String.raw`(?:^|[;&|\n]|\bexec | -\w*c | -- )[ \t]*(?:[-\w./]*/)?${program}(?![^\s;])`;
     return (this.spec.argv[0] ?? '-').startsWith('-') && !this.runs(/^-\w*c /) ? true : this.runs(new RegExp(command));
+  }
+
+  get mounts(): readonly unknown[] {
+    return listAt(this.#container, 'volumeMounts');
   }
 
   get hasPorts(): boolean {
@@ -119,7 +123,7 @@ export class Container {
   /** The keys that may be mounted at `path`. */
   fileAt(path: string | undefined): readonly KeyRef[] {
     if (path?.startsWith('/') !== true) return [];
-    const [mount] = listAt(this.#container, 'volumeMounts')
+    const [mount] = this.mounts
       .map((each) => ({ each, rest: posix.relative(posix.resolve('/', textAt(each, 'mountPath') ?? ''), path) }))
       .filter(({ rest }) => rest !== '..' && !rest.startsWith('../'))
       .toSorted((a, b) => a.rest.length - b.rest.length);
@@ -130,7 +134,7 @@ export class Container {
 
   /** The keys that may be mounted under this file name, in any volume. */
   filesNamed(name: string): readonly KeyRef[] {
-    return listAt(this.#container, 'volumeMounts').flatMap((mount) => {
+    return this.mounts.flatMap((mount) => {
       const path = textAt(mount, 'mountPath') ?? '';
       return this.fileAt(posix.basename(path) === name ? path : posix.join(path, name));
     });
@@ -152,7 +156,7 @@ export class Container {
     const isVariable =
       listAt(this.#container, 'env').some((each) => isKeyRef(at(each, 'valueFrom', 'secretKeyRef'))) ||
       listAt(this.#container, 'envFrom').some((each) => at(each, 'secretRef', 'name') === name);
-    return (kind === 'Secret' && isVariable) || listAt(this.#container, 'volumeMounts').some(isMounted);
+    return (kind === 'Secret' && isVariable) || this.mounts.some(isMounted);
   }
 
   /** Whether the kubelet probes this port over HTTPS. */

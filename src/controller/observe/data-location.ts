@@ -1,0 +1,92 @@
+import { posix } from 'node:path';
+
+import { stores } from '../../api/stores.ts';
+import type { Store, StoreType } from '../../api/stores.ts';
+import { at, listAt, textAt } from '../../kube/kube-object.ts';
+import { Container } from './container.ts';
+import { serverEvidence, servers } from './servers.ts';
+
+/** Where a pod spec puts the store's data. Undefined if the spec does not show that. */
+export type LocateData = (podSpec: unknown) => readonly DataPath[] | undefined;
+
+interface DataPath {
+  readonly container: Container;
+  readonly path: string;
+}
+
+/** Locates the data from the pod spec alone. Of several containers that may be the server, one with a PVC there is preferred. */
+export function locateData(type: StoreType): LocateData {
+  return (podSpec) => {
+    const all = Container.allIn(podSpec);
+    const recognised = likeliestServers(type, all);
+    const candidates = recognised.length > 0 ? recognised : all;
+    const found = candidates
+      .map((container) => {
+        // The flags of a container that is not recognised may be those of a sidecar.
+        const isServer = recognised.length > 0 || all.length === 1;
+        const isConfigured = isServer && configuredDirectory(type, container) !== undefined;
+        return (isConfigured ? dataPathsOf(type, container) : undefined) ?? mountedChartDirectory(type, container);
+      })
+      .filter((paths) => paths !== undefined);
+    return found.find((paths) => paths.every((data) => isOnPvc(data, podSpec))) ?? found[0];
+  };
+}
+
+/**
+ * The data directory and the WAL directory of a server: `named`, else from its flags and variables, else as in its chart.
+ * Undefined if the volume of either is only decided at run time.
+ */
+export function dataPathsOf(type: StoreType, container: Container, named?: string): readonly DataPath[] | undefined {
+  const store: Store = stores[type];
+  const data = named ?? configuredDirectory(type, container) ?? store.dataDirectory;
+  if (data === undefined) return undefined;
+  const wal = servers[type].walDirectory?.(container, withoutShellSyntax(data));
+  const paths = [data, wal ?? []].flat().map((path) => ({ container, path: withoutShellSyntax(path) }));
+  return paths.every(isResolved) ? paths : undefined;
+}
+
+/** The innermost volume that holds the path, and the path within it. */
+export function mountAt({ container, path }: DataPath): {
+  readonly volume: string | undefined;
+  readonly within: string;
+} {
+  const [found] = container.mounts
+    .map((mount) => ({ mount, rest: posix.relative(posix.resolve('/', textAt(mount, 'mountPath') ?? ''), path) }))
+    .filter(({ rest }) => rest !== '..' && !rest.startsWith('../'))
+    .toSorted((a, b) => a.rest.length - b.rest.length);
+  const subPath = textAt(found?.mount, 'subPath') ?? textAt(found?.mount, 'subPathExpr') ?? '';
+  return { volume: textAt(found?.mount, 'name'), within: posix.join(subPath, found?.rest ?? '') };
+}
+
+function likeliestServers(type: StoreType, containers: readonly Container[]): readonly Container[] {
+  const matching = containers.filter(servers[type].matches);
+  const most = Math.max(...matching.map((container) => serverEvidence(type, container)));
+  return matching.filter((container) => serverEvidence(type, container) === most);
+}
+
+function configuredDirectory(type: StoreType, container: Container): string | undefined {
+  return container.flag('data-dir') ?? servers[type].dataDirectory(container);
+}
+
+/** Without a volume there, a configuration file probably names another directory. */
+function mountedChartDirectory(type: StoreType, container: Container): readonly DataPath[] | undefined {
+  const { dataDirectory: path }: Store = stores[type];
+  return path === undefined || mountAt({ container, path }).volume === undefined ? undefined : [{ container, path }];
+}
+
+/** An inline script may quote a whole flag, or continue its line. */
+function withoutShellSyntax(path: string): string {
+  return path.replaceAll(/["'\\]/g, '');
+}
+
+/** A variable below a mount, as in `/data/$(POD_NAME)`, does not change the volume. */
+function isResolved(data: DataPath): boolean {
+  return data.path.startsWith('/') && (!data.path.includes('$') || mountAt(data).volume !== undefined);
+}
+
+/** A template does not list the volumes of its volumeClaimTemplates. */
+function isOnPvc(data: DataPath, podSpec: unknown): boolean {
+  const { volume } = mountAt(data);
+  const listed = listAt(podSpec, 'volumes').find((each) => at(each, 'name') === volume);
+  return volume !== undefined && (listed === undefined || at(listed, 'persistentVolumeClaim') !== undefined);
+}
