@@ -2,6 +2,8 @@ import type { Command } from 'commander';
 
 import { changeEach, select } from './change/raft-clusters.ts';
 import type { Selected, SelectionFlags, WaitFlags } from './change/raft-clusters.ts';
+import { bypassGuard } from './commands/bypass.ts';
+import type { BypassFlags } from './commands/bypass.ts';
 import { liftGuard, restoreGuard } from './commands/guard.ts';
 import { reconcile } from './commands/reconcile.ts';
 import { resume, suspend } from './commands/suspend.ts';
@@ -38,7 +40,17 @@ export function addChangeCommands(program: Command, connected: Connected): void 
   add(program, 'suspend', 'Stop the operator from polling and changing a store', suspend);
   waiting(add(program, 'resume', 'Resume a suspended RaftCluster, and wait for its status', resume));
   waiting(add(program, 'reconcile', 'Have the operator poll a store now, and wait for its status', reconcile));
-  const guard = program.command('guard').description('Lift or restore the disruption guard');
-  add(guard, 'lift', 'Let drains and rollouts proceed, at the risk of quorum', liftGuard);
+  const guard = program.command('guard').description('Bypass, lift or restore the disruption guard');
+  guard
+    .command('bypass')
+    .description('Hand the current rollout to Kubernetes, at the risk of quorum')
+    .argument('<name>', 'RaftCluster')
+    .option('--dry-run', 'Only print the rollouts and their risks')
+    .option('-y, --yes', 'Accept the risks without a prompt')
+    .option('--timeout <duration>', 'How long to wait for the operator, or 0 for no limit (default: 1m)', parseTimeout)
+    .action(async (name: string, flags: BypassFlags) =>
+      connected(async (session) => bypassGuard(session, await select(session, [name], {}), flags)),
+    );
+  add(guard, 'lift', 'Turn the guard off until it is restored, at the risk of quorum', liftGuard);
   waiting(add(guard, 'restore', 'Enable a lifted guard again, and wait until it is active', restoreGuard));
 }

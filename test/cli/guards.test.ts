@@ -182,6 +182,18 @@ test.each<[what: string, gaps: string, verdict: string, text: string, ...changes
     set('raftclusters', 'db', 'status', { conditions: conditions('False', 'RolloutsUnprotected') }),
   ],
   [
+    'a bypass',
+    'r',
+    'findings',
+    'Rollouts are not fully guarded. RolloutsUnprotected: Kubernetes is rolling out',
+    set('raftclusters', 'db', 'status', {
+      conditions: conditions('False', 'RolloutsUnprotected').map((each) => ({
+        ...each,
+        message: 'Kubernetes is rolling out',
+      })),
+    }),
+  ],
+  [
     'a suspension',
     'dr',
     'unknown',

@@ -49,6 +49,7 @@ const argumentSources: Readonly<Record<string, readonly Source[]>> = {
   suspend: [clusters],
   resume: [clusters],
   reconcile: [clusters],
+  bypass: [clusters],
   lift: [clusters],
   restore: [clusters],
   explain: [reasons],

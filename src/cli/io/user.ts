@@ -1,5 +1,6 @@
 import { createInterface } from 'node:readline';
 
+import { Refusal } from './outcome.ts';
 import { escapeText } from './terminal.ts';
 
 /** Reads one line from the terminal. The end of the input counts as an empty reply. */
@@ -12,6 +13,10 @@ export async function prompt(
   const reply = await new Promise<string>((resolve) => lines.once('line', resolve).once('close', () => resolve('')));
   lines.close();
   return reply;
+}
+
+export function requireYes(reply: string | undefined): void {
+  if (!/^y(es)?$/i.test(reply?.trim() ?? '')) throw new Refusal('Not confirmed. Nothing was changed.');
 }
 
 /** Aborts at the first termination signal. A second one ends the process. */

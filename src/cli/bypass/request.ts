@@ -1,0 +1,97 @@
+import { bypassKey } from '../../api/disruption-guard.ts';
+import { sh } from '../../api/shell.ts';
+import type { CachedSet } from '../../controller/cache/projections.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import { statefulSets } from '../../kube/resource.ts';
+import { formatMilliTime } from '../../ports/wall-time.ts';
+import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
+import type { Session } from '../kube/session.ts';
+import type { StoredCluster } from '../report/from-raft-cluster.ts';
+import { readCluster, readSet, reportOn } from './rollouts.ts';
+
+/** Milliseconds. */
+const pollInterval = 250;
+const maxConflicts = 10;
+
+/**
+ * Annotates the StatefulSets, and returns once the operator has bound the annotation to their revisions. After any failure
+ * the annotation is removed, because the operator would bind it to whichever revision it sees first.
+ */
+export async function requestBypass(
+  session: Session,
+  name: string,
+  sets: readonly CachedSet[],
+  timeout: number,
+): Promise<void> {
+  const { clock, terminal, namespace } = session;
+  const interrupted = session.interruption?.();
+  const request = formatMilliTime(clock.now().wall);
+  const deadline = clock.now().monotonic + timeout;
+  try {
+    for (const set of sets) await retryConflicts(async () => annotate(session, await unchanged(session, set), request));
+    terminal.progress('Waiting for the operator to record the bypass...');
+    for (; ; await clock.sleep(pollInterval, interrupted)) {
+      const cluster = await readCluster(session, name);
+      const current = await Promise.all(sets.map(async (set) => unchanged(session, set)));
+      if (current.every((set) => reportOn(set, cluster).isBypassed)) return;
+      if (clock.now().monotonic >= deadline) throw new CommandError(whyUnrecorded(cluster, namespace));
+    }
+  } catch (error) {
+    const cause = interrupted?.aborted === true ? 'Interrupted.' : messageOf(error);
+    const leftovers = (await Promise.all(sets.map(async (set) => withdraw(session, set, request)))).flat();
+    if (leftovers.length > 0) throw new CommandError([cause, ...leftovers].join(' '));
+    const message = `The bypass was cancelled. ${cause}`;
+    throw error instanceof Refusal ? new Refusal(message) : new CommandError(message);
+  }
+}
+
+/** Compares the generation, because the revision in the status lags behind the template. */
+async function unchanged(session: Session, { name, uid, generation }: CachedSet): Promise<CachedSet> {
+  const current = await readSet(session, name);
+  if (current?.uid === uid && current.generation === generation) return current;
+  throw new Refusal(`StatefulSet ${name} has changed since its rollout was checked. Run the command again.`);
+}
+
+function whyUnrecorded({ status }: StoredCluster, namespace: string): string {
+  const cause = status.disruptionGuard?.rollouts
+    ? 'it may be down, or unable to write the status'
+    : 'it may be down or older than this plugin, or the CRD was not upgraded';
+  return `The operator did not record it in time: ${cause}. Run \`${sh`kubectl raft check -n ${namespace}`}\`.`;
+}
+
+/** Returns what the user has to do if that fails. Another client's request stays. */
+async function withdraw(session: Session, { name, namespace }: CachedSet, request: string): Promise<string | []> {
+  try {
+    await retryConflicts(async () => {
+      const current = await readSet(session, name);
+      if (current?.bypassRequests?.includes(request) === true) await annotate(session, current, null);
+    });
+    return [];
+  } catch (error) {
+    const command = sh`kubectl annotate sts/${name} -n ${namespace} ${bypassKey}-`;
+    return `The request could not be removed (${messageOf(error)}), and may apply to a later revision. Run \`${command}\`.`;
+  }
+}
+
+async function annotate(
+  { api }: Session,
+  { namespace, name, resourceVersion }: CachedSet,
+  value: string | null,
+): Promise<void> {
+  await api.patch(
+    statefulSets,
+    { namespace, name },
+    { metadata: { resourceVersion, annotations: { [bypassKey]: value } } },
+  );
+}
+
+/** The controller writes the status of a StatefulSet throughout a rollout. */
+async function retryConflicts(attempt: () => Promise<void>): Promise<void> {
+  for (let conflicts = 0; ; conflicts++) {
+    try {
+      return await attempt();
+    } catch (error) {
+      if (!(error instanceof KubeError) || error.status !== 409 || conflicts === maxConflicts) throw error;
+    }
+  }
+}

@@ -1,0 +1,85 @@
+import { sh } from '../../api/shell.ts';
+import { requestBypass } from '../bypass/request.ts';
+import { readRollouts, whyNoBypass } from '../bypass/rollouts.ts';
+import type { Rollout } from '../bypass/rollouts.ts';
+import { wakeController } from '../bypass/wake.ts';
+import { changeEach } from '../change/raft-clusters.ts';
+import type { Result, Selected } from '../change/raft-clusters.ts';
+import { Refusal } from '../io/outcome.ts';
+import type { Verdict } from '../io/outcome.ts';
+import { requireYes } from '../io/user.ts';
+import type { Session } from '../kube/session.ts';
+
+export interface BypassFlags {
+  readonly yes?: true;
+  readonly dryRun?: true;
+  /** Milliseconds. Zero means no limit. */
+  readonly timeout?: number;
+}
+
+const defaultTimeout = 60_000;
+
+/** Hands the held rolling updates of a RaftCluster to the StatefulSet controller. */
+export async function bypassGuard(
+  session: Session,
+  clusters: readonly Selected[],
+  flags: BypassFlags,
+): Promise<Verdict> {
+  return changeEach(session, clusters, async ({ key }) =>
+    bypass(session, key.name, flags).catch((error: unknown): Result => {
+      if (!(error instanceof Refusal)) throw error;
+      return { verdict: 'findings', message: error.message };
+    }),
+  );
+}
+
+async function bypass(session: Session, name: string, flags: BypassFlags): Promise<Result> {
+  const state = await readRollouts(session, name);
+  const { rollouts } = state;
+  if (rollouts.length === 0) return whyNoBypass(state, session.namespace);
+  const held = rollouts.filter(({ isBypassed }) => !isBypassed);
+  const risks = held.flatMap(describeRisk);
+  if (flags.dryRun) {
+    const plans = rollouts.map(
+      ({ set }) => `Kubernetes would roll out revision ${set.revision} of StatefulSet ${set.name}.`,
+    );
+    const message = [...plans, ...risks, 'Dry run: nothing was changed.'].join(' ');
+    return { verdict: risks.length > 0 ? 'findings' : 'healthy', message };
+  }
+  if (risks.length > 0) await confirm(session, risks, flags);
+  const timeout = flags.timeout === 0 ? Infinity : (flags.timeout ?? defaultTimeout);
+  if (held.length > 0)
+    await requestBypass(
+      session,
+      name,
+      held.map(({ set }) => set),
+      timeout,
+    );
+  const outcomes = await Promise.all(
+    rollouts.map(async (rollout) => describeOutcome(rollout, await wakeController(session, rollout.set))),
+  );
+  return { verdict: 'healthy', message: outcomes.join(' ') };
+}
+
+function describeRisk({ set, judgement }: Rollout): string | [] {
+  if (!judgement)
+    return `The operator has not checked revision ${set.revision} of StatefulSet ${set.name}, so a bypass may lose data.`;
+  return judgement.bypassRisk ?? [];
+}
+
+async function confirm({ terminal, prompt }: Session, risks: readonly string[], { yes }: BypassFlags): Promise<void> {
+  if (!yes && !prompt)
+    throw new Refusal(`${risks.join(' ')} There is no terminal to confirm the bypass. To accept the risk, pass --yes.`);
+  terminal.note(...risks.map((risk) => `Warning: ${risk}`));
+  if (!yes) requireYes(await prompt?.('Hand the rollout to Kubernetes anyway? [y/N] '));
+}
+
+function describeOutcome({ set: { name, namespace, revision } }: Rollout, hasContinued: boolean): string {
+  const done = `Revision ${revision} of StatefulSet ${name} bypasses the guard. Later revisions are guarded again.`;
+  if (hasContinued)
+    return `${done} To follow the rollout, run \`${sh`kubectl rollout status sts/${name} -n ${namespace}`}\`.`;
+  return (
+    `${done} Kubernetes has not replaced another pod yet: it may be waiting for a pod to become Ready, or the admission ` +
+    `policy may be older than the operator. If this lasts, run \`${sh`kubectl describe sts/${name} -n ${namespace}`}\`.`
+  );
+}
