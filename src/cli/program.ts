@@ -136,6 +136,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .option('--dry-run', 'Only print the plan')
     .option('-y, --yes', 'Do not prompt for confirmation')
     .option('--allow-prestop-hook', 'With --yes, accept a preStop hook that may remove its member')
+    .option('--accept-data-loss', 'Accept the loss of the data that the plan lists')
     .option('--start-over', 'Do not continue an unfinished restart')
     .option('--timeout <duration>', 'How long to wait for each pod, or 0 for no limit (default: 30m)', parseTimeout)
     .option('--data-dir <directory>', 'Where a pod keeps its data, if the pod template does not show it');

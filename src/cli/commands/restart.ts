@@ -1,6 +1,4 @@
 import { sh } from '../../api/shell.ts';
-import { nonVoterPods } from '../../membership/plan/disruption/restart/request.ts';
-import { planRestart } from '../../membership/plan/disruption/restart/restart.ts';
 import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
@@ -10,11 +8,13 @@ import type { Verdict } from '../io/outcome.ts';
 import { storeWords } from '../io/printed-commands.ts';
 import type { StoreArguments } from '../io/printed-commands.ts';
 import { table } from '../io/terminal.ts';
+import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { hookRefusal, hookWarnings } from '../restart/hooks.ts';
 import { RestartLease } from '../restart/lease.ts';
+import { describeDone, prepareRestart, refusalFor } from '../restart/prepare.ts';
 import { lostMember } from '../restart/rejoin.ts';
 import { Restarter } from '../restart/restarter.ts';
 import { selectPods } from '../restart/selection.ts';
@@ -28,6 +28,7 @@ export interface RestartFlags extends StoreFlags, SelectionFlags {
   readonly dryRun?: true;
   readonly startOver?: true;
   readonly allowPrestopHook?: true;
+  readonly acceptDataLoss?: true;
   readonly dataDir?: string;
   /** Milliseconds. Zero means no limit. */
   readonly timeout?: number;
@@ -88,22 +89,16 @@ async function planAndRun(
   const leases = sets.map((set) => new RestartLease(session, set));
   const earlier = await Promise.all(leases.map(async (lease) => ({ set: lease.set.name, ...(await lease.read()) })));
   const unfinished = new Map(flags.startOver ? [] : earlier.map((each) => [each.set, each.unfinished]));
-  const selection = {
-    ...selectPods(first.snapshot, named, flags, unfinished, clock.now().wall),
-    nonVoters: nonVoterPods(first.cluster),
-  };
-  const poll = await store.withData(first, selection.selected);
-  const { order, next } = planRestart(poll.cluster, {
-    ...selection,
-    ...poll,
-    failingSince: undefined,
-    now: clock.now(),
-  });
+  const requested = selectPods(first.snapshot, named, flags, unfinished, clock.now().wall);
+  const poll = await store.withData(first, requested.selected);
+  const { selection, plan, warnings } = prepareRestart(requested, poll, flags.acceptDataLoss === true, clock.now());
+  const { order, next } = plan;
 
   report.plan = order.map((step) => ({ ...step, outdated: isOutdated(step.pod, poll.snapshot) }));
-  for (const note of selection.notes) warn(note);
+  for (const note of requested.notes) warn(note);
   if (!output && order.length > 0) terminal.print(planTable(report.plan));
-  if (next.kind === 'refused') throw new Refusal(next.message);
+  if (next.kind === 'refused') throw refusalFor(next.message, plan);
+  for (const each of warnings) warn(each);
   const warning = pauseWarning(selection.selected, poll.cluster.context);
   if (warning !== undefined) warn(warning);
   const hooks = hookWarnings(selection.pods, inspection.discovered.group);
@@ -126,8 +121,8 @@ async function planAndRun(
     terminal.note(`The restart is not finished. ${restarter.nextStep}`);
     throw error;
   });
-  const hasRestarted = restarter.evicted.length > 0 || selection.notes.length > 0;
-  return hasRestarted ? 'Done. Every restarted pod is a live member.' : 'No pod needs a restart.';
+  const hasRestarted = restarter.evicted.length > 0 || requested.notes.length > 0;
+  return hasRestarted ? describeDone(selection) : 'No pod needs a restart.';
 }
 
 /** Right after an upgrade, the controller may not have reported the new revision yet. */
@@ -153,7 +148,7 @@ async function firstPoll({ clock, namespace }: Session, store: Store, given: Sto
 async function confirm({ prompt, namespace }: Session, named: readonly string[], hasHook: boolean): Promise<void> {
   const despite = hasHook ? ', despite the preStop hook' : '';
   const reply = await prompt?.(`Restart these pods of ${named.join(', ')} in namespace ${namespace}${despite}? [y/N] `);
-  if (!/^y(es)?$/i.test(reply?.trim() ?? '')) throw new Refusal('Not confirmed. Nothing was changed.');
+  requireYes(reply);
 }
 
 function isOutdated(name: string, { sets, pods }: Snapshot): boolean {

@@ -1,6 +1,7 @@
 import { sh } from '../../api/shell.ts';
 import type { Absentee } from '../../membership/assess/absentees.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
+import { describeMissingSeed } from '../../membership/assess/seeds.ts';
 import { oldDataGuide } from '../../membership/assess/storage.ts';
 import { runningPod } from '../../membership/plan/disruption/budget/guard-context.ts';
 import type { Selection } from './selection.ts';
@@ -8,7 +9,7 @@ import type { Selection } from './selection.ts';
 export interface LostMember {
   readonly pod: string;
   readonly message: string;
-  /** The store readmits no removed member, so the pod stays out unless its start script adds it. */
+  /** The pod stays out however often it restarts, unless its start script adds it. */
   readonly needsRepair: boolean;
 }
 
@@ -18,14 +19,18 @@ const advised: ReadonlySet<Absentee['why']> = new Set(['Joining', 'OldData', 'Cr
 /** The first pod that was restarted, and that the committed configuration does not list. */
 export function lostMember(
   { context, assessments, absentees }: ClusterAssessment,
-  { scope, selected }: Selection,
+  { scope, selected, nonMembers = [] }: Selection,
 ): LostMember | undefined {
   const { state, facts, traits, settings } = context;
-  const pod = scope.find(
-    (name) =>
-      !selected.has(runningPod(name, facts)?.uid ?? '') && !assessments.some(({ target }) => target.pod === name),
-  );
+  const pod = scope
+    .filter((name) => !nonMembers.includes(name))
+    .find(
+      (name) =>
+        !selected.has(runningPod(name, facts)?.uid ?? '') && !assessments.some(({ target }) => target.pod === name),
+    );
   if (!state.committed || pod === undefined) return undefined;
+  const seed = seedAdvice(pod, { context });
+  if (seed !== undefined) return { pod, message: seed, needsRepair: true };
   const advice = absentees.find((each) => each.pod === pod && advised.has(each.why))?.message;
   const logs = sh`kubectl logs -n ${settings.namespace} ${pod}`;
   const message = traits.rejoins
@@ -33,4 +38,9 @@ export function lostMember(
     : `Pod ${pod} is no longer a member. A preStop hook may have removed it. ` +
       (advice ?? `Unless its start script adds the member again, follow ${oldDataGuide}.`);
   return { pod, message, needsRepair: !traits.rejoins };
+}
+
+/** Undefined unless the pod has no seed through which it could join. */
+export function seedAdvice(pod: string, { context }: Pick<ClusterAssessment, 'context'>): string | undefined {
+  return describeMissingSeed(pod.replace(/-\d+$/, ''), pod, context);
 }

@@ -2,12 +2,14 @@ import { KubeError } from '../../kube/kube-error.ts';
 import type { EvictPod, TransferLeadership } from '../../membership/model/action.ts';
 import { labelIn } from '../../membership/model/identity.ts';
 import { planRestart } from '../../membership/plan/disruption/restart/restart.ts';
-import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
+import type { DeletePod, RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import { CommandError, Refusal } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { whyAwaited } from './awaited-pod.ts';
+import { deletePod } from './delete-pod.ts';
 import type { RestartLease } from './lease.ts';
+import { refusalFor } from './prepare.ts';
 import { lostMember } from './rejoin.ts';
 import type { LostMember } from './rejoin.ts';
 import type { Selection } from './selection.ts';
@@ -34,6 +36,11 @@ const usualWait = 60_000;
 /** The API server reports these as internal errors, although it has not touched the pod. */
 const refusedWith500 =
   /: 500 (This pod has more than one PodDisruptionBudget|Internal error occurred: failed calling webhook)/;
+
+const wording = {
+  EvictPod: { noun: 'eviction', participle: 'evicted', done: 'Evicted' },
+  DeletePod: { noun: 'deletion', participle: 'deleted', done: 'Deleted stopped' },
+} as const;
 
 /** Executes a restart. Each round polls, plans and takes at most one action. */
 export class Restarter {
@@ -112,12 +119,13 @@ export class Restarter {
     const poll = await store.poll();
     const restart = { ...selection, ...poll, failingSince: this.#failingSince, now: session.clock.now() };
     const plan = planRestart(poll.cluster, restart);
-    const { next } = plan.isDue ? planRestart((await store.withData(poll, selection.selected)).cluster, restart) : plan;
+    const checked = plan.isDue ? planRestart((await store.withData(poll, selection.selected)).cluster, restart) : plan;
+    const { next } = checked;
     this.#failingSince = plan.failingSince;
     this.#lost = lostMember(poll.cluster, selection);
     if (next.kind === 'done') return 'done';
     if ('message' in next) {
-      if (next.kind === 'refused') throw new Refusal(next.message);
+      if (next.kind === 'refused') throw refusalFor(next.message, checked);
       if (this.#lost) return { wait: this.#lost.message };
       const cause = next.pod && whyAwaited(next.pod, poll, this.#waited >= Math.min(usualWait, timeout));
       return { wait: [next.message, cause].filter(Boolean).join(' ') };
@@ -126,31 +134,38 @@ export class Restarter {
     if (!isUnchanged) return { wait: 'A pod changed during the last poll.' };
     if (poll.age() > maxAge) return { wait: `Reading the store took more than ${maxAge / 1000}s.` };
     interrupted.throwIfAborted();
-    return next.kind === 'EvictPod' ? this.#evict(next) : this.#transfer(poll, next);
+    return next.kind === 'TransferLeadership' ? this.#transfer(poll, next) : this.#replace(poll, next);
   }
 
   async #renew(): Promise<void> {
     await Promise.all(this.#options.leases.map(async (lease) => lease.renew()));
   }
 
-  async #evict({ pod, podUid }: EvictPod): Promise<'acted' | { readonly wait: string }> {
+  async #replace(
+    poll: Poll,
+    { kind, pod, podUid }: EvictPod | DeletePod,
+  ): Promise<'acted' | { readonly wait: string }> {
     const { session, selection, log } = this.#options;
+    const { noun, participle, done } = wording[kind];
+    const stopped = kind === 'DeletePod' && poll.snapshot.pods.get(pod);
     try {
-      await session.api.evict({ namespace: session.namespace, name: pod, uid: podUid });
+      if (stopped) await deletePod(session.api, stopped);
+      else await session.api.evict({ namespace: session.namespace, name: pod, uid: podUid });
     } catch (error) {
       if (!(error instanceof KubeError)) throw error;
-      // A budget refuses, or the pod was replaced.
-      if ([404, 409, 429].includes(error.status ?? 0)) return { wait: `Pod ${pod} was not evicted. ${error.message}` };
+      // A budget refuses, or the pod has changed.
+      if ([404, 409, 429].includes(error.status ?? 0))
+        return { wait: `Pod ${pod} was not ${participle}. ${error.message}` };
       this.#isInDoubt = error.code !== 'invalid' && !refusedWith500.test(error.message);
       const outcome = this.#isInDoubt
-        ? `The eviction of pod ${pod} has no known outcome`
-        : `Pod ${pod} was not evicted`;
+        ? `The ${noun} of pod ${pod} has no known outcome`
+        : `Pod ${pod} was not ${participle}`;
       throw new CommandError(`${outcome}. ${error.message}`);
     }
     this.evicted.push(pod);
     this.#transfers = 0;
     this.#waitingSince = session.clock.now().monotonic;
-    log(`Step ${this.evicted.length} of ${selection.selected.size}: Evicted pod ${pod}.`);
+    log(`Step ${this.evicted.length} of ${selection.selected.size}: ${done} pod ${pod}.`);
     return 'acted';
   }
 

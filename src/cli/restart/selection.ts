@@ -10,7 +10,10 @@ export interface SelectionFlags {
   readonly pod?: string;
 }
 
-export interface Selection extends Pick<Restart, 'scope' | 'selected' | 'nonVoters'> {
+export interface Selection extends Pick<
+  Restart,
+  'scope' | 'selected' | 'nonVoters' | 'nonMembers' | 'isRepair' | 'acceptedLosses'
+> {
   readonly pods: readonly Pod[];
   /** By StatefulSet, the UIDs to record for a later run. Empty unless all pods are restarted. */
   readonly progress: ReadonlyMap<string, readonly string[]>;
