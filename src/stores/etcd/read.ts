@@ -255,7 +255,9 @@ const receivedBytesPattern = /^etcd_network_peer_received_bytes_total\{From="([0
 const disarm = 'then run `etcdctl alarm disarm`.';
 
 const consequences: Readonly<Record<string, string>> = {
-  NOSPACE: ` and rejects writes. Compact and defragment, or raise --quota-backend-bytes, ${disarm}`,
+  NOSPACE:
+    ' and rejects writes. Compact and defragment, or raise --quota-backend-bytes (if the pods are not Ready, with a ' +
+    `readiness probe on /health?exclude=NOSPACE in the same change), ${disarm}`,
   CORRUPT: ` and rejects reads and writes. Replace the corrupt member or restore a snapshot, ${disarm}`,
 };
 
