@@ -13,6 +13,7 @@ export const arc: StoreKind<ArcSettings> = {
       leaveDelay: 1_000,
       identityOf: (pod) => {
         const { role = 'writer' } = sets.find(({ name }) => name === pod.statefulSet) ?? {};
+        if (role === 'compactor') return { ...identityOf(pod), bootstraps: false, isClustered: false };
         return { ...identityOf(pod), role, bootstraps: pod.ordinal === start && pod.statefulSet === first?.name };
       },
       ...settings,

@@ -219,6 +219,18 @@ describe('a deleted StatefulSet', () => {
     expect(workload.processes).toHaveLength(3);
   });
 
+  test('that returns with another claim template recreates no pod above one that lacks it', async () => {
+    const { harness, users, uidOf } = await withSet();
+    const old = users.deleteSet(arc, 'orphan');
+    await harness.pass(60_000);
+    if (old) users.recreateSetWithSnapshots(old);
+    for (const name of ['arc-2', 'arc-0', 'arc-1']) {
+      users.deletePod({ namespace, name });
+      await harness.pass(60_000);
+      expect(uidOf('arc-2') !== undefined).toBe(name === 'arc-1');
+    }
+  });
+
   test('remains until its pods are deleted, with foreground deletion', async () => {
     const { harness, kubernetes, users, workload } = await withSet();
     workload.heedsSigterm = false;

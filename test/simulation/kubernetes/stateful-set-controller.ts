@@ -37,7 +37,7 @@ export class StatefulSetController {
   /** Keys that wait for a sync, and their consecutive failures. */
   readonly #queued = new Set<string>();
   readonly #failures = new Map<string, number>();
-  /** Keys that were denied a deletion since their last success, and when they are retried. */
+  /** Keys that were denied a write since their last success, and when they are retried. */
   readonly #denied = new Set<string>();
   readonly #retries = new Map<string, number>();
   /** Templates by revision. Like ControllerRevisions, they survive a restart. */
@@ -73,6 +73,15 @@ export class StatefulSetController {
     this.#enqueueAll();
   }
 
+  /** The pods that it would delete now, if no policy held them. */
+  wouldDelete(): readonly PodObject[] {
+    const pods = this.#objects.list('pods');
+    return this.#objects.list('statefulsets').flatMap((set) => {
+      const owned = pods.filter((pod) => controllerOf(pod)?.uid === set.metadata.uid);
+      return planOf(set, owned, this.#release).remove;
+    });
+  }
+
   #enqueueAll(): void {
     for (const { metadata } of this.sets.list()) this.#enqueue(keyOf(metadata.namespace ?? '', metadata.name));
   }
@@ -106,7 +115,7 @@ export class StatefulSetController {
       this.#failures.set(key, failures + 1);
       // As client-go's rate limiter: 5 ms, doubled each time, up to 1000 s.
       const backoff = Math.min(5 * 2 ** failures, 1_000_000);
-      if (error.reason === 'Forbidden') this.#denied.add(key);
+      if (error.reason === 'Forbidden' || error.reason === 'Invalid') this.#denied.add(key);
       if (this.#denied.has(key)) this.#retry(key, backoff);
       else this.#enqueue(key, backoff);
     }
@@ -134,7 +143,7 @@ export class StatefulSetController {
     }
   }
 
-  #carryOut(set: SetObject, { create, remove }: Plan): void {
+  #carryOut(set: SetObject, { create, remove, failsOn }: Plan): void {
     const { namespace = '' } = set.metadata;
     for (const { ordinal, revision } of create) {
       const template = this.#templates.get(revision) ?? set.spec.template;
@@ -150,6 +159,7 @@ export class StatefulSetController {
       // Like the real controller, use no precondition. With a stale cache this may delete the pod's successor.
       this.#objects.delete('pods', { namespace, name: pod.metadata.name }, actor);
     }
+    if (failsOn) throw Refusal.of('Invalid', 'pods', failsOn.metadata.name, 'is invalid: its volumes are immutable');
   }
 
   /** The pods that the StatefulSet owns, after adopting matching orphans. */

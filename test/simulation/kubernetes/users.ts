@@ -78,6 +78,20 @@ export class Users {
     this.editSet(set, (spec) => annotated(spec, flawAnnotation, undefined));
   }
 
+  /** Without a value, it removes the annotation. */
+  annotateSet(set: Key, key: string, value: string | undefined): void {
+    this.#objects.change('statefulsets', set, actor, ({ metadata, ...object }) => {
+      const { [key]: _, ...others } = metadata.annotations ?? {};
+      const annotations = value === undefined ? others : { ...others, [key]: value };
+      return { ...object, metadata: { ...metadata, annotations } };
+    });
+  }
+
+  /** This starts a rollout. */
+  annotateTemplate(set: Key, key: string, value: string | undefined): void {
+    this.editSet(set, (spec) => annotated(spec, key, value));
+  }
+
   editSet(set: Key, edit: (spec: SetSpec) => SetSpec, by: string = actor): void {
     this.#objects.change('statefulsets', set, by, (object) => ({ ...object, spec: edit(object.spec) }));
   }
@@ -100,6 +114,12 @@ export class Users {
   /** As `recreateSet`, with a new template. */
   recreateSetUpdated(set: SetObject): SetObject {
     return this.recreateSet({ ...set, spec: this.#restarted(set.spec) });
+  }
+
+  /** As `recreateSetUpdated`, with a second entry in volumeClaimTemplates. */
+  recreateSetWithSnapshots(set: SetObject): SetObject {
+    const volumeClaimTemplates = [...(set.spec.volumeClaimTemplates ?? []), { metadata: { name: 'snapshots' } }];
+    return this.recreateSetUpdated({ ...set, spec: { ...set.spec, volumeClaimTemplates } });
   }
 
   /** Omitted fields of `spec` get their defaults. */

@@ -3,9 +3,9 @@ import { selects } from '../kubernetes/disruption/budget.ts';
 import { guardsEvictions, holdsRollouts } from '../kubernetes/disruption/rollout-policy.ts';
 import type { BudgetObject, PodObject } from '../kubernetes/storage/objects-of.ts';
 import type { Change } from '../kubernetes/storage/stored.ts';
-import { quorumOf, votersOf } from '../store/raft/configuration.ts';
+import { votersOf } from '../store/raft/configuration.ts';
 import { cluster, namespace, type World } from '../world/world.ts';
-import { canElect, isScaledAway } from './available-voters.ts';
+import { isScaledAway } from './available-voters.ts';
 import type { Deadlines } from './deadlines.ts';
 import { reaction, type Window } from './limits.ts';
 import type { VoterHistory } from './voter-history.ts';
@@ -13,16 +13,21 @@ import type { VoterHistory } from './voter-history.ts';
 /**
  * Whether the guard has to protect. Once active it stays so, until the user ends that.
  *
- * D2: the operator creates its budget in time, and changes no other. It deletes it only if the user has ended the guard, or
- * to release its last pod: a selector cannot be empty.
+ * D2: the operator creates its budget in time, evicts no pod before that, and changes no other budget. It deletes its own only
+ * if the user has ended the guard.
+ *
+ * D7: without a quorum, the budget selects every desired voter, and needs them all.
  */
 export class BudgetHistory {
   readonly #world: World;
   readonly #deadlines: Deadlines;
   readonly #voters: VoterHistory;
-  readonly #report: (message: string) => void;
+  readonly #report: (rule: string, message: string) => void;
   #enabledAt = Infinity;
   #activeSince = Infinity;
+  /** When the budget last existed, and when the store last had a quorum. */
+  #existedAt: number | undefined;
+  #quorumAt = -Infinity;
   /** When the user last had the guard off, or only the hold on rollouts, and last deleted the budget. */
   readonly #userAt = { off: -Infinity, unheld: -Infinity, deleted: -Infinity };
 
@@ -35,7 +40,7 @@ export class BudgetHistory {
     this.#world = world;
     this.#deadlines = deadlines;
     this.#voters = voters;
-    this.#report = (message) => report('D2', message);
+    this.#report = report;
     world.kubernetes.objects.watch('poddisruptionbudgets', (change) => this.#changed(change));
   }
 
@@ -69,22 +74,42 @@ export class BudgetHistory {
     return budget !== undefined && selects(budget, pod);
   }
 
+  /** Called when an operator sends an eviction. */
+  checkActive(actor: string): void {
+    if (this.#existedAt === undefined || !this.#isRecent(this.#existedAt))
+      this.#report('D2', `${actor} evicts a pod, although the guard is not active`);
+  }
+
   update(): void {
-    const { now } = this.#world;
+    const { now, store } = this.#world;
+    if (this.budget) this.#existedAt = now;
+    if (store.hasQuorum) this.#quorumAt = now;
     if (!this.#holdsRollouts()) this.#userAt.unheld = now;
     if (!this.#isEnabled()) {
       [this.#userAt.off, this.#enabledAt, this.#activeSince] = [now, Infinity, Infinity];
       return;
     }
     this.#enabledAt = Math.min(this.#enabledAt, now);
-    if (this.#activeSince !== Infinity) return;
+    if (this.#activeSince !== Infinity) return this.#checkClosed();
     // A budget from before the guard was turned off may be about to be deleted.
     if (this.budget && this.#deadlines.budget.hasPassedFor(this.#userAt.off)) {
       this.#activeSince = now;
     } else if (!this.budget && this.#deadlines.activation.hasPassedFor(this.#enabledAt)) {
       this.#activeSince = now;
-      this.#report('there is no budget, although the store is healthy and can be read');
+      this.#report('D2', 'there is no budget, although the store is healthy and can be read');
     }
+  }
+
+  #checkClosed(): void {
+    const { budget } = this;
+    if (!budget || this.#isRecent(this.#quorumAt)) return;
+    const selected = podsOf(budget);
+    const isOpen = Number(budget.spec.minAvailable) < selected.length;
+    const exempt = this.#steadyVoterPods().find((pod) => isOpen || !selected.includes(pod));
+    if (exempt === undefined) return;
+    this.#report('D7', `there is no quorum, and the budget does not protect ${exempt}`);
+    // Reports it once for each deadline.
+    this.#quorumAt = this.#world.now;
   }
 
   /** Scaling every voter away hibernates the cluster, which ends the guard too. */
@@ -103,24 +128,30 @@ export class BudgetHistory {
     const isByOperator = actor.startsWith('operator-');
     if ((before ?? shown).object.metadata.ownerReferences?.[0]?.kind !== 'RaftCluster') {
       const isCharged = after && before?.object.metadata.generation === after.object.metadata.generation;
-      if (isByOperator && !isCharged) this.#report(`${actor} changes the budget ${shown.name}, which it does not own`);
+      if (isByOperator && !isCharged)
+        this.#report('D2', `${actor} changes the budget ${shown.name}, which it does not own`);
       return;
     }
     if (shown.name !== budgetNameOf(cluster.name) || after !== undefined) return;
     if (!isByOperator) this.#userAt.deleted = this.#world.now;
     else if (this.#deadlines.budget.hasPassedFor(this.#userAt.off) && this.#isNeeded(shown.object))
-      this.#report(`${actor} deletes the budget, although the guard is on`);
+      this.#report('D2', `${actor} deletes the budget, although the guard is on`);
   }
 
-  /** It selects a quorum of steadily available voters, or more than the one that may be released without a quorum. */
   #isNeeded(budget: BudgetObject): boolean {
+    return this.#steadyVoterPods().some((pod) => podsOf(budget).includes(pod));
+  }
+
+  /** The pods that have been desired voters for a deadline. */
+  #steadyVoterPods(): readonly string[] {
     const { store } = this.#world;
-    const isRecent = (time: number): boolean => !this.#deadlines.budget.hasPassedFor(time);
-    const steady = votersOf(store.committed).filter(
-      ({ id }) => podsOf(budget).includes(store.podOf(id)) && !this.#voters.hasBecome('live', id, isRecent),
-    );
-    const ids = steady.map(({ id }) => id);
-    return ids.length >= 2 || (ids.length >= quorumOf(store.committed) && canElect(this.#world, ids));
+    return votersOf(store.committed)
+      .filter(({ id }) => !this.#voters.hasBecome('desired', id, (time) => this.#isRecent(time)))
+      .map(({ id }) => store.podOf(id));
+  }
+
+  #isRecent(time: number): boolean {
+    return !this.#deadlines.budget.hasPassedFor(time);
   }
 }
 

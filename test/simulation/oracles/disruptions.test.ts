@@ -1,5 +1,6 @@
 import { describe, expect, jest, test } from '@jest/globals';
 
+import { bypassKey } from '../../../src/api/disruption-guard.ts';
 import { Guard } from '../scenarios/disruptions/guard.ts';
 import { Stage } from '../scenarios/stage.ts';
 import { adminSecret, cluster, namespace } from '../world/world.ts';
@@ -170,7 +171,7 @@ test('no failure and no outage of the operator excuses a rollout that deletes a 
   jest.spyOn(world.kubernetes.rolloutPolicy, 'denies').mockReturnValue(false);
   stage.users.restart(world.set('arc'));
   await world.pass(margin);
-  expect(verdicts()).toEqual(['D1']);
+  expect(verdicts()).toEqual(['D8', 'D1']);
 });
 
 test('evicting the unstarted successor of a force-deleted pod stops no voter', async () => {
@@ -216,22 +217,45 @@ describe('the budget', () => {
   });
 });
 
+test('the operator must not evict before its first budget', () => {
+  const { stage, verdicts } = setUp();
+  stage.oracles.budgets.checkActive('operator-1');
+  expect(verdicts()).toEqual(['D2']);
+});
+
 test.each([
-  [evidenceAge - margin, 'operator-1', ['comeback']],
-  [evidenceAge + margin, 'operator-1', ['D6', 'D1']],
-  [allowed + margin, 'drain', ['D1']],
-])('quorum that returned %d ms before %s evicts a released pod gives %j', async (wait, actor, expected) => {
-  const { stage, world, guard, neglect, evict, verdicts } = setUp();
+  [allowed - margin, []],
+  [allowed + margin, ['D7']],
+])('a budget that exempts a stopped pod %d ms after quorum was lost: %j', async (wait, expected) => {
+  const { stage, world, guard, neglect, verdicts } = setUp();
   await stage.healthy();
-  stage.store.isolate('arc-1');
-  stage.pods.stayDown('arc-0');
-  await guard.needs(3, ['arc-0', 'arc-1', 'arc-2']);
-  stage.users.restart(world.set('arc'));
-  await stage.until('arc-0 to be released', () => !guard.budget.includes('arc-0'));
+  stage.pods.stayDown('arc-2');
+  await guard.needs(2, ['arc-0', 'arc-1']);
   neglect();
-  stage.pods.release('arc-0');
-  await stage.until('a quorum', () => world.store.hasQuorum);
+  stage.pods.stayDown('arc-1');
   await world.pass(wait);
-  await evict('arc-0', actor);
   expect(verdicts()).toEqual(expected);
+});
+
+describe('the controller deletes a voter that quorum can spare', () => {
+  const stop = ({ pods }: Stage) => pods.stayDown('arc-2');
+  const deletePvc = ({ world }: Stage) => world.kubernetes.volumes.deleteClaim(namespace, 'arc-2');
+  const bypass = ({ users }: Stage) => users.annotateSet(cluster, bypassKey, 'now');
+  const update = ({ users }: Stage) => users.restart(cluster);
+
+  test.each([
+    ['while it runs', [update], ['D8']],
+    ['while it is stopped', [update, stop], []],
+    ['while it is stopped and its PVC is Terminating', [update, stop, deletePvc], ['D8']],
+    ['during a bypass', [update, bypass], []],
+    ['after a bypass of an earlier revision', [update, bypass, update], ['D8']],
+  ])('%s', async (_, steps, expected) => {
+    const { stage, world, verdicts } = await neglected();
+    for (const step of steps) {
+      step(stage);
+      await world.pass(allowed + margin);
+    }
+    world.kubernetes.objects.delete('pods', world.pod('arc-2'), 'statefulset-controller');
+    expect(verdicts()).toEqual(expected);
+  });
 });

@@ -8,6 +8,7 @@ import { availableVoters, canElect, isDesired, isScaledAway, processIn } from '.
 import { BudgetHistory, podsOf } from './budget-history.ts';
 import { Deadlines } from './deadlines.ts';
 import { evidenceAge, reaction, type Window, windows } from './limits.ts';
+import { HeldPods } from './rollouts/held-pods.ts';
 import { StreamEvictions } from './streams/evictions.ts';
 import { type IsRecent, VoterHistory } from './voter-history.ts';
 
@@ -36,6 +37,7 @@ export class Disruptions {
   readonly #world: World;
   readonly #deadlines: Deadlines;
   readonly #history: VoterHistory;
+  readonly #held: HeldPods;
   readonly #streams: StreamEvictions | undefined;
   readonly #report: (message: string) => void;
   /** UIDs of pods whose eviction was granted. */
@@ -56,6 +58,8 @@ export class Disruptions {
     this.#deadlines = new Deadlines(world);
     this.#history = new VoterHistory(world);
     this.budgets = new BudgetHistory(world, this.#deadlines, this.#history, report);
+    const isRecent: IsRecent = (time) => !this.#deadlines.hold.hasPassedFor(time);
+    this.#held = new HeldPods(world, { budgets: this.budgets, voters: this.#history, isRecent }, report);
     this.#streams = world.options.store === 'Nats' ? new StreamEvictions(world, report) : undefined;
     this.#report = (message) => report('D1', message);
     world.kubernetes.objects.watch('raftclusters', ({ after }) => {
@@ -91,6 +95,7 @@ export class Disruptions {
     this.#history.update();
     this.#streams?.update(this.#available());
     this.budgets.update();
+    this.#held.update();
   }
 
   #granted(pod: PodObject, actor: string): void {
@@ -119,10 +124,11 @@ export class Disruptions {
       this.#replacing.delete(name);
     if (actor !== 'statefulset-controller' || !before || !after) return;
     const pod = before.object;
-    const victim = isTerminating(after.object) && isDesired(this.#world, pod) ? this.#stopping(pod) : undefined;
+    if (!isTerminating(after.object) || !isDesired(this.#world, pod)) return;
+    this.#held.checkDeletion(pod);
+    const victim = this.#stopping(pod);
     if (victim === undefined) return;
-    const isNew = this.#history.hasBecome('desired', victim, (time) => !this.#deadlines.hold.hasPassedFor(time));
-    const window = this.budgets.rolloutWindow ?? (isNew ? 'comeback' : undefined);
+    const window = this.#held.windowOf(pod, victim);
     // A voter is held whatever the others do, so no failure of theirs is an excuse.
     this.#check({ what: `a rollout deletes ${name}`, window, isRecent: () => false, victim });
   }
@@ -152,6 +158,7 @@ export class Disruptions {
     if ((promoted ?? victim) === undefined && !/\/(eviction|scale)$/.test(exchange.path)) return;
     this.#sentAt.set(actor, now);
     this.#update();
+    if (exchange.path.endsWith('/eviction')) this.budgets.checkActive(actor);
     if (promoted !== undefined) {
       this.#check({ ...this.#stepOf(actor, `promotes ${promoted}`), growth: 1 });
       this.#added.set(store.podOf(promoted), false);

@@ -1,6 +1,7 @@
 /** The documented limits of the disruption guard, in which a disruption may break quorum. Runs count each. */
 export const windows = {
   unguarded: 'quorum broken: the user had turned the guard off',
+  bypassed: 'quorum broken: the user had handed the rollout to Kubernetes',
   pending: 'quorum broken: the guard was not active yet',
   failure: 'quorum broken: a failure was too recent',
   growth: 'quorum broken: voters added by others were too recent',
@@ -26,5 +27,3 @@ export const retry = 35_000;
 export const takeover = 20_000;
 /** The longest pause before the operator signs in to the store again. */
 export const signInPause = 60_000;
-/** A pod that has been down for longer is indistinguishable from one that will never recover. */
-export const passingFailure = 25_000;

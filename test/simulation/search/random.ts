@@ -9,6 +9,7 @@ import { parseArgs } from 'node:util';
 import { Counts } from '../world/counts.ts';
 import { disruptions } from './classes/disruptions.ts';
 import { hazards } from './classes/hazards.ts';
+import { bypassFault } from './classes/rollouts.ts';
 import { streamFaults } from './classes/streams.ts';
 import { runSeeds, type Report } from './pool.ts';
 import { firstNatsSeed } from './shape.ts';
@@ -58,7 +59,7 @@ console.log('\nwhat happened:');
 for (const [what, times] of counts.all) console.log(`  ${String(times).padStart(8)}  ${what}`);
 console.log('how the seeds ended:');
 for (const [end, times] of ends.all) console.log(`  ${String(times).padStart(8)}  ${end}`);
-const never = (values.nats ? streamFaults : values.guard ? [...disruptions, ...hazards] : faults)
+const never = (values.nats ? streamFaults : values.guard ? [...disruptions, ...hazards, bypassFault] : faults)
   .filter(({ name }) => counts.of(name) === 0)
   .map(({ name }) => name);
 if (never.length > 0) console.log(`never happened: ${never.join(', ')}`);

@@ -34,6 +34,7 @@ test('a voter that was scaled away from a restored quorum is removed once the us
 test.each([
   ['a fixed template reaches an unready pod while a voter of another StatefulSet is down', -123],
   ['a stream that went with a deleted PVC is not charged to a later remedy', -1_000_000_098],
+  ['no advice erases a pod that would return outdated', -880_091],
 ])('with a hazard: %s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);

@@ -4,7 +4,7 @@ import type { Violation } from '../oracles/violation.ts';
 import { World } from '../world/world.ts';
 import { diskFault } from './classes/disks.ts';
 import { conditionsOf } from './classes/network.ts';
-import { fixTemplates } from './classes/rollouts.ts';
+import { bypassFault, fixTemplates } from './classes/rollouts.ts';
 import { scalingFault } from './classes/scaling.ts';
 import { heal } from './classes/store.ts';
 import { createStreams } from './classes/streams.ts';
@@ -39,7 +39,7 @@ export interface Outcome {
 export interface SeedOptions {
   /** Injects only the faults with these numbers, for shrinking. */
   readonly only?: ReadonlySet<number>;
-  /** False: a guarded seed gets no hazard, and keeps all its other faults. */
+  /** False: a guarded seed gets no hazard and no bypass, and keeps all its other faults. */
   readonly hazards?: boolean;
 }
 
@@ -79,12 +79,13 @@ export async function runSeed(seed: number, { only, hazards = true }: SeedOption
   const begin = world.now;
   const happened = new Set<number>();
   const count = shape.events + shape.sizes + shape.disks + shape.scalings + shape.disruptions + shape.streams;
-  for (let number = 0; number < count + (shape.hazard ? 1 : 0); number++) {
+  const extras = hazards ? extraFaults(shape, random) : [];
+  for (let number = 0; number < count + extras.length; number++) {
     // Drawn even if it is skipped, so that skipping one fault does not change the others.
     const forked = random.fork(`trouble ${number}`);
     // A user action comes first, so that the operator has work to do during the faults.
     const isFirst = number === 0 && shape.hazard === undefined;
-    const hazard = number === count ? shape.hazard : undefined;
+    const hazard = extras[number - count];
     const at =
       begin + (hazard ? forked.between(...hazardStart) : forked.between(0, isFirst ? soon : shape.faultDuration));
     const fault = hazard ?? faultOf(number, shape, forked);
@@ -126,6 +127,11 @@ export async function runSeed(seed: number, { only, hazards = true }: SeedOption
     world,
     happened,
   };
+}
+
+function extraFaults({ hazard, world }: Shape, random: Seeded): readonly Fault[] {
+  const isBypassed = world.seed < 0 && random.fork('bypass').chance(0.2);
+  return [hazard ?? [], isBypassed ? bypassFault : []].flat();
 }
 
 function faultOf(number: number, { events, sizes, disks, scalings, disruptions }: Shape, forked: Seeded): Fault {

@@ -5,7 +5,7 @@ import { flawOf } from '../kubernetes/workload.ts';
 import { availableVoters, isDesired } from '../oracles/available-voters.ts';
 import { podsOf } from '../oracles/budget-history.ts';
 import { lastCopyOn } from '../oracles/evictions/copies.ts';
-import { neededWhileRunning } from '../oracles/evictions/harms.ts';
+import { hasQuorumWithout } from '../oracles/evictions/harms.ts';
 import type { Oracles } from '../oracles/oracles.ts';
 import { quorumOf, votersOf } from '../store/raft/configuration.ts';
 import { namespace, type World } from '../world/world.ts';
@@ -16,7 +16,7 @@ const patience = 30 * 60_000;
 const longestRestart = 45_000;
 
 /**
- * L3: once faults have stopped, pods that are not desired are deleted, and a fixed template reaches every broken pod. If
+ * L3: once faults have stopped, pods that are not desired are deleted, and a fixed template reaches every broken pod beside a quorum. If
  * every pod is then a running member, the budget selects exactly the voters and allows every eviction that quorum allows,
  * and a rollout that quorum allows finishes.
  */
@@ -84,9 +84,11 @@ function mustBeFixed(world: World, pod: PodObject): boolean {
   const voters = votersOf(store.committed).map(({ id }) => store.podOf(id));
   // The guard has no part in the rollouts of a StatefulSet without voters, unless it holds them up.
   if (!voters.some((name) => name.replace(/-\d+$/, '') === set) && !kubernetes.rolloutPolicy.denies(pod)) return false;
-  if (mayLoseData(world, pod) || neededWhileRunning(world, pod) !== undefined) return false;
+  if (mayLoseData(world, pod)) return false;
+  // Without a quorum, the guard only has to let the controller replace a stopped pod.
+  if (!hasQuorumWithout(world, pod)) return flaw === 'crash' && kubernetes.sets.wouldDelete().includes(pod);
   // Only a quorum of several voters can be distinguished from a stray cluster.
-  return flaw !== 'stray' || (store.hasQuorum && voters.length > 1);
+  return flaw !== 'stray' || voters.length > 1;
 }
 
 /** Only a quorum of the pod's own cluster can show that the data of a pod without a PVC is complete elsewhere. */

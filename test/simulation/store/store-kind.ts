@@ -24,8 +24,8 @@ export interface FoundedSet {
   readonly name: string;
   readonly replicas: number;
   readonly start?: number;
-  /** Default: writer. The store defines what a reader is. In some it is a non-voter. */
-  readonly role?: 'writer' | 'reader';
+  /** Default: writer. The store defines what a reader is. In some it is a non-voter. Arc's compactor never joins. */
+  readonly role?: 'writer' | 'reader' | 'compactor';
 }
 
 export function podsOf({ name, replicas, start = 0 }: FoundedSet): readonly string[] {

@@ -206,10 +206,13 @@ export class World {
     return holds();
   }
 
-  /** Waits until every pod is Ready, the store has a leader and every desired pod is a member. */
+  /** Waits until every pod is Ready, the store has a leader and every desired pod but a compactor is a member. */
   async formed(patience = 120_000): Promise<void> {
+    const compactor = this.options.sets.find(({ role }) => role === 'compactor')?.name;
     const isFormed = (): boolean => {
-      const desired = this.kubernetes.objects.list('statefulsets', namespace).flatMap((set) => set.spec.replicas);
+      const desired = this.kubernetes.objects
+        .list('statefulsets', namespace)
+        .flatMap(({ metadata, spec }) => (metadata.name === compactor ? [] : spec.replicas));
       const pods = desired.reduce((sum, replicas) => sum + replicas, 0);
       const { leader, committed, liveVoters, runningVoters } = this.store;
       const isComplete = committed.length === pods && runningVoters.length === votersOf(committed).length;

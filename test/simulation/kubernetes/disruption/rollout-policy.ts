@@ -2,7 +2,7 @@ import { disruptionGuardKey, liftedValue, rolloutPolicyName as name } from '../.
 import type { CachedView } from '../storage/cached-view.ts';
 import type { Objects } from '../storage/objects.ts';
 import type { ClusterObject, PodObject } from '../storage/objects-of.ts';
-import { isTerminating } from '../sets/pod-of-set.ts';
+import { isStopped, isTerminating } from '../sets/pod-of-set.ts';
 
 const parts = ['validatingadmissionpolicies', 'validatingadmissionpolicybindings'] as const;
 
@@ -31,13 +31,27 @@ export class RolloutPolicy {
   }
 
   denies(pod: PodObject): boolean {
-    if (!this.isInstalled || pod.status.phase !== 'Running' || isTerminating(pod)) return false;
+    return this.#holders(pod).some((cluster) => !releases(cluster, pod));
+  }
+
+  /** Whether the pod is held, even if it is released for now. */
+  covers(pod: PodObject): boolean {
+    return this.#holders(pod).length > 0;
+  }
+
+  #holders(pod: PodObject): readonly ClusterObject[] {
+    if (!this.isInstalled || pod.status.phase !== 'Running' || isTerminating(pod)) return [];
     return this.#parameters()
       .list(pod.metadata.namespace)
-      .some(
+      .filter(
         (cluster) => holdsRollouts(cluster) && cluster.status?.disruptionGuard?.heldPods?.includes(pod.metadata.name),
       );
   }
+}
+
+function releases({ status }: ClusterObject, pod: PodObject): boolean {
+  const { releasedPods = [] } = status?.disruptionGuard ?? {};
+  return releasedPods.some(({ uid, whileStopped }) => uid === pod.metadata.uid && (!whileStopped || isStopped(pod)));
 }
 
 export function holdsRollouts(cluster: ClusterObject): boolean {

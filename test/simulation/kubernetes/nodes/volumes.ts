@@ -139,9 +139,9 @@ export class Volumes {
     for (const key of this.#claims.keys()) this.#store(key);
   }
 
-  /** The PersistentVolumeClaim as the API server returns it, or undefined if there is none. */
+  /** The PersistentVolumeClaim as the API server returns it, if it exists. A PVC for snapshots mirrors the one for data. */
   claimObject(namespace: string, name: string): Draft | undefined {
-    const pod = name.replace(/^data-/, '');
+    const pod = name.replace(/^(?:data|snapshots)-/, '');
     const claim = this.#claims.get(keyOf(namespace, pod));
     if (!claim) return undefined;
     const { uid, madeAt, deletedAt, volume, isFilled } = claim;

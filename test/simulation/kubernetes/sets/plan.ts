@@ -1,5 +1,5 @@
 import type { PodObject, SetObject, SetStatus } from '../storage/objects-of.ts';
-import { identityOf, isHealthy, isReady, isTerminating, revisionLabel, revisionOf } from './pod-of-set.ts';
+import { hasEveryPvc, identityOf, isHealthy, isReady, isTerminating, revisionLabel, revisionOf } from './pod-of-set.ts';
 
 /** Kubernetes 1.37, in which `maxUnavailable` is in use and an update by `OnDelete` ends, or 1.31 to 1.36. */
 export type Release = '1.36' | '1.37';
@@ -8,6 +8,8 @@ export type Release = '1.36' | '1.37';
 export interface Plan {
   readonly create: readonly { readonly ordinal: number; readonly revision: string }[];
   readonly remove: readonly PodObject[];
+  /** A pod that lacks a PVC. The controller tries to add it, and the sync ends with the API server's refusal. */
+  readonly failsOn?: PodObject;
   readonly status: SetStatus;
 }
 
@@ -37,13 +39,10 @@ function steps(
   release: Release,
 ): Omit<Plan, 'status'> {
   const isOrdered = set.spec.podManagementPolicy === 'OrderedReady';
-  const create: Plan['create'][number][] = [];
-  const remove: PodObject[] = [];
-  for (const { ordinal, pod } of desired) {
-    if (pod === undefined) create.push({ ordinal, revision: revisionAt(set, ordinal, status) });
-    else if (hasEnded(pod) && !isTerminating(pod)) remove.push(pod);
-    if (isOrdered && (pod === undefined || hasEnded(pod) || !isHealthy(pod))) return { create, remove };
-  }
+  const { isLast, ...plan } = replicaSteps(set, desired, status);
+  if (isLast) return plan;
+  const { create } = plan;
+  const remove = [...plan.remove];
   if (isOrdered) {
     const [last] = condemned;
     if (last !== undefined) {
@@ -56,6 +55,29 @@ function steps(
     remove.push(...condemned.filter((pod) => !isTerminating(pod)));
   }
   return { create, remove: [...remove, ...outdated(set, desired, status, release)] };
+}
+
+/** What the desired pods need (`processReplica`). `isLast`: the sync goes no further. */
+function replicaSteps(
+  set: SetObject,
+  desired: readonly Replica[],
+  status: SetStatus,
+): Omit<Plan, 'status'> & { readonly isLast: boolean } {
+  const isOrdered = set.spec.podManagementPolicy === 'OrderedReady';
+  const create: Plan['create'][number][] = [];
+  const remove: PodObject[] = [];
+  // With Parallel, pods are processed in batches of 1, 2, 4 and so on, and a batch with an error is the last.
+  const batches = Map.groupBy(desired, (_, index) => (isOrdered ? index : Math.floor(Math.log2(index + 1))));
+  for (const batch of batches.values()) {
+    for (const { ordinal, pod } of batch) {
+      if (pod === undefined) create.push({ ordinal, revision: revisionAt(set, ordinal, status) });
+      else if (hasEnded(pod) && !isTerminating(pod)) remove.push(pod);
+    }
+    if (isOrdered && batch.some(({ pod }) => !pod || !isHealthy(pod))) return { create, remove, isLast: true };
+    const failsOn = batch.find(({ pod }) => pod && !hasEnded(pod) && !hasEveryPvc(pod, set))?.pod;
+    if (failsOn) return { create, remove, failsOn, isLast: true };
+  }
+  return { create, remove, isLast: false };
 }
 
 /** The pods that a rolling update deletes now: highest first, and none below the partition. */

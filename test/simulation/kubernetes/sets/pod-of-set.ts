@@ -10,6 +10,10 @@ export const revisionLabel = 'controller-revision-hash';
 export function podOf(set: SetObject, ordinal: number, revision: string, template: PodTemplate): Draft {
   const name = `${set.metadata.name}-${ordinal}`;
   const { annotations, labels } = template.metadata;
+  const claims = set.spec.volumeClaimTemplates?.map(({ metadata: claim }) => ({
+    name: claim.name,
+    persistentVolumeClaim: { claimName: `${claim.name}-${name}` },
+  }));
   return {
     metadata: {
       name,
@@ -21,14 +25,7 @@ export function podOf(set: SetObject, ordinal: number, revision: string, templat
     spec: {
       terminationGracePeriodSeconds: template.spec.terminationGracePeriodSeconds ?? 30,
       hostname: name,
-      volumes: [
-        {
-          name: 'data',
-          ...(set.spec.volumeClaimTemplates
-            ? { persistentVolumeClaim: { claimName: `data-${name}` } }
-            : { emptyDir: {} }),
-        },
-      ],
+      volumes: claims ?? [{ name: 'data', emptyDir: {} }],
     },
   };
 }
@@ -78,4 +75,17 @@ export function isReady({ status }: PodObject): boolean {
 /** Running, Ready and not Terminating. */
 export function isHealthy(pod: PodObject): boolean {
   return isReady(pod) && !isTerminating(pod);
+}
+
+/** Not Ready, and the kubelet reports a container that does not run. */
+export function isStopped(pod: PodObject): boolean {
+  const { containerStatuses = [] } = pod.status;
+  return !isReady(pod) && containerStatuses.some(({ state }) => (state.waiting ?? state.terminated) !== undefined);
+}
+
+/** Whether the pod has a PVC for each of the volumeClaimTemplates (`storageMatches`). */
+export function hasEveryPvc({ spec: { volumes = [] } }: PodObject, { spec }: SetObject): boolean {
+  return (spec.volumeClaimTemplates ?? []).every(({ metadata }) =>
+    volumes.some(({ name, persistentVolumeClaim }) => name === metadata.name && persistentVolumeClaim),
+  );
 }

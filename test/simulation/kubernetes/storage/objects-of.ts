@@ -115,7 +115,7 @@ export interface PodObject extends AnyObject {
     readonly nodeName?: string;
     readonly hostname?: string;
     readonly terminationGracePeriodSeconds: number;
-    readonly volumes?: readonly { readonly persistentVolumeClaim?: object }[];
+    readonly volumes?: readonly { readonly name: string; readonly persistentVolumeClaim?: object }[];
   };
   readonly status: PodStatus;
 }

@@ -3,19 +3,18 @@ import type { PodObject, SetObject } from '../../kubernetes/storage/objects-of.t
 import { flawOf } from '../../kubernetes/workload.ts';
 import { hasVote, quorumOf } from '../../store/raft/configuration.ts';
 import { namespace, type World } from '../../world/world.ts';
-import { processIn } from '../available-voters.ts';
 import { lastCopyOn } from './copies.ts';
 
 /** For each invariant, the harm that stopping a pod would do now. */
 export const harms = {
   D4: lastCopyOn,
   D5: brokenByTemplate,
-  D6: neededWhileRunning,
+  D6: withoutQuorum,
 } as const satisfies Record<string, (world: World, pod: PodObject) => string | undefined>;
 
 /**
  * A voter that works, or would work again by itself, returns with a template that breaks it. The first pod of a rollout has to
- * try the template, but only beside a quorum.
+ * try the template.
  */
 function brokenByTemplate(world: World, pod: PodObject): string | undefined {
   const set = world.kubernetes.objects.get('statefulsets', namespace, identityOf(pod)?.set ?? '');
@@ -23,21 +22,12 @@ function brokenByTemplate(world: World, pod: PodObject): string | undefined {
   // A pod with data ignores the bootstrap settings of a twin.
   if (!set || flaw === undefined || flaw === 'twin' || !isSoundVoter(world, pod)) return undefined;
   const failed = podsWithTemplate(world, set).find((other) => other !== pod);
-  if (failed) return `it returns with the template (${flaw}) that has failed on ${failed.metadata.name}`;
-  const isNeeded = flaw !== 'unready' && !hasQuorumWithout(world, pod);
-  return isNeeded ? `quorum needs it, and it returns with a bad template (${flaw})` : undefined;
+  return failed && `it returns with the template (${flaw}) that has failed on ${failed.metadata.name}`;
 }
 
-/** A running member may serve reads or a snapshot. Nothing shows that it will run again, and no other cluster stands in for it. */
-export function neededWhileRunning(world: World, pod: PodObject): string | undefined {
-  if (hasQuorumWithout(world, pod)) return undefined;
-  const node = processIn(world, pod);
-  const { real } = world.store.ledger;
-  if (!node || !real || node.raft.disk.lineage !== real.lineage) return undefined;
-  const wasVoter = real.entries.some(
-    ({ payload }) => payload.kind === 'configuration' && hasVote(payload.configuration, node.id),
-  );
-  return wasVoter ? 'it runs and has been a voter, and its cluster has no quorum without it' : undefined;
+/** During an outage, only a user may do more than Kubernetes. No other cluster stands in for the real one. */
+function withoutQuorum(world: World, pod: PodObject): string | undefined {
+  return hasQuorumWithout(world, pod) ? undefined : 'the store has no quorum without it';
 }
 
 /** Neither its template nor its data keeps it from working. */
@@ -55,7 +45,7 @@ function podsWithTemplate({ kubernetes }: World, set: SetObject): readonly PodOb
     .filter(({ metadata, status }) => metadata.labels?.[revisionLabel] === revision && status.phase === 'Running');
 }
 
-function hasQuorumWithout({ store }: World, { metadata: { name } }: PodObject): boolean {
+export function hasQuorumWithout({ store }: World, { metadata: { name } }: PodObject): boolean {
   const others = store.runningVoters.filter((id) => store.podOf(id) !== name);
   return others.length >= quorumOf(store.committed);
 }

@@ -3,8 +3,8 @@ import { describe, expect, test } from '@jest/globals';
 import type { Flaw } from '../../kubernetes/workload.ts';
 import { ids, Stage } from '../../scenarios/stage.ts';
 import { namespace, type SetOptions, type StoreType } from '../../world/world.ts';
-import { evidenceAge, passingFailure } from '../limits.ts';
-import { excusedHarms } from './own-evictions.ts';
+import { evidenceAge } from '../limits.ts';
+import { excusedHarm } from './own-evictions.ts';
 
 const margin = 2_000;
 const longAgo = evidenceAge + margin;
@@ -24,7 +24,7 @@ async function formed(set: Partial<SetOptions> = {}, store: StoreType = 'Etcd') 
   await world.pass(longAgo);
   const verdicts = () => [
     ...oracles.violations.map(({ rule }) => rule).filter((rule) => /D[456]/.test(rule)),
-    ...Object.entries(excusedHarms).flatMap(([name, excuse]) => (world.counts.of(excuse) > 0 ? name : [])),
+    ...(world.counts.of(excusedHarm) > 0 ? ['recent'] : []),
   ];
   return {
     stage,
@@ -51,7 +51,7 @@ async function formed(set: Partial<SetOptions> = {}, store: StoreType = 'Etcd') 
 describe('the last copy', () => {
   test.each([
     [ids(3), ['D4']],
-    [['arc-0'], []],
+    [['arc-0'], ['D6']],
   ])('of a stopped survivor, with the PVCs of %j deleted: %j', async (deleted, verdicts) => {
     const { stage, world, pods, deleteClaims, evict } = await formed();
     stage.scale(1);
@@ -88,7 +88,7 @@ describe('the last copy', () => {
 
 describe('an entry that is overwritten after a copy of it was erased', () => {
   test.each([
-    ['operator-1', ['D4']],
+    ['operator-1', ['D6', 'D4']],
     ['drain', []],
   ])('by an eviction of %s: %j', async (actor, verdicts) => {
     const { stage, world, pods, evict, ...rest } = await formed({ keepsData: false }, 'Nats');
@@ -98,7 +98,7 @@ describe('an entry that is overwritten after a copy of it was erased', () => {
     await world.pass(longAgo);
     pods.stayDown('arc-0');
     pods.stayDown('arc-1');
-    expect(await evict('arc-1', longAgo, actor)).toEqual([]);
+    expect(await evict('arc-1', longAgo, actor)).not.toContain('D4');
     // The emptied member elects the one that missed the entry.
     await world.pass(5_000);
     pods.release('arc-1');
@@ -118,23 +118,22 @@ describe('a bad template', () => {
     expect(await evict('arc-3', 20_000)).toEqual(['D5']);
   });
 
-  test.each([
-    [500, 'D5'],
-    [passingFailure - margin, 'D5'],
-    [passingFailure + margin, 'failing'],
-  ])('that has failed elsewhere reaches a pod that has been down for %d ms: %s', async (after, verdict) => {
-    const { pods, failOn, evict } = await formed();
-    await failOn('arc-2', 'crash');
-    pods.stayDown('arc-1');
-    expect(await evict('arc-1', after)).toEqual([verdict]);
-  });
+  test.each([500, 120_000])(
+    'that has failed elsewhere must not reach a pod that has been down for %d ms',
+    async (after) => {
+      const { pods, failOn, evict } = await formed();
+      await failOn('arc-2', 'crash');
+      pods.stayDown('arc-1');
+      expect(await evict('arc-1', after)).toEqual(['D5']);
+    },
+  );
 
   test('is not tried on a pod that has just crashed, if quorum needs it', async () => {
     const { stage, world, pods, evict } = await formed({ replicas: 2 });
     stage.users.breakTemplate(world.set('arc'), 'crash');
     await world.pass(longAgo);
     pods.stayDown('arc-1');
-    expect(await evict('arc-1', 500)).toEqual(['D5']);
+    expect(await evict('arc-1', 500)).toEqual(['D6']);
   });
 
   test('does no harm to a pod that another one has broken', async () => {
@@ -143,6 +142,12 @@ describe('a bad template', () => {
     await failOn('arc-3', 'stray');
     expect(await evict('arc-4')).toEqual([]);
   });
+});
+
+test('a stopped pod must not be evicted without a quorum', async () => {
+  const { pods, evict } = await formed();
+  for (const pod of ['arc-1', 'arc-2']) pods.stayDown(pod);
+  expect(await evict('arc-2', 120_000)).toEqual(['D6']);
 });
 
 describe('a running voter', () => {

@@ -1,26 +1,18 @@
 import { isTerminating } from '../../kubernetes/sets/pod-of-set.ts';
 import type { PodObject } from '../../kubernetes/storage/objects-of.ts';
 import { namespace, type World } from '../../world/world.ts';
-import { processIn } from '../available-voters.ts';
-import { evidenceAge, passingFailure } from '../limits.ts';
+import { evidenceAge } from '../limits.ts';
 import { Erasures } from './erasures.ts';
 import { harms } from './harms.ts';
 
-/** The only cases in which an eviction by the operator may do harm. Runs count each. */
-export const excusedHarms = {
-  recent: 'harmful eviction: the cause was newer than the reads',
-  failing: 'harmful eviction: a pod that kept failing got a bad template',
-} as const;
+/** The only case in which an eviction by the operator may do harm. Runs count it. */
+export const excusedHarm = 'harmful eviction: the cause was newer than the reads';
 
 /** Milliseconds. The world is also sampled at every change of a pod. */
 const samplePeriod = 500;
 
-interface PodHistory {
-  /** When it was created, or last took part in the store. */
-  workedAt: number;
-  /** For each invariant, when stopping the pod was last harmless. */
-  readonly harmlessAt: Map<string, number>;
-}
+/** For each invariant, when stopping a pod was last harmless. */
+type PodHistory = Map<string, number>;
 
 /**
  * D4 to D6: no eviction by the operator does harm, whether or not the pod runs and whether or not there is a quorum. The
@@ -72,15 +64,11 @@ export class OwnEvictions {
 
   #update(): void {
     const world = this.#world;
-    const { now, store, kubernetes } = world;
-    const { runningVoters } = store;
+    const { now, kubernetes } = world;
     this.erasures.update();
     const updated = (pod: PodObject): PodHistory => {
-      const history = this.#pods.get(pod.metadata.uid) ?? { workedAt: now, harmlessAt: new Map<string, number>() };
-      const node = processIn(world, pod);
-      if (node && !node.raft.isStuck && runningVoters.includes(node.id)) history.workedAt = now;
-      for (const [rule, harmOf] of Object.entries(harms))
-        if (harmOf(world, pod) === undefined) history.harmlessAt.set(rule, now);
+      const history = this.#pods.get(pod.metadata.uid) ?? new Map<string, number>();
+      for (const [rule, harmOf] of Object.entries(harms)) if (harmOf(world, pod) === undefined) history.set(rule, now);
       return history;
     };
     this.#pods = new Map(kubernetes.objects.list('pods', namespace).map((pod) => [pod.metadata.uid, updated(pod)]));
@@ -92,24 +80,18 @@ export class OwnEvictions {
     const { counts, trace, now, kubernetes } = this.#world;
     const what = `${actor} evicts ${pod.metadata.name}`;
     const sentAt = this.#sentAt.get(`${actor} ${pod.metadata.name}`) ?? now;
-    let isLossExcused = false;
+    const mount = kubernetes.volumes.mountOf(pod);
+    // The loss of a last copy is judged now, and any other in hindsight.
+    if (mount?.doom !== undefined && harms.D4(this.#world, pod) === undefined)
+      this.erasures.doom(mount.storage, `${what}, which ${mount.doom}`);
     counts.add('eviction by the operator judged');
     for (const [rule, harmOf] of Object.entries(harms)) {
       const harm = harmOf(this.#world, pod);
       if (harm === undefined) continue;
-      const excuse = this.#excuse(rule, pod, sentAt);
-      if (excuse === undefined) return this.#report(rule, `${what}: ${harm}`);
-      isLossExcused ||= rule === 'D4';
-      counts.add(excuse);
-      trace.log('limit', `${what}: ${harm}; ${excuse}`);
+      const harmlessAt = this.#pods.get(pod.metadata.uid)?.get(rule) ?? -Infinity;
+      if (harmlessAt < sentAt - evidenceAge) return this.#report(rule, `${what}: ${harm}`);
+      counts.add(excusedHarm);
+      trace.log('limit', `${what}: ${harm}; ${excusedHarm}`);
     }
-    const mount = kubernetes.volumes.mountOf(pod);
-    if (mount?.doom !== undefined && !isLossExcused) this.erasures.doom(mount.storage, `${what}, which ${mount.doom}`);
-  }
-
-  #excuse(rule: string, { metadata: { uid } }: PodObject, sentAt: number): string | undefined {
-    const { workedAt = sentAt, harmlessAt } = this.#pods.get(uid) ?? {};
-    if ((harmlessAt?.get(rule) ?? -Infinity) >= sentAt - evidenceAge) return excusedHarms.recent;
-    return rule === 'D5' && sentAt - workedAt > passingFailure ? excusedHarms.failing : undefined;
   }
 }

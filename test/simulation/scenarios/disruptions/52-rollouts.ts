@@ -116,7 +116,7 @@ const brokenPod = guarded(
 
 const fixWithoutQuorum = guarded(
   '52g',
-  'quorum is lost, and the user replaces the running pods that only a new template fixes',
+  'quorum is lost, and the user bypasses the guard for running pods that only a new template fixes',
   {},
   async (stage, guard) => {
     // Only the running processes are cut off: each pod that the rollout replaces is healthy.
@@ -124,12 +124,7 @@ const fixWithoutQuorum = guarded(
     await stage.shows('no leader', ({ leader }) => leader === undefined);
     restart(stage);
     await guard.expectKept(...ids(3));
-    while (stage.store.leader === undefined) {
-      await guard.shows('RolloutWaiting', /delete pod/);
-      const { message = '' } = stage.status.conditions?.find(({ type }) => type === 'DisruptionGuarded') ?? {};
-      stage.pods.delete(String(/delete pod ([\w-]+)/.exec(message)?.[1]));
-      await stage.polls(2);
-    }
+    await guard.follows('bypass');
     await guard.rolledOut();
     await guard.needs(2, ids(3));
   },
@@ -164,17 +159,16 @@ const toOneVoter = guarded(
 
 const brokenWithoutQuorum = guarded(
   '52i',
-  'a pod crash-loops while quorum is lost, and can be evicted',
+  'two of three pods crash-loop during a drain, and then recover',
   {},
   async (stage, guard) => {
-    stage.store.isolate();
-    await stage.shows('no leader', ({ leader }) => leader === undefined);
-    stage.pods.crashLoop('arc-2');
-    await stage.polls();
-    await guard.expectEvicted('arc-2');
-    await guard.expectRefused('arc-0');
-    stage.pods.release('arc-2');
-    stage.store.reconnect();
+    const broken = ['arc-1', 'arc-2'];
+    for (const pod of broken) stage.pods.crashLoop(pod);
+    await guard.needs(3, ids(3));
+    const drain = guard.drain(ids(3));
+    await guard.expectKept(...ids(3));
+    drain.cancel();
+    for (const pod of broken) stage.pods.release(pod);
     await guard.needs(2, ids(3));
   },
 );

@@ -50,13 +50,16 @@ const withoutBlock = guarded(
 
 const twoBroken = guarded(
   '56d',
-  'two of three pods crash-loop, the third does not respond, and a new template fixes them',
+  'two of three pods crash-loop, the third does not respond, and the user gives them a new template',
   { sets: [{ name: 'arc', replicas: 3, parallel: true }], release: '1.36', leader: 'arc-2' },
   async (stage, guard) => {
     for (const pod of ids(2)) stage.pods.crashLoop(pod);
     stage.store.faults({ view: 'hang' });
     await stage.polls();
     stage.users.restart(set(stage));
+    // This controller begins with the highest pod, which is running.
+    await guard.expectKept(...ids(3));
+    await guard.follows('restart outdated');
     await stage.until('both to be replaced', () => guard.outdated.join() === 'arc-2');
     await guard.expectKept('arc-2');
     stage.store.faults({});
@@ -94,14 +97,14 @@ const stalledStep = guarded(
   },
 );
 
-const quorumReturns = guarded(
+const lateEviction = guarded(
   '56g',
-  'quorum returns while the eviction of a released pod is in admission',
-  { replicas: 2 },
+  'a broken pod recovers and another fails, while the eviction of the first is in admission',
+  {},
   async (stage, guard) => {
-    stage.world.kubernetes.slowAdmission(10_000);
     stage.pods.stayDown('arc-1');
-    await stage.shows('no leader', ({ leader }) => leader === undefined);
+    await guard.needs(2, ['arc-0', 'arc-2']);
+    stage.world.kubernetes.slowAdmission(10_000);
     let isSent = false;
     stage.once(
       'sending',
@@ -111,10 +114,31 @@ const quorumReturns = guarded(
     stage.users.restart(set(stage));
     await stage.until('an eviction', () => isSent);
     stage.pods.release('arc-1');
+    stage.pods.stayDown('arc-2');
     await guard.expectKept(...ids(2));
-    await guard.needs(2, ids(2));
+    stage.world.kubernetes.slowAdmission(0);
+    stage.pods.release('arc-2');
+    await guard.rolledOut();
+  },
+);
+
+const chart = [
+  { name: 'arc', replicas: 3 },
+  { name: 'compactor', replicas: 1, role: 'compactor' },
+] as const;
+
+const compactor = guarded(
+  '56h',
+  'a StatefulSet whose pod never joins holds up neither a drain nor a rollout',
+  { sets: chart, store: 'Arc' },
+  async (stage, guard) => {
+    await guard.needs(2, ids(3));
+    await guard.expectEvicted('arc-1');
+    for (const { name } of chart) stage.users.restart(stage.world.set(name));
+    await guard.rolledOut();
+    await guard.needs(2, ids(3));
   },
 );
 
 /** The guard never blocks a fix indefinitely. */
-export const fixScenarios = [...lowestPod, withoutBlock, twoBroken, leaderLast, stalledStep, quorumReturns];
+export const fixScenarios = [...lowestPod, withoutBlock, twoBroken, leaderLast, stalledStep, lateEviction, compactor];

@@ -1,4 +1,4 @@
-import { flawOf } from '../../kubernetes/workload.ts';
+import { type Flaw, flawOf } from '../../kubernetes/workload.ts';
 import { followRemedies } from '../../search/user/follow-remedies.ts';
 import { remediesOf } from '../../search/user/remedies.ts';
 import { namespace } from '../../world/world.ts';
@@ -113,15 +113,15 @@ const withoutClaims = guarded(
   },
 );
 
-function shortCrash(number: string, policy: string, options: ScenarioOptions) {
-  const title = `a pod with the good template is down for 10 s during a bad ${policy} rollout`;
+function passingCrash(number: string, seconds: number, policy: string, options: ScenarioOptions) {
+  const title = `a pod with the good template is down for ${seconds} s during a bad ${policy} rollout`;
   return guarded(number, title, options, async (stage, guard) => {
     const { store } = stage.world;
     stage.users.breakTemplate(set(stage), 'crash');
     await guard.needs(2, ids(2));
     await stage.polls();
     stage.pods.stayDown('arc-1');
-    stage.world.timeline.after(10_000, () => stage.pods.release('arc-1'));
+    stage.world.timeline.after(seconds * 1_000, () => stage.pods.release('arc-1'));
     await guard.expectKept(...ids(2));
     stage.expect(store.liveVoters.length === 2, 'quorum has not returned');
     stage.users.revertTemplate(set(stage));
@@ -170,6 +170,75 @@ const recreationLoop = guarded(
   },
 );
 
+async function addClaimTemplate(stage: Stage): Promise<void> {
+  const old = stage.users.deleteSet(set(stage), 'orphan');
+  await stage.polls();
+  if (old) stage.users.recreateSetWithSnapshots(old);
+  await stage.polls(1);
+}
+
+function newClaimTemplate(number: string, policy: string, options: ScenarioOptions) {
+  const title = `the StatefulSet is recreated with a second claim template, with ${policy}`;
+  return guarded(number, title, options, async (stage, guard) => {
+    await addClaimTemplate(stage);
+    await guard.rolledOut();
+    await guard.needs(2, ids(3));
+  });
+}
+
+const brokenAboveOldPvcs = guarded(
+  '57p',
+  'the highest pod is down, and would not be recreated while the others lack a new PVC',
+  { store: 'Etcd' },
+  async (stage, guard) => {
+    stage.pods.stayDown('arc-2');
+    await addClaimTemplate(stage);
+    await guard.expectKept(...ids(3));
+    await guard.shows('RolloutWaiting', /arc-0 lacks a PVC/);
+    stage.pods.release('arc-2');
+    await guard.rolledOut();
+  },
+);
+
+function failedTemplate(number: string, flaw: Flaw) {
+  const title = `a template has failed on one of five pods (${flaw}), and another pod is down for a minute`;
+  return guarded(number, title, { replicas: 5, store: 'Etcd' }, async (stage, guard) => {
+    stage.users.breakTemplate(set(stage), flaw);
+    await guard.replaces('arc-4');
+    await stage.polls();
+    stage.pods.stayDown('arc-1');
+    await guard.expectKept(...ids(4));
+    stage.pods.release('arc-1');
+    stage.users.revertTemplate(set(stage));
+    await guard.rolledOut();
+  });
+}
+
+const cannotRejoin = guarded(
+  '57s',
+  'a rollout meets pods without PVCs that cannot rejoin when they are empty',
+  { sets: [{ name: 'arc', replicas: 3, keepsData: false }], store: 'Etcd' },
+  async (stage, guard) => {
+    stage.users.restart(set(stage));
+    await guard.expectKept(...ids(3));
+    await guard.shows('RolloutWaiting', /cannot rejoin.*may lose data/);
+  },
+);
+
+const briefFailure = guarded(
+  '57t',
+  'the lowest pod is down for 10 s when a bad rollout begins',
+  { leader: 'arc-1', store: 'Etcd' },
+  async (stage, guard) => {
+    stage.pods.stayDown('arc-0');
+    stage.world.timeline.after(10_000, () => stage.pods.release('arc-0'));
+    stage.users.breakTemplate(set(stage), 'crash');
+    await guard.expectKept(...ids(2));
+    stage.users.revertTemplate(set(stage));
+    await guard.rolledOut();
+  },
+);
+
 /** Stopping a pod would destroy data or prolong a failure, or a fix has to get through. */
 export const harmScenarios = [
   lastCopy,
@@ -177,10 +246,19 @@ export const harmScenarios = [
   twin,
   terminatingClaims,
   withoutClaims,
-  shortCrash('57f', 'Parallel', { sets: parallel }),
-  shortCrash('57g', 'OrderedReady', {}),
+  passingCrash('57f', 10, 'Parallel', { sets: parallel }),
+  passingCrash('57g', 10, 'OrderedReady', {}),
   readinessTypo('57h', 'with OrderedReady', {}),
   readinessTypo('57i', 'with Parallel', { sets: parallel }),
   readinessTypo('57j', 'on NATS', natsPods(3)),
   recreationLoop,
+  passingCrash('57l', 40, 'Parallel', { sets: parallel }),
+  passingCrash('57m', 40, 'OrderedReady', {}),
+  newClaimTemplate('57n', 'Parallel', { sets: parallel }),
+  newClaimTemplate('57o', 'OrderedReady', {}),
+  brokenAboveOldPvcs,
+  failedTemplate('57q', 'crash'),
+  failedTemplate('57r', 'unready'),
+  cannotRejoin,
+  briefFailure,
 ];

@@ -7,6 +7,8 @@ import { limitScenarios } from './54-limits.ts';
 import { holdScenarios } from './55-holds.ts';
 import { fixScenarios } from './56-fixes.ts';
 import { harmScenarios } from './57-no-harm.ts';
+import { noQuorumScenarios } from './58-no-quorum.ts';
+import { bypassScenarios } from './59-bypass.ts';
 
 /** The scenarios of the disruption guard. */
 export const disruptionScenarios: readonly Scenario[] = [
@@ -18,4 +20,6 @@ export const disruptionScenarios: readonly Scenario[] = [
   ...holdScenarios,
   ...fixScenarios,
   ...harmScenarios,
+  ...noQuorumScenarios,
+  ...bypassScenarios,
 ];

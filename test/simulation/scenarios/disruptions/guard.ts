@@ -3,9 +3,11 @@ import { Drain } from '../../kubernetes/disruption/drain.ts';
 import { outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
 import type { Refusal } from '../../kubernetes/storage/refusal.ts';
 import { podsOf } from '../../oracles/budget-history.ts';
-import { excusedHarms } from '../../oracles/evictions/own-evictions.ts';
+import { excusedHarm } from '../../oracles/evictions/own-evictions.ts';
 import { reaction, windows } from '../../oracles/limits.ts';
-import { lift } from '../../search/user/take-step.ts';
+import { lift } from '../../search/user/plugin.ts';
+import { remediesOf, type Step } from '../../search/user/remedies.ts';
+import { takeStep } from '../../search/user/take-step.ts';
 import { type End, endOf } from '../end.ts';
 import { type Scenario, scenario, type ScenarioOptions } from '../scenario.ts';
 import type { Finding, HealthyOptions, Stage } from '../stage.ts';
@@ -35,7 +37,7 @@ export function guarded(
     await script(stage, new Guard(stage));
     for (const [name, window] of Object.entries(windows))
       stage.expect(counts.of(window) > 0 === (name === limit), `${counts.of(window)} times: ${window}`);
-    for (const excuse of Object.values(excusedHarms)) stage.expect(counts.of(excuse) === 0, excuse);
+    stage.expect(counts.of(excusedHarm) === 0, excusedHarm);
   };
   return scenario(number, title, { replicas: 3, settings: { leaves: false }, ...options, spec }, play, endWithBudget);
 }
@@ -160,9 +162,33 @@ export class Guard {
     await this.#stage.becomesHealthy();
   }
 
+  /** Waits until the condition's first command is of this kind, and runs it. */
+  async follows(kind: Step['kind']): Promise<void> {
+    await this.#stage.shows(`the command: ${kind}`, () => this.#firstCommand()?.kind === kind);
+    const step = this.#firstCommand();
+    if (step) takeStep(this.#stage.world, step);
+  }
+
+  expectNoCommand(): void {
+    const step = this.#firstCommand();
+    this.#stage.expect(step === undefined, `the condition advises a command: ${step?.kind}`);
+  }
+
+  /** Waits until exactly these pods are released to the StatefulSet controller. */
+  async releases(...pods: readonly string[]): Promise<void> {
+    await this.#stage.shows(`[${pods.join(', ')}] as released`, ({ disruptionGuard }) => {
+      const released = (disruptionGuard?.releasedPods ?? []).map(({ name }) => name);
+      return released.toSorted().join() === pods.join();
+    });
+  }
+
   /** What the documented command does. */
   lift(): void {
     lift(this.#stage.world);
+  }
+
+  #firstCommand(): Step | undefined {
+    return remediesOf(this.#stage.status).find(({ isCommand }) => isCommand)?.steps[0];
   }
 
   async #expectEviction(pod: string, expected: Refusal['reason'] | 'granted'): Promise<void> {

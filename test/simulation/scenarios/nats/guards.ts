@@ -93,10 +93,79 @@ const minSafe = onNats(
   },
 );
 
+/** Each of these servers stays Ready, but its replica of one new stream takes no more messages. */
+function fallBehind(stage: Stage, ...servers: readonly string[]): void {
+  for (const server of servers) {
+    new JetStream(stage).create(`ORDERS${server.at(-1)}`, [0, 1, 2]).copies.set(server, 1);
+    stage.world.nats.streams.stalled.add(server);
+  }
+}
+
+const staysBehind = guarded(
+  '63g',
+  'a Ready server stays behind until it is restarted, and only it can be evicted',
+  natsPods(3),
+  async (stage, guard) => {
+    fallBehind(stage, 'arc-1');
+    await guard.needs(3, ids(3));
+    await guard.expectRefused('arc-1');
+    await guard.needs(2, ['arc-0', 'arc-2']);
+    await guard.expectRefused('arc-0', 'arc-2');
+    await guard.expectEvicted('arc-1');
+    stage.world.nats.streams.stalled.clear();
+    await guard.needs(2, ids(3));
+  },
+);
+
+const neverCurrent = guarded(
+  '63h',
+  'a revert reaches an updated server that is live and Ready, but never current',
+  natsPods(3),
+  async (stage, guard) => {
+    const { stalled } = stage.world.nats.streams;
+    const js = new JetStream(stage);
+    js.create('ORDERS', [0, 1, 2]);
+    stalled.add('arc-2');
+    stage.users.annotateTemplate(stage.world.set('arc'), 'example.com/max-memory', '0');
+    await guard.expectKept(...ids(2));
+    await guard.shows('RolloutWaiting', /arc-2 is not current.*revert the template/);
+    stage.users.annotateTemplate(stage.world.set('arc'), 'example.com/max-memory', undefined);
+    await guard.replaces('arc-2');
+    stalled.clear();
+    await guard.rolledOut();
+    await js.intact();
+  },
+);
+
+const twoBehind = guarded(
+  '63i',
+  'two servers stay behind, each in a stream that needs the other',
+  natsPods(3),
+  async (stage, guard) => {
+    fallBehind(stage, 'arc-1', 'arc-2');
+    await stage.polls();
+    stage.users.restart(stage.world.set('arc'));
+    await guard.expectKept(...ids(3));
+    await guard.expectRefused(...ids(3));
+    stage.world.nats.streams.stalled.clear();
+    await guard.rolledOut();
+  },
+);
+
 async function showsMinSafe(stage: Stage, replicas: number, cause?: string): Promise<void> {
   await stage.shows(`minSafeReplicas ${replicas}`, ({ statefulSets: [set] = [] }) => {
     return set?.minSafeReplicas === replicas && set.minSafeCause === cause;
   });
 }
 
-export const guards = [twoEvictions, notCurrent, deadVoter, rollout, unreadable, minSafe];
+export const guards = [
+  twoEvictions,
+  notCurrent,
+  deadVoter,
+  rollout,
+  unreadable,
+  minSafe,
+  staysBehind,
+  neverCurrent,
+  twoBehind,
+];

@@ -1,6 +1,8 @@
+import { bypassKey } from '../../../../src/api/disruption-guard.ts';
 import { type Flaw, flawOf } from '../../kubernetes/workload.ts';
 import { namespace, type World } from '../../world/world.ts';
 import { somePod, someSet, type Stage, type Fault } from '../fault.ts';
+import { bypass } from '../user/plugin.ts';
 
 /** What users do to the template and the update strategy of a guarded StatefulSet. */
 export const rollouts: readonly Fault[] = [
@@ -14,6 +16,13 @@ export const rollouts: readonly Fault[] = [
   { name: 'guard: strategy changed', weight: 3, happen: (stage) => withSet(stage, changeStrategy) },
   { name: 'guard: rollout without a rollingUpdate block', weight: 2, happen: (stage) => withSet(stage, rollOutBare) },
 ];
+
+/** Drawn apart from the other faults. The annotation stays, and must not apply to their rollouts. */
+export const bypassFault: Fault = {
+  name: 'guard: bypass',
+  weight: 1,
+  happen: (stage) => withSet(stage, rollOutBypassed),
+};
 
 /** When faults stop. A recreated StatefulSet may have brought back a template or a strategy that was undone meanwhile. */
 export function fixTemplates(world: World): void {
@@ -40,6 +49,18 @@ function rollOut({ world, random }: Stage, name: string): string {
   world.kubernetes.users.setMaxUnavailable(world.set(name), maxUnavailable);
   world.kubernetes.users.restart(world.set(name));
   return `restarts ${name} with maxUnavailable ${maxUnavailable}`;
+}
+
+function rollOutBypassed({ world, random, later }: Stage, name: string): string {
+  const { users } = world.kubernetes;
+  if (random.chance(0.6)) later(random.between(5_000, 90_000), () => users.restart(world.set(name)));
+  if (random.chance(0.5)) {
+    users.annotateTemplate(world.set(name), bypassKey, 'release-1');
+    return `updates ${name} with the bypass annotation in its template`;
+  }
+  users.restart(world.set(name));
+  later(random.between(500, 20_000), () => bypass(world));
+  return `restarts ${name}, and bypasses the guard`;
 }
 
 function rollOutBare({ world }: Stage, name: string): string {

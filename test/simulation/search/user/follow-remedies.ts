@@ -1,4 +1,4 @@
-import { isHealthy, outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
+import { outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
 import type { PodObject } from '../../kubernetes/storage/objects-of.ts';
 import { lostMessages } from '../../oracles/evictions/copies.ts';
 import type { Oracles } from '../../oracles/oracles.ts';
@@ -8,13 +8,17 @@ import { takeStep } from './take-step.ts';
 
 /** The user acts once a rollout has made no progress for this long: a poll, a release and a restart. Milliseconds. */
 const patience = 150_000;
-/** Covers the longest backoff of the StatefulSet controller, and a rollout after it. Milliseconds. */
-const longestRollout = 22 * 60_000;
+/** Milliseconds. */
+const restartTime = 60_000;
+const longestBackoff = 1_000_000;
 const mostRemedies = 10;
+/** Either can do more harm than Kubernetes would. */
+const forbiddenAdvice = /delete pod|guard lift|disruption-guard=disabled/;
 
 /**
  * L4: while the guard holds a rollout after faults have stopped, a user follows the first remedy of `DisruptionGuarded`. Each
- * command changes something and is needed once, none loses data without a warning, and in the end the rollout finishes.
+ * command changes something and is needed once, none loses data without a warning, and in the end the rollout finishes,
+ * unless Kubernetes would wait without the guard too.
  */
 export async function followRemedies(world: World, oracles: Oracles): Promise<void> {
   const followed: Remedy[] = [];
@@ -31,20 +35,29 @@ export async function followRemedies(world: World, oracles: Oracles): Promise<vo
     checkData();
     read = world.status.conditions?.find(({ type }) => type === 'DisruptionGuarded')?.message ?? '';
     world.trace.log('user', `reads "${read}"`);
+    if (forbiddenAdvice.test(read)) return fail('the advice is to delete a pod or to lift the guard');
     const outcome = followed.length < mostRemedies ? followFirst(world, followed) : 'the remedies do not end';
     if (typeof outcome === 'string') return fail(outcome);
+    if (outcome === undefined) {
+      if (await continuesUnaided(world, oracles)) continue;
+      if (!kubernetesWaits(world)) return fail('the rollout is held without a remedy');
+      world.counts.add('rollout left waiting, as without the guard');
+      break;
+    }
     followed.push(outcome);
     world.trace.log('user', `follows "${outcome.text}"`);
     world.counts.add(`remedy followed: ${outcome.steps.map(({ kind }) => kind).join(', ')}`);
+    // A pod that is being replaced is not held, but may return outdated.
+    await world.pass(restartTime);
   }
   if (followed.length === 0) return;
-  if (!(await finishRollout(world, oracles))) fail(`the rollout does not finish after "${followed.at(-1)?.text}"`);
+  await world.pass(restartTime);
   checkData();
   if (!oracles.isBroken) oracles.ownEvictions.checkLostData();
 }
 
-/** Returns the remedy that was followed, or why none leads anywhere. */
-function followFirst(world: World, followed: readonly Remedy[]): Remedy | string {
+/** Returns the remedy that was followed, or why it leads nowhere. Undefined if none applies. */
+function followFirst(world: World, followed: readonly Remedy[]): Remedy | string | undefined {
   for (const remedy of remediesOf(world.status)) {
     const isRepeated = followed.some(({ steps }) => JSON.stringify(steps) === JSON.stringify(remedy.steps));
     if (isRepeated && remedy.isCommand) return `the user has already followed "${remedy.text}"`;
@@ -54,39 +67,35 @@ function followFirst(world: World, followed: readonly Remedy[]): Remedy | string
     const changes = remedy.steps.filter((step) => takeStep(world, step));
     return changes.length > 0 ? remedy : `"${remedy.text}" changes nothing`;
   }
-  return 'the rollout is held without a remedy';
+  return undefined;
 }
 
 /** Waits while the rollout makes progress. False once nothing is held. */
 async function staysHeld(world: World, oracles: Oracles): Promise<boolean> {
-  const { rolloutPolicy } = world.kubernetes;
-  const held = (): string =>
-    outdated(world)
-      .flatMap((pod) => (rolloutPolicy.denies(pod) ? pod.metadata.uid : []))
-      .join();
-  for (let before = held(); before !== '' && !oracles.isBroken; before = held()) {
-    const pods = before;
-    if (!(await world.until(() => oracles.isBroken || held() !== pods, patience))) return true;
-  }
+  while (heldPods(world) !== '' && !oracles.isBroken) if (!(await progresses(world, oracles, patience))) return true;
   return false;
 }
 
-/** As without the guard: Kubernetes may wait for ever for a pod that is not Ready, so the user deletes it if it is outdated. */
-async function finishRollout(world: World, oracles: Oracles): Promise<boolean> {
-  const { objects, users } = world.kubernetes;
-  const unhealthy = (): readonly PodObject[] => objects.list('pods', namespace).filter((pod) => !isHealthy(pod));
-  const deadline = world.now + longestRollout;
-  while (world.now < deadline && !oracles.isBroken) {
-    const before = unhealthy();
-    await world.pass(60_000);
-    const waiting = outdated(world);
-    if (waiting.length === 0) return true;
-    const stuck = unhealthy().filter(({ metadata }) => before.some((pod) => pod.metadata.uid === metadata.uid));
-    // No template helps a pod that fails with the current one, such as an etcd member that has lost its volume.
-    if (stuck.some((pod) => !waiting.includes(pod))) return true;
-    for (const { metadata } of stuck) users.deletePod(world.pod(metadata.name));
-  }
-  return false;
+/** The controller may be in backoff when a pod is released to it. */
+async function continuesUnaided(world: World, oracles: Oracles): Promise<boolean> {
+  const { sets, rolloutPolicy } = world.kubernetes;
+  return sets.wouldDelete().some((pod) => !rolloutPolicy.denies(pod)) && progresses(world, oracles, longestBackoff);
+}
+
+function kubernetesWaits({ kubernetes }: World): boolean {
+  return kubernetes.sets.wouldDelete().length === 0;
+}
+
+async function progresses(world: World, oracles: Oracles, within: number): Promise<boolean> {
+  const before = heldPods(world);
+  return world.until(() => oracles.isBroken || heldPods(world) !== before, within);
+}
+
+/** The UIDs of the outdated ones. */
+function heldPods(world: World): string {
+  return outdated(world)
+    .flatMap((pod) => (world.kubernetes.rolloutPolicy.covers(pod) ? pod.metadata.uid : []))
+    .join();
 }
 
 function outdated({ kubernetes: { objects } }: World): readonly PodObject[] {

@@ -4,9 +4,9 @@ import type { RaftClusterStatus } from '../../../../src/api/raftcluster.ts';
 export type Step =
   | { readonly kind: 'scale'; readonly resource: Resource; readonly name: string; readonly replicas: number }
   | { readonly kind: 'patch'; readonly resource: Resource; readonly name: string; readonly patch: unknown }
-  | { readonly kind: 'delete pod' | 'delete pvc' | 'evict'; readonly name: string }
+  | { readonly kind: 'delete pod' | 'delete pvc' | 'evict' | 'restart outdated'; readonly name: string }
   | { readonly kind: 'annotate'; readonly key: string; readonly value: string }
-  | { readonly kind: 'lift' | 'revert' | 'fix' | 'add voters' | 'lower spareVoters' };
+  | { readonly kind: 'bypass' | 'revert' | 'fix' | 'add voters' | 'lower spareVoters' };
 
 type Resource = 'statefulsets' | 'raftclusters';
 
@@ -26,7 +26,7 @@ const warnsOfLoss =
 /** The remedies of a condition in the order of its message, including those of a condition that it refers to. */
 export function remediesOf(status: RaftClusterStatus, type = 'DisruptionGuarded'): readonly Remedy[] {
   const { message = '' } = status.conditions?.find((each) => each.type === type) ?? {};
-  const sentences = message.split(/(?<=\.)\s+(?=[A-Z])|\n(?=[A-Z])|\s(?=To lift)/);
+  const sentences = message.split(/(?<=\.)\s+(?=[A-Z])|\n(?=[A-Z])/);
   return sentences.flatMap((text, index) => {
     if (type !== 'QuorumHealthy' && text.includes('QuorumHealthy')) return remediesOf(status, 'QuorumHealthy');
     const commands = text
@@ -34,9 +34,9 @@ export function remediesOf(status: RaftClusterStatus, type = 'DisruptionGuarded'
       .slice(1)
       .flatMap(stepsOfCommand);
     const steps = commands.length > 0 ? commands : stepsOfAdvice(text);
-    // A lift ends every protection that the message has explained.
-    const isLift = steps.some(({ kind }) => kind === 'lift');
-    const context = isLift ? message : sentences.slice(Math.max(index - 1, 0), index + 2).join(' ');
+    // A bypass has to carry its own warning.
+    const isBypass = steps.some(({ kind }) => kind === 'bypass');
+    const context = isBypass ? text : sentences.slice(Math.max(index - 1, 0), index + 2).join(' ');
     return steps.length > 0 ? { text, steps, isCommand: commands.length > 0, isRisky: warnsOfLoss.test(context) } : [];
   });
 }
@@ -44,7 +44,9 @@ export function remediesOf(status: RaftClusterStatus, type = 'DisruptionGuarded'
 /** None for a command that only reads. */
 function stepsOfCommand(command: string): readonly Step[] {
   const words = command.replace(/(?:^| )-n [\w-]+/, '').trim();
-  if (/^raft guard lift |disruption-guard=disabled/.test(words)) return [{ kind: 'lift' }];
+  if (words.startsWith('raft guard bypass ')) return [{ kind: 'bypass' }];
+  const [, restarted] = /^raft restart sts\/([\w-]+) --outdated/.exec(words) ?? [];
+  if (restarted !== undefined) return [{ kind: 'restart outdated', name: restarted }];
   if (words.startsWith('rollout undo ')) return [{ kind: 'revert' }];
   const [, verb, type = '', name = ''] = /^(scale|patch) (\w+)[ /]([\w-]+)/.exec(words) ?? [];
   const resource = type.startsWith('raft') ? 'raftclusters' : 'statefulsets';

@@ -1,8 +1,8 @@
-import { budgetNameOf, disruptionGuardKey, liftedValue } from '../../../../src/api/disruption-guard.ts';
 import { identityOf, outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
 import { mergePatch } from '../../kubernetes/storage/merge-patch.ts';
 import { flawOf } from '../../kubernetes/workload.ts';
 import { cluster, namespace, type World } from '../../world/world.ts';
+import { bypass, restartOutdated } from './plugin.ts';
 import type { Step } from './remedies.ts';
 
 /** Does as the message says. Returns whether that changed anything. */
@@ -36,8 +36,10 @@ function perform(world: World, step: Step): void {
       return evictions.evict({ ...world.pod(step.name), actor: 'user' });
     case 'annotate':
       return users.annotateCluster(cluster, step.value, 'user', step.key);
-    case 'lift':
-      return lift(world);
+    case 'bypass':
+      return bypass(world);
+    case 'restart outdated':
+      return restartOutdated(world, step.name);
     case 'revert':
       return undoRollout(world);
     case 'fix':
@@ -50,14 +52,6 @@ function perform(world: World, step: Step): void {
         disruptionGuard: disruptionGuard && { ...disruptionGuard, spareVoters: 0 },
       }));
   }
-}
-
-/** `kubectl raft guard lift` */
-export function lift({ kubernetes: { users, objects } }: World): void {
-  const budget = { namespace, name: budgetNameOf(cluster.name) };
-  users.annotateCluster(cluster, liftedValue, 'user', disruptionGuardKey);
-  if (objects.get('poddisruptionbudgets', namespace, budget.name))
-    objects.delete('poddisruptionbudgets', budget, 'user');
 }
 
 /** Returns to the template of an outdated pod, but not to a bad one. */
