@@ -54,6 +54,11 @@ describe('storage', () => {
       { spec: usual, template: etcd([inData], { ...data, subPath: 'a' }) },
       'another',
     ],
+    [
+      'a template with another directory, despite --data-dir',
+      { spec: usual, template: etcd(['--data-dir=/data/new'], data), dataDir: '/data/etcd' },
+      'another place',
+    ],
     ['a deleted PVC', { spec: usual, pvc: { deletionTimestamp: '2027-01-01T00:00:00Z' } }, 'is being deleted'],
     ['a PVC that the pod owns', { spec: usual, pvc: { ownerReferences: [{ kind: 'Pod' }] } }, 'deleted with it'],
   ])('does not survive with %s', async (_, given, cause) =>

@@ -20,10 +20,16 @@ export async function readStorage(
 ): Promise<PodStorage> {
   const { type, set, podSpec, container, hints } = workload;
   const store: Store = stores[type];
-  const locate: LocateData = (spec) => {
+  const pathsIn = (spec: unknown, named?: string) => {
     const server = Container.allIn(spec).find(({ name }) => name === container.name);
     // The template may have renamed the container.
-    const paths = server ? dataPathsOf(type, server, dataDir ?? hints.dataDirectory) : locateData(type)(spec);
+    return server ? dataPathsOf(type, server, named) : locateData(type)(spec);
+  };
+  // `--data-dir` applies to the pod and to the template, so it would hide that they differ.
+  const [current, next] = [pod.spec, podSpec].map((spec) => pathsIn(spec)?.[0]?.path);
+  const isMoved = current !== undefined && next !== undefined && current !== next;
+  const locate: LocateData = (spec) => {
+    const paths = pathsIn(spec, isMoved ? undefined : (dataDir ?? hints.dataDirectory));
     if (paths) return paths;
     throw new Refusal(
       `The data of pod ${pod.name} may not survive a restart: its data directory is unknown. Pass --data-dir.`,
@@ -36,6 +42,6 @@ export async function readStorage(
     withoutData: store.withoutData,
     findPvc: async (claim) => api.find(persistentVolumeClaims, { namespace: pod.namespace, name: claim }),
   });
-  const isGuess = storage.kind === 'volatile' && dataDir === undefined;
+  const isGuess = storage.kind === 'volatile' && dataDir === undefined && !isMoved;
   return isGuess ? { ...storage, cause: `${storage.cause} (if the data is elsewhere, pass --data-dir)` } : storage;
 }
