@@ -9,7 +9,6 @@ export type AdviceTest =
   | 'lostDisk'
   | 'lostDiskByStatus'
   | 'lostDiskBySample'
-  | 'fixByHand'
   | 'keptVolume'
   | 'orderedReady'
   | 'stuckSurplus'
@@ -35,7 +34,6 @@ export const followed: readonly Followed[] = [
   { file: 'src/membership/plan/actions/scale-up.ts', commands: [pvc], by: 'plannedDownAndUp' },
   { file: 'src/membership/plan/step/checks.ts', commands: [pod], by: 'stuckSurplus' },
   { file: 'src/membership/assess/member-advice.ts', commands: [pod], by: 'lostDiskByStatus' },
-  { file: 'src/membership/plan/disruption/rollout/rollout.ts', commands: [pod], by: 'fixByHand' },
   { file: 'src/stores/etcd/driver.ts', commands: [member], by: 'lostDiskByStatus' },
   { file: 'src/membership/assess/late-removal.ts', commands: [pod], by: 'receiverFreezes' },
   { file: 'src/membership/assess/absentees.ts', commands: [pod], by: 'removedWhileRunning' },

@@ -20,7 +20,7 @@ import type { KubeObject } from '../testbed/kube-object.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
 import { admitOperatorPods } from './operator-pods.ts';
 import { blocksOf } from './pages.ts';
-import { loginSections, pageTests } from './page-tests.ts';
+import { loginSections, pageTests, rotationSections } from './page-tests.ts';
 import { Reader } from './reader.ts';
 
 const THIS_FILE = 'test/documents/documents.check.ts';
@@ -60,12 +60,11 @@ try {
   await readmeAndQuickstart(newcomer);
   await inOneNamespace(reader);
 
+  const runElsewhere = new Set([...loginSections, ...Object.values(rotationSections)]);
   const mine = Object.keys(pageTests).filter((page) => pageTests[page] === THIS_FILE);
   for (const page of mine) {
     const skipped = new Set(newcomer.unread(page).map(({ text }) => text));
-    const unread = reader
-      .unread(page)
-      .filter(({ text, section }) => skipped.has(text) && !loginSections.includes(section));
+    const unread = reader.unread(page).filter(({ text, section }) => skipped.has(text) && !runElsewhere.has(section));
     assert.deepEqual(unread, [], `no test runs these commands of ${page}`);
   }
   console.log(`${newcomer.lines + reader.lines} lines of commands on ${mine.length} pages work as written`);

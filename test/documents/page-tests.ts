@@ -47,6 +47,12 @@ export const loginSections: readonly string[] = [
   '3. Switch the RaftCluster',
 ];
 
+/** Sections of that page that `test/e2e/disruption/ca-rotation.ts` follows. */
+export const rotationSections = {
+  gradual: 'Rotate a CA without an outage',
+  atOnce: 'Rotate a CA in one step',
+} as const;
+
 /** Documented commands that no test runs as written, and why. */
 export const notRun: readonly { readonly line: RegExp; readonly why: string }[] = [
   { line: /^make \w+$/, why: 'the test lanes run the same steps as these make targets' },

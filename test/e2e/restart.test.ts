@@ -13,6 +13,7 @@ import {
   hookedEtcd,
   natsOnDeletedPvcs,
   natsUnderWrites,
+  natsWithCache,
   plainEtcd,
   sealedVault,
   volatileEtcd,
@@ -40,6 +41,7 @@ const failures = [
   ['a pod that is down for ten seconds is not given a template that has failed', 'etcd', shortCrash],
   ['a revert reaches a live voter that is not Ready', 'etcd', wrongProbe],
   ['no server is evicted while its PVC is being deleted', 'nats', natsOnDeletedPvcs],
+  ['only the losses that the plan lists are accepted', 'nats', natsWithCache],
 ] as const;
 
 let suite: Suite;

@@ -15,12 +15,29 @@ interface Row extends Hold {
   readonly isDenied?: boolean;
 }
 
+const whileStopped = { released: { whileStopped: true }, isReady: false };
+
 const rows: readonly Row[] = [
   { what: 'a held pod', isDenied: true },
   { what: 'a held pod of a RaftCluster with other annotations', annotations: { team: 'db' }, isDenied: true },
   {
     what: 'a held pod whose guard is annotated enabled',
     annotations: { [disruptionGuardKey]: 'enabled' },
+    isDenied: true,
+  },
+  { what: 'a released pod', released: {} },
+  { what: 'the replacement of a released pod', released: { uid: 'earlier' }, isDenied: true },
+  { what: 'a stopped pod that is not released', containers: ['waiting'], isReady: false, isDenied: true },
+  { what: 'a pod released while stopped, which waits', ...whileStopped, containers: ['waiting'] },
+  { what: 'a pod released while stopped, which has exited', ...whileStopped, containers: ['terminated'] },
+  { what: 'a pod released while stopped, whose sidecar runs', ...whileStopped, containers: ['running', 'waiting'] },
+  { what: 'a pod released while stopped, which runs again', ...whileStopped, containers: ['running'], isDenied: true },
+  { what: 'a pod released while stopped, without container statuses', ...whileStopped, isDenied: true },
+  {
+    what: 'a pod released while stopped, which is Ready',
+    ...whileStopped,
+    containers: ['waiting'],
+    isReady: true,
     isDenied: true,
   },
   { what: 'a pod that is not held', heldPods: ['other-0'] },

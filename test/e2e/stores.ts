@@ -85,10 +85,14 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
       extended: [
         ['alarm', 'otherKeys', 'admitted', 'addingThemselves', 'leaderLast', 'notPermitted', 'lostDiskAdmitted'],
         ['atRest', 'lastOfTwo', 'foreignBudget', 'strayPod', 'slowWebhook', 'cannotJoin', 'turnsOnTls'],
+        'releasedToController',
       ],
       full: [
         ['soleSurvivor', 'emptyMajority', 'shortCrash', 'wrongProbe', 'largerQuota', 'separatedFollowers'],
-        ['fixByHand', 'recoverEtcd', 'orderedReady', 'newerPvc', 'quickstart', 'peerTls'],
+        ['hangingVoters', 'bypassWithoutOperator', 'caWithoutOutage', 'caByCommand', 'caByAnnotation'],
+        ['repairedByRestart', 'dataOnEmptyDir', 'otherDataDirectory'],
+        ['newClaimTemplate', 'newClaimTemplateOnDelete', 'largerQuotaInOrder'],
+        ['recoverEtcd', 'orderedReady', 'newerPvc', 'quickstart', 'peerTls'],
         ['deletionsRefused', 'deletionsAfterScaleDown', 'deletionsBesideStrayPod'],
         ['deletionsByKubernetes', 'deletionsAndEvictions'],
         ['listFromReplicas', 'readdingScript', 'preStopHook', 'preUpgradeJob'],
@@ -171,7 +175,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
         ['roomForData', 'roomForReservations', 'fullServers'],
         ['inRangePods', 'rollingRestart', 'quorumLost', 'thereAndBack'],
         ['natsSample', 'natsWithoutCredentials', 'natsGuardedRollout', 'natsPlannedUnderGuard'],
-        ['natsOnDeletedPvcs', 'natsWithoutPvcs', 'wrongProbe', 'deletionsRefused'],
+        ['natsOnDeletedPvcs', 'natsWithoutPvcs', 'natsNeverCurrent', 'wrongProbe', 'deletionsRefused'],
         [
           'natsClientTls',
           'natsMutualTls',

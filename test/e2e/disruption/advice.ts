@@ -5,7 +5,8 @@ import { ETCD_PORTS, etcdCluster } from '../../testbed/etcd-cluster.ts';
 import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
 import { etcdVersion } from '../harness/etcd-version.ts';
 import { ids } from '../harness/scene.ts';
-import { bothGuards, evictions, guarded } from './guarded.ts';
+import { adminOf } from '../restart/admin.ts';
+import { bothGuards, bypassAdvice, evictions, guarded } from './guarded.ts';
 
 export const cannotJoin = guarded('two new pods cannot join, and are scaled away as advised', async (scene, guard) => {
   const { store, raft } = await scene.healthy(3, evictions, { etcd: { addsItself: false } });
@@ -38,12 +39,10 @@ export const turnsOnTls = guarded('a rollout enables client TLS as documented', 
     tlsSecret: 'tls',
   } as const;
   await suite.bed.kube.apply(suite.storeManifests(namespace, etcdCluster(set)));
-  await raft.conditionIs('DisruptionGuarded', { reason: 'RolloutWaiting', message: /tls-and-auth\.md#turn-on-tls/ });
+  await raft.conditionIs('DisruptionGuarded', { reason: 'RolloutWaiting', message: /tls-and-auth\.md/ });
   expect(guard.evicted).toEqual(['arc-2']);
 
-  await raft.apply({ ...evictions, admin });
-  await raft.shows('no held pods', ({ disruptionGuard }) => disruptionGuard?.heldPods === undefined);
-  await guard.kubectl('annotate', 'statefulset/arc', 'raftcluster.dev/requestedAt=1');
+  await (await adminOf(scene)).expect(await guard.advised(raft, bypassAdvice), 0, 'bypasses the guard');
   await guard.rolledOut();
   const secret = { name: 'tls' };
   const tls = {

@@ -1,6 +1,7 @@
 import { runsAll } from '../harness/selection.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { hasReleasedCommit } from '../installation/released-operator.ts';
+import { bypassInBackoff } from './bypass.ts';
 import { atRestAndDeleted, refusedThenAllowed, severalSets } from './evictions.ts';
 import { orphaned } from './holds.ts';
 import { liftedAfterRollback, liftedWhileDown, liftedWhileRunning } from './lift.ts';
@@ -8,7 +9,7 @@ import { hibernation } from './own-steps.ts';
 import { fixReachesLowestPod, onDelete } from './rollouts.ts';
 import { notPermitted } from './setup-errors.ts';
 
-const variants = [severalSets, onDelete, orphaned, hibernation, notPermitted, liftedWhileRunning];
+const variants = [bypassInBackoff, severalSets, onDelete, orphaned, hibernation, notPermitted, liftedWhileRunning];
 
 /** The scenarios of the disruption guard on emulated Arc. */
 export const disruptionsOnArc: readonly Scenario[] = [

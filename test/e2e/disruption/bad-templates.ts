@@ -4,8 +4,8 @@ import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
 import { fewestRunning } from '../harness/fewest-running.ts';
-import { ids } from '../harness/scene.ts';
-import { bothGuards, guarded } from './guarded.ts';
+import { ids, type Scene } from '../harness/scene.ts';
+import { bothGuards, type Guard, guarded } from './guarded.ts';
 
 export const shortCrash = guarded(
   'a pod that is down for ten seconds is not given the template that stopped another',
@@ -58,17 +58,7 @@ const quota = 1_048_576;
 export const largerQuota = guarded(
   'a larger quota rolls out while NOSPACE keeps every pod unready',
   async (scene, guard) => {
-    const { store, raft } = await scene.healthy(3, bothGuards, { etcd: { flags: [`--quota-backend-bytes=${quota}`] } });
-    await guard.holds('arc-2');
-    const writes = new AcknowledgedWrites(scene, store);
-    await writes.reach(50);
-    const nodes = () => store.running.map(({ address }) => new EtcdNode(address));
-    const overfill = (node: EtcdNode) =>
-      node.call('/v3/kv/put', { key: btoa('large'), value: btoa('x'.repeat(quota)) });
-    for (const node of nodes()) await expect(overfill(node)).rejects.toThrow('database space exceeded');
-    await raft.conditionIs('Ready', { status: 'False', reason: 'StoreAlarm', message: /--quota-backend-bytes/ });
-    await waitUntil('no Ready pod', { timeout: 60_000 }, async () => !(await store.object()).status?.readyReplicas);
-
+    const { store, raft, writes, nodes, overfill } = await outOfSpace(scene, guard, 'parallel');
     const fewest = fewestRunning(scene, store);
     const before = store.uidsOf(ids(3));
     await guard.addFlags(`--quota-backend-bytes=${64 * quota}`);
@@ -86,3 +76,34 @@ export const largerQuota = guarded(
     expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
   },
 );
+
+export const largerQuotaInOrder = guarded(
+  'with OrderedReady, a larger quota rolls out with the probe that the NOSPACE message names',
+  async (scene, guard) => {
+    const { store, raft, writes, nodes, overfill } = await outOfSpace(scene, guard, 'orderedReady');
+    const fewest = fewestRunning(scene, store);
+    const { message = '' } = raft.status.conditions?.find(({ type }) => type === 'Ready') ?? {};
+    await guard.addFlagAndProbe(`--quota-backend-bytes=${64 * quota}`, String(/probe on (\S+)/.exec(message)?.[1]));
+    await guard.rolledOut();
+    await nodes()[0]?.disarm();
+    for (const node of nodes()) await overfill(node);
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
+    expect([guard.evicted, fewest()]).toEqual([ids(3), 2]);
+    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  },
+);
+
+async function outOfSpace(scene: Scene, guard: Guard, podManagement: 'parallel' | 'orderedReady') {
+  const { store, raft } = await scene.healthy(3, bothGuards, {
+    etcd: { podManagement, flags: [`--quota-backend-bytes=${quota}`] },
+  });
+  await guard.holds('arc-2');
+  const writes = new AcknowledgedWrites(scene, store);
+  await writes.reach(50);
+  const nodes = () => store.running.map(({ address }) => new EtcdNode(address));
+  const overfill = (node: EtcdNode) => node.call('/v3/kv/put', { key: btoa('large'), value: btoa('x'.repeat(quota)) });
+  for (const node of nodes()) await expect(overfill(node)).rejects.toThrow('database space exceeded');
+  await raft.conditionIs('Ready', { status: 'False', reason: 'StoreAlarm', message: /--quota-backend-bytes/ });
+  await waitUntil('no Ready pod', { timeout: 60_000 }, async () => !(await store.object()).status?.readyReplicas);
+  return { store, raft, writes, nodes, overfill };
+}

@@ -19,6 +19,9 @@ export const evictions = { disruptionGuard: { evictions: true } } as const;
 export const bothGuards = { disruptionGuard: { evictions: true, rollouts: true } } as const;
 export const onDeleteStrategy = { updateStrategy: { type: 'OnDelete', rollingUpdate: null } } as const;
 
+export const bypassAdvice = /`(kubectl raft guard bypass .*?)`/;
+export const restartAdvice = /`(kubectl raft restart .*?)`/;
+
 const container = '/spec/template/spec/containers/0';
 
 interface Budget extends KubeObject {
@@ -98,16 +101,24 @@ export class Guard {
     await this.#patchJson([{ op: 'replace', path: `${container}/readinessProbe/httpGet/path`, value: path }]);
   }
 
+  /** Changes the flags and the readiness probe in one revision. */
+  async addFlagAndProbe(flag: string, path: string): Promise<void> {
+    await this.#patchJson([
+      { op: 'add', path: `${container}/command/-`, value: flag },
+      { op: 'replace', path: `${container}/readinessProbe/httpGet/path`, value: path },
+    ]);
+  }
+
   async #patchJson(patch: readonly object[]): Promise<void> {
     await this.kubectl('patch', 'statefulset/arc', '--type=json', '-p', JSON.stringify(patch));
   }
 
-  async crashLoops(pod: string): Promise<void> {
+  async crashLoops(pod: string, times = 3): Promise<void> {
     const restarts = '-o=jsonpath={.status.containerStatuses[0].restartCount}';
     await waitUntil(
       `${pod} to crash-loop`,
       { ...waitOptions, interval: 500 },
-      async () => Number(await this.kubectl('get', `pod/${pod}`, restarts)) >= 3,
+      async () => Number(await this.kubectl('get', `pod/${pod}`, restarts)) >= times,
     );
   }
 
@@ -184,6 +195,32 @@ export class Guard {
     return this.writes
       .filter(({ subresource, status }) => subresource === 'eviction' && status === 201)
       .map(({ name }) => name);
+  }
+
+  /** The number of deletions that the StatefulSet controller was denied. */
+  get #denials(): number {
+    const { suite, namespace } = this.#scene;
+    return suite.bed
+      .auditLog()
+      .filter((entry) => entry.namespace === namespace && entry.user === statefulSetController && entry.status === 403)
+      .length;
+  }
+
+  /** Each denied sync doubles the controller's delay, from 5 ms. After these it waits longer than any test. */
+  async backOffController(): Promise<void> {
+    await waitUntil('20 denied syncs', { ...waitOptions, interval: 20 }, async () => {
+      await this.kubectl('annotate', 'statefulset/arc', '--overwrite', `sync=${Date.now()}`);
+      return this.#denials >= 20;
+    });
+  }
+
+  /** Waits until a retry that was scheduled earlier has passed. */
+  async controllerIdle(): Promise<void> {
+    await waitUntil('a poll interval without a sync', waitOptions, async () => {
+      const before = this.#denials;
+      await this.#scene.pollsLater(1);
+      return this.#denials === before;
+    });
   }
 
   /** The operator's writes in this namespace so far. */

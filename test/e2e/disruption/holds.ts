@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import { withVariableFrom } from '../harness/edit-set.ts';
 import { addHangingWebhook } from '../harness/hanging-webhook.ts';
 import { ids } from '../harness/scene.ts';
 import { bothGuards, evictions, guarded, onDeleteStrategy } from './guarded.ts';
@@ -8,14 +9,19 @@ import { bothGuards, evictions, guarded, onDeleteStrategy } from './guarded.ts';
 export const strayPod = guarded(
   'a bad template starts a cluster of its own, the other voters are held, and reverting it repairs the pod',
   async (scene, guard) => {
-    const { store, raft } = await scene.healthy(3, bothGuards, { etcd: { startup: 'fixedList' } });
+    // The guard would hold a template that shows the other directory.
+    await guard.kubectl('create', 'configmap', 'stray', '--from-literal=STRAY_FLAG=--data-dir=/var/lib/etcd/stray');
+    const { store, raft } = await scene.healthy(3, bothGuards, {
+      etcd: { startup: 'fixedList' },
+      edit: withVariableFrom('stray', 'STRAY_FLAG'),
+    });
     await guard.holds('arc-2');
     const writes = new AcknowledgedWrites(scene, store);
     await writes.reach(100);
     // The stray pod would acknowledge writes too.
     await writes.end();
     const before = store.uidsOf(ids(2));
-    await guard.addFlags('--data-dir=/var/lib/etcd/stray', '--initial-cluster=$(POD_NAME)=$(PEER_URL)');
+    await guard.addFlags('$(STRAY_FLAG)', '--initial-cluster=$(POD_NAME)=$(PEER_URL)');
 
     await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'SplitBrain' });
     await raft.conditionIs('DisruptionGuarded', { reason: 'RolloutWaiting', message: /revert the template/ });

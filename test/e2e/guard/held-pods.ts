@@ -23,6 +23,11 @@ export interface Hold {
   readonly spec?: object;
   readonly annotations?: Readonly<Record<string, string>>;
   readonly heldPods?: readonly string[] | 'absent' | 'no status';
+  /** The pod's entry in `releasedPods`. The default UID is the pod's. */
+  readonly released?: { readonly uid?: string; readonly whileStopped?: boolean };
+  /** The states of its containers. */
+  readonly containers?: readonly ('running' | 'waiting' | 'terminated')[];
+  readonly isReady?: boolean;
   readonly phase?: 'Pending' | 'Failed';
   readonly deleted?: 'Pod' | 'RaftCluster';
 }
@@ -70,7 +75,7 @@ export class HeldPods {
   async heldStatefulSet(name: string): Promise<string> {
     await this.bed.kube.apply([statefulSet(namespace, name, { replicas: 1 })]);
     const uid = await waitUntil(`pod ${name}-0`, waitOptions, () => this.uidOf(`${name}-0`));
-    await this.#setPhase(name, 'Running');
+    await this.#setStatus(name, {});
     await this.#createRaftCluster(name, {});
     await this.#held(name);
     return uid;
@@ -125,7 +130,7 @@ export class HeldPods {
   }
 
   async #arrange(name: string, hold: Hold): Promise<void> {
-    const { phase = 'Running', deleted } = hold;
+    const { deleted } = hold;
     const pod = `${name}-0`;
     const labels = { 'statefulset.kubernetes.io/pod-name': pod };
     await this.bed.kube.create({
@@ -134,14 +139,19 @@ export class HeldPods {
       metadata: { name: pod, namespace, labels, ...(deleted === 'Pod' && { finalizers }) },
       spec: { containers: [{ name: 'store', image: 'none' }], nodeSelector: { 'kubernetes.io/hostname': 'nowhere' } },
     });
-    await this.#setPhase(name, phase);
+    await this.#setStatus(name, hold);
     await this.#createRaftCluster(name, hold);
     if (deleted === 'Pod') await this.bed.kube.delete({ ...pods, name: pod });
     if (deleted === 'RaftCluster') await this.bed.kube.delete({ ...raftClusters, namespace, name });
   }
 
-  async #setPhase(name: string, phase: string): Promise<void> {
-    const status = { phase, conditions: [{ type: 'Ready', status: phase === 'Running' ? 'True' : 'False' }] };
+  async #setStatus(name: string, { phase, isReady = phase === undefined, containers }: Hold): Promise<void> {
+    const containerStatuses = containers?.map((state, index) => ({ name: `c${index}`, state: { [state]: {} } }));
+    const status = {
+      phase: phase ?? 'Running',
+      containerStatuses,
+      conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False' }],
+    };
     await this.bed.kube.patch({ ...pods, name: `${name}-0` }, { status }, 'merge', 'status');
   }
 
@@ -154,7 +164,8 @@ export class HeldPods {
     });
     if (heldPods === 'no status') return;
     const budget = { podDisruptionBudget: `raftcluster-${name}`, minAvailable: 1, evictionsAllowed: 0 };
-    const status = { disruptionGuard: { ...budget, ...(heldPods !== 'absent' && { heldPods }) } };
+    const releasedPods = hold.released && [{ name: `${name}-0`, uid: await this.uidOf(`${name}-0`), ...hold.released }];
+    const status = { disruptionGuard: { ...budget, releasedPods, ...(heldPods !== 'absent' && { heldPods }) } };
     await this.bed.kube.patch({ ...raftClusters, namespace, name }, { status }, 'merge', 'status');
   }
 }

@@ -1,4 +1,4 @@
-import { EtcdNode } from '../../testbed/etcd-node.ts';
+import { type EtcdAccess, EtcdNode } from '../../testbed/etcd-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { measurePause } from './measure-pause.ts';
 import { repeated } from './repeated.ts';
@@ -19,13 +19,20 @@ export interface ReadBack {
 /** An etcd client that keeps writing new keys to every running pod in turn, and remembers which were acknowledged. */
 export class AcknowledgedWrites {
   readonly #running: () => Store['running'];
-  readonly #nodes = new Map<string, EtcdNode>();
+  readonly #nodes = new Map<string, readonly EtcdNode[]>();
   readonly #acknowledged: string[] = [];
+  readonly #accesses: readonly EtcdAccess[];
   #tries = 0;
   readonly #end: () => Promise<void>;
 
-  /** With `only`, it writes to that pod alone, and reads from it alone. */
-  constructor(scene: Pick<Scene, 'onCleanup'>, store: Pick<Store, 'running'>, only?: string) {
+  /** With `only`, it writes to that pod alone, and reads from it alone. Each request tries all `accesses`. */
+  constructor(
+    scene: Pick<Scene, 'onCleanup'>,
+    store: Pick<Store, 'running'>,
+    only?: string,
+    accesses: readonly EtcdAccess[] = [{}],
+  ) {
+    this.#accesses = accesses;
     this.#running = () => store.running.filter(({ key }) => only === undefined || key.endsWith(`/${only}`));
     this.#end = repeated(scene, () => this.#write());
   }
@@ -59,7 +66,7 @@ export class AcknowledgedWrites {
 
   /** A linearizable read is served from the member's own data, once it has caught up. */
   async #readFrom(index: number, serializable: boolean): Promise<ReadonlyMap<string, string>> {
-    const { kvs = [] } = (await this.#node(index).call('/v3/kv/range', { ...all, serializable })) as {
+    const { kvs = [] } = (await this.#call(index, '/v3/kv/range', { ...all, serializable })) as {
       readonly kvs?: readonly { readonly key: string; readonly value: string }[];
     };
     return new Map(kvs.map(({ key, value }) => [key, value]));
@@ -69,17 +76,19 @@ export class AcknowledgedWrites {
   async #write(): Promise<void> {
     const number = this.#tries++;
     const key = encoded(`w/${String(number).padStart(8, '0')}`);
-    await this.#node(number).call('/v3/kv/put', { key, value: key });
+    await this.#call(number, '/v3/kv/put', { key, value: key });
     this.#acknowledged.push(key);
   }
 
-  #node(turn: number): EtcdNode {
+  async #call(turn: number, path: string, body: Readonly<Record<string, unknown>>): Promise<unknown> {
     const running = this.#running();
     const address = running[turn % running.length]?.address;
     if (address === undefined) throw new Error('no pod is running');
-    const node = this.#nodes.get(address) ?? new EtcdNode(address);
-    this.#nodes.set(address, node);
-    return node;
+    const nodes = this.#nodes.get(address) ?? this.#accesses.map((access) => new EtcdNode(address, access));
+    this.#nodes.set(address, nodes);
+    const calls = nodes.map((node) => node.call(path, body));
+    // The first error says more than an AggregateError.
+    return Promise.any(calls).catch(() => calls[0]);
   }
 }
 

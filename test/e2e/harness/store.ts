@@ -13,11 +13,13 @@ import type { EmulatedSet } from '../../testbed/emulated-cluster.ts';
 import type { VaultSet } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import type { WeaviateSet } from '../../testbed/weaviate-cluster.ts';
+import { edited, type EditSet } from './edit-set.ts';
 import type { Suite } from './suite.ts';
 import type { DataCounts } from './summary.ts';
 
 export type StoreOptions = Omit<ArcSet, 'namespace' | 'name' | 'replicas'> & {
   readonly name?: string;
+  readonly edit?: EditSet;
   /** The token in its Secret, for the test's own requests. */
   readonly token?: string;
   /** Options for etcd only. */
@@ -82,8 +84,10 @@ export class Store {
   }
 
   /** Resolves when the StatefulSet exists. */
-  async create(replicas: number): Promise<void> {
-    const manifests = this.manifests({ namespace: this.#namespace, name: this.name, replicas });
+  async create(replicas: number, edit = this.options.edit): Promise<void> {
+    const manifests = this.manifests({ namespace: this.#namespace, name: this.name, replicas }).map((each) =>
+      edited(each, edit),
+    );
     await this.#suite.bed.kube.apply(this.#suite.storeManifests(this.#namespace, manifests));
   }
 

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 
 import { expect } from '@jest/globals';
 
+import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import { resultOf } from '../../testbed/command-result.ts';
 import type { KubectlResult } from '../../testbed/kubectl.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
@@ -11,6 +12,8 @@ import { account, rules } from '../plugin/user.ts';
 
 /** With `rules`, the permissions of docs/guides/kubectl-plugin.md. */
 const changeRules = [
+  { apiGroups: ['apps'], resources: ['statefulsets'], verbs: ['patch'] },
+  { apiGroups: [''], resources: ['pods'], verbs: ['delete', 'patch'] },
   { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] },
   { apiGroups: [''], resources: ['persistentvolumeclaims'], verbs: ['get'] },
   { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['get', 'create', 'patch', 'delete'] },
@@ -22,6 +25,19 @@ interface Running {
   readonly result: Promise<KubectlResult>;
   readonly prints: (text: string) => Promise<unknown>;
   readonly interrupt: () => void;
+}
+
+const plugins = new WeakMap<Scene['suite'], Promise<string>>();
+
+/** The folder of the plugin, which is installed once for each suite. */
+export function pluginOf({ suite }: Scene): Promise<string> {
+  const plugin = plugins.get(suite) ?? installPlugin(suite.bed.run.folder('admin-plugin'));
+  plugins.set(suite, plugin);
+  return plugin;
+}
+
+export async function adminOf(scene: Scene): Promise<Admin> {
+  return new Admin(scene, await pluginOf(scene));
 }
 
 /** A user who may restart the stores of a scene. */

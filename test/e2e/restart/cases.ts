@@ -190,3 +190,26 @@ export async function natsOnDeletedPvcs(scene: Scene, admin: Admin): Promise<voi
   await admin.expect(`${restart} --yes`, 1, /arc-js-arc-\d/);
   expect(admin.evicted).toEqual([]);
 }
+
+export async function natsWithCache(scene: Scene, admin: Admin): Promise<void> {
+  const store = asNats(await scene.store(3));
+  store.data.forget(await store.data.add({ name: 'CACHE', on: [1], storage: 'memory' }));
+  await store.allCurrent();
+  await store.leadBy('arc-0');
+  await admin.expect(`${restart} --yes`, 1, /would erase streams .*CACHE.*--accept-data-loss/);
+  expect(admin.evicted).toEqual([]);
+
+  // A stream that the plan did not list ends the restart.
+  const { agent } = scene.suite.bed;
+  agent.hold(store.pod('arc-2'));
+  const running = await admin.start(`${restart} --yes --accept-data-loss`);
+  await running.prints('Evicted pod arc-2');
+  const later = await store.data.add({ name: 'LATER', on: [1], storage: 'memory' });
+  agent.release(store.pod('arc-2'));
+  expect(await running.result).toMatchObject({ code: 1, stderr: expect.stringMatching(/LATER.*--accept-data-loss/) });
+  await later.delete();
+  store.data.forget(later);
+
+  await admin.expect(`${restart} --yes --accept-data-loss`, 0, /accepts this loss.*CACHE[^]*Done\./);
+  expect(admin.evicted.map(String).toSorted()).toEqual(ids(3));
+}

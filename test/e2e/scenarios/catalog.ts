@@ -1,6 +1,9 @@
 /** The scenarios that rows of `../stores.ts` can name. */
 export { cannotJoin, turnsOnTls } from '../disruption/advice.ts';
-export { largerQuota, shortCrash, wrongProbe } from '../disruption/bad-templates.ts';
+export { largerQuota, largerQuotaInOrder, shortCrash, wrongProbe } from '../disruption/bad-templates.ts';
+export { bypassWithoutOperator, hangingVoters } from '../disruption/bypass.ts';
+export { caByAnnotation, caByCommand, caWithoutOutage } from '../disruption/ca-rotation.ts';
+export { newClaimTemplate, newClaimTemplateOnDelete } from '../disruption/claim-templates.ts';
 export { refusedThenAllowed } from '../disruption/evictions.ts';
 export { slowWebhook, strayPod } from '../disruption/holds.ts';
 export {
@@ -13,6 +16,12 @@ export {
 export { conflictingWrite, lastOfTwo } from '../disruption/own-steps.ts';
 export { guardedRollout, leaderEvictedLast, onDelete, separatedFollowers } from '../disruption/rollouts.ts';
 export { foreignBudget } from '../disruption/setup-errors.ts';
+export {
+  dataOnEmptyDir,
+  otherDataDirectory,
+  releasedToController,
+  repairedByRestart,
+} from '../disruption/without-quorum.ts';
 export {
   backButNeverStarts,
   decommission,
@@ -71,7 +80,6 @@ export {
 export { alarm } from './etcd-alarm.ts';
 export { atRest } from './etcd-at-rest.ts';
 export { listFromReplicas, preStopHook, preUpgradeJob, readdingScript } from './etcd-charts.ts';
-export { fixByHand } from './etcd-fix-by-hand.ts';
 export { leftOverMember, lostDisk, lostDiskBySample, lostDiskByStatus, lostDiskFixedPeers } from './etcd-lost-disk.ts';
 export { downAndUp, fixedPeerList, newerPvc, plannedDownAndUp, quickstart } from './etcd-old-data.ts';
 export { orderedReady } from './etcd-ordered-ready.ts';
@@ -92,7 +100,7 @@ export {
   survivorLags,
 } from './nats-streams-at-risk.ts';
 export { natsAuthCallout, natsMissingPermission, natsWrongUsers } from './nats-credentials.ts';
-export { natsGuardedRollout, natsPlannedUnderGuard, natsWithoutCredentials } from './nats-guards.ts';
+export { natsGuardedRollout, natsNeverCurrent, natsPlannedUnderGuard, natsWithoutCredentials } from './nats-guards.ts';
 export { recoverNats } from './nats-recovery.ts';
 export { movedByHand, natsUpgrade, removedByHand } from './nats-versions.ts';
 export { fullServers, roomForData, roomForReservations } from './nats-room.ts';

@@ -70,6 +70,32 @@ export const natsGuardedRollout = guarded(
   },
 );
 
+export const natsNeverCurrent = guarded(
+  'a revert reaches a Ready server that is never current',
+  async (scene, guard) => {
+    const { store, raft } = await healthyNats(scene, 3, {}, bothGuards);
+    await store.data.add({ name: 'CACHE', on: [0, 1, 2], storage: 'memory' });
+    await store.leadBy('arc-0');
+    await raft.becomes('the new leader', ({ leader }) => leader === 'arc-0');
+    await guard.holds('arc-2');
+    const config = await guard.kubectl('get', 'configmap/arc-config', String.raw`-o=jsonpath={.data.nats\.conf}`);
+    const broken = config.replace(/(?<="max_memory_store": )\d+/, '0');
+    await guard.kubectl('create', 'configmap', 'no-memory', `--from-literal=nats.conf=${broken}`);
+    const volumes = [{ name: 'config', configMap: { name: 'no-memory' } }];
+    await Promise.all([store.replaced('arc-2'), guard.patchSet({ template: { spec: { volumes } } })]);
+    await scene.pollsLater(2);
+    await raft.becomes('a live server that is not current', ({ members = [] }) =>
+      members.some(({ ordinal, live, replicaProblem }) => ordinal === 2 && live && replicaProblem !== undefined),
+    );
+    expect((await store.object()).status?.readyReplicas).toBe(3);
+
+    await guard.kubectl('rollout', 'undo', 'statefulset/arc');
+    await guard.rolledOut();
+    await store.allCurrent();
+    expect(guard.evicted).toEqual(['arc-2', 'arc-2']);
+  },
+);
+
 export const natsPlannedUnderGuard = onNats(
   '2.15',
   'guard: the planned scale-down that a refusal suggests passes',
