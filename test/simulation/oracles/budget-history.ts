@@ -142,12 +142,13 @@ export class BudgetHistory {
     return this.#steadyVoterPods().some((pod) => podsOf(budget).includes(pod));
   }
 
-  /** The pods that have been desired voters for a deadline. */
+  /** The pods that have been desired voters for a deadline. An unmanaged member has no pod. */
   #steadyVoterPods(): readonly string[] {
-    const { store } = this.#world;
+    const { store, options } = this.#world;
     return votersOf(store.committed)
       .filter(({ id }) => !this.#voters.hasBecome('desired', id, (time) => this.#isRecent(time)))
-      .map(({ id }) => store.podOf(id));
+      .map(({ id }) => store.podOf(id))
+      .filter((pod) => options.sets.some(({ name }) => name === pod.replace(/-\d+$/, '')));
   }
 
   #isRecent(time: number): boolean {

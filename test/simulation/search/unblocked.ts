@@ -66,11 +66,17 @@ function blockage(world: World, { budgets: { budget } }: Oracles): string | unde
   return undefined;
 }
 
-/** Whether replacing an outdated pod may lose data, so that only the user can let the rollout continue. */
+/** Whether replacing an outdated pod may lose data or a member, so that only the user can let the rollout continue. */
 export function rolloutRisksData(world: World): boolean {
   const { objects } = world.kubernetes;
   const outdated = outdatedPods(objects);
-  return objects.list('pods', namespace).some((pod) => outdated.includes(pod.metadata.name) && mayLoseData(world, pod));
+  return objects
+    .list('pods', namespace)
+    .some((pod) => outdated.includes(pod.metadata.name) && (mayLoseData(world, pod) || cannotRejoin(world, pod)));
+}
+
+function cannotRejoin({ kubernetes, options: { store } }: World, pod: PodObject): boolean {
+  return (store === 'Etcd' || store === 'Vault') && kubernetes.volumes.mountOf(pod)?.doom === 'has no PVC';
 }
 
 /** A pod that its template has broken, unless the operator must leave the decision to the user. */

@@ -134,8 +134,8 @@ export const streamDefects: readonly Defect[] = [
   }),
   defect('the budget ignores streams', 'two evictions take a stream of three below its quorum', '63a', {
     file: budget,
-    find: 'neededForData([...pods.keys()], guarded))',
-    replace: '0)',
+    find: 'if (!policy.sparesOneVoter) return pods.size;',
+    replace: 'if (policy) return pods.size;',
   }),
   defect('the budget ignores a server that catches up', 'a Ready pod counts before it holds its streams', '63b', {
     file: holdings,
@@ -144,8 +144,8 @@ export const streamDefects: readonly Defect[] = [
   }),
   defect('the budget ignores a dead voter', 'its streams have no replica to spare', '63c', {
     file: budget,
-    find: 'policy.impairedVoters(context).length + joiningPods',
-    replace: 'joiningPods',
+    find: '  if (policy.impairedVoters(context).length > 0) return 0;\n',
+    replace: '',
   }),
   defect('the budget releases a pod that cannot be read', 'it may be the second loss in a stream', '63e', {
     file: budget,

@@ -148,6 +148,7 @@ const unreadable = guarded(
     await guard.needs(3, ids(3));
     stage.users.restart(set(stage));
     await guard.expectKept(...ids(3));
+    await guard.releases();
     await guard.expectRefused(...ids(3));
     stage.store.faults({});
     await guard.rolledOut();

@@ -3,7 +3,7 @@ import type { PodObject } from '../../kubernetes/storage/objects-of.ts';
 import { lostMessages } from '../../oracles/evictions/copies.ts';
 import type { Oracles } from '../../oracles/oracles.ts';
 import { namespace, type World } from '../../world/world.ts';
-import { remediesOf, type Remedy } from './remedies.ts';
+import { remediesOf, type Remedy, unadvisedBypass } from './remedies.ts';
 import { takeStep } from './take-step.ts';
 
 /** The user acts once a rollout has made no progress for this long: a poll, a release and a restart. Milliseconds. */
@@ -58,7 +58,9 @@ export async function followRemedies(world: World, oracles: Oracles): Promise<vo
 
 /** Returns the remedy that was followed, or why it leads nowhere. Undefined if none applies. */
 function followFirst(world: World, followed: readonly Remedy[]): Remedy | string | undefined {
-  for (const remedy of remediesOf(world.status)) {
+  // The user cannot follow a runbook. The override must work in its place, and warn of any loss.
+  const override = needsRunbook(world) && isVetoed(world) ? [unadvisedBypass(world.status)] : [];
+  for (const remedy of [...remediesOf(world.status), ...override]) {
     const isRepeated = followed.some(({ steps }) => JSON.stringify(steps) === JSON.stringify(remedy.steps));
     if (isRepeated && remedy.isCommand) return `the user has already followed "${remedy.text}"`;
     // Advice in words offers alternatives, and a sentence with commands needs them all.
@@ -68,6 +70,14 @@ function followFirst(world: World, followed: readonly Remedy[]): Remedy | string
     return changes.length > 0 ? remedy : `"${remedy.text}" changes nothing`;
   }
   return undefined;
+}
+
+/** The status refers to the runbook of a disaster that has really happened. */
+function needsRunbook({ status, store }: World): boolean {
+  const { message = '' } = status.conditions?.find(({ type }) => type === 'QuorumHealthy') ?? {};
+  if (message.includes('runbooks/quorum-lost')) return !store.hasQuorum;
+  const clusters = new Set([...store.nodes.values()].flatMap(({ raft }) => raft.disk.lineage ?? []));
+  return message.includes('runbooks/split-brain') && clusters.size > 1;
 }
 
 /** Waits while the rollout makes progress. False once nothing is held. */
@@ -80,6 +90,10 @@ async function staysHeld(world: World, oracles: Oracles): Promise<boolean> {
 async function continuesUnaided(world: World, oracles: Oracles): Promise<boolean> {
   const { sets, rolloutPolicy } = world.kubernetes;
   return sets.wouldDelete().some((pod) => !rolloutPolicy.denies(pod)) && progresses(world, oracles, longestBackoff);
+}
+
+function isVetoed({ kubernetes: { sets, rolloutPolicy } }: World): boolean {
+  return sets.wouldDelete().some((pod) => rolloutPolicy.denies(pod));
 }
 
 function kubernetesWaits({ kubernetes }: World): boolean {

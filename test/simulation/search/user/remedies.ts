@@ -41,6 +41,17 @@ export function remediesOf(status: RaftClusterStatus, type = 'DisruptionGuarded'
   });
 }
 
+/** `guard bypass` on the user's own initiative. Its confirmation shows the risks in the status. */
+export function unadvisedBypass({ disruptionGuard }: RaftClusterStatus): Remedy {
+  const risks = (disruptionGuard?.rollouts ?? []).map(({ bypassRisk }) => bypassRisk).join(' ');
+  return {
+    text: `guard bypass: ${risks}`,
+    steps: [{ kind: 'bypass' }],
+    isCommand: true,
+    isRisky: warnsOfLoss.test(risks),
+  };
+}
+
 /** None for a command that only reads. */
 function stepsOfCommand(command: string): readonly Step[] {
   const words = command.replace(/(?:^| )-n [\w-]+/, '').trim();
