@@ -10,6 +10,7 @@ import { recheckDefects } from './rechecks.ts';
 import { recordDefects } from './records.ts';
 import { sendDefects } from './sends.ts';
 import { absenceTimerDefects } from './absence-timers.ts';
+import { rolloutDefects } from './rollouts.ts';
 import { scalingDefects } from './scaling.ts';
 import { streamDefects } from './streams.ts';
 import { vaultDefects } from './vault.ts';
@@ -34,4 +35,5 @@ export const defects: readonly Defect[] = [
   ...learnerDefects,
   ...lostDisks,
   ...disruptionDefects,
+  ...rolloutDefects,
 ];

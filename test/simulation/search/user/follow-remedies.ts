@@ -1,4 +1,4 @@
-import { outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
+import { isHealthy, outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
 import type { PodObject } from '../../kubernetes/storage/objects-of.ts';
 import { lostMessages } from '../../oracles/evictions/copies.ts';
 import type { Oracles } from '../../oracles/oracles.ts';
@@ -58,8 +58,9 @@ export async function followRemedies(world: World, oracles: Oracles): Promise<vo
 
 /** Returns the remedy that was followed, or why it leads nowhere. Undefined if none applies. */
 function followFirst(world: World, followed: readonly Remedy[]): Remedy | string | undefined {
-  // The user cannot follow a runbook. The override must work in its place, and warn of any loss.
-  const override = needsRunbook(world) && isVetoed(world) ? [unadvisedBypass(world.status)] : [];
+  // The user can neither follow a runbook nor repair a member. The override must work instead, and warn of any loss.
+  const override =
+    (needsRunbook(world) || needsRepair(world)) && isVetoed(world) ? [unadvisedBypass(world.status)] : [];
   for (const remedy of [...remediesOf(world.status), ...override]) {
     const isRepeated = followed.some(({ steps }) => JSON.stringify(steps) === JSON.stringify(remedy.steps));
     if (isRepeated && remedy.isCommand) return `the user has already followed "${remedy.text}"`;
@@ -78,6 +79,14 @@ function needsRunbook({ status, store }: World): boolean {
   if (message.includes('runbooks/quorum-lost')) return !store.hasQuorum;
   const clusters = new Set([...store.nodes.values()].flatMap(({ raft }) => raft.disk.lineage ?? []));
   return message.includes('runbooks/split-brain') && clusters.size > 1;
+}
+
+/** The status says to fix a pod that really fails with a good template, such as an etcd member that has lost its log. */
+function needsRepair(world: World): boolean {
+  const { message = '' } = world.status.conditions?.find(({ type }) => type === 'DisruptionGuarded') ?? {};
+  const [, name = ''] = /Pod (\S+) is not Ready yet\. If this lasts, fix that pod/.exec(message) ?? [];
+  const pod = world.kubernetes.objects.get('pods', namespace, name);
+  return pod !== undefined && !isHealthy(pod) && !outdated(world).includes(pod);
 }
 
 /** Waits while the rollout makes progress. False once nothing is held. */
