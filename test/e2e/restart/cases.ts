@@ -90,6 +90,7 @@ export async function guardedEtcd(scene: Scene, admin: Admin): Promise<void> {
   await store.restartAll();
   const running = await admin.start(`${await guard.advised(raft, /`(kubectl raft restart .*?)`/)} --yes`);
   await running.prints('Waiting: Pod arc-0 is not Ready');
+  await running.prints('Evicted pod arc-0');
   agent.release(store.pod('arc-0'));
   expect(await running.result).toMatchObject({ code: 0, stdout: expect.stringMatching(/1 +arc-0 +broken +yes/) });
   const longest = await pause();
