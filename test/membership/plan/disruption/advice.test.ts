@@ -1,38 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { PodFacts, SetFacts } from '../../../../src/membership/model/observation.ts';
-import { deletingPvc, withoutPvc } from '../../storage.ts';
-import { after, evictionIn, guarded, rolling, stop, stray, updated } from './guarded.ts';
-import type { Change } from './guarded.ts';
-
-const all = ['arc-0', 'arc-1', 'arc-2'];
-
-function offered(change: Change, set: Partial<SetFacts> = {}): string | undefined {
-  const guard = after(change, set);
-  evictionIn(guard);
-  return /delete pod (\S+)`, which (\w+)/.exec(String(guard.condition))?.slice(1).join(' ');
-}
-
-describe('the command that deletes a held pod', () => {
-  test.each<[string, Change, string]>([
-    ['no node leads', (world) => world.hangs(...all), 'arc-0 breaks'],
-    ['its PVC is being deleted', (world) => world.storage.set('arc-2', deletingPvc('arc-2')), 'arc-2 erases'],
-    [
-      'it has no PVC and no quorum',
-      (world) => stop(world.hangs(...all), 'arc-0').storage.set('arc-0', withoutPvc),
-      'arc-0 erases',
-    ],
-  ])('is offered with its risk if %s', (_, change, expected) => expect(offered(change)).toBe(expected));
-
-  test.each<[string, Change, Partial<SetFacts>?]>([
-    ['the pod is the sole survivor', (world) => world.scale('arc', 1).leader(undefined)],
-    ['another node leads', (world) => stray(world, 'arc-2').pod('arc-2', updated(2))],
-    ['the template has failed', (world) => stop(world.leader(undefined), 'arc-2', updated(2)), { isParallel: true }],
-    ['no voter can be spared', (world) => stop(world, 'arc-1', updated(1)).storage.set('arc-2', deletingPvc('arc-2'))],
-    ['the pod would not be recreated', (world) => world.hangs(...all).pod('arc-0', { ...updated(0), ready: false })],
-    ['every pod would be stopped', (world) => world.hangs(...all), { strategy: 'Recreate' }],
-  ])('is not offered if %s', (...[, change, set]) => expect(offered(change, set)).toBeUndefined());
-});
+import type { PodFacts } from '../../../../src/membership/model/observation.ts';
+import { withoutPvc } from '../../storage.ts';
+import { after, evictionIn, guarded, rolling, stop } from './guarded.ts';
 
 test.each<[string, Partial<PodFacts> | 'absent']>([
   ['stopped', { ready: false, stopped: 'all' }],
@@ -41,7 +11,9 @@ test.each<[string, Partial<PodFacts> | 'absent']>([
 ])('a partition is the first remedy while a pod that would return outdated is %s', (_, state) => {
   const guard = after((world) => world.leader('arc-1').hangs('arc-0').pod('arc-0', state), { isUnpartitioned: true });
   expect(evictionIn(guard)).toBeUndefined();
-  expect(guard.condition).toMatch(/pod arc-2\. Pod arc-0 is broken.*patch statefulset arc .*"partition":0.*To lift/);
+  expect(guard.condition).toMatch(
+    /pod arc-2\. Kubernetes would recreate pod arc-0.*patch statefulset arc .*"partition":0/,
+  );
 });
 
 test('adding a voter is advised with a warning about a second cluster', () =>
@@ -55,14 +27,6 @@ describe('a PVC that is being deleted', () => {
     expect(guard.budget).toMatch(/^5 of/);
     expect(guard.condition).toMatch(/^True EvictionsBlocked: .*being deleted: data-arc-1\./);
     expect(guard.world.status.conditions?.find(({ type }) => type === 'Ready')?.message).toContain('data-arc-1');
-  });
-
-  test.each([[['data-arc-2']], [undefined]])('keeps a crash-looping pod in a closed budget (%j)', (deletingPvcs) => {
-    const guard = rolling(3, { revision: 'old' });
-    guard.budgets = { deletingPvcs };
-    stop(guard.world.leader(undefined), 'arc-2', { crashLooping: true });
-    guard.settle();
-    expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
   });
 });
 

@@ -114,13 +114,13 @@ describe('with verified live voters', () => {
   test.each([
     [{}, 'statefulset/arc'],
     [{ replicas: 5 }, 'raft/arc'],
-  ])('pods that cannot join are named, and with %j scaling %s back is offered before the lift', (spec, object) => {
+  ])('pods that cannot join are named, and with %j scaling %s back is offered', (spec, object) => {
     const guard = guarded();
     const crashLooping = { ready: false, crashLooping: true };
     guard.world.spec(spec).scale('arc', 5).pod('arc-3', crashLooping).pod('arc-4', crashLooping);
     guard.settle();
     expect(guard.condition).toContain(
-      `Crash-looping: arc-3, arc-4. If they cannot join, scale back (kubectl scale ${object} -n db --replicas=3). ${lift}`,
+      `Crash-looping: arc-3, arc-4. If they cannot join, scale back (kubectl scale ${object} -n db --replicas=3).`,
     );
   });
 

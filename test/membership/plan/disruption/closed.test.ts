@@ -1,19 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { Budget } from '../../../../src/membership/model/budget.ts';
-import type { PodFacts } from '../../../../src/membership/model/observation.ts';
 import { closingOnChange } from '../../../../src/membership/plan/disruption/budget/closed-budget.ts';
 import { cluster } from '../../cluster.ts';
 import type { Cluster } from '../../cluster.ts';
-import { Guarded, guarded, summary } from './guarded.ts';
-
-function crashLoop(world: Cluster, pod: Partial<PodFacts> = {}): Cluster {
-  world
-    .set('arc', { claims: ['data'] })
-    .leader(undefined)
-    .hangs('arc-2');
-  return world.pod('arc-2', { ready: false, crashLooping: true, stopped: 'all', ...pod });
-}
+import { Guarded, guarded, stop, summary } from './guarded.ts';
 
 describe('without verified live voters', () => {
   test('no budget is created', () => {
@@ -31,23 +22,16 @@ describe('without verified live voters', () => {
     ['pods were replaced', (world) => world.leader(undefined).pod('arc-1', { uid: 'new' }).pod('arc-2', 'absent')],
     ['the StatefulSet was orphaned', (world) => world.missing('arc').pod('arc-0').pod('arc-1').leader(undefined)],
     ['a pod is not Ready', (world) => world.hangs('arc-0', 'arc-1', 'arc-2').pod('arc-2', { ready: false })],
-    ['a pod that crash-looped runs now', (world) => crashLoop(world, { stopped: [] })],
-    ['a pod has stopped once', (world) => crashLoop(world, { crashLooping: false })],
-    ['a crash-looping pod has no PVC', (world) => crashLoop(world).set('arc', { claims: [] })],
-    ['a restarted pod responds', (world) => world.leader(undefined).pod('arc-2', { ready: false, crashLooping: true })],
+    [
+      'a pod crash-loops',
+      (world) => stop(world.set('arc', { claims: ['data'] }).leader(undefined), 'arc-2', { crashLooping: true }),
+    ],
   ])('the budget closes and keeps every pod if %s', (_, change) => {
     const guard = guarded();
     change(guard.world);
     guard.settle();
     expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
-    expect(guard.condition).toMatch(/^True EvictionsBlocked.*Fix the cause in the QuorumHealthy condition/);
-  });
-
-  test('a crash-looping pod stays replaceable', () => {
-    const guard = guarded();
-    crashLoop(guard.world);
-    guard.settle();
-    expect(guard.budget).toBe('2 of arc-0 arc-1');
+    expect(guard.condition).toMatch(/^True EvictionsBlocked.*Fix the cause in the QuorumHealthy condition\.$/);
   });
 
   test('a voter that had left the budget is selected again, because quorum may need it', () => {

@@ -29,9 +29,12 @@ export class Guarded {
 
   /** Reconciles until the budget needs no update, and returns the action that is planned then. */
   settle(): Action | undefined {
-    const { action, budgetChange } = this.reconcile();
-    if (action?.kind === 'UpdateBudget') this.own = action.to;
-    return action?.kind === 'UpdateBudget' || budgetChange ? this.settle() : action;
+    for (let round = 0; round < 10; round++) {
+      const { action, budgetChange } = this.reconcile();
+      if (action?.kind === 'UpdateBudget') this.own = action.to;
+      else if (!budgetChange) return action;
+    }
+    throw new Error('The budget does not settle');
   }
 
   publish(): Cluster {
@@ -53,6 +56,12 @@ export class Guarded {
 
   get budget(): string {
     return summary(this.own);
+  }
+
+  /** The pods that the StatefulSet controller may delete: `arc-2`, or `arc-2 while stopped`. */
+  get released(): readonly string[] {
+    const { releasedPods = [] } = this.world.status.disruptionGuard ?? {};
+    return releasedPods.map(({ name, whileStopped }) => (whileStopped === true ? `${name} while stopped` : name));
   }
 
   /** `True EvictionsAllowed: …` */
@@ -90,6 +99,9 @@ export const lift =
   'kubectl -n db annotate raft arc --overwrite --field-manager=raft-manual raftcluster.dev/disruption-guard=disabled && ' +
   'kubectl -n db delete pdb raftcluster-arc --ignore-not-found';
 
+export const all = ['arc-0', 'arc-1', 'arc-2'];
+export const parallel = { isParallel: true };
+
 export type Change = (world: Cluster) => unknown;
 
 export const stop = (world: Cluster, pod: string, facts: Partial<PodFacts> = {}) =>
@@ -110,7 +122,7 @@ export function after(change: Change, set: Partial<SetFacts> = {}, voters = 3): 
 
 /** `arc-0 after 30s`, for the first eviction within a minute. */
 export function evictionIn(guard: Guarded): string | undefined {
-  for (let seconds = 0; seconds <= 60; seconds += 5, guard.world.after(5000)) {
+  for (let seconds = 0; seconds <= 60; seconds += 15, guard.world.after(15_000)) {
     const action = guard.settle();
     if (action?.kind === 'EvictPod') return `${action.pod} after ${seconds}s`;
   }

@@ -140,7 +140,7 @@ describe('the budget of a store with replica groups', () => {
     [
       'has the only copy',
       (w) => listing(w, [stream('LOG', [4])]),
-      /only copy .*: LOG\..*delete pod arc-4`, which erases.*risk losing quorum and data/,
+      /only copy .*: LOG\..*may lose data, run `kubectl raft guard bypass/,
     ],
     [
       'may have the only copy of a consumer',
@@ -174,10 +174,13 @@ describe('the budget of a store with replica groups', () => {
 
   test('explains why a fix does not reach a live pod that is not Ready beside a dead voter, and offers an override', () => {
     const guard = guarded(5, { rollouts: true }, natsCluster(5));
-    guard.world.scale('arc', 4).set('arc', { revision: 'new', rolling: 1 }).pod('arc-3', { ready: false });
+    guard.world
+      .scale('arc', 4)
+      .set('arc', { revision: 'new', rolling: 1, isParallel: true })
+      .pod('arc-3', { ready: false });
     listing(guard.world, [], { silent: [4] });
     expect(evictionIn(guard)).toBeUndefined();
-    expect(guard.condition).toMatch(/arc-3 may be serving .*: arc-4.*delete pod arc-3`, which can make those replicas/);
+    expect(guard.condition).toMatch(/arc-3 may be serving .*: arc-4.*guard bypass/);
   });
 });
 

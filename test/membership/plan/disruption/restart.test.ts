@@ -1,59 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { assess } from '../../../../src/membership/assess/assess.ts';
-import type { SetFacts } from '../../../../src/membership/model/observation.ts';
-import type { PodStorage } from '../../../../src/membership/model/storage.ts';
-import { planRestart } from '../../../../src/membership/plan/disruption/restart/restart.ts';
-import type { OperatorFacts, Restart } from '../../../../src/membership/plan/disruption/restart/request.ts';
-import type { RestartPlan } from '../../../../src/membership/plan/disruption/restart/restart.ts';
-import { cluster } from '../../cluster.ts';
+import type { Restart } from '../../../../src/membership/plan/disruption/restart/request.ts';
 import type { Cluster } from '../../cluster.ts';
 import { deletingPvc, withoutPvc } from '../../storage.ts';
-import { failure, stop, stray } from './guarded.ts';
+import { all, failure, stop, stray } from './guarded.ts';
 import type { Change } from './guarded.ts';
-
-const all = ['arc-0', 'arc-1', 'arc-2'];
-const replaced = { uid: 'replaced' };
-
-function store(voters = 3, set: Partial<SetFacts> = {}, transfersLeadership = false): Cluster {
-  const world = cluster()
-    .set('arc', { replicas: voters, revision: 'old', claims: ['data'], ...set })
-    .voters(voters);
-  world.environment = { ...world.environment, traits: { ...world.environment.traits, transfersLeadership } };
-  return world;
-}
-
-function withStorage(storage: PodStorage, rejoins = true): Cluster {
-  const world = store();
-  world.storage.set('arc-0', storage);
-  world.environment = { ...world.environment, traits: { ...world.environment.traits, rejoins } };
-  return world;
-}
-
-/** Plans a restart of the pods in `scope`, selected by their initial UIDs. */
-function plan(world: Cluster, restart: Partial<Restart> = {}): RestartPlan {
-  const { scope = [...world.observe().pods.keys()] } = restart;
-  const selected = new Set(scope.map((pod) => `${pod}-uid`));
-  const usual = { scope, selected, unreached: new Map(), operator: undefined, failingSince: undefined };
-  return planRestart(assess(world.context()), { ...usual, now: world.now(), ...restart });
-}
-
-/** The first action within a minute, or else the last message. */
-function outcome(world: Cluster, restart: Partial<Restart> = {}): string {
-  for (let seconds = 0, timer: Restart['failingSince']; ; seconds += 10, world.after(10_000)) {
-    const { next, failingSince } = plan(world, { ...restart, failingSince: timer });
-    if (next.kind === 'EvictPod') return `evict ${next.podUid} after ${seconds}s`;
-    if (next.kind === 'TransferLeadership') return `transfer from ${next.leader.pod}`;
-    if (next.kind === 'done') return 'done';
-    if (next.kind === 'refused' || seconds === 60) return `${next.kind}: ${next.message}`;
-    timer = failingSince;
-  }
-}
-
-function operator(facts: Partial<OperatorFacts> = {}, minAvailable = 2, healthy = 3): Pick<Restart, 'operator'> {
-  const budget = { pods: new Map(all.map((pod) => [pod, `${pod}-uid`])), minAvailable, labels: 'a=b', healthy };
-  return { operator: { name: 'db', budget, spareVoters: 0, isSuspended: false, isChanging: false, ...facts } };
-}
+import { operator, outcome, plan, replaced, store, withStorage } from './restarting.ts';
 
 describe('the order', () => {
   test('ends with a primary that is not the leader', () => {
@@ -203,7 +155,7 @@ describe('nothing is evicted', () => {
     ['during a stalled change', store(), operator({ isChanging: true, stall: 'Stalled.' }), /^waiting: Stalled/],
     ['if the StatefulSet is gone', store().missing('arc'), {}, /^waiting: /],
     ['of two voters', store(2), {}, /^refused: The store cannot spare a voter/],
-    ['beside two dead voters', store(5, { replicas: 3 }), {}, /^refused: .*3 must stay available/],
+    ['beside two dead voters', store(5, { replicas: 3 }), { scope: all }, /^refused: .*3 must stay available/],
     ['during a rollout', store(3, { revision: 'new' }), {}, /^refused: StatefulSet arc is in a rollout/],
     [
       'during a rollout of a sibling',
@@ -215,9 +167,9 @@ describe('nothing is evicted', () => {
     ['against spareVoters', store(), operator({ spareVoters: 1 }), /^refused: The store cannot spare/],
     ['while the operator changes members', store(), operator({ isChanging: true }), /^waiting: The operator is/],
     ['under a frozen budget', store(), operator({ isSuspended: true }), /^refused: .*kubectl raft resume db -n db/],
-    ['under an outdated budget', store(), operator({}, 3), /does not match the live voters.*guard lift db/],
+    ['under an outdated budget', store(), operator({}, 3), /does not match the live voters.*raft status db/],
     ['while the budget counts an eviction', store(), operator({}, 2, 2), /^waiting: No voter can be spared/],
-    ['that a closed budget selects', stop(store(), 'arc-1'), operator({}, 3), /still protects pod arc-1.*guard lift/],
+    ['that a closed budget selects', stop(store(), 'arc-1'), operator({}, 3), /still protects pod arc-1.*raft status/],
   ])('%s', (_, world, restart, expected) => expect(outcome(world, restart)).toMatch(expected));
 });
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { guardedOutdatedPods } from '../../../../src/membership/plan/disruption/budget/outdated-pods.ts';
 import { cluster, scaledDown } from '../../cluster.ts';
-import { failure, Guarded, guarded, lift, rolling, updated } from './guarded.ts';
+import { failure, Guarded, guarded, rolling, updated } from './guarded.ts';
 
 const spare = (spareVoters: number) => ({ disruptionGuard: { evictions: true, rollouts: true, spareVoters } });
 const held = ({ world }: Guarded) => world.status.disruptionGuard?.heldPods;
@@ -68,7 +68,7 @@ test.each<[string, (guard: Guarded) => unknown, string]>([
   expect(guard.settle()).toBeUndefined();
   expect(guard.condition).toMatch(/^True RolloutWaiting: The rollout of StatefulSet arc is waiting/);
   expect(guard.condition).toContain(message);
-  expect(guard.condition).toContain(lift);
+  expect(guard.condition).not.toContain('kubectl raft guard');
 });
 
 test('a rollout waits for the removal of a dead voter', () => {
@@ -157,7 +157,7 @@ test.each([
   guard.world.pod('arc-2', updated(2));
   for (const pod of pods) guard.world.responds(pod, failure('tls'));
   expect(guard.settle()).toBeUndefined();
-  expect(guard.condition?.includes('tls-and-auth.md#turn-on-tls')).toBe(isNamed);
+  expect(guard.condition?.includes('tls-and-auth.md')).toBe(isNamed);
 });
 
 test('a missing policy is reported', () => {

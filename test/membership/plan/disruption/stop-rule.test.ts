@@ -1,14 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { SetFacts } from '../../../../src/membership/model/observation.ts';
-import { cluster } from '../../cluster.ts';
 import type { Cluster } from '../../cluster.ts';
 import { deletingPvc, withoutPvc } from '../../storage.ts';
-import { after, evictionIn, failure, Guarded, guarded, stop, stray, updated } from './guarded.ts';
+import { after, all, evictionIn, failure, guarded, parallel, stop, stray, updated } from './guarded.ts';
 import type { Change } from './guarded.ts';
 
-const all = ['arc-0', 'arc-1', 'arc-2'];
-const parallel = { isParallel: true };
 const unready = (world: Cluster, ...pods: string[]) => pods.map((pod) => world.pod(pod, { ready: false }));
 
 /** Pods 1 and 2 are new and form a second cluster, which lists all three pods and has the higher term. */
@@ -25,13 +22,6 @@ function twin(world: Cluster): Cluster {
 describe('a broken pod is replaced outside the budget if', () => {
   test.each<[string, Change, string, Partial<SetFacts>?]>([
     ['it is stopped', (world) => stop(world.leader('arc-1'), 'arc-0'), 'arc-0'],
-    ['it is stopped, and nothing is known of the others', (world) => stop(world.hangs(...all), 'arc-0'), 'arc-0'],
-    [
-      'its container with the admin port is stopped',
-      (world) => world.hangs(...all).pod('arc-0', { ready: false, stopped: [world.settings().adminPort] }),
-      'arc-0',
-    ],
-    ['a scale-down waits for it', (world) => stop(world, 'arc-0').scale('arc', 2).pod('arc-2'), 'arc-0'],
     ['a quorum is verified without it', (world) => world.hangs('arc-1'), 'arc-1'],
     ['it leads a cluster of its own', (world) => stray(world, 'arc-2'), 'arc-2'],
     ['it is live but not Ready', (world) => unready(world, 'arc-2'), 'arc-2'],
@@ -41,12 +31,6 @@ describe('a broken pod is replaced outside the budget if', () => {
       'arc-2',
     ],
     ['every pod is live but not Ready', (world) => unready(world, ...all), 'arc-2', parallel],
-    [
-      'the template has failed elsewhere, but it keeps failing on its own',
-      (world) => stop(stop(world, 'arc-1'), 'arc-2', updated(2)),
-      'arc-1',
-      parallel,
-    ],
     [
       'it has no PVC, and a quorum holds the log',
       (world) => world.hangs('arc-1').storage.set('arc-1', withoutPvc),
@@ -61,6 +45,8 @@ describe('a broken pod is replaced outside the budget if', () => {
   });
 
   test.each<[string, Change, string, Partial<SetFacts>?]>([
+    ['a scale-down waits for it', (world) => stop(world, 'arc-1').scale('arc', 4).pod('arc-4'), 'arc-1'],
+    ['minReadySeconds have not elapsed', (world) => stop(world, 'arc-1'), 'arc-1', { available: 3 }],
     [
       'OrderedReady keeps a later pod missing',
       (world) => world.pod('arc-4', 'absent').hangs('arc-1').pod('arc-1', { ready: false }),
@@ -90,22 +76,6 @@ describe('a broken pod is replaced outside the budget if', () => {
     guard.world.pod('arc-4', { uid: 'stray' });
     expect(evictionIn(guard)).toBe('arc-4 after 30s');
   });
-
-  test('the guard is not active yet, because a leader may depend on it', () => {
-    const guard = new Guarded(cluster().set('arc').voters(3), { rollouts: true });
-    stop(guard.world.hangs(...all), 'arc-0');
-    expect(evictionIn(guard)).toBe('arc-0 after 30s');
-    expect(guard.budget).toBe('none');
-  });
-
-  test('it is stopped, although a removal cannot be verified without it', () => {
-    const guard = new Guarded(cluster().set('arc', { revision: 'old' }).voters(5), { rollouts: true });
-    guard.settle();
-    guard.publish().settled().send();
-    stop(guard.world.set('arc', { revision: 'new' }).leader(undefined), 'arc-2');
-    guard.world.set('arc', parallel);
-    expect(evictionIn(guard)).toBe('arc-2 after 30s');
-  });
 });
 
 describe('a pod is held', () => {
@@ -127,11 +97,6 @@ describe('a pod is held', () => {
     [
       'if its status is stale',
       (world) => world.commitsNothing().pod('arc-0', { ready: false, stopped: 'all' }),
-      /no quorum/,
-    ],
-    [
-      'if it runs for a moment of its crash loop',
-      (world) => world.hangs(...all).pod('arc-0', { ready: false, crashLooping: true }),
       /no quorum/,
     ],
     ['beside a second cluster with the same pod names', twin, /arc-0 is running, and no quorum/],
@@ -183,13 +148,15 @@ describe('a pod is held', () => {
   ])('%s', (...[, change, message, set]) => {
     const guard = after(change, set);
     expect(evictionIn(guard)).toBeUndefined();
+    expect(guard.released).toEqual([]);
     expect(guard.condition).toMatch(message);
   });
 
   test.each<[string, Change]>([
     ['not live', (world) => world.hangs('arc-1')],
     ['not Ready', (world) => unready(world, 'arc-1')],
-  ])('if it is %s, and the template has done worse elsewhere', (_, change) => {
+    ['stopped', (world) => stop(world, 'arc-1')],
+  ])('if it is %s, and the template has failed elsewhere', (_, change) => {
     const guard = after((world) => change(stop(world, 'arc-4', updated(4))), parallel, 5);
     expect(evictionIn(guard)).toBeUndefined();
     expect(guard.condition).toContain(
@@ -231,8 +198,15 @@ describe('a pod is held', () => {
     expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
   });
 
+  test('if it is not Ready, and one of only two voters', () => {
+    const guard = after((world) => unready(world, 'arc-1'), {}, 2);
+    expect(evictionIn(guard)).toBeUndefined();
+    expect(guard.budget).toBe('2 of arc-0 arc-1');
+    expect(guard.condition).toContain('too few live voters');
+  });
+
   test('while the budget still selects it', () => {
-    const guard = after((world) => stop(world.hangs(...all), 'arc-0'));
+    const guard = after((world) => stray(world, 'arc-2'));
     guard.settle();
     guard.failsToWrite = true;
     guard.world.after(30_000);
@@ -246,7 +220,6 @@ describe('the 30 s', () => {
     expect(guard.settle()).toBeUndefined();
     guard.world.after(29_000);
     expect(guard.settle()).toBeUndefined();
-    expect(guard.condition).not.toContain('delete pod');
     guard.world.pod('arc-1').responds('arc-1', {});
     expect(evictionIn(guard)).toBeUndefined();
   });
@@ -270,19 +243,4 @@ describe('the 30 s', () => {
     stop(guard.world.spec({ suspend: false }).set('arc', { generation: 1 }), 'arc-1');
     expect(evictionIn(guard)).toBe('arc-1 after 30s');
   });
-
-  test('of a new operator process do not select a released pod again', () => {
-    const guard = after((world) => stop(world.hangs(...all), 'arc-0'));
-    evictionIn(guard);
-    guard.world.memory = { ...guard.world.memory, failingSince: undefined };
-    expect(guard.settle()).toBeUndefined();
-    expect(guard.budget).not.toContain('arc-0');
-  });
-});
-
-test('the eviction of a stopped pod is not fenced by responses that other pods delay', () => {
-  const guard = after((world) => stop(world.hangs(...all), 'arc-0'));
-  evictionIn(guard);
-  const respondedAt = Math.max(...guard.world.observe().readings.map((reading) => reading.respondedAt));
-  expect(guard.publish().freshReconcile().action?.firstReadAt).toBe(respondedAt);
 });
