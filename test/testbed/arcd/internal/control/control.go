@@ -55,6 +55,8 @@ func Start(options Options) (*Server, error) {
 	mux.HandleFunc("POST /leave", s.leave)
 	mux.HandleFunc("POST /halt", s.halt)
 	mux.HandleFunc("POST /nonvoters", s.addNonvoter)
+	mux.HandleFunc("PUT /records/{record}", s.putRecord)
+	mux.HandleFunc("GET /records", s.getRecords)
 	s.http = &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second}
 	go func() {
 		if err := s.http.Serve(listener); !errors.Is(err, http.ErrServerClosed) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"slices"
 	"sync"
 
 	"github.com/hashicorp/raft"
@@ -24,8 +25,9 @@ type Table struct {
 	listener   Listener
 	generation generation.Generation
 
-	mu    sync.RWMutex
-	nodes map[string]Node
+	mu      sync.RWMutex
+	nodes   map[string]Node
+	records []string
 }
 
 // New makes an empty table that reports changes to listener.
@@ -52,17 +54,26 @@ func (t *Table) Cores() int {
 	return sum
 }
 
+// Records lists what tests have written in place of Arc's replicated state.
+func (t *Table) Records() []string {
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	return append([]string{}, t.records...)
+}
+
 type commandType string
 
 const (
 	addNode    commandType = "add_node"
 	removeNode commandType = "remove_node"
+	addRecord  commandType = "add_record"
 )
 
 type command struct {
 	Type   commandType `json:"type"`
 	Node   *Node       `json:"node,omitempty"`
 	NodeID string      `json:"node_id,omitempty"`
+	Record string      `json:"record,omitempty"`
 }
 
 // AddCommand encodes the log entry that adds or replaces a node.
@@ -73,6 +84,11 @@ func AddCommand(node Node) []byte {
 // RemoveCommand encodes the log entry that removes a node; removing an unknown id changes nothing.
 func RemoveCommand(id string) []byte {
 	return encode(command{Type: removeNode, NodeID: id})
+}
+
+// RecordCommand encodes the log entry that appends a record.
+func RecordCommand(record string) []byte {
+	return encode(command{Type: addRecord, Record: record})
 }
 
 func encode(c command) []byte {
@@ -100,6 +116,10 @@ func (t *Table) Apply(entry *raft.Log) any {
 		delete(t.nodes, c.NodeID)
 		t.mu.Unlock()
 		t.listener.NodeRemoved(c.NodeID)
+	case c.Type == addRecord:
+		t.mu.Lock()
+		t.records = append(t.records, c.Record)
+		t.mu.Unlock()
 	default:
 		return fmt.Errorf("log entry %d: unknown command %q", entry.Index, c.Type)
 	}
@@ -110,23 +130,23 @@ func (t *Table) Apply(entry *raft.Log) any {
 func (t *Table) Snapshot() (raft.FSMSnapshot, error) {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	return snapshot(maps.Clone(t.nodes)), nil
+	return snapshot{Nodes: maps.Clone(t.nodes), Records: slices.Clone(t.records)}, nil
 }
 
 // Restore replaces the table. In generation A the listener is not notified, so the registry keeps
 // nodes that the snapshot dropped and lacks those that it added (Arc issues 807 and 847).
 func (t *Table) Restore(source io.ReadCloser) error {
 	defer source.Close()
-	restored := map[string]Node{}
+	restored := snapshot{Nodes: map[string]Node{}}
 	if err := json.NewDecoder(source).Decode(&restored); err != nil {
 		return err
 	}
 	t.mu.Lock()
 	previous := t.nodes
-	t.nodes = restored
+	t.nodes, t.records = restored.Nodes, restored.Records
 	t.mu.Unlock()
 	if t.generation.RegistersRestored() {
-		t.announce(previous, restored)
+		t.announce(previous, restored.Nodes)
 	}
 	return nil
 }
@@ -142,7 +162,10 @@ func (t *Table) announce(previous, restored map[string]Node) {
 	}
 }
 
-type snapshot map[string]Node
+type snapshot struct {
+	Nodes   map[string]Node
+	Records []string
+}
 
 func (s snapshot) Persist(sink raft.SnapshotSink) error {
 	if err := json.NewEncoder(sink).Encode(s); err != nil {
