@@ -53,7 +53,7 @@ export function hostOf(namespace: string, set: string, ordinal: number): string 
   return `${set}-${ordinal}.${set}-headless.${namespace}.svc.cluster.local`;
 }
 
-function headlessService({ namespace, name }: ArcSet): Manifest {
+export function headlessService({ namespace, name }: Pick<ArcSet, 'namespace' | 'name'>): Manifest {
   return {
     apiVersion: 'v1',
     kind: 'Service',
@@ -163,10 +163,10 @@ function environment(set: ArcSet): readonly unknown[] {
   ];
 }
 
-function field(name: string, fieldPath: string): unknown {
+export function field(name: string, fieldPath: string): unknown {
   return { name, valueFrom: { fieldRef: { fieldPath } } };
 }
 
-function labelsOf(name: string): Readonly<Record<string, string>> {
+export function labelsOf(name: string): Readonly<Record<string, string>> {
   return { 'app.kubernetes.io/name': 'arc', 'app.kubernetes.io/instance': name };
 }

@@ -29,6 +29,8 @@ export interface BedOptions
   readonly kubernetes?: string;
   /** Logs the progress of slow steps. Default: standard error. */
   readonly log?: (line: string) => void;
+  /** False probes once a second from the start, as a kubelet does at best. Default: ten times a second until Ready. */
+  readonly eagerProbes?: boolean;
   /** Extra images, each mapped to a local executable. */
   readonly images?: Readonly<Record<string, string>>;
 }
@@ -61,7 +63,16 @@ export async function startBed(options: BedOptions = {}): Promise<Bed> {
       () => admin.close(),
       () => agents.close(),
     );
-    const bed = new Bed({ ...parts, plane, lifetime, images, stops, admin, agents });
+    const bed = new Bed({
+      ...parts,
+      plane,
+      lifetime,
+      images,
+      stops,
+      admin,
+      agents,
+      eagerProbes: options.eagerProbes ?? true,
+    });
     await bed.addNode(DEFAULT_NODE);
     return bed;
   } catch (error) {
@@ -83,9 +94,10 @@ interface Shared {
 interface Parts extends Shared {
   readonly plane: ControlPlane;
   readonly lifetime: Lifetime;
-  readonly images: Readonly<Record<string, string>>;
+  readonly images: Record<string, string>;
   /** Run in this order when the bed stops. */
   readonly stops: (() => Promise<void>)[];
+  readonly eagerProbes: boolean;
   readonly admin: KubeClient;
   readonly agents: KubeClient;
 }
@@ -123,13 +135,18 @@ export class Bed {
 
   /** Adds a node. Pods select it with the nodeSelector `kubernetes.io/hostname`. */
   async addNode(name: string): Promise<NodeAgent> {
-    const { agents: kube, images, network, processes, run, stops } = this.#parts;
+    const { agents: kube, eagerProbes, images, network, processes, run, stops } = this.#parts;
     const host = { kube, run, images, hostIP: network.controlPlane, extraEnv: this.#podEnv };
     const isDefault = this.#agent === undefined;
-    const agent = await NodeAgent.start({ name, isDefault, host, hosts: this.hosts, network, processes });
+    const agent = await NodeAgent.start({ name, isDefault, eagerProbes, host, hosts: this.hosts, network, processes });
     stops.unshift(() => agent.stop());
     this.#agent ??= agent;
     return agent;
+  }
+
+  /** Adds images whose executables exist only once the bed has started. */
+  addImages(images: Readonly<Record<string, string>>): void {
+    Object.assign(this.#parts.images, images);
   }
 
   /** Creates a namespace, and resolves when pods can be created in it. */

@@ -42,6 +42,8 @@ export interface NatsSet {
   readonly storage?: 'claim' | 'emptyDir';
   /** Bytes. Default: 1 GiB. */
   readonly maxFileStore?: number;
+  /** Bytes, or a variable as `<< $NAME >>`. Default: 16 MiB. */
+  readonly maxMemoryStore?: number | string;
   /** Adds the chart's PodDisruptionBudget. */
   readonly budget?: boolean;
 }
@@ -189,7 +191,7 @@ function configOf(set: NatsSet): string {
       jetstream: {
         store_dir: '<< $STORE_DIR >>',
         max_file_store: set.maxFileStore ?? 2 ** 30,
-        max_memory_store: 2 ** 24,
+        max_memory_store: set.maxMemoryStore ?? 2 ** 24,
       },
     }),
     ...accountSettings(accounts).config,

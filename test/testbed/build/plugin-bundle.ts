@@ -6,9 +6,9 @@ import { promisify } from 'node:util';
 const ROOT = join(import.meta.dirname, '..', '..', '..');
 
 /** Puts the kubectl plugin into `folder`, for the PATH. Builds it first, unless `BUNDLE=fresh` says that was just done. */
-export async function installPlugin(folder: string): Promise<string> {
+export async function installPlugin(folder: string, checkout = ROOT): Promise<string> {
   if (process.env['BUNDLE'] !== 'fresh')
-    await promisify(execFile)(process.execPath, ['scripts/build-plugin.ts'], { cwd: ROOT });
-  copyFileSync(join(ROOT, 'dist', 'kubectl-raft.cjs'), join(folder, 'kubectl-raft'));
+    await promisify(execFile)(process.execPath, ['scripts/build-plugin.ts'], { cwd: checkout });
+  copyFileSync(join(checkout, 'dist', 'kubectl-raft.cjs'), join(folder, 'kubectl-raft'));
   return folder;
 }

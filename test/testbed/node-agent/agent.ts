@@ -12,11 +12,13 @@ import { PodRunner } from './pod-runner.ts';
 import { PortForwardEndpoint } from './port-forward.ts';
 import { Readiness } from './readiness.ts';
 import { bind, wants } from './scheduler.ts';
+import { fillVolumes } from './volumes.ts';
 
 export interface NodeAgentOptions {
   readonly name: string;
   /** Unbound pods without a node selector are scheduled here. */
   readonly isDefault: boolean;
+  readonly eagerProbes: boolean;
   readonly host: Host;
   readonly hosts: HostsFile;
   readonly network: Network;
@@ -46,7 +48,7 @@ export class NodeAgent {
   );
   readonly #options: NodeAgentOptions;
   readonly #faults = new Faults();
-  readonly #readiness = new Readiness();
+  readonly #readiness: Readiness;
   readonly #stopping = new AbortController();
   readonly #pods = new Map<string, Pod>();
   readonly #runners = new Map<string, Promise<PodRunner>>();
@@ -57,6 +59,7 @@ export class NodeAgent {
   private constructor(options: NodeAgentOptions) {
     this.name = options.name;
     this.#options = options;
+    this.#readiness = new Readiness(options.eagerProbes);
   }
 
   /** Resolves when the Node is registered and its pods are being watched. */
@@ -81,6 +84,13 @@ export class NodeAgent {
       ready: runner.ready,
       pid: runner.process?.pid,
     }));
+  }
+
+  /** Rewrites the Secret and ConfigMap files of a namespace's running pods, as a kubelet does periodically. */
+  async refreshVolumes(namespace: string): Promise<void> {
+    const { kube, run } = this.#options.host;
+    const running = [...this.#live.values()].filter(({ key, process }) => key.startsWith(`${namespace}/`) && process);
+    await Promise.all(running.map(({ pod }) => fillVolumes(kube, run, pod)));
   }
 
   /** Sends SIGKILL. The process then restarts, as after any crash. Resolves when the old process has exited. */

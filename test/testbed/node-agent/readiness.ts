@@ -11,6 +11,12 @@ const FAILURES = 3;
 /** Probes of all pods; HTTPS is not verified, as the kubelet does not. */
 export class Readiness {
   readonly #agent = new Agent({ allowH2: false, connect: { rejectUnauthorized: false } });
+  readonly #isEager: boolean;
+
+  /** Unless `isEager`, a container is first checked after a second, so one that exits at once is never Ready. */
+  constructor(isEager: boolean) {
+    this.#isEager = isEager;
+  }
 
   /** Calls `changed` whenever the container's readiness changes, until the signal aborts. */
   async follow(
@@ -19,6 +25,8 @@ export class Readiness {
     changed: (ready: boolean) => void,
     signal: AbortSignal,
   ): Promise<void> {
+    if (!this.#isEager) await sleep(LATER, undefined, { signal }).catch(() => undefined);
+    if (signal.aborted) return;
     const probe = container.readinessProbe?.httpGet;
     if (probe === undefined) return changed(true);
     const origin = `${(probe.scheme ?? 'HTTP').toLowerCase()}://${address}:${portOf(container, probe.port)}`;
@@ -31,7 +39,7 @@ export class Readiness {
       const now: boolean = passed || (ready && failures < FAILURES);
       if (now !== ready && !signal.aborted) changed(now);
       ready = now;
-      await sleep(ready ? LATER : AT_START, undefined, { signal }).catch(() => undefined);
+      await sleep(ready || !this.#isEager ? LATER : AT_START, undefined, { signal }).catch(() => undefined);
     }
   }
 
