@@ -7,7 +7,7 @@ import { endToEnd, jest, real, script, suite } from '../steps/commands.ts';
 import { goFailures, goTests } from '../steps/go-tests.ts';
 import type { Step } from '../steps/step.ts';
 import { admissionFiles } from './core.ts';
-import { natsSearch, smokeTests } from './long.ts';
+import { natsSearch, smokeTests, twinRuns } from './long.ts';
 import { allBinaries, bundle, withSetup } from './setup.ts';
 
 /** With `-trimpath`, every clone shares Go's build and test caches. */
@@ -50,6 +50,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
       .filter((file) => !admissionFiles.includes(file) && file !== 'nats-search')
       .map((file) => endToEnd(`end-to-end tests: ${file}`, file)),
     natsSearch('2.15', laneSeeds.extended),
+    twinRuns('7,13'),
     endToEnd('end-to-end tests: NATS', '(e2e|plugin)', {
       env: { NATS: '2.15' },
       select: { titles: ['^nats 2.15, dead servers: 5→3 ', 'chart: NATS without credentials'] },

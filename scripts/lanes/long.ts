@@ -46,6 +46,11 @@ const bedParts: readonly Part[] = [
     steps: [natsSearch('2.15', laneSeeds.long)],
   },
   {
+    name: 'twins',
+    description: 'Random failures, changes and repairs on real servers, with and without the guards',
+    steps: [twinRuns('1-100')],
+  },
+  {
     name: 'kubernetes',
     description: 'Every supported Kubernetes version, and Helm 3',
     steps: [...supportedVersions.map(onKubernetes), onHelm3],
@@ -139,6 +144,10 @@ export function selectParts(name: string): readonly Part[] {
 export function natsSearch(version: string, seeds: string): Step {
   const env = { NATS: version, SEEDS: seeds };
   return { ...endToEnd(`NATS ${version}: search on real servers`, 'nats-search', { env }), shown: /^NATS search: / };
+}
+
+export function twinRuns(seeds: string): Step {
+  return real({ ...suite('twin runs', 'test/twins/main.ts', `--seeds=${seeds}`), shown: /^Twins: / });
 }
 
 function withSmokeTest(name: string, program: readonly string[], smallCase: string): LongStep {

@@ -1,0 +1,59 @@
+import type { KubeClient } from '../testbed/kube-client.ts';
+import type { KubeObject } from '../testbed/kube-object.ts';
+import { watch } from '../testbed/kube-watch.ts';
+import type { StatefulSet } from './stateful-set.ts';
+
+export interface Condition {
+  readonly type: string;
+  readonly status: string;
+  readonly reason?: string;
+  readonly message?: string;
+}
+
+export interface Pod extends KubeObject {
+  readonly status?: {
+    readonly conditions?: readonly Condition[];
+    readonly containerStatuses?: readonly { readonly restartCount: number }[];
+  };
+}
+
+interface RaftCluster extends KubeObject {
+  readonly status?: {
+    readonly conditions?: readonly Condition[];
+    readonly members?: readonly { readonly message?: string }[];
+    readonly absentees?: readonly { readonly message?: string }[];
+  };
+}
+
+/** Each function lists the objects of a namespace by name. */
+export interface ClusterView {
+  readonly pods: (namespace: string) => readonly Pod[];
+  readonly sets: (namespace: string) => readonly StatefulSet[];
+  readonly raftClusters: (namespace: string) => readonly RaftCluster[];
+}
+
+/** Three watches serve all twins. */
+export function watchCluster(kube: KubeClient, signal: AbortSignal): ClusterView {
+  function cached<T extends KubeObject>(apiVersion: string, kind: string): (namespace: string) => readonly T[] {
+    const objects = new Map<string | undefined, T>();
+    const handlers = {
+      changed: (object: T) => void objects.set(object.metadata.uid, object),
+      gone: (object: T) => void objects.delete(object.metadata.uid),
+    };
+    void watch(kube, { apiVersion, kind }, handlers, signal);
+    return (namespace) =>
+      [...objects.values()]
+        .filter(({ metadata }) => metadata.namespace === namespace)
+        .toSorted((a, b) => a.metadata.name.localeCompare(b.metadata.name));
+  }
+  return {
+    pods: cached('v1', 'Pod'),
+    sets: cached('apps/v1', 'StatefulSet'),
+    raftClusters: cached('raftcluster.dev/v1alpha1', 'RaftCluster'),
+  };
+}
+
+export function isReady({ metadata, status }: Pod): boolean {
+  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+  return ready?.status === 'True' && metadata.deletionTimestamp === undefined;
+}

@@ -1,0 +1,103 @@
+/** A history as data: how a store is installed, and what then happens to it. */
+export interface History {
+  readonly setup: Setup;
+  /** In chronological order. Steps of the same second are applied as one commit. */
+  readonly steps: readonly Step[];
+}
+
+export interface Setup {
+  readonly store: EtcdOptions | NatsOptions | ArcOptions;
+  /** Of the StatefulSet that is scaled. On Arc, these are the readers. */
+  readonly replicas: number;
+  readonly policy: 'Parallel' | 'OrderedReady';
+  /** What the readiness probe checks. */
+  readonly probe: 'none' | 'process' | 'cluster';
+  /** `unpartitioned` is RollingUpdate without a `rollingUpdate` block. */
+  readonly strategy: 'RollingUpdate' | 'unpartitioned' | 'OnDelete';
+  readonly minReadySeconds: number;
+  readonly storage: 'pvc' | 'emptyDir' | 'emptyDirBesidePvc';
+}
+
+export interface EtcdOptions {
+  readonly name: 'etcd';
+  /** Mutual TLS for clients and peers. */
+  readonly tls: boolean;
+  /** After a CA change, the client can still use the previous certificate. */
+  readonly clientKeepsOldCa: boolean;
+  readonly startup: 'fixedList' | 'sample';
+  /** The ordinal of the first leader. */
+  readonly leader: number;
+}
+
+export interface NatsOptions {
+  readonly name: 'nats';
+  /** A stream in memory, beside the one on disk. */
+  readonly memoryStream: boolean;
+}
+
+export interface ArcOptions {
+  readonly name: 'arc';
+  readonly writers: 1 | 3;
+  /** In A, readers vote and the compactor never joins. */
+  readonly generation: 'A' | 'B';
+  readonly compactor: boolean;
+}
+
+/** `starved` sets a storage limit that is too low for the data. */
+export type Template =
+  | 'good'
+  | 'crashing'
+  | 'hanging'
+  | 'neverReady'
+  | 'renaming'
+  | 'starved'
+  | 'otherDirectory'
+  | 'newClaim';
+
+export interface PodFailure {
+  readonly kind: 'crash' | 'hang' | 'badConfig' | 'fullDisk' | 'lostNode';
+  readonly pods: readonly string[];
+}
+
+export type Failure =
+  | PodFailure
+  /** etcd's NOSPACE alarm. */
+  | { readonly kind: 'quota' }
+  /** A new CA, token or password. A Secret with a new name also changes the pod template. */
+  | { readonly kind: 'credentials'; readonly secret: 'same' | 'new' };
+
+export type Action =
+  | { readonly do: 'fail' | 'recover'; readonly failure: Failure }
+  /** Release 0 is the one that was installed. */
+  | { readonly do: 'release'; readonly release: number; readonly template: Template }
+  | { readonly do: 'drain'; readonly pods: readonly string[] }
+  | { readonly do: 'scale'; readonly replicas: number };
+
+/** `at` is in seconds. */
+export type Step = Action & { readonly at: number };
+
+export function describeHistory({ setup: { store, ...setup }, steps }: History): string {
+  const { name, ...options } = store;
+  const settings = Object.entries({ ...options, ...setup }).map(([key, value]) => `${key}=${String(value)}`);
+  return `${name} ${settings.join(' ')}: ${steps.map((step) => `${step.at}s ${describeAction(step)}`).join(', ')}`;
+}
+
+export function describeAction(action: Action): string {
+  switch (action.do) {
+    case 'fail':
+      return describeFailure(action.failure);
+    case 'recover':
+      return action.failure.kind === 'credentials' ? 'old credentials' : `${action.failure.kind} passes`;
+    case 'release':
+      return action.release === 0 ? 'revert' : `${action.template} template v${action.release}`;
+    case 'drain':
+      return `drain ${action.pods.join(' ')}`;
+    case 'scale':
+      return `scale to ${action.replicas}`;
+  }
+}
+
+function describeFailure(failure: Failure): string {
+  if (failure.kind === 'credentials') return `new credentials in the ${failure.secret} Secret`;
+  return failure.kind === 'quota' ? 'quota exceeded' : `${failure.kind} of ${failure.pods.join(' ')}`;
+}

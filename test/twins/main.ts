@@ -1,0 +1,76 @@
+/** Runs seeded histories with and without the operator, and fails if a guarded twin ends worse. See README.md. */
+import { setMaxListeners } from 'node:events';
+import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { inspect, parseArgs } from 'node:util';
+
+import { seedsIn } from '../e2e/nats-search/tally.ts';
+import { type Cluster, startCluster } from './cluster.ts';
+import { drawHistory } from './draw.ts';
+import { describeHistory } from './history.ts';
+import type { Judgement, Outcome } from './judge.ts';
+import { runSeed } from './run-seed.ts';
+import { Timeline } from './timeline.ts';
+
+/** Milliseconds between the first seeds, because servers need the most CPU while they start. */
+const STAGGER = 3000;
+
+const { values: options } = parseArgs({
+  options: {
+    seeds: { type: 'string', default: '1-14' },
+    product: { type: 'string', default: resolve(import.meta.dirname, '../..') },
+    jobs: { type: 'string', default: String(Math.min(7 * availableParallelism(), 20)) },
+    list: { type: 'boolean', default: false },
+    show: { type: 'boolean', default: false },
+  },
+});
+if (!/^[1-9]\d*$/.test(options.jobs)) throw new RangeError(`JOBS must be a positive integer, not ${options.jobs}`);
+const seeds = [...new Set(seedsIn(options.seeds))];
+
+if (options.list) for (const seed of seeds) console.log(`seed ${seed}: ${describeHistory(drawHistory(seed))}`);
+else await runAll();
+
+async function runAll(): Promise<void> {
+  const cluster = await startCluster(resolve(options.product));
+  setMaxListeners(0, cluster.signal);
+  const counts = { better: 0, equal: 0, worse: 0, unjudged: 0 };
+  const queue = seeds.values();
+  const workers = seeds.slice(0, Number(options.jobs)).map(async (_, index) => {
+    await sleep(index * STAGGER);
+    for (const seed of queue) if (!cluster.signal.aborted) counts[await runAndPrint(cluster, seed)]++;
+  });
+  await Promise.all(workers);
+  if (cluster.signal.aborted) return;
+  await cluster.bed.stop();
+  const { better, equal, worse, unjudged } = counts;
+  console.log(`Twins: ${better} better, ${equal} equal, ${worse} worse, ${unjudged} not judged`);
+  console.log(`${better + equal} passed, ${worse + unjudged} failed`);
+  process.exitCode = worse + unjudged === 0 ? 0 : 1;
+}
+
+async function runAndPrint(cluster: Cluster, seed: number): Promise<Judgement['verdict'] | 'unjudged'> {
+  const history = drawHistory(seed);
+  const timeline = new Timeline();
+  try {
+    const { verdict, reasons, guarded, plain, commands } = await runSeed(cluster, seed, history, timeline);
+    console.log(`seed ${seed}: ${[`${verdict} after ${timeline.now}s`, ...reasons].join(', ')}`);
+    console.log(`  ${describeHistory(history)}`);
+    console.log(`  guarded: ${describeOutcome(guarded)}\n  plain:   ${describeOutcome(plain)}`);
+    for (const command of commands) console.log(`  ran: ${command}`);
+    if (verdict === 'worse' || options.show) console.log(`${timeline.toString()}\n`);
+    return verdict;
+  } catch (error) {
+    if (!cluster.signal.aborted)
+      console.log(
+        `seed ${seed}: not judged\n  ${describeHistory(history)}\n${inspect(error)}\n${timeline.toString()}\n`,
+      );
+    return 'unjudged';
+  }
+}
+
+function describeOutcome({ isServing, isUpdated, isReady, kept, lost, outage }: Outcome): string {
+  const states = Object.entries({ serving: isServing, updated: isUpdated, Ready: isReady });
+  const words = states.map(([state, holds]) => (holds ? state : `not ${state}`));
+  return `${words.join(', ')}, ${kept.length} writes kept, ${lost.length} lost, down for ${outage}s`;
+}

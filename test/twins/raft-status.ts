@@ -1,0 +1,26 @@
+import { KubeResponseError } from '../testbed/kube-response-error.ts';
+import type { Condition } from './cluster-view.ts';
+import type { Cluster } from './cluster.ts';
+
+/** `DisruptionGuarded` comes first. */
+export function conditionsOf({ view }: Cluster, namespace: string): readonly Condition[] {
+  const rank = ({ type }: Condition) => Number(type !== 'DisruptionGuarded');
+  return (view.raftClusters(namespace)[0]?.status?.conditions ?? []).toSorted((a, b) => rank(a) - rank(b));
+}
+
+export function statusMessages(cluster: Cluster, namespace: string): readonly string[] {
+  const { members = [], absentees = [] } = cluster.view.raftClusters(namespace)[0]?.status ?? {};
+  return [...conditionsOf(cluster, namespace), ...members, ...absentees].flatMap(({ message }) => message ?? []);
+}
+
+/** Whether the guard is active, and admission has seen the status. A new policy can take 30 s to find its parameters. */
+export async function guardEnforced(cluster: Cluster, namespace: string): Promise<boolean> {
+  const guard = conditionsOf(cluster, namespace).find(({ type }) => type === 'DisruptionGuarded');
+  if (guard?.status !== 'True') throw new Error(guard?.message ?? 'there is no DisruptionGuarded condition');
+  // The last pod by name is a voter on every store.
+  const path = `/api/v1/namespaces/${namespace}/pods/${cluster.view.pods(namespace).at(-1)?.metadata.name}`;
+  return cluster.bed.kube.connection.send('DELETE', path, { query: { dryRun: 'All' } }).then(
+    () => false,
+    (error: unknown) => error instanceof KubeResponseError && error.message.includes('denied request'),
+  );
+}

@@ -1,0 +1,66 @@
+import { arcChart } from '../../testbed/arc-chart.ts';
+import { ARC_PORTS, tokenSecret } from '../../testbed/arc-cluster.ts';
+import { ArcNode } from '../../testbed/arc-node.ts';
+import type { Manifest } from '../../testbed/kube-object.ts';
+import type { RunningPod } from '../../testbed/node-agent/agent.ts';
+import { requestJson } from '../../testbed/request-json.ts';
+import type { ArcOptions } from '../history.ts';
+import { withContainer, withVariables } from '../stateful-set.ts';
+import type { Site, Store } from './store.ts';
+
+const READ_TOKEN = 'client-token';
+const READY = { path: '/ready', port: 'http' };
+
+/** `arcd` in the shape of Arc's chart. A write needs a writer that knows the leader, and is a record in the Raft log. */
+export class ArcStore implements Store {
+  readonly secret = 'arc-bootstrap-token';
+  readonly setting = { name: 'ARCD_HEARTBEAT_INTERVAL', value: '5s' };
+  readonly probes = { process: READY, cluster: READY };
+  readonly collections = ['records'];
+  readonly spec = {
+    store: { type: 'Arc' },
+    admin: { tokenSecretRef: { name: this.secret, key: 'bootstrap-token' } },
+  };
+  readonly #site: Site;
+  readonly #options: ArcOptions;
+
+  constructor(site: Site, options: ArcOptions) {
+    this.#site = site;
+    this.#options = options;
+  }
+
+  manifests(): readonly Manifest[] {
+    const { namespace } = this.#site;
+    const { replicas, template, credentials } = this.#site.desired();
+    const variables = [{ name: 'ARCD_READ_TOKEN', value: READ_TOKEN }];
+    if (template === 'renaming') variables.push({ name: 'ARC_CLUSTER_NODE_ID', value: 'new-$(POD_NAME)' });
+    if (template === 'otherDirectory') variables.push({ name: 'ARC_CLUSTER_RAFT_DATA_DIR', value: '/app/data/new' });
+    const chart = arcChart({ ...this.#options, namespace, readers: replicas, tokenSecret: this.secret });
+    return [
+      tokenSecret(namespace, this.secret, `${credentials}-token`),
+      ...chart.map((manifest) => withContainer(manifest, (container) => withVariables(container, variables))),
+    ];
+  }
+
+  async prepare(): Promise<void> {
+    const joining = this.#site.running().filter(({ key }) => !key.includes('compactor'));
+    await Promise.all(joining.map((pod) => this.#leaderOf(pod)));
+  }
+
+  async write(pod: RunningPod, _collection: string, id: string): Promise<void> {
+    if (!pod.key.includes('writer')) throw new Error(`${pod.key} is not a writer`);
+    await requestJson(await this.#leaderOf(pod), 'PUT', `/records/${id}`);
+  }
+
+  async read(pod: RunningPod): Promise<readonly string[]> {
+    return (await requestJson(await this.#leaderOf(pod), 'GET', '/records')) as readonly string[];
+  }
+
+  /** The origin of the leader's control port. */
+  async #leaderOf(pod: RunningPod): Promise<string> {
+    const id = await new ArcNode(pod.address, { token: READ_TOKEN }).leader();
+    const leader = this.#site.running().find(({ key }) => key.endsWith(`/${id.replace(/^new-/, '')}`));
+    if (!leader) throw new Error(`${pod.key} knows no running leader`);
+    return `http://${leader.address}:${ARC_PORTS.control}`;
+  }
+}

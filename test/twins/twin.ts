@@ -1,0 +1,181 @@
+import { rm } from 'node:fs/promises';
+
+import { type Manifest, refOf } from '../testbed/kube-object.ts';
+import { KubeResponseError } from '../testbed/kube-response-error.ts';
+import { waitUntil } from '../testbed/wait-until.ts';
+import { Client } from './client.ts';
+import { isReady } from './cluster-view.ts';
+import type { Cluster } from './cluster.ts';
+import { type Desired, desiredAfter, installed } from './desired.ts';
+import { Drain } from './drain.ts';
+import { Failures } from './failures.ts';
+import type { Action, Setup } from './history.ts';
+import type { Outcome } from './judge.ts';
+import { manifestsOf } from './manifests.ts';
+import { Pipeline } from './pipeline.ts';
+import { guardEnforced, statusMessages } from './raft-status.ts';
+import { isStatefulSet } from './stateful-set.ts';
+import { createStore } from './stores/create.ts';
+import type { Site, Store } from './stores/store.ts';
+import type { Timeline } from './timeline.ts';
+import { type Workload, workloadOf } from './workload.ts';
+
+const WAIT = { timeout: 60_000, interval: 500 };
+/** Seconds between two attempts of a refused request. */
+const RETRY = 3;
+
+/** One store in its own namespace, with every guard or with only a budget. */
+export class Twin {
+  readonly kind: 'guarded' | 'plain';
+  readonly namespace: string;
+  readonly client: Client;
+  /** How often the manifests have changed. */
+  commits = 0;
+  readonly #cluster: Cluster;
+  readonly #timeline: Timeline;
+  readonly #site: Site;
+  readonly #store: Store;
+  readonly #pipeline: Pipeline;
+  readonly #failures: Failures;
+  readonly #drain: Drain;
+  #desired: Desired;
+  #manifests: readonly Manifest[];
+  #refusal: string | undefined;
+  readonly #progress = { pods: '', at: 0 };
+  readonly #activity = { state: '', at: 0 };
+
+  constructor(cluster: Cluster, timeline: Timeline, seed: number, setup: Setup, kind: Twin['kind']) {
+    const { bed } = cluster;
+    const namespace = `${kind}-${seed}`;
+    const running = () => bed.agent.pods.filter(({ key, pid }) => key.startsWith(`${namespace}/`) && pid !== undefined);
+    this.kind = kind;
+    this.namespace = namespace;
+    this.#cluster = cluster;
+    this.#timeline = timeline;
+    this.#desired = installed(setup);
+    this.#site = { namespace, setup, running, desired: () => this.#desired };
+    this.#store = createStore(this.#site);
+    this.#manifests = manifestsOf(this.#site, this.#store, kind === 'guarded');
+    this.client = new Client(this.#site, this.#store);
+    this.#pipeline = new Pipeline(bed.kube);
+    this.#failures = new Failures(bed, this.#site, this.#store);
+    this.#drain = new Drain(cluster, namespace, (state) => timeline.track(kind, 'drain', state));
+  }
+
+  get isHealthy(): boolean {
+    return this.client.isServing && this.#isUpdated && this.#isReady;
+  }
+
+  /** Seconds since the last step of the history, or since a pod was created or deleted. */
+  get stalledFor(): number {
+    return this.#timeline.now - this.#progress.at;
+  }
+
+  /** The same, or since readiness or serving changed. */
+  get quietFor(): number {
+    return Math.min(this.stalledFor, this.#timeline.now - this.#activity.at);
+  }
+
+  /** In the order in which a user reads them. */
+  get messages(): readonly string[] {
+    return [this.#refusal ?? '', ...statusMessages(this.#cluster, this.namespace)];
+  }
+
+  async start(): Promise<void> {
+    const { bed, signal } = this.#cluster;
+    const until = (what: string, poll: () => Promise<boolean> | boolean) =>
+      waitUntil(`${this.namespace} ${what}`, { ...WAIT, signal }, poll);
+    const isGuarded = this.kind === 'guarded';
+    await bed.namespace(this.namespace, isGuarded ? { 'raftcluster.dev/scale-down-guard': 'enabled' } : {});
+    // Under OrderedReady, a store whose probe needs quorum could never form.
+    const parallel = { ...this.#site, setup: { ...this.#site.setup, policy: 'Parallel' } } as const;
+    await this.#pipeline.apply(manifestsOf(parallel, this.#store, isGuarded).slice(0, -1));
+    await until('to be Ready', () => this.#isReady);
+    await until('to form a cluster', () => this.#store.prepare().then(() => true));
+    await this.#pipeline.apply(this.#manifests);
+    await until('to be up to date', () => this.#isReady && this.#isUpdated);
+    if (isGuarded) await until('to be guarded', () => guardEnforced(this.#cluster, this.namespace));
+  }
+
+  /** Runs one second of the history. */
+  async tick(actions: readonly Action[]): Promise<void> {
+    const { now } = this.#timeline;
+    this.client.tick();
+    await this.#commit(actions.reduce(desiredAfter, this.#desired));
+    for (const action of actions) {
+      this.#progress.at = now;
+      if (action.do === 'drain') this.#drain.start(action.pods);
+      if ('failure' in action) await this.#failures.set(action.failure, action.do === 'fail');
+    }
+    await this.#failures.tick();
+    if (now % RETRY === 0) {
+      if (this.#refusal !== undefined) await this.#apply();
+      await this.#drain.retry();
+      if (this.kind === 'plain' && this.#site.setup.strategy === 'OnDelete') await this.#deleteOutdated();
+    }
+    this.#notice();
+  }
+
+  async outcome(): Promise<Outcome> {
+    return { isUpdated: this.#isUpdated, isReady: this.#isReady, ...(await this.client.finish()) };
+  }
+
+  /** Frees the processes and the disk. The namespace stays, because deleting it costs hundreds of requests. */
+  async remove(): Promise<void> {
+    const { agent, kube, run } = this.#cluster.bed;
+    agent.ungraceful(this.namespace);
+    await this.#store.close?.();
+    await waitUntil(`${this.namespace} to be removed`, WAIT, async () => {
+      for (const manifest of this.#manifests.toReversed()) await kube.delete(refOf(manifest));
+      return true;
+    });
+    await waitUntil(`the pods of ${this.namespace} to stop`, WAIT, () => this.#site.running().length === 0);
+    await rm(run.folder('claims', this.namespace), { recursive: true, force: true, maxRetries: 3 });
+  }
+
+  get #workloads(): readonly Workload[] {
+    return this.#manifests.filter(isStatefulSet).map((set) => workloadOf(set, this.#cluster.view));
+  }
+
+  get #isUpdated(): boolean {
+    return this.#refusal === undefined && this.#drain.isDone && this.#workloads.every((each) => each.isUpdated);
+  }
+
+  get #isReady(): boolean {
+    return this.#workloads.every((each) => each.isReady);
+  }
+
+  async #commit(desired: Desired): Promise<void> {
+    if (desired === this.#desired) return;
+    this.commits++;
+    this.#desired = desired;
+    this.#manifests = manifestsOf(this.#site, this.#store, this.kind === 'guarded');
+    await this.#apply();
+  }
+
+  async #apply(): Promise<void> {
+    try {
+      await this.#pipeline.apply(this.#manifests);
+      this.#refusal = undefined;
+    } catch (error) {
+      if (!(error instanceof KubeResponseError && error.message.includes('denied request'))) throw error;
+      this.#refusal = error.message;
+      this.#timeline.track(this.kind, 'refused', error.message);
+    }
+  }
+
+  /** With OnDelete and no operator, the owner replaces the pods. */
+  async #deleteOutdated(): Promise<void> {
+    for (const { metadata } of this.#workloads.flatMap(({ next }) => next ?? []))
+      await this.#cluster.bed.kube.delete(refOf({ apiVersion: 'v1', kind: 'Pod', metadata }));
+  }
+
+  #notice(): void {
+    const at = this.#timeline.now;
+    const all = this.#cluster.view.pods(this.namespace);
+    const pods = all.map(({ metadata }) => `${metadata.uid} ${metadata.deletionTimestamp}`).join();
+    if (pods !== this.#progress.pods) Object.assign(this.#progress, { pods, at });
+    const state = [this.client.isServing, ...all.map(isReady)].join();
+    if (state !== this.#activity.state) Object.assign(this.#activity, { state, at });
+  }
+}
