@@ -29,8 +29,8 @@ export interface BedOptions
   readonly kubernetes?: string;
   /** Logs the progress of slow steps. Default: standard error. */
   readonly log?: (line: string) => void;
-  /** False probes once a second from the start, as a kubelet does at best. Default: ten times a second until Ready. */
-  readonly eagerProbes?: boolean;
+  /** Probes and restarts pods less often, so that a hundred fit on two CPUs. */
+  readonly isCrowded?: boolean;
   /** Extra images, each mapped to a local executable. */
   readonly images?: Readonly<Record<string, string>>;
 }
@@ -71,7 +71,7 @@ export async function startBed(options: BedOptions = {}): Promise<Bed> {
       stops,
       admin,
       agents,
-      eagerProbes: options.eagerProbes ?? true,
+      isCrowded: options.isCrowded ?? false,
     });
     await bed.addNode(DEFAULT_NODE);
     return bed;
@@ -97,7 +97,7 @@ interface Parts extends Shared {
   readonly images: Record<string, string>;
   /** Run in this order when the bed stops. */
   readonly stops: (() => Promise<void>)[];
-  readonly eagerProbes: boolean;
+  readonly isCrowded: boolean;
   readonly admin: KubeClient;
   readonly agents: KubeClient;
 }
@@ -135,10 +135,10 @@ export class Bed {
 
   /** Adds a node. Pods select it with the nodeSelector `kubernetes.io/hostname`. */
   async addNode(name: string): Promise<NodeAgent> {
-    const { agents: kube, eagerProbes, images, network, processes, run, stops } = this.#parts;
+    const { agents: kube, isCrowded, images, network, processes, run, stops } = this.#parts;
     const host = { kube, run, images, hostIP: network.controlPlane, extraEnv: this.#podEnv };
     const isDefault = this.#agent === undefined;
-    const agent = await NodeAgent.start({ name, isDefault, eagerProbes, host, hosts: this.hosts, network, processes });
+    const agent = await NodeAgent.start({ name, isDefault, isCrowded, host, hosts: this.hosts, network, processes });
     stops.unshift(() => agent.stop());
     this.#agent ??= agent;
     return agent;

@@ -25,16 +25,18 @@ interface RaftCluster extends KubeObject {
   };
 }
 
-/** Each function lists the objects of a namespace by name. */
+/** The objects of a namespace, sorted by name. */
+type Lister<T> = (namespace: string) => readonly T[];
+
 export interface ClusterView {
-  readonly pods: (namespace: string) => readonly Pod[];
-  readonly sets: (namespace: string) => readonly StatefulSet[];
-  readonly raftClusters: (namespace: string) => readonly RaftCluster[];
+  readonly pods: Lister<Pod>;
+  readonly sets: Lister<StatefulSet>;
+  readonly raftClusters: Lister<RaftCluster>;
 }
 
 /** Three watches serve all twins. */
 export function watchCluster(kube: KubeClient, signal: AbortSignal): ClusterView {
-  function cached<T extends KubeObject>(apiVersion: string, kind: string): (namespace: string) => readonly T[] {
+  function cached<T extends KubeObject>(apiVersion: string, kind: string): Lister<T> {
     const objects = new Map<string | undefined, T>();
     const handlers = {
       changed: (object: T) => void objects.set(object.metadata.uid, object),

@@ -37,7 +37,9 @@ export async function startCluster(product: string): Promise<Cluster> {
     [etcdImage('3.7')]: await buildEtcd('3.7', console.error),
     [NATS_IMAGE]: await buildNats('2.15', console.error),
   };
-  const bed = await startBed({ ...kubernetesVersion, images, eagerProbes: false });
+  // The control plane inherits this, and trades memory for CPU.
+  process.env['GOGC'] ??= '400';
+  const bed = await startBed({ ...kubernetesVersion, images, isCrowded: true });
   const stopping = new AbortController();
   const { signal } = stopping;
   bed.onStop(async () => stopping.abort());

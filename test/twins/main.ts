@@ -2,7 +2,6 @@
 import { setMaxListeners } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect, parseArgs } from 'node:util';
 
 import { seedsIn } from '../e2e/nats-search/tally.ts';
@@ -11,10 +10,8 @@ import { drawHistory } from './draw.ts';
 import { describeHistory } from './history.ts';
 import type { Judgement, Outcome } from './judge.ts';
 import { runSeed } from './run-seed.ts';
+import { StartGate } from './start-gate.ts';
 import { Timeline } from './timeline.ts';
-
-/** Milliseconds between the first seeds, because servers need the most CPU while they start. */
-const STAGGER = 3000;
 
 const { values: options } = parseArgs({
   options: {
@@ -35,10 +32,14 @@ async function runAll(): Promise<void> {
   const cluster = await startCluster(resolve(options.product));
   setMaxListeners(0, cluster.signal);
   const counts = { better: 0, equal: 0, worse: 0, unjudged: 0 };
+  const gate = new StartGate(cluster.bed.kube);
   const queue = seeds.values();
-  const workers = seeds.slice(0, Number(options.jobs)).map(async (_, index) => {
-    await sleep(index * STAGGER);
-    for (const seed of queue) if (!cluster.signal.aborted) counts[await runAndPrint(cluster, seed)]++;
+  const workers = seeds.slice(0, Number(options.jobs)).map(async () => {
+    for (const seed of queue) {
+      await gate.pass();
+      if (cluster.signal.aborted) return;
+      counts[await runAndPrint(cluster, seed)]++;
+    }
   });
   await Promise.all(workers);
   if (cluster.signal.aborted) return;

@@ -18,7 +18,7 @@ export interface NodeAgentOptions {
   readonly name: string;
   /** Unbound pods without a node selector are scheduled here. */
   readonly isDefault: boolean;
-  readonly eagerProbes: boolean;
+  readonly isCrowded: boolean;
   readonly host: Host;
   readonly hosts: HostsFile;
   readonly network: Network;
@@ -59,7 +59,7 @@ export class NodeAgent {
   private constructor(options: NodeAgentOptions) {
     this.name = options.name;
     this.#options = options;
-    this.#readiness = new Readiness(options.eagerProbes);
+    this.#readiness = new Readiness(!options.isCrowded);
   }
 
   /** Resolves when the Node is registered and its pods are being watched. */
@@ -202,10 +202,11 @@ export class NodeAgent {
   }
 
   async #run(uid: string, pod: Pod): Promise<PodRunner> {
-    const { host, hosts, network, processes } = this.#options;
+    const { host, hosts, network, processes, isCrowded } = this.#options;
     const address = await network.nextAddress();
     hosts.add(pod, address);
-    const runner = new PodRunner({ host, processes, faults: this.#faults, readiness: this.#readiness }, pod, address);
+    const parts = { host, processes, isCrowded, faults: this.#faults, readiness: this.#readiness };
+    const runner = new PodRunner(parts, pod, address);
     this.#live.set(uid, runner);
     // Apply updates that arrived while the address was being reserved.
     const now = this.#pods.get(uid);

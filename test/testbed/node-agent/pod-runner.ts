@@ -12,10 +12,12 @@ import { podFolder } from './volumes.ts';
 const RETRY = 250;
 /** Milliseconds before a restart. The delay doubles with each crash, and resets after the process has run for 10 s. */
 const BACKOFF = { first: 200, longest: 3_000, forgottenAfter: 10_000 };
+const CROWDED_BACKOFF = { ...BACKOFF, first: 1_500, longest: 6_000 };
 
 export interface RunnerParts {
   readonly host: Host;
   readonly processes: Processes;
+  readonly isCrowded: boolean;
   readonly faults: Faults;
   readonly readiness: Readiness;
 }
@@ -109,7 +111,8 @@ export class PodRunner {
   }
 
   async #live(): Promise<void> {
-    let backoff = BACKOFF.first;
+    const { first, longest, forgottenAfter } = this.#parts.isCrowded ? CROWDED_BACKOFF : BACKOFF;
+    let backoff = first;
     const ending = this.#ending.signal;
     for (;;) {
       await this.#parts.faults.mayStart(this.key, ending);
@@ -119,9 +122,9 @@ export class PodRunner {
       const exit = await this.#follow(started);
       const again = this.pod.spec.restartPolicy ?? 'Always';
       if (ending.aborted || again === 'Never' || (again === 'OnFailure' && exit === 0)) break;
-      backoff = performance.now() - began > BACKOFF.forgottenAfter ? BACKOFF.first : backoff;
+      backoff = performance.now() - began > forgottenAfter ? first : backoff;
       await sleep(backoff, undefined, { signal: ending }).catch(() => undefined);
-      backoff = Math.min(backoff * 2, BACKOFF.longest);
+      backoff = Math.min(backoff * 2, longest);
     }
     if (this.pod.metadata.deletionTimestamp === undefined && !this.forgotten) {
       await this.#restUntilEnding();
