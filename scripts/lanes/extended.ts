@@ -50,7 +50,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
       .filter((file) => !admissionFiles.includes(file) && file !== 'nats-search')
       .map((file) => endToEnd(`end-to-end tests: ${file}`, file)),
     natsSearch('2.15', laneSeeds.extended),
-    twinRuns('7,13'),
+    twinRuns('7,13,214,448'),
     endToEnd('end-to-end tests: NATS', '(e2e|plugin)', {
       env: { NATS: '2.15' },
       select: { titles: ['^nats 2.15, dead servers: 5→3 ', 'chart: NATS without credentials'] },
