@@ -37,6 +37,7 @@ function drawSetup(random: Seeded): Setup {
     strategy: weighted(random, { RollingUpdate: 7, unpartitioned: 2, OnDelete: 1 }),
     minReadySeconds: random.pick([0, 0, 0, 10]),
     storage: weighted(random, { pvc: 8, emptyDir: 1, emptyDirBesidePvc: 1 }),
+    secretDelay: random.pick([0, 20, 40]),
   };
 }
 
@@ -48,6 +49,7 @@ function drawStore(random: Seeded): Setup['store'] {
         name,
         tls: random.chance(0.5),
         clientKeepsOldCa: random.chance(0.5),
+        operatorKeepsOldCa: random.fork('operator').chance(0.3),
         startup: weighted(random, { fixedList: 3, sample: 1 }),
         leader: random.integer(0, 2),
       };

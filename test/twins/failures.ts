@@ -15,6 +15,7 @@ export class Failures {
   readonly #fullDisks = new Set<PodKey>();
   readonly #limitedPids = new Set<number>();
   readonly #alarm = { isDesired: false, isRaised: false, isChanging: false };
+  #secondsToRefresh = Infinity;
 
   constructor(bed: Bed, site: Site, store: Store) {
     this.#bed = bed;
@@ -23,14 +24,14 @@ export class Failures {
   }
 
   async set(failure: Failure, isActive: boolean): Promise<void> {
-    const { namespace } = this.#site;
-    if (failure.kind === 'credentials') await this.#bed.agent.refreshVolumes(namespace);
+    if (failure.kind === 'credentials') this.#secondsToRefresh = this.#site.setup.secretDelay;
     else if (failure.kind === 'quota') this.#alarm.isDesired = isActive;
     else await Promise.all(failure.pods.map((pod) => (isActive ? this.#fail(failure, pod) : this.#end(failure, pod))));
   }
 
   /** A full disk also affects later processes, and an alarm can be changed only with quorum. */
   async tick(): Promise<void> {
+    if (this.#secondsToRefresh-- === 0) await this.#bed.agent.refreshVolumes(this.#site.namespace);
     for (const { key, pid } of this.#site.running())
       if (pid !== undefined && this.#fullDisks.has(key) !== this.#limitedPids.has(pid)) await this.#limit(key, pid);
     if (this.#alarm.isDesired !== this.#alarm.isRaised && !this.#alarm.isChanging) void this.#changeAlarm();

@@ -15,6 +15,8 @@ export interface Setup {
   /** `unpartitioned` is RollingUpdate without a `rollingUpdate` block. */
   readonly strategy: 'RollingUpdate' | 'unpartitioned' | 'OnDelete';
   readonly minReadySeconds: number;
+  /** Seconds until the kubelet writes a changed Secret into running pods. */
+  readonly secretDelay: number;
   readonly storage: 'pvc' | 'emptyDir' | 'emptyDirBesidePvc';
 }
 
@@ -24,6 +26,8 @@ export interface EtcdOptions {
   readonly tls: boolean;
   /** After a CA change, the client can still use the previous certificate. */
   readonly clientKeepsOldCa: boolean;
+  /** The operator has a Secret of its own, which a CA change leaves out. */
+  readonly operatorKeepsOldCa: boolean;
   readonly startup: 'fixedList' | 'sample';
   /** The ordinal of the first leader. */
   readonly leader: number;
@@ -75,6 +79,12 @@ export type Action =
 
 /** `at` is in seconds. */
 export type Step = Action & { readonly at: number };
+
+/** The second by which every step has taken effect. */
+export function endOf({ setup, steps }: History): number {
+  const changesSecret = (step: Step) => 'failure' in step && step.failure.kind === 'credentials';
+  return Math.max(...steps.map((step) => step.at + (changesSecret(step) ? setup.secretDelay : 0)));
+}
 
 export function describeHistory({ setup: { store, ...setup }, steps }: History): string {
   const { name, ...options } = store;

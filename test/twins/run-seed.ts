@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Cluster } from './cluster.ts';
-import { describeAction, type History } from './history.ts';
+import { describeAction, endOf, type History } from './history.ts';
 import { judge, type Judgement, type Outcome } from './judge.ts';
 import { recordChanges, recordEnd } from './record.ts';
 import type { Timeline } from './timeline.ts';
@@ -33,7 +33,7 @@ export async function runSeed(
     new Twin(cluster, timeline, seed, history.setup, 'plain'),
   ] as const;
   const user = new User(cluster, twins[0], timeline);
-  const end = history.steps.at(-1)?.at ?? 0;
+  const end = endOf(history);
   try {
     await Promise.all(twins.map((twin) => twin.start()));
     while (timeline.now <= end || (timeline.now < end + LIMIT && !haveSettled(...twins, user))) {

@@ -9,6 +9,7 @@ import type { EtcdOptions } from '../history.ts';
 import { withContainer } from '../stateful-set.ts';
 import type { Site, Store } from './store.ts';
 
+const OPERATOR_SECRET = 'operator-tls';
 const PEER_TLS = [
   '--peer-client-cert-auth',
   '--peer-cert-file=/etc/etcd/tls/tls.crt',
@@ -47,7 +48,7 @@ export class EtcdStore implements Store {
       return { files, agent: new Agent({ allowH2: false, connect }) };
     };
     this.#credentials = { old: issue(oldCa), new: issue(newCa) };
-    const ref = { name: this.secret };
+    const ref = { name: options.operatorKeepsOldCa ? OPERATOR_SECRET : this.secret };
     const admin = { scheme: 'HTTPS', caSecretRef: ref, clientCertificateSecretRef: ref, serverName: `{pod}.${domain}` };
     this.spec = { store: { type: 'Etcd' }, ...(options.tls && { admin }) };
   }
@@ -73,9 +74,15 @@ export class EtcdStore implements Store {
       if (template === 'renaming' && word.startsWith('--name=')) return '--name=new-$(POD_NAME)';
       return template === 'otherDirectory' && word.startsWith('--data-dir=') ? `${word}-new` : word;
     };
-    const stringData = this.#credentials[credentials].files;
+    const secret = (name: string, stringData: object) => ({
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name, namespace },
+      stringData,
+    });
     return [
-      { apiVersion: 'v1', kind: 'Secret', metadata: { name: this.secret, namespace }, stringData },
+      secret(this.secret, this.#credentials[credentials].files),
+      secret(OPERATOR_SECRET, this.#credentials.old.files),
       ...cluster.map((manifest) =>
         withContainer(manifest, (container) => ({ ...container, command: (container.command ?? []).flatMap(edit) })),
       ),
