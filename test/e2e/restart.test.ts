@@ -7,6 +7,7 @@ import { Scene } from './harness/scene.ts';
 import { isSelected, labelOf, selectedVersion } from './harness/store-versions.ts';
 import { Suite } from './harness/suite.ts';
 import { Admin } from './restart/admin.ts';
+import { arcFromChart } from './restart/arc-chart.ts';
 import {
   arcWithReaders,
   guardedEtcd,
@@ -31,6 +32,7 @@ const cases = [
   ['an eviction that the API server refuses ends with its message', 'arc', refusedByServer],
   ['etcd with a preStop hook that removes its member', 'etcd', hookedEtcd],
   ['Arc: a reader on emptyDir is restarted, and the primary writer goes last', 'arc', arcWithReaders],
+  ['Arc from its chart: the only seed needs another, and the compactor need not join', 'arc', arcFromChart],
   ...(isSelected('vault') ? [['chart: an upgrade of Vault waits for each unseal', 'vault', sealedVault] as const] : []),
   ...(isSelected('nats') && runsAll ? [['chart: NATS restarts under writes', 'nats', natsUnderWrites] as const] : []),
 ] as const;

@@ -47,7 +47,9 @@ export function absenteesIn(context: Context, members: ReadonlySet<string>): rea
     absentees.push({
       pod,
       ...(podOrdinal && inRange && !isMember
-        ? (afterRemoval(pod, context) ?? withoutSeed(podOrdinal, context) ?? withAdvice(found, podOrdinal, context))
+        ? (afterRemoval(pod, context) ??
+          withoutSeed(found, podOrdinal, context) ??
+          withAdvice(found, podOrdinal, context))
         : found),
       inRange,
     });
@@ -100,7 +102,8 @@ function afterRemoval(pod: string, context: Context): Found | undefined {
   return { why: 'RejoinDelay', message: `${refusal} The pod joins by itself at about ${formatTime(from)}.` };
 }
 
-function withoutSeed({ set, ordinal }: PodOrdinal, context: Context): Found | undefined {
+function withoutSeed({ why }: Found, { set, ordinal }: PodOrdinal, context: Context): Found | undefined {
+  if (why !== 'Joining') return undefined;
   const message = describeMissingSeed(set, podName(set, ordinal), context);
   return message === undefined ? undefined : { why: 'Joining', message };
 }

@@ -41,7 +41,7 @@ export function describeOverrides(plan: RolloutPlan): Sentences {
   const { next, isStalled, releasedPods, rolling } = plan;
   if (!next?.hold || isStalled !== true || next.hold.kind === 'recentFailure') return [];
   const restart = `If the new template is the fix, replace the stopped pods with \`${restartCommand(next.step.set, rolling)}\`.`;
-  return [adviseBypass(plan), releasedPods && restart];
+  return [releasedPods && restart, adviseBypass(plan)];
 }
 
 function adviseBypass({ outdated, risksData, next, rolling }: RolloutPlan): string | undefined {

@@ -87,10 +87,13 @@ function templateWorks(step: RolloutStep, rolling: RolloutContext): Hold | undef
   if (!isOutdated(pod, set)) return undefined;
   const updated = replacedPods(set, isOutdated, step, rolling);
   const [first] = updated;
-  return first !== undefined && updated.every((name) => hasFailed(name, rolling)) ? waitFor(first, rolling) : undefined;
+  return first !== undefined && updated.every((name) => hasFailed(name, set, rolling)) ? waitFor(first, rolling) : undefined;
 }
 
-function hasFailed(name: string, rolling: RolloutContext): boolean {
+function hasFailed(name: string, set: SetFacts, rolling: RolloutContext): boolean {
+  // An impaired pod counts against its template only if another template does better.
+  if (severityOf(name, rolling) === severity.impaired)
+    return runningPods(set, rolling.context.facts).some((other) => !isBroken(other, rolling));
   const pod = runningPod(name, rolling.context.facts);
   return !pod || severityOf(name, rolling) === severity.stopped || failedBesideQuorum(pod, rolling);
 }
