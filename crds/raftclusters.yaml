@@ -13,8 +13,6 @@ spec:
     singular: raftcluster
     shortNames:
       - raft
-    categories:
-      - all
   versions:
     - name: v1alpha1
       served: true
@@ -730,10 +728,10 @@ spec:
                 scaleDownGuard:
                   description:
                     'How to handle a request that scales a StatefulSet in spec.members below its minSafeReplicas. Off allows
-                    it. Warn allows it with a warning and an audit annotation. Enforce denies it. Warn and Enforce also
-                    warn about deleting a StatefulSet whose voters are needed for quorum. Requires the guard to be
-                    installed and the namespace label raftcluster.dev/scale-down-guard=enabled
-                    (docs/guides/scale-down-guard.md). Default: Off.'
+                    it. Warn allows it with a warning and an audit annotation. Enforce denies it, and also denies
+                    recreating the StatefulSet without the pods of its voters. Warn and Enforce warn about deleting a
+                    StatefulSet whose voters are needed for quorum. Requires the guard to be installed and the namespace
+                    label raftcluster.dev/scale-down-guard=enabled (docs/guides/scale-down-guard.md). Default: Off.'
                   type: string
                   default: 'Off'
                   enum:
@@ -797,7 +795,9 @@ spec:
                     volumes:
                       description:
                         'If true, the API server refuses to delete the PVC of a member, and this namespace. The annotation
-                        raftcluster.dev/allow-deletion=true on the PVC or the namespace overrides that. Default: false.'
+                        raftcluster.dev/allow-deletion=true on the PVC or the namespace overrides that. It also refuses
+                        a deletion or an unsafe scale-down of a StatefulSet whose persistentVolumeClaimRetentionPolicy
+                        would delete those PVCs. Default: false.'
                       type: boolean
                       default: false
                     pods:
@@ -807,6 +807,12 @@ spec:
                         false.'
                       type: boolean
                       default: false
+                    raftCluster:
+                      description:
+                        If true, the API server refuses to delete this RaftCluster until the field is false or removed. It also
+                        protects the namespace, as volumes does. Without it, a tool that deletes the RaftCluster first
+                        disables every guard.
+                      type: boolean
                 suspend:
                   description:
                     'If true, the operator makes no changes to the store, and stops polling it once no removal is in flight.
@@ -1037,6 +1043,28 @@ spec:
                         minimum: 0
                         maximum: 2147483647
                         format: int32
+                      lastOrdinals:
+                        description: 'Present while the StatefulSet is missing: the pods that it had before it was deleted.'
+                        type: object
+                        required:
+                          - start
+                          - replicas
+                        properties:
+                          start:
+                            description: Its first ordinal.
+                            type: integer
+                            minimum: 0
+                            maximum: 2147483647
+                            format: int32
+                          replicas:
+                            description: Its desired replicas.
+                            type: integer
+                            minimum: 0
+                            maximum: 2147483647
+                            format: int32
+                      scaleDownDeletesPVCs:
+                        description: 'True if the StatefulSet has persistentVolumeClaimRetentionPolicy.whenScaled: Delete.'
+                        type: boolean
                       voters:
                         description: Number of voters in this StatefulSet, including dead ones.
                         type: integer
@@ -1052,14 +1080,16 @@ spec:
                       minSafeReplicas:
                         description:
                           The lowest replica count that this StatefulSet alone can be scaled to now, in one step, without risking
-                          quorum or stopping a pod that holds replicas of streams. If it equals replicas, no scale-down
-                          is safe.
+                          quorum or stopping a pod that holds replicas of streams. Shards count too while a guard checks
+                          scale-downs. If it equals replicas, no scale-down is safe.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int32
                       minSafeCause:
-                        description: 'Present if data sets minSafeReplicas: names the last pod that holds replicas of streams.'
+                        description:
+                          'Present if data sets minSafeReplicas: names the last pod that holds shards or replicas of streams, or
+                          may.'
                         type: string
                         maxLength: 1024
                       scaleDownWarning:

@@ -75,7 +75,7 @@ spec:
         variables.rows[0].voters == variables.before &&
         variables.rows[0].liveVoters == variables.before
     - name: hasReplicas
-      expression: params.spec.store.type in ['Nats']
+      expression: params.spec.store.type in ['Weaviate', 'Nats']
     - name: protected
       expression: |-
         params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name).exists(m, has(m.protectedOrdinals)) ? params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name)[0].protectedOrdinals :
@@ -90,6 +90,22 @@ spec:
           variables.isWhole && !variables.hasReplicas &&
           variables.before - variables.top - variables.bottom >= variables.floor &&
           !variables.protected.exists(o, o >= variables.startBefore && o < variables.startBefore + variables.bottom)
+    - name: deletesPvcs
+      expression: |-
+        variables.isScale ? variables.rows.exists(row, row.?scaleDownDeletesPVCs.orValue(false)) :
+          object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete'
+    - name: setNames
+      expression: params.spec.members.map(m, string(m.statefulSet))
+    - name: laterVoters
+      expression: |-
+        params.status.statefulSets.filter(row, row.minSafeReplicas == 0 &&
+          variables.setNames.indexOf(string(row.name)) > variables.setNames.indexOf(string(oldObject.metadata.name)))
+          .map(row, int(row.liveVoters))
+    - name: fitsBesideOthers
+      expression: |-
+        variables.after > 0 || variables.before == 0 || variables.floor > 0 ||
+          variables.rows[0].liveVoters == 0 || variables.laterVoters.all(count, count == 0) ||
+          int(variables.rows[0].liveVoters) + variables.laterVoters.sum() <= int(params.status.?faultTolerance.orValue(0))
     - name: maxUnavailable
       expression: string(object.spec.updateStrategy.?rollingUpdate.?maxUnavailable.orValue(1))
     - name: restarted
@@ -117,10 +133,10 @@ spec:
            variables.voters.filter(m, m.live && m.ordinal >= variables.startBefore + variables.floor).size())
     - name: hibernates
       expression: |-
-        variables.after == 0 && has(params.spec.suspend) && params.spec.suspend && has(params.metadata.annotations) &&
-          params.metadata.annotations[?'raftcluster.dev/allow-hibernation'].orValue('').lowerAscii() == 'true'
+        variables.after == 0 && !variables.deletesPvcs && params.spec.?suspend.orValue(false) &&
+          params.metadata.?annotations[?'raftcluster.dev/allow-hibernation'].orValue('').lowerAscii() == 'true'
     - name: isSafe
-      expression: variables.isSafeSize && variables.rolloutFits || variables.hibernates
+      expression: variables.isSafeSize && variables.fitsBesideOthers && variables.rolloutFits || variables.hibernates
     - name: change
       expression: |-
         variables.startBefore == variables.startAfter ?
@@ -181,14 +197,19 @@ spec:
         variables.startBefore != variables.startAfter ? 'Change only ordinals.start and the replicas first.' :
           'Change only the replicas first, with `kubectl scale statefulset/' + oldObject.metadata.name + ' -n ' +
           request.namespace + ' --replicas=' + string(variables.after) + '`.'
-    - name: hibernationAdvice
+    - name: storageAdvice
       expression: |-
+        variables.deletesPvcs ? ' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +
+        'To keep them, first run `kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace +
+        ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`.' :
         variables.after > 0 ? '' : ' To hibernate the cluster, first run ' +
           '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"metadata":{"annotations":{"raftcluster.dev/allow-hibernation":"true"}},"spec":{"suspend":true}}\'`' +
-          ', which stops removals and allows 0 replicas.' + (params.spec.members.size() == 1 ? '' :
+          ', which stops removals and allows 0 replicas. Data that is not on a PVC is lost.' +
+           (params.spec.members.size() == 1 ? '' :
           ' If another of its StatefulSets is at 0 already, do so before spec.removal.delay expires.')
     - name: evacuationAdvice
       expression: |-
+        !(params.spec.store.type in ['Nats']) ||
         !variables.isPlannable || variables.after == 0 || variables.bottom > 0 ? '' :
           ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
           ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'
@@ -197,14 +218,17 @@ spec:
         variables.dataCause != '' ?
           'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the data of RaftCluster ' +
           params.metadata.name + '. ' + variables.dataCause + ' The lowest safe replica count is now ' +
-          string(variables.floor) + '.' + variables.evacuationAdvice + variables.hibernationAdvice :
+          string(variables.floor) + '.' + variables.evacuationAdvice + variables.storageAdvice :
         'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the quorum of RaftCluster ' +
-        params.metadata.name + ': ' + (variables.isSafeSize ?
+        params.metadata.name + ': ' + (!variables.fitsBesideOthers ?
+          'the cluster cannot spare it together with the StatefulSets after it in spec.members, which one command could ' +
+          'scale to 0 at once. To stop only this one, move it to the end of spec.members.' + variables.storageAdvice :
+          variables.isSafeSize ?
           'the same update starts a rollout, which stops ' + string(variables.restarted) + ' of the remaining pods at a ' +
           'time. ' + variables.splitAdvice + ' Repeat this update after the dead voters are removed.' :
           variables.cause + '. The lowest safe replica count is now ' + string(variables.floor) +
           (variables.restarted > 0 ? ', without the rollout that this update starts.' : '.') +
-          variables.stepAdvice + variables.hibernationAdvice)
+          variables.stepAdvice + variables.storageAdvice)
   validations:
     - expression: variables.isSafe
       message: This scale-down risks the quorum of a RaftCluster.
@@ -303,7 +327,7 @@ spec:
         variables.rows[0].voters == variables.before &&
         variables.rows[0].liveVoters == variables.before
     - name: hasReplicas
-      expression: params.spec.store.type in ['Nats']
+      expression: params.spec.store.type in ['Weaviate', 'Nats']
     - name: protected
       expression: |-
         params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name).exists(m, has(m.protectedOrdinals)) ? params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name)[0].protectedOrdinals :
@@ -318,6 +342,22 @@ spec:
           variables.isWhole && !variables.hasReplicas &&
           variables.before - variables.top - variables.bottom >= variables.floor &&
           !variables.protected.exists(o, o >= variables.startBefore && o < variables.startBefore + variables.bottom)
+    - name: deletesPvcs
+      expression: |-
+        variables.isScale ? variables.rows.exists(row, row.?scaleDownDeletesPVCs.orValue(false)) :
+          object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete'
+    - name: setNames
+      expression: params.spec.members.map(m, string(m.statefulSet))
+    - name: laterVoters
+      expression: |-
+        params.status.statefulSets.filter(row, row.minSafeReplicas == 0 &&
+          variables.setNames.indexOf(string(row.name)) > variables.setNames.indexOf(string(oldObject.metadata.name)))
+          .map(row, int(row.liveVoters))
+    - name: fitsBesideOthers
+      expression: |-
+        variables.after > 0 || variables.before == 0 || variables.floor > 0 ||
+          variables.rows[0].liveVoters == 0 || variables.laterVoters.all(count, count == 0) ||
+          int(variables.rows[0].liveVoters) + variables.laterVoters.sum() <= int(params.status.?faultTolerance.orValue(0))
     - name: maxUnavailable
       expression: string(object.spec.updateStrategy.?rollingUpdate.?maxUnavailable.orValue(1))
     - name: restarted
@@ -345,10 +385,10 @@ spec:
            variables.voters.filter(m, m.live && m.ordinal >= variables.startBefore + variables.floor).size())
     - name: hibernates
       expression: |-
-        variables.after == 0 && has(params.spec.suspend) && params.spec.suspend && has(params.metadata.annotations) &&
-          params.metadata.annotations[?'raftcluster.dev/allow-hibernation'].orValue('').lowerAscii() == 'true'
+        variables.after == 0 && !variables.deletesPvcs && params.spec.?suspend.orValue(false) &&
+          params.metadata.?annotations[?'raftcluster.dev/allow-hibernation'].orValue('').lowerAscii() == 'true'
     - name: isSafe
-      expression: variables.isSafeSize && variables.rolloutFits || variables.hibernates
+      expression: variables.isSafeSize && variables.fitsBesideOthers && variables.rolloutFits || variables.hibernates
     - name: change
       expression: |-
         variables.startBefore == variables.startAfter ?
@@ -409,14 +449,19 @@ spec:
         variables.startBefore != variables.startAfter ? 'Change only ordinals.start and the replicas first.' :
           'Change only the replicas first, with `kubectl scale statefulset/' + oldObject.metadata.name + ' -n ' +
           request.namespace + ' --replicas=' + string(variables.after) + '`.'
-    - name: hibernationAdvice
+    - name: storageAdvice
       expression: |-
+        variables.deletesPvcs ? ' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +
+        'To keep them, first run `kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace +
+        ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`.' :
         variables.after > 0 ? '' : ' To hibernate the cluster, first run ' +
           '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"metadata":{"annotations":{"raftcluster.dev/allow-hibernation":"true"}},"spec":{"suspend":true}}\'`' +
-          ', which stops removals and allows 0 replicas.' + (params.spec.members.size() == 1 ? '' :
+          ', which stops removals and allows 0 replicas. Data that is not on a PVC is lost.' +
+           (params.spec.members.size() == 1 ? '' :
           ' If another of its StatefulSets is at 0 already, do so before spec.removal.delay expires.')
     - name: evacuationAdvice
       expression: |-
+        !(params.spec.store.type in ['Nats']) ||
         !variables.isPlannable || variables.after == 0 || variables.bottom > 0 ? '' :
           ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
           ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'
@@ -425,14 +470,17 @@ spec:
         variables.dataCause != '' ?
           'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the data of RaftCluster ' +
           params.metadata.name + '. ' + variables.dataCause + ' The lowest safe replica count is now ' +
-          string(variables.floor) + '.' + variables.evacuationAdvice + variables.hibernationAdvice :
+          string(variables.floor) + '.' + variables.evacuationAdvice + variables.storageAdvice :
         'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the quorum of RaftCluster ' +
-        params.metadata.name + ': ' + (variables.isSafeSize ?
+        params.metadata.name + ': ' + (!variables.fitsBesideOthers ?
+          'the cluster cannot spare it together with the StatefulSets after it in spec.members, which one command could ' +
+          'scale to 0 at once. To stop only this one, move it to the end of spec.members.' + variables.storageAdvice :
+          variables.isSafeSize ?
           'the same update starts a rollout, which stops ' + string(variables.restarted) + ' of the remaining pods at a ' +
           'time. ' + variables.splitAdvice + ' Repeat this update after the dead voters are removed.' :
           variables.cause + '. The lowest safe replica count is now ' + string(variables.floor) +
           (variables.restarted > 0 ? ', without the rollout that this update starts.' : '.') +
-          variables.stepAdvice + variables.hibernationAdvice)
+          variables.stepAdvice + variables.storageAdvice)
   validations:
     - expression: variables.isSafe
       message: This scale-down risks the quorum of a RaftCluster.
@@ -528,7 +576,7 @@ spec:
         variables.rows[0].voters == variables.before &&
         variables.rows[0].liveVoters == variables.before
     - name: hasReplicas
-      expression: params.spec.store.type in ['Nats']
+      expression: params.spec.store.type in ['Weaviate', 'Nats']
     - name: protected
       expression: |-
         params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name).exists(m, has(m.protectedOrdinals)) ? params.spec.members.filter(m, m.statefulSet == oldObject.metadata.name)[0].protectedOrdinals :
@@ -575,7 +623,7 @@ spec:
         has(request.options.propagationPolicy) && request.options.propagationPolicy == 'Orphan' ?
           'Deleting StatefulSet ' + oldObject.metadata.name + ' leaves its pods running. Recreating it with fewer than ' +
           string(variables.floor) + ' replicas risks the quorum of RaftCluster ' + params.metadata.name +
-          ', and the guard does not refuse that. Recreate it with replicas: ' + string(variables.before) + '.' :
+          '. Recreate it with replicas: ' + string(variables.before) + '.' :
           'Deleting StatefulSet ' + oldObject.metadata.name + ' stops all its pods (' + string(variables.before) +
           ') and risks the quorum of RaftCluster ' + params.metadata.name + ': ' + variables.cause +
           '. The lowest safe replica count is now ' + string(variables.floor) +
@@ -598,6 +646,89 @@ spec:
   policyName: raftcluster-deletion-warn
   validationActions:
     - Warn
+    - Audit
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: raftcluster-creation-enforce
+spec:
+  failurePolicy: Ignore
+  paramKind:
+    apiVersion: raftcluster.dev/v1alpha1
+    kind: RaftCluster
+  matchConstraints:
+    namespaceSelector:
+      matchLabels:
+        raftcluster.dev/scale-down-guard: enabled
+    resourceRules:
+      - apiGroups:
+          - apps
+        apiVersions:
+          - v1
+        operations:
+          - CREATE
+        resources:
+          - statefulsets
+  matchConditions:
+    - name: mode
+      expression: has(params.spec.scaleDownGuard) && params.spec.scaleDownGuard in ['Enforce']
+    - name: named
+      expression: params.spec.members.exists(m, m.statefulSet == object.metadata.name)
+    - name: not-deleted
+      expression: '!has(params.metadata.deletionTimestamp) && !has(object.metadata.deletionTimestamp)'
+  variables:
+    - name: start
+      expression: int(object.spec.?ordinals.?start.orValue(0))
+    - name: previous
+      expression: |-
+        params.?status.?statefulSets.orValue([]).filter(row, row.name == object.metadata.name).map(row, has(row.lastOrdinals) ?
+          {'start': int(row.lastOrdinals.start), 'replicas': int(row.lastOrdinals.replicas)} :
+          {'start': int(row.?start.orValue(0)), 'replicas': int(row.replicas)})
+    - name: dropped
+      expression: |-
+        !has(params.status) || !has(params.status.members) ? [] :
+          params.status.members.filter(m, has(m.statefulSet) && m.statefulSet == object.metadata.name && has(m.ordinal) &&
+            (m.ordinal < variables.start || m.ordinal >= variables.start + object.spec.replicas) &&
+            (m.suffrage == 'Voter' || params.spec.store.type in ['Weaviate', 'Nats']) &&
+            variables.previous.exists(p, m.ordinal >= p.start && m.ordinal < p.start + p.replicas))
+          .map(m, object.metadata.name + '-' + string(m.ordinal))
+    - name: message
+      expression: |-
+        'Creating StatefulSet ' + object.metadata.name + ' with replicas: ' + string(object.spec.replicas) +
+        ' risks the quorum and data of RaftCluster ' + params.metadata.name + ': it leaves out the members ' +
+        variables.dropped.join(', ') + (object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete' ?
+          ', and whenScaled: Delete deletes the PVCs of those that still run' : '') +
+        '. Create it with replicas: ' + string(variables.previous[0].replicas) +
+        (variables.previous[0].start == variables.start ? '' : ' and ordinals.start: ' + string(variables.previous[0].start)) + '.'
+    - name: summary
+      expression: "'created without ' + variables.dropped.join(', ')"
+    - name: isSafe
+      expression: |-
+        variables.dropped.size() == 0 ||
+        object.spec.replicas == 0 && !(object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete') &&
+          params.spec.?suspend.orValue(false) &&
+          params.metadata.?annotations[?'raftcluster.dev/allow-hibernation'].orValue('').lowerAscii() == 'true'
+  validations:
+    - expression: variables.isSafe
+      message: This StatefulSet leaves out voters of a RaftCluster, which risks its quorum.
+      messageExpression: variables.message + ' To override the guard, run ' + '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"scaleDownGuard":"Off"}}\'`' + '.'
+      reason: Forbidden
+  auditAnnotations:
+    - key: scale-down
+      valueExpression: "variables.isSafe ? '' : params.metadata.name + ': ' + object.metadata.name + ' ' + variables.summary"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: raftcluster-creation-enforce
+spec:
+  policyName: raftcluster-creation-enforce
+  validationActions:
+    - Deny
     - Audit
   paramRef:
     selector: {}
@@ -638,9 +769,9 @@ spec:
     - name: dropped
       expression: |-
         !has(params.status) || !has(params.status.members) ? [] :
-          params.status.members.filter(m, m.suffrage == 'Voter' &&
-            has(m.statefulSet) && m.statefulSet == object.metadata.name && has(m.ordinal) &&
-            (m.ordinal < variables.start || m.ordinal >= variables.start + object.spec.replicas))
+          params.status.members.filter(m, has(m.statefulSet) && m.statefulSet == object.metadata.name && has(m.ordinal) &&
+            (m.ordinal < variables.start || m.ordinal >= variables.start + object.spec.replicas) &&
+            m.suffrage == 'Voter')
           .map(m, object.metadata.name + '-' + string(m.ordinal))
     - name: isSafe
       expression: variables.dropped.size() == 0

@@ -1,26 +1,40 @@
 import { allowDeletionKey, deletionPolicyNames } from '../../src/api/deletion-guard.ts';
 import { disruptionGuardKey, liftedValue } from '../../src/api/disruption-guard.ts';
 import { manualManager } from '../../src/api/manual-change.ts';
-import { group, kind, version } from '../../src/api/raftcluster.ts';
+import { group, kind, plural, version } from '../../src/api/raftcluster.ts';
+import { interpolated, listOf } from './cel.ts';
+import type { Variable } from './cel.ts';
+import { shrinkage } from './creation.ts';
+import { resizing } from './facts.ts';
+import { patchCommand } from './messages.ts';
 import { policyWithBinding } from './policy.ts';
-
-/** By exact name: the prefix `system:` would also exempt administrators such as `system:admin`. */
-const exemptGroups = ['system:nodes', 'system:serviceaccounts:kube-system'];
-const exemptUsers = ['system:kube-scheduler', 'system:kube-controller-manager'];
+import { deletesPvcs, retentionAdvice } from './retention.ts';
 
 interface DeletionPolicy {
   readonly name: string;
-  readonly resource: string;
+  readonly apiGroup: string;
+  readonly resources: readonly string[];
+  /** Default: `DELETE`. */
+  readonly operation?: 'CREATE' | 'UPDATE';
   readonly objectSelector?: object;
-  /** CEL: all hold for an object that this RaftCluster protects. */
-  readonly isProtected: readonly string[];
+  /** CEL: all hold for a request that the policy checks. */
+  readonly applies: readonly string[];
+  readonly variables?: readonly Variable[];
+  /** CEL: the request passes. */
+  readonly isAllowed: string;
   /** Shown if `refusal` cannot be evaluated. */
   readonly message: string;
-  /** The cause and the safe way. `{…}` is a CEL expression. */
+  /** CEL: the cause, the safe way and the override. */
   readonly refusal: string;
-  /** The object, as `kubectl annotate` takes it. */
-  readonly target: string;
 }
+
+// Exemptions are exact names. The prefix `system:` also matches administrators, and deployment tools have accounts in
+// kube-system. The controller manager uses its own name if it runs without `--use-service-account-credentials`.
+const controllerManager = 'system:kube-controller-manager';
+/** Only acts once the deletion of the namespace has been allowed. */
+const namespaceController = 'system:serviceaccount:kube-system:namespace-controller';
+const garbageCollector = 'system:serviceaccount:kube-system:generic-garbage-collector';
+const notNamespaceCleanup = notBy(controllerManager, namespaceController);
 
 // A deletecollection request has no name, so use the object's.
 const name = 'oldObject.metadata.name';
@@ -28,87 +42,202 @@ const raftCluster = '{params.metadata.name}';
 const namespace = '{request.namespace}';
 const guardsVolumes = 'params.spec.?deletionGuard.?volumes.orValue(false)';
 const listedPvcs = 'params.?status.?deletionGuard.?persistentVolumeClaims.orValue([])';
+const isAnnotated = `oldObject.metadata.?annotations[?'${allowDeletionKey}'].orValue('') == 'true'`;
+const annotateIt = `To allow the deletion, annotate it with ${allowDeletionKey}=true.`;
+const teardown = `' If you no longer need the data, first run ' + ${patchCommand({ spec: { deletionGuard: null } })} + '.'`;
 
-const policies: readonly DeletionPolicy[] = [
-  {
-    name: deletionPolicyNames.volumes[0],
-    resource: 'persistentvolumeclaims',
-    isProtected: [guardsVolumes, `${name} in ${listedPvcs}`],
-    message: 'This PVC holds the data of a member of a RaftCluster.',
-    refusal:
-      `PVC {${name}} holds the data of a member of RaftCluster ${raftCluster}, and its deletion cannot be undone. ` +
-      'Delete it once its pod is scaled away and its member is removed.',
-    target: `pvc {${name}} -n ${namespace}`,
-  },
-  {
-    name: deletionPolicyNames.volumes[1],
-    resource: 'namespaces',
-    isProtected: [guardsVolumes, `size(${listedPvcs}) > 0`],
-    message: 'This namespace holds the data of a RaftCluster.',
-    refusal:
-      `Namespace ${namespace} holds the data of RaftCluster ${raftCluster}, and its deletion cannot be undone. ` +
-      'If you no longer need that data, delete the RaftCluster first.',
-    target: `namespace ${namespace}`,
-  },
-  {
-    name: deletionPolicyNames.pods[0],
-    resource: 'pods',
-    objectSelector: { matchExpressions: [{ key: 'statefulset.kubernetes.io/pod-name', operator: 'Exists' }] },
-    isProtected: [
-      'params.spec.?deletionGuard.?pods.orValue(false)',
-      `${name} in params.?status.?deletionGuard.?pods.orValue([])`,
-      "oldObject.status.phase == 'Running'",
-      // Only here: unblocking a drain must not expose data.
-      `params.metadata.?annotations[?'${disruptionGuardKey}'].orValue('') != '${liftedValue}'`,
-    ],
-    message: 'This pod is a voter of a RaftCluster, and a deletion ignores disruption budgets.',
-    refusal:
-      `Pod {${name}} is a voter of RaftCluster ${raftCluster}, and a deletion ignores disruption budgets. To restart it ` +
-      `safely, run \`kubectl raft restart sts/{${name}.substring(0, ${name}.lastIndexOf('-'))} --pod={${name}} -n ${namespace}\`.`,
-    target: `pod {${name}} -n ${namespace}`,
-  },
-];
+const pvcs: DeletionPolicy = {
+  name: deletionPolicyNames.volumes[0],
+  apiGroup: '',
+  resources: ['persistentvolumeclaims'],
+  applies: [
+    guardsVolumes,
+    `${name} in ${listedPvcs}`,
+    notNamespaceCleanup,
+    // A pod owns its PVC after an admitted scale-down with `whenScaled: Delete`, and cannot return until that is deleted.
+    // A StatefulSet can still own a PVC after `whenDeleted` was changed to `Retain`.
+    `(${notBy(garbageCollector)} || !oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'Pod'))`,
+  ],
+  isAllowed: isAnnotated,
+  message: `This PVC holds the data of a member of a RaftCluster. ${annotateIt}`,
+  refusal: interpolated(
+    `PVC {${name}} holds the data of a member of RaftCluster ${raftCluster}, and its deletion cannot be undone. ` +
+      `Delete it once its pod is scaled away and its member is removed. ${override(`pvc {${name}} -n ${namespace}`)}`,
+  ),
+};
+
+const namespaces: DeletionPolicy = {
+  name: deletionPolicyNames.volumes[1],
+  apiGroup: '',
+  resources: ['namespaces'],
+  applies: [`(${guardsVolumes} && size(${listedPvcs}) > 0 || params.spec.?deletionGuard.?raftCluster.orValue(false))`],
+  isAllowed: isAnnotated,
+  message: `This namespace holds the data of a RaftCluster. ${annotateIt}`,
+  refusal: [
+    interpolated(
+      `Namespace ${namespace} holds the data of RaftCluster ${raftCluster}, and its deletion cannot be undone.`,
+    ),
+    teardown,
+    interpolated(` ${override(`namespace ${namespace}`)}`),
+  ].join(' +\n'),
+};
+
+const statefulSets: DeletionPolicy = {
+  name: deletionPolicyNames.volumes[2],
+  apiGroup: 'apps',
+  resources: ['statefulsets'],
+  applies: [
+    guardsVolumes,
+    deletesPvcs('oldObject', 'whenDeleted'),
+    "request.options.?propagationPolicy.orValue('') != 'Orphan'",
+    '!request.options.?orphanDependents.orValue(false)',
+    notNamespaceCleanup,
+  ],
+  variables: [
+    {
+      name: 'pvcs',
+      expression: [
+        `${listedPvcs}.filter(pvc, oldObject.spec.?volumeClaimTemplates.orValue([])`,
+        `  .exists(template, pvc.substring(0, pvc.lastIndexOf('-')) == template.metadata.name + '-' + ${name}))`,
+        "  .map(pvc, 'pvc/' + string(pvc))",
+      ].join('\n'),
+    },
+  ],
+  isAllowed: `size(variables.pvcs) == 0 || ${isAnnotated}`,
+  message: 'Deleting this StatefulSet deletes the PVCs of a RaftCluster (whenDeleted: Delete). Use --cascade=orphan.',
+  refusal: interpolated(
+    `Deleting StatefulSet {${name}} deletes the data of RaftCluster ${raftCluster}, because it has ` +
+      'persistentVolumeClaimRetentionPolicy.whenDeleted: Delete. To keep its pods and PVCs, run ' +
+      `\`kubectl delete statefulset {${name}} -n ${namespace} --cascade=orphan\`. ` +
+      override(`statefulset/{${name}} {variables.pvcs.join(' ')} -n ${namespace}`),
+  ),
+};
+
+/** A Scale has no annotations, so the overrides are `whenScaled: Retain` and disabling the guard. */
+const scaling: DeletionPolicy = {
+  name: deletionPolicyNames.volumes[3],
+  apiGroup: 'apps',
+  resources: ['statefulsets', 'statefulsets/scale'],
+  operation: 'UPDATE',
+  applies: [
+    guardsVolumes,
+    `params.spec.members.exists(m, m.statefulSet == ${name})`,
+    `${listedPvcs}.exists(pvc, pvc.substring(0, pvc.lastIndexOf('-')).endsWith('-' + ${name}))`,
+  ],
+  variables: [
+    ...resizing,
+    // The new policy would apply to pods whose scale-down was admitted under `Retain`.
+    {
+      name: 'isRetroactive',
+      expression: [
+        `!variables.isScale && !(${deletesPvcs('oldObject', 'whenScaled')}) &&`,
+        '  oldObject.status.replicas > variables.before && oldObject.status.replicas > variables.after',
+      ].join('\n'),
+    },
+  ],
+  isAllowed: '!variables.deletesPvcs || variables.isSafeSize && variables.fitsBesideOthers && !variables.isRetroactive',
+  message: 'This update deletes PVCs that a RaftCluster needs (whenScaled: Delete).',
+  refusal: [
+    interpolated(`This update of StatefulSet {${name}} risks the data of RaftCluster ${raftCluster}: `),
+    [
+      "(variables.isRetroactive ? 'pods of an earlier scale-down are still stopping.' :",
+      "  variables.unknown != '' ? 'the safe replica count is unknown because ' + variables.unknown + '.' :",
+      "  variables.after < variables.floor ? 'the lowest safe replica count is now ' + string(variables.floor) + '.' :",
+      "  'the remaining pods may not be a quorum with all data.')",
+    ].join('\n'),
+    retentionAdvice,
+    teardown,
+  ].join(' +\n'),
+};
+
+/** A new StatefulSet adopts orphaned pods, and scales away those outside its range. */
+const recreation: DeletionPolicy = {
+  name: deletionPolicyNames.volumes[4],
+  apiGroup: 'apps',
+  resources: ['statefulsets'],
+  operation: 'CREATE',
+  applies: [guardsVolumes, deletesPvcs('object', 'whenScaled')],
+  variables: shrinkage,
+  isAllowed: 'size(variables.dropped) == 0',
+  message: 'This StatefulSet leaves out members of a RaftCluster, and deletes their PVCs (whenScaled: Delete).',
+  refusal: `variables.message +\n${teardown}`,
+};
+
+const pods: DeletionPolicy = {
+  name: deletionPolicyNames.pods[0],
+  apiGroup: '',
+  resources: ['pods'],
+  objectSelector: { matchExpressions: [{ key: 'statefulset.kubernetes.io/pod-name', operator: 'Exists' }] },
+  applies: [
+    'params.spec.?deletionGuard.?pods.orValue(false)',
+    `${name} in params.?status.?deletionGuard.?pods.orValue([])`,
+    "oldObject.status.phase == 'Running'",
+    // Only here: unblocking a drain must not expose data.
+    `params.metadata.?annotations[?'${disruptionGuardKey}'].orValue('') != '${liftedValue}'`,
+    // Distributions add their own node controllers to kube-system, and a deleted pod keeps its PVC.
+    notBy('system:kube-scheduler', controllerManager),
+    "!request.userInfo.?groups.orValue([]).exists(name, name in ['system:nodes', 'system:serviceaccounts:kube-system'])",
+  ],
+  isAllowed: isAnnotated,
+  message: `This pod is a voter of a RaftCluster, and a deletion ignores disruption budgets. ${annotateIt}`,
+  refusal: interpolated(
+    `Pod {${name}} is a voter of RaftCluster ${raftCluster}, and a deletion ignores disruption budgets. To restart it ` +
+      `safely, run \`kubectl raft restart sts/{${name}.substring(0, ${name}.lastIndexOf('-'))} --pod={${name}} -n ${namespace}\`. ` +
+      override(`pod {${name}} -n ${namespace}`),
+  ),
+};
+
+const raftClusters: DeletionPolicy = {
+  name: deletionPolicyNames.raftCluster[0],
+  apiGroup: group,
+  resources: [plural],
+  applies: [notNamespaceCleanup],
+  isAllowed: '!oldObject.spec.?deletionGuard.?raftCluster.orValue(false)',
+  message: 'This RaftCluster is protected. To allow the deletion, set spec.deletionGuard.raftCluster to false.',
+  refusal: [
+    interpolated(
+      `RaftCluster {${name}} is protected (spec.deletionGuard.raftCluster). Deleting it disables every guard, so a ` +
+        'tool that is deleting the store would then delete its data. To allow the deletion anyway, run ',
+    ),
+    `${patchCommand({ spec: { deletionGuard: { raftCluster: false } } }, 'oldObject')} + '.'`,
+  ].join(' +\n'),
+};
 
 /** The policies of `spec.deletionGuard`, and their bindings. Every way to lift them works while the operator is down. */
 export function deletionPolicyObjects(): readonly object[] {
-  return policies.flatMap((policy) => policyWithBinding(policy.name, ['Deny', 'Audit'], specOf(policy)));
+  return [pvcs, namespaces, statefulSets, scaling, recreation, pods, raftClusters].flatMap((policy) =>
+    policyWithBinding(policy.name, ['Deny', 'Audit'], specOf(policy)),
+  );
 }
 
-function specOf({ resource, objectSelector, isProtected, message, refusal, target }: DeletionPolicy): object {
-  const applies = [
-    ...isProtected,
-    '!has(params.metadata.deletionTimestamp)',
-    '!has(oldObject.metadata.deletionTimestamp)',
-    `!(request.userInfo.username in ${listOf(exemptUsers)})`,
-    `!request.userInfo.?groups.orValue([]).exists(name, name in ${listOf(exemptGroups)})`,
-  ];
-  const override = `kubectl annotate ${target} --overwrite --field-manager=${manualManager} ${allowDeletionKey}=true`;
+function specOf(policy: DeletionPolicy): object {
+  const { apiGroup, resources, operation = 'DELETE', objectSelector, variables, isAllowed, message, refusal } = policy;
+  const hasParams = apiGroup !== group;
+  const objects = [...(hasParams ? ['params'] : []), ...(operation === 'CREATE' ? [] : ['oldObject'])];
+  const applies = [...policy.applies, ...objects.map((object) => `!has(${object}.metadata.deletionTimestamp)`)];
   return {
-    // The policies apply in every namespace, so they must not block deletions when the CRD is missing.
-    failurePolicy: 'Ignore',
-    paramKind: { apiVersion: `${group}/${version}`, kind },
+    // Policies with parameters apply in every namespace, so they must not block requests when the CRD is missing.
+    failurePolicy: hasParams ? 'Ignore' : 'Fail',
+    ...(hasParams && { paramKind: { apiVersion: `${group}/${version}`, kind } }),
     matchConstraints: {
       objectSelector,
-      resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['DELETE'], resources: [resource] }],
+      resourceRules: [
+        { apiGroups: [apiGroup], apiVersions: [hasParams ? 'v1' : version], operations: [operation], resources },
+      ],
     },
     // One condition stops at its first false term. Several would all be evaluated, for each RaftCluster of the namespace.
     matchConditions: [{ name: 'protected', expression: applies.join(' &&\n') }],
-    validations: [
-      {
-        expression: `oldObject.metadata.?annotations[?'${allowDeletionKey}'].orValue('') == 'true'`,
-        message: `${message} To allow the deletion, annotate it with ${allowDeletionKey}=true.`,
-        messageExpression: interpolated(`${refusal} To allow the deletion anyway, run \`${override}\`.`),
-        reason: 'Forbidden',
-      },
-    ],
+    variables,
+    validations: [{ expression: isAllowed, message, messageExpression: refusal, reason: 'Forbidden' }],
   };
 }
 
-function listOf(values: readonly string[]): string {
-  return `[${values.map((value) => `'${value}'`).join(', ')}]`;
+function notBy(...users: readonly string[]): string {
+  return `!(request.userInfo.username in ${listOf(users)})`;
 }
 
-/** CEL for a text with `{expression}` placeholders. */
-function interpolated(text: string): string {
-  return `'${text.replaceAll(/\{([^}]+)\}/g, "' +\n$1 + '")}'`;
+/** `objects` are as `kubectl annotate` takes them. */
+function override(objects: string): string {
+  const command = `kubectl annotate ${objects} --overwrite --field-manager=${manualManager} ${allowDeletionKey}=true`;
+  return `To allow the deletion anyway, run \`${command}\`.`;
 }

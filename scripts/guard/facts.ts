@@ -1,12 +1,25 @@
 import { group } from '../../src/api/raftcluster.ts';
 import { storesWith } from '../../src/api/stores.ts';
+import type { Store } from '../../src/api/stores.ts';
+import { deletesPvcs } from './retention.ts';
 import { rollout } from './rollout.ts';
-import type { Variable } from './variable.ts';
+import { listOf } from './cel.ts';
+import type { Variable } from './cel.ts';
 
 /** With the value `true` on a suspended RaftCluster, its StatefulSets may be scaled to 0. */
 export const hibernationAnnotation = `${group}/allow-hibernation`;
 
-const withReplicas = storesWith(({ data }) => data === 'replicas');
+/** CEL: whether the pods hold data that a quorum does not have. */
+export const hasReplicas = isStoreWith('replicas', 'shards');
+
+/**
+ * CEL: a suspended operator removes no member, so the same voters return with their pods. Suspension alone is not consent to
+ * an outage: it is also used for maintenance.
+ */
+export const allowsHibernation = [
+  'params.spec.?suspend.orValue(false) &&',
+  `  params.metadata.?annotations[?'${hibernationAnnotation}'].orValue('').lowerAscii() == 'true'`,
+].join('\n');
 
 /**
  * The requested size, and what the RaftCluster in `params` knows about the StatefulSet. In a Scale, missing `replicas`
@@ -54,10 +67,7 @@ const sizes: readonly Variable[] = [
     ].join('\n'),
   },
   // Any pod below minSafeReplicas may hold replicas, so the pods are not interchangeable.
-  {
-    name: 'hasReplicas',
-    expression: `params.spec.store.type in [${withReplicas.map((type) => `'${type}'`).join(', ')}]`,
-  },
+  { name: 'hasReplicas', expression: hasReplicas },
   { name: 'protected', expression: protectedOrdinals() },
   // A Scale has no ordinals, so the policy cannot tell whether the status reflects the latest start. After the start
   // was lowered, the request would drop other pods than minSafeReplicas describes. The start may therefore be lowered
@@ -80,20 +90,46 @@ const sizes: readonly Variable[] = [
   },
 ];
 
-/** For an update of a StatefulSet or its Scale. */
-export const facts: readonly Variable[] = [
+/** What both the scale-down guard and the deletion guard need to know about an update of a StatefulSet or its Scale. */
+export const resizing: readonly Variable[] = [
   ...sizes,
-  ...rollout,
-  // A suspended operator removes no member, so the same voters return with their pods. Suspension alone is not consent to
-  // an outage: it is also used for maintenance.
   {
-    name: 'hibernates',
+    name: 'deletesPvcs',
     expression: [
-      'variables.after == 0 && has(params.spec.suspend) && params.spec.suspend && has(params.metadata.annotations) &&',
-      `  params.metadata.annotations[?'${hibernationAnnotation}'].orValue('').lowerAscii() == 'true'`,
+      'variables.isScale ? variables.rows.exists(row, row.?scaleDownDeletesPVCs.orValue(false)) :',
+      `  ${deletesPvcs('object', 'whenScaled')}`,
     ].join('\n'),
   },
-  { name: 'isSafe', expression: 'variables.isSafeSize && variables.rolloutFits || variables.hibernates' },
+  // `kubectl scale --all --replicas=0` sends every request before the status can change. So the StatefulSets that could
+  // each be spared share the fault tolerance, and the last ones in spec.members get it.
+  { name: 'setNames', expression: 'params.spec.members.map(m, string(m.statefulSet))' },
+  {
+    name: 'laterVoters',
+    expression: [
+      'params.status.statefulSets.filter(row, row.minSafeReplicas == 0 &&',
+      '  variables.setNames.indexOf(string(row.name)) > variables.setNames.indexOf(string(oldObject.metadata.name)))',
+      '  .map(row, int(row.liveVoters))',
+    ].join('\n'),
+  },
+  {
+    name: 'fitsBesideOthers',
+    expression: [
+      'variables.after > 0 || variables.before == 0 || variables.floor > 0 ||',
+      '  variables.rows[0].liveVoters == 0 || variables.laterVoters.all(count, count == 0) ||',
+      '  int(variables.rows[0].liveVoters) + variables.laterVoters.sum() <= int(params.status.?faultTolerance.orValue(0))',
+    ].join('\n'),
+  },
+];
+
+/** For an update of a StatefulSet or its Scale. */
+export const facts: readonly Variable[] = [
+  ...resizing,
+  ...rollout,
+  { name: 'hibernates', expression: `variables.after == 0 && !variables.deletesPvcs && ${allowsHibernation}` },
+  {
+    name: 'isSafe',
+    expression: 'variables.isSafeSize && variables.fitsBesideOthers && variables.rolloutFits || variables.hibernates',
+  },
 ];
 
 /** For a request to delete the StatefulSet. It has no `object`, and counts as a scale-down to 0. */
@@ -104,6 +140,11 @@ export const factsOfDeletion: readonly Variable[] = [
   })),
   { name: 'isSafe', expression: 'variables.isSafeSize' },
 ];
+
+/** CEL: whether the store keeps its data in one of these ways. */
+export function isStoreWith(...kinds: readonly Store['data'][]): string {
+  return `params.spec.store.type in ${listOf(storesWith(({ data }) => kinds.includes(data)))}`;
+}
 
 function replicasOf(object: string): string {
   return `int(has(${object}.spec.replicas) ? ${object}.spec.replicas : variables.isScale ? 0 : 1)`;

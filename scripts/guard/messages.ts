@@ -1,11 +1,12 @@
 import { manualManager } from '../../src/api/manual-change.ts';
-import { hibernationAnnotation } from './facts.ts';
-import type { Variable } from './variable.ts';
+import { hibernationAnnotation, isStoreWith } from './facts.ts';
+import { deletesPvcs, retentionAdvice } from './retention.ts';
+import type { Variable } from './cel.ts';
 
-/** CEL: a `kubectl patch` of the RaftCluster, in backticks. */
-export function patchCommand(patch: object): string {
+/** CEL: a `kubectl patch` of the RaftCluster in `raftCluster`, in backticks. */
+export function patchCommand(patch: object, raftCluster = 'params'): string {
   const quoted = `\\'${JSON.stringify(patch)}\\'`;
-  return `'\`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=${manualManager} --type=merge -p ${quoted}\`'`;
+  return `'\`kubectl patch raft ' + ${raftCluster}.metadata.name + ' -n ' + request.namespace + ' --field-manager=${manualManager} --type=merge -p ${quoted}\`'`;
 }
 
 const hibernate = { metadata: { annotations: { [hibernationAnnotation]: 'true' } }, spec: { suspend: true } };
@@ -112,17 +113,20 @@ export const scalingMessage: readonly Variable[] = [
     ].join('\n'),
   },
   {
-    name: 'hibernationAdvice',
+    name: 'storageAdvice',
     expression: [
+      `variables.deletesPvcs ? ${retentionAdvice} :`,
       "variables.after > 0 ? '' : ' To hibernate the cluster, first run ' +",
       `  ${patchCommand(hibernate)} +`,
-      "  ', which stops removals and allows 0 replicas.' + (params.spec.members.size() == 1 ? '' :",
+      "  ', which stops removals and allows 0 replicas. Data that is not on a PVC is lost.' +",
+      "   (params.spec.members.size() == 1 ? '' :",
       "  ' If another of its StatefulSets is at 0 already, do so before spec.removal.delay expires.')",
     ].join('\n'),
   },
   {
     name: 'evacuationAdvice',
     expression: [
+      `!(${isStoreWith('replicas')}) ||`,
       "!variables.isPlannable || variables.after == 0 || variables.bottom > 0 ? '' :",
       "  ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +",
       "  ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'",
@@ -134,14 +138,17 @@ export const scalingMessage: readonly Variable[] = [
       "variables.dataCause != '' ?",
       "  'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the data of RaftCluster ' +",
       "  params.metadata.name + '. ' + variables.dataCause + ' The lowest safe replica count is now ' +",
-      "  string(variables.floor) + '.' + variables.evacuationAdvice + variables.hibernationAdvice :",
+      "  string(variables.floor) + '.' + variables.evacuationAdvice + variables.storageAdvice :",
       "'Scaling StatefulSet ' + oldObject.metadata.name + ' ' + variables.change + ' risks the quorum of RaftCluster ' +",
-      "params.metadata.name + ': ' + (variables.isSafeSize ?",
+      "params.metadata.name + ': ' + (!variables.fitsBesideOthers ?",
+      "  'the cluster cannot spare it together with the StatefulSets after it in spec.members, which one command could ' +",
+      "  'scale to 0 at once. To stop only this one, move it to the end of spec.members.' + variables.storageAdvice :",
+      '  variables.isSafeSize ?',
       "  'the same update starts a rollout, which stops ' + string(variables.restarted) + ' of the remaining pods at a ' +",
       "  'time. ' + variables.splitAdvice + ' Repeat this update after the dead voters are removed.' :",
       "  variables.cause + '. The lowest safe replica count is now ' + string(variables.floor) +",
       "  (variables.restarted > 0 ? ', without the rollout that this update starts.' : '.') +",
-      '  variables.stepAdvice + variables.hibernationAdvice)',
+      '  variables.stepAdvice + variables.storageAdvice)',
     ].join('\n'),
   },
 ];
@@ -155,11 +162,11 @@ export const deletionMessage: readonly Variable[] = [
       "has(request.options.propagationPolicy) && request.options.propagationPolicy == 'Orphan' ?",
       "  'Deleting StatefulSet ' + oldObject.metadata.name + ' leaves its pods running. Recreating it with fewer than ' +",
       "  string(variables.floor) + ' replicas risks the quorum of RaftCluster ' + params.metadata.name +",
-      "  ', and the guard does not refuse that. Recreate it with replicas: ' + string(variables.before) + '.' :",
+      "  '. Recreate it with replicas: ' + string(variables.before) + '.' :",
       "  'Deleting StatefulSet ' + oldObject.metadata.name + ' stops all its pods (' + string(variables.before) +",
       "  ') and risks the quorum of RaftCluster ' + params.metadata.name + ': ' + variables.cause +",
       "  '. The lowest safe replica count is now ' + string(variables.floor) +",
-      "  (oldObject.spec.?persistentVolumeClaimRetentionPolicy.?whenDeleted.orValue('') == 'Delete' ?",
+      `  (${deletesPvcs('oldObject', 'whenDeleted')} ?`,
       "   '. The PVCs are deleted with the pods.' : '. Recreate the StatefulSet to bring the pods back.')",
     ].join('\n'),
   },

@@ -1,8 +1,8 @@
 import { group, kind, version } from '../../src/api/raftcluster.ts';
-import { creation } from './creation.ts';
+import { creation, smallerRecreation } from './creation.ts';
 import { facts, factsOfDeletion } from './facts.ts';
 import { deletionMessage, patchCommand, scalingMessage } from './messages.ts';
-import type { Variable } from './variable.ts';
+import type { Variable } from './cel.ts';
 
 /** Enables the guard in a namespace. */
 export const guardedLabel = { [`${group}/scale-down-guard`]: 'enabled' };
@@ -54,17 +54,19 @@ const recreation: Request = {
   message: 'This StatefulSet leaves out voters of a RaftCluster, which risks its quorum.',
 };
 
+const override = `' To override the guard, run ' + ${patchCommand({ spec: { scaleDownGuard: 'Off' } })} + '.'`;
+
 /**
  * Each mode has its own policy, because the binding fixes the action on failure and cannot read `spec.scaleDownGuard`.
  */
-export const modes: readonly [enforce: Mode, warn: Mode, deletion: Mode, creation: Mode] = [
+export const modes: readonly [enforce: Mode, ...others: Mode[]] = [
   {
     name: 'raftcluster-scale-down-enforce',
     request: scaling,
     scaleDownGuard: ['Enforce'],
     actions: ['Deny', 'Audit'],
     failurePolicy: 'Fail',
-    end: `' To override the guard, run ' + ${patchCommand({ spec: { scaleDownGuard: 'Off' } })} + '.'`,
+    end: override,
   },
   {
     name: 'raftcluster-scale-down-warn',
@@ -74,7 +76,8 @@ export const modes: readonly [enforce: Mode, warn: Mode, deletion: Mode, creatio
     failurePolicy: 'Ignore',
     end: "' With spec.scaleDownGuard: Enforce, this request would be refused.'",
   },
-  // A refusal would block `helm uninstall`, `kubectl replace --force` and namespace deletion.
+  // A refusal would block `helm uninstall`, `kubectl replace --force` and namespace deletion. The deletion guard
+  // refuses those that would delete data.
   {
     name: 'raftcluster-deletion-warn',
     request: deletion,
@@ -82,7 +85,15 @@ export const modes: readonly [enforce: Mode, warn: Mode, deletion: Mode, creatio
     actions: ['Warn', 'Audit'],
     failurePolicy: 'Ignore',
   },
-  // A refusal would leave the cluster without a StatefulSet, and would stop a reinstallation with fewer replicas.
+  // Ignores failures, so that a store can be restored before the CRD is.
+  {
+    name: 'raftcluster-creation-enforce',
+    request: { ...recreation, variables: smallerRecreation },
+    scaleDownGuard: ['Enforce'],
+    actions: ['Deny', 'Audit'],
+    failurePolicy: 'Ignore',
+    end: override,
+  },
   {
     name: 'raftcluster-creation-warn',
     request: recreation,
@@ -97,7 +108,7 @@ export function guardObjects(mode: Mode): readonly object[] {
   return policyWithBinding(mode.name, mode.actions, policySpec(mode));
 }
 
-/** A ValidatingAdmissionPolicy whose parameters are RaftClusters, and its binding of the same name. */
+/** A ValidatingAdmissionPolicy and its binding of the same name. Its parameters, if it has any, are RaftClusters. */
 export function policyWithBinding(name: string, actions: readonly string[], spec: object): readonly object[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
   const metadata = { name };
@@ -111,7 +122,7 @@ export function policyWithBinding(name: string, actions: readonly string[], spec
         policyName: name,
         validationActions: actions,
         // Evaluates every RaftCluster in the request's namespace. If there is none, the request is allowed.
-        paramRef: { selector: {}, parameterNotFoundAction: 'Allow' },
+        ...('paramKind' in spec && { paramRef: { selector: {}, parameterNotFoundAction: 'Allow' } }),
       },
     },
   ];

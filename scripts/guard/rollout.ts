@@ -1,4 +1,4 @@
-import type { Variable } from './variable.ts';
+import type { Variable } from './cel.ts';
 
 /**
  * Whether a scale-down leaves room for the rollout that the same request starts. `minSafeReplicas` only counts rollouts

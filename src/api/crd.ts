@@ -32,7 +32,6 @@ export function customResourceDefinition() {
         plural,
         singular: kind.toLowerCase(),
         shortNames: ['raft'],
-        categories: ['all'],
       },
       versions: [
         {

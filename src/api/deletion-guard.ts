@@ -2,13 +2,20 @@
 import { manualManager } from './manual-change.ts';
 import { sh } from './shell.ts';
 
-/** With the value `true` on a PVC, pod or namespace, the guard allows its deletion. */
+/** With the value `true` on a PVC, pod, StatefulSet or namespace, the guard allows its deletion. */
 export const allowDeletionKey = 'raftcluster.dev/allow-deletion';
 
 /** The ValidatingAdmissionPolicies, and their bindings, that each field of `spec.deletionGuard` needs. */
 export const deletionPolicyNames = {
-  volumes: ['raftcluster-deletion-guard-pvcs', 'raftcluster-deletion-guard-namespaces'],
+  volumes: [
+    'raftcluster-deletion-guard-pvcs',
+    'raftcluster-deletion-guard-namespaces',
+    'raftcluster-deletion-guard-statefulsets',
+    'raftcluster-deletion-guard-scaling',
+    'raftcluster-deletion-guard-recreation',
+  ],
   pods: ['raftcluster-deletion-guard-pods'],
+  raftCluster: ['raftcluster-deletion-guard-raftclusters', 'raftcluster-deletion-guard-namespaces'],
 } as const;
 
 export function allowDeletionCommand(kind: 'pvc' | 'pod', names: readonly string[], namespace: string): string {

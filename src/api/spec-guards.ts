@@ -8,7 +8,8 @@ export const scaleDownGuard = z
   .meta({
     description:
       'How to handle a request that scales a StatefulSet in spec.members below its minSafeReplicas. Off allows ' +
-      'it. Warn allows it with a warning and an audit annotation. Enforce denies it. Warn and Enforce also warn ' +
+      'it. Warn allows it with a warning and an audit annotation. Enforce denies it, and also denies recreating ' +
+      'the StatefulSet without the pods of its voters. Warn and Enforce warn ' +
       'about deleting a StatefulSet whose voters are needed for quorum. Requires the guard to be installed and ' +
       'the namespace label raftcluster.dev/scale-down-guard=enabled (docs/guides/scale-down-guard.md).',
   });
@@ -69,7 +70,8 @@ export const deletionGuard = z
       .meta({
         description:
           'If true, the API server refuses to delete the PVC of a member, and this namespace. The annotation ' +
-          'raftcluster.dev/allow-deletion=true on the PVC or the namespace overrides that.',
+          'raftcluster.dev/allow-deletion=true on the PVC or the namespace overrides that. It also refuses a deletion ' +
+          'or an unsafe scale-down of a StatefulSet whose persistentVolumeClaimRetentionPolicy would delete those PVCs.',
       }),
     pods: z
       .boolean()
@@ -78,6 +80,14 @@ export const deletionGuard = z
         description:
           'If true, the API server refuses to delete the pod of a live voter. Evictions and the requests of ' +
           'Kubernetes itself are not affected. The same annotation on the pod overrides that.',
+      }),
+    raftCluster: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'If true, the API server refuses to delete this RaftCluster until the field is false or removed. It also ' +
+          'protects the namespace, as volumes does. Without it, a tool that deletes the RaftCluster first disables every guard.',
       }),
   })
   .optional()

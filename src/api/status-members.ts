@@ -100,15 +100,27 @@ const statefulSet = z.object({
   start: count.optional().meta({
     description: 'First ordinal (spec.ordinals.start of the StatefulSet). Absent if 0.',
   }),
+  lastOrdinals: z
+    .object({
+      start: count.meta({ description: 'Its first ordinal.' }),
+      replicas: count.meta({ description: 'Its desired replicas.' }),
+    })
+    .optional()
+    .meta({ description: 'Present while the StatefulSet is missing: the pods that it had before it was deleted.' }),
+  scaleDownDeletesPVCs: z.boolean().optional().meta({
+    description: 'True if the StatefulSet has persistentVolumeClaimRetentionPolicy.whenScaled: Delete.',
+  }),
   voters: count.meta({ description: 'Number of voters in this StatefulSet, including dead ones.' }),
   liveVoters: count.meta({ description: 'Number of live voters in this StatefulSet.' }),
   minSafeReplicas: count.meta({
     description:
       'The lowest replica count that this StatefulSet alone can be scaled to now, in one step, without risking ' +
-      'quorum or stopping a pod that holds replicas of streams. If it equals replicas, no scale-down is safe.',
+      'quorum or stopping a pod that holds replicas of streams. Shards count too while a guard checks scale-downs. ' +
+      'If it equals replicas, no scale-down is safe.',
   }),
   minSafeCause: message.optional().meta({
-    description: 'Present if data sets minSafeReplicas: names the last pod that holds replicas of streams.',
+    description:
+      'Present if data sets minSafeReplicas: names the last pod that holds shards or replicas of streams, or may.',
   }),
   scaleDownWarning: message.optional().meta({
     description:

@@ -80,17 +80,19 @@ export async function pvcGaps(subject: Subject): Promise<readonly Gap[]> {
   if (listed.length === 0 && withPvcs.length === 0 && sets.length > 0)
     return [{ cause: 'Its StatefulSets have no volumeClaimTemplates.', verdict: 'healthy' }];
   if (listed.length === 0) return [{ cause: 'The operator has not listed any PVC.' }];
-  const deleting = withPvcs
-    .filter((set) => at(set, 'spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted') === 'Delete')
+  const unreported = withPvcs
+    .filter((set) => at(set, 'spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled') === 'Delete')
+    .filter(({ metadata }) => !status.statefulSets?.find(({ name }) => name === metadata.name)?.scaleDownDeletesPVCs)
     .map(({ metadata }): Gap => ({
-      cause: `Deleting StatefulSet ${metadata.name} also deletes its PVCs.`,
-      fix: 'Set persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in its chart.',
-      verdict: 'healthy',
+      cause: `The status does not show that StatefulSet ${metadata.name} has whenScaled: Delete, so kubectl scale can delete its PVCs.`,
+      fix: 'Check that the operator runs, and that it and the CRD are up to date.',
     }));
+  const setNames = sets.map(({ metadata }) => metadata.name);
   return [
     ...overridden('pvc', listed, await api.list(persistentVolumeClaims, { namespace })),
     ...overridden('namespace', [namespace], [(await api.find(namespaces, { name: namespace })) ?? []].flat()),
-    ...deleting,
+    ...overridden('statefulset', setNames, sets),
+    ...unreported,
   ];
 }
 

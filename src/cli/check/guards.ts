@@ -15,6 +15,8 @@ import type { CheckResult } from './result.ts';
 interface Guard extends Setup {
   readonly check: string;
   readonly operations: string;
+  /** What follows while it is disabled, unless `operations` makes that obvious. */
+  readonly risk?: string;
   /** The fields of the spec that enable it. */
   readonly fields: object;
   readonly isEnabled: (spec: RaftClusterSpec) => boolean;
@@ -32,7 +34,7 @@ const guards: readonly Guard[] = [
     isEnabled: ({ scaleDownGuard }) => scaleDownGuard === 'Enforce',
     chartValue: 'scaleDownGuard.enabled',
     folder: 'guard',
-    policies: ['raftcluster-scale-down-enforce'],
+    policies: ['raftcluster-scale-down-enforce', 'raftcluster-creation-enforce'],
     needsLabel: true,
   },
   {
@@ -73,6 +75,15 @@ const guards: readonly Guard[] = [
     policies: deletionPolicyNames.pods,
     gaps: podGaps,
   },
+  {
+    check: 'RaftCluster deletion guard',
+    operations: 'RaftCluster deletions',
+    risk: 'A tool that deletes the RaftCluster first disables every other guard.',
+    fields: { deletionGuard: { raftCluster: true } },
+    isEnabled: ({ deletionGuard }) => deletionGuard?.raftCluster === true,
+    ...deletionSetup,
+    policies: deletionPolicyNames.raftCluster,
+  },
 ];
 
 /** One result for each guard. A guard that the spec does not enable is healthy, and its fix enables it. */
@@ -108,7 +119,7 @@ async function describeDisabled(guard: Guard, subject: Subject): Promise<CheckRe
     },
   );
   const enable = `Run \`${patchCommand(subject.name, subject.namespace, { spec: guard.fields })}\`.`;
-  const message = `${guard.operations} are not guarded.`;
+  const message = [`${guard.operations} are not guarded.`, guard.risk ?? []].flat().join(' ');
   return { check: guard.check, verdict: 'healthy', isGuarded: false, message, fix: stepsOf([...missing, enable]) };
 }
 

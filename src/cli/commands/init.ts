@@ -41,10 +41,8 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
   const { metadata, spec, untested } = existing
     ? updatedManifest(existing, discovered, targets.names, flags)
     : { metadata: { name: report.name, namespace }, spec: specOf(discovered), untested: [] };
-  terminal.printManifest(
-    { apiVersion: `${group}/${version}`, kind, metadata, spec: flags.guards ? withAllGuards(spec) : spec },
-    output,
-  );
+  const manifest = flags.guards ? withAllGuards({ metadata, spec }, existing) : { metadata, spec };
+  terminal.printManifest({ apiVersion: `${group}/${version}`, kind, ...manifest }, output);
 
   const problems = [
     ...(existing ? [] : missingSecrets(inspection)),

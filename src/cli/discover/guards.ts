@@ -1,15 +1,39 @@
 /** What `init --guards` adds to a manifest, and says about it. */
 import { sh } from '../../api/shell.ts';
-import { at } from '../kube/api.ts';
+import { at, textAt } from '../kube/api.ts';
 
-/** Other settings of the guards, such as `spareVoters`, are kept. */
-export function withAllGuards(spec: object): object {
-  const merged = (field: string, enabled: object) => ({ [field]: Object.assign({}, at(spec, field), enabled) });
+interface Manifest {
+  readonly metadata: object;
+  readonly spec: object;
+}
+
+const syncOptionsKey = 'argocd.argoproj.io/sync-options';
+
+/** Other settings of the guards, such as `spareVoters`, are kept. `stored` is the RaftCluster, if it exists. */
+export function withAllGuards({ metadata, spec }: Manifest, stored: unknown): Manifest {
   return {
-    ...spec,
-    scaleDownGuard: 'Enforce',
-    ...merged('disruptionGuard', { evictions: true, rollouts: true }),
-    ...merged('deletionGuard', { volumes: true, pods: true }),
+    metadata: { ...metadata, ...merged(metadata, 'annotations', keepAnnotations(stored)) },
+    spec: {
+      ...spec,
+      scaleDownGuard: 'Enforce',
+      ...merged(spec, 'disruptionGuard', { evictions: true, rollouts: true }),
+      ...merged(spec, 'deletionGuard', { volumes: true, pods: true, raftCluster: true }),
+    },
+  };
+}
+
+function merged(parent: object, field: string, added: object): object {
+  return { [field]: Object.assign({}, at(parent, field), added) };
+}
+
+/** With these, Flux, Argo CD and Helm skip the RaftCluster, instead of failing when its deletion is refused. */
+function keepAnnotations(stored: unknown): object {
+  const options = textAt(stored, 'metadata', 'annotations', syncOptionsKey)?.split(',') ?? [];
+  const others = options.map((option) => option.trim()).filter((option) => !/^(Prune=|Delete=|$)/.test(option));
+  return {
+    'kustomize.toolkit.fluxcd.io/prune': 'disabled',
+    [syncOptionsKey]: [...others, 'Prune=false', 'Delete=false'].join(','),
+    'helm.sh/resource-policy': 'keep',
   };
 }
 

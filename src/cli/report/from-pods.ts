@@ -53,7 +53,7 @@ export function reportFromPods(inspection: Inspection): Report {
     ...startAdvice(inspection),
     ...accessAdvice(inspection),
     ...toleranceGainNotes(conclusion),
-    ...dataRisks(dead, context),
+    ...dataRisks(dead, 'removalRisk', context),
     ...replicaNotes(inspection, members),
     ...(problem !== undefined && context.raft.views.length === 0 ? [problem] : []),
   ];

@@ -116,14 +116,18 @@ function stateOf(
   return { podStatus: 'scaled away', state: inconclusiveReasons.has(reason) || isMisread ? 'unknown' : 'dead' };
 }
 
-/** One line for each of these members whose removal could lose data, according to the operator's data check. */
-export function dataRisks(members: readonly MemberReport[], context: Context): readonly string[] {
+/** One line for each of these members whose removal or scale-down could lose data, according to the operator's data check. */
+export function dataRisks(
+  members: readonly MemberReport[],
+  risk: 'removalRisk' | 'scaleDownRisk',
+  context: Context,
+): readonly string[] {
   const { facts, settings, raft } = context;
   const policy = dataPolicyOf(context);
   return raft.configuration
     .filter((member) => members.some(({ id }) => id === member.id))
     .map((member) => memberTarget(member, facts, settings))
-    .flatMap((target) => policy.removalRisk(target, context) ?? policy.removalWarning(target, context) ?? [])
+    .flatMap((target) => policy[risk](target, context) ?? policy.removalWarning(target, context) ?? [])
     .toSorted();
 }
 

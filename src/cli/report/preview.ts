@@ -1,5 +1,5 @@
 import { counted } from '../../api/text.ts';
-import { minSafeReplicas as minForQuorum, safeMargin } from '../../membership/assess/min-safe-replicas.ts';
+import { quorumLimit, safeMargin } from '../../membership/assess/min-safe-replicas.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { podName } from '../../membership/model/observation.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
@@ -41,10 +41,10 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
   const live = staying.filter(({ state }) => state === 'live').length;
   const unknown = staying.filter(({ state }) => state === 'unknown').length;
   const { minSafeReplicas, minSafeCause, scaleDownWarning } = row;
-  const named = dataRisks(stopped, context);
+  const named = dataRisks(stopped, 'scaleDownRisk', context);
   // A stream may have been created after the placement was read.
   const risks = named.length === 0 && minSafeCause !== undefined && replicas < minSafeReplicas ? [minSafeCause] : named;
-  const isSafe = replicas >= (quorumLimit(inspection, statefulSet) ?? minSafeReplicas);
+  const isSafe = replicas >= (limitForQuorum(inspection, statefulSet) ?? minSafeReplicas);
   const streamsAtRisk = dataPolicyOf(context).evacuation && groupsHeldBy(stopped, context);
   const room = roomOf(stopped, context);
   const isLost = live + unknown < quorum;
@@ -87,12 +87,12 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
   };
 }
 
-/** `minSafeReplicas` without regard to data. Undefined if no step is safe. */
-function quorumLimit({ snapshot, context }: Inspection, statefulSet: string): number | undefined {
-  const { statefulSets, namespace } = context.settings;
+/** `minSafeReplicas` without regard to data. */
+function limitForQuorum({ snapshot, context }: Inspection, statefulSet: string): number | undefined {
+  const { statefulSets } = context.settings;
   const [set, margin] = [snapshot.sets.get(statefulSet), safeMargin(context)];
   const memberSet = statefulSets.find((each) => each.set === statefulSet);
-  return set && memberSet && margin && minForQuorum(set, memberSet, margin, namespace);
+  return set && memberSet && quorumLimit(set, memberSet, margin, context);
 }
 
 function safeStep(

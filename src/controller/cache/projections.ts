@@ -114,6 +114,7 @@ export function projectPod(object: KubeObject): CachedPod {
   // A pod that has ended keeps its IP in the status, while the address may already belong to another pod.
   const ip = hasEnded(field(object, 'status')) ? null : field(field(object, 'status'), 'podIP');
   const stopped = stoppedContainers(object);
+  const startedAt = latestStart(field(object, 'status'));
   const subdomain = field(field(object, 'spec'), 'subdomain');
   return {
     name,
@@ -133,7 +134,14 @@ export function projectPod(object: KubeObject): CachedPod {
     ready: isReady(field(field(object, 'status'), 'conditions')),
     ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),
+    ...(startedAt > 0 && { startedAt }),
   };
+}
+
+/** 0 if no container runs. */
+function latestStart(status: unknown): number {
+  const running = listIn(field(status, 'containerStatuses')).map((each) => field(field(each, 'state'), 'running'));
+  return Math.max(0, ...running.map((each) => timeIn(each, 'startedAt') ?? 0));
 }
 
 function pvcVolumesOf(podSpec: unknown): readonly string[] {

@@ -15,10 +15,10 @@ const scaleTimeout = 1000;
 const retryAfter = 10_000;
 
 /**
- * Matches a denial by the scale-down guard (config/guard), which the API server reports only as text. If the policy
+ * Matches a denial by the scale-down guard or the deletion guard, which the API server reports only as text. If the policy
  * cannot be evaluated, the denial has only its name and must not match.
  */
-const guardVerdict = /'raftcluster-scale-down-enforce'.* risks the (quorum|data) of /s;
+const guardVerdict = /'raftcluster-(scale-down-enforce|deletion-guard-scaling)'.* risks the (quorum|data) of /s;
 
 export interface ScalerOptions {
   readonly client: Pick<KubeClient, 'get' | 'updateScale'>;

@@ -45,10 +45,14 @@ export async function raiseMinSafeReplicas(
   return true;
 }
 
-/** Whether no published `minSafeReplicas` is too low. */
+/** Whether no published `minSafeReplicas` is too low, and the published PVC retention policies are current. */
 function isSafe(
   { statefulSets: published = [] }: RaftClusterStatus,
   { statefulSets = [] }: RaftClusterStatus,
 ): boolean {
-  return statefulSets.every((row, index) => row.minSafeReplicas === published[index]?.minSafeReplicas);
+  return statefulSets.every(
+    (row, index) =>
+      row.minSafeReplicas === published[index]?.minSafeReplicas &&
+      row.scaleDownDeletesPVCs === published[index].scaleDownDeletesPVCs,
+  );
 }

@@ -9,6 +9,7 @@ import { leavingPod } from '../state/planned-removal.ts';
 import { quorumOf } from '../views/quorum.ts';
 import { ordinalIn } from '../views/responses.ts';
 import { liveMembers } from './member-liveness.ts';
+import { sizeWithoutNonMembers } from './non-members.ts';
 import { scaleDownWarning } from './rejoin-advice.ts';
 
 /** The cluster-wide numbers that limit a scale-down. */
@@ -106,6 +107,13 @@ export function sizeOf({ replicas, start }: SetFacts): { readonly replicas: numb
   return { replicas, ...(start > 0 && { start }) };
 }
 
+/** A stored row with the current PVC retention policy. A request to the scale subresource does not show that to the guards. */
+export function withRetention(row: SetRow['row'], set: SetFacts | undefined): SetRow['row'] {
+  if (!set || row.scaleDownDeletesPVCs === set.deletesClaims) return row;
+  const { scaleDownDeletesPVCs: _, ...rest } = row;
+  return { ...rest, ...(set.deletesClaims === true && { scaleDownDeletesPVCs: true }) };
+}
+
 export function knownSet({ set: name }: Pick<MemberSet, 'set'>, { sets }: Pick<Facts, 'sets'>): SetFacts | undefined {
   const set = sets.get(name);
   return set === 'absent' ? undefined : set;
@@ -162,13 +170,15 @@ export function setRows(context: Context): readonly SetRow[] {
     const size = set ? sizeOf(set) : lastKnownSize(memberSet, context);
     const { replicas } = size;
     const warning = set && scaleDownWarning(set, context);
-    const forQuorum = set && margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : replicas;
-    const forData = set && margin && dataPolicyOf(context).lowestSafeSize(set, context);
+    const forQuorum = set ? quorumLimit(set, memberSet, margin, context) : replicas;
+    const forData =
+      set && (margin !== undefined || forQuorum < replicas) && dataPolicyOf(context).lowestSafeSize(set, context);
     const row = {
       name: memberSet.set,
       ...(known?.uid !== undefined && { uid: known.uid }),
       ...(known?.confirmedMemberId !== undefined && { confirmedMemberId: known.confirmedMemberId }),
       ...size,
+      ...(set?.deletesClaims === true && { scaleDownDeletesPVCs: true }),
       voters: own.length,
       liveVoters: own.filter(({ id }) => live.has(id)).length,
       minSafeReplicas: forQuorum,
@@ -182,11 +192,24 @@ export function setRows(context: Context): readonly SetRow[] {
   });
 }
 
-/** For a StatefulSet that was not read. One that does not exist has no replicas. */
-function lastKnownSize({ set: name }: MemberSet, { facts }: Context): ReturnType<typeof sizeOf> {
-  const row = facts.cluster.status.statefulSets?.find((known) => known.name === name);
-  if (facts.sets.get(name) === 'absent' || row === undefined) return { replicas: 0 };
-  return { replicas: row.replicas, ...(row.start !== undefined && { start: row.start }) };
+/** `minSafeReplicas` without regard to data. */
+export function quorumLimit(set: SetFacts, memberSet: MemberSet, margin: Margin | undefined, context: Context): number {
+  const { raft, state, settings } = context;
+  const byMargin = margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : set.replicas;
+  if (!state.committed || raft.misnamed.length > 0) return byMargin;
+  const members = raft.configuration.map(({ name }) => name);
+  return Math.min(byMargin, sizeWithoutNonMembers(set, members, context));
+}
+
+type KnownSize = Pick<SetRow['row'], 'replicas' | 'start' | 'lastOrdinals' | 'scaleDownDeletesPVCs'>;
+
+/** For a StatefulSet that was not read. One that does not exist has no replicas, and the guards check its successor. */
+function lastKnownSize({ set: name }: MemberSet, { facts }: Context): KnownSize {
+  const row: KnownSize = facts.cluster.status.statefulSets?.find((known) => known.name === name) ?? { replicas: 0 };
+  const { replicas, start = 0, lastOrdinals, scaleDownDeletesPVCs } = row;
+  if (replicas === 0) return { replicas, ...(lastOrdinals && { lastOrdinals }) };
+  if (facts.sets.get(name) === 'absent') return { replicas: 0, lastOrdinals: { start, replicas } };
+  return { replicas, ...(start > 0 && { start }), ...(scaleDownDeletesPVCs === true && { scaleDownDeletesPVCs }) };
 }
 
 /** Undefined if no step is safe: without a leader, while views disagree, or while a StatefulSet shrinks. */

@@ -21,6 +21,8 @@ export interface DataPolicy {
 
   /** What a restart of the pod would lose, even beside a quorum. With `isVolatile` it returns with an empty data directory. */
   readonly stopRisk: (pod: PodFacts, isVolatile: boolean, inputs: DataInputs) => StopRisk | undefined;
+  /** What scaling the member's pod away would lose or make unreachable. Includes `removalRisk`. */
+  readonly scaleDownRisk: (target: Target, inputs: DataInputs) => string | undefined;
 
   // What a removal risks.
 

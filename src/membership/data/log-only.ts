@@ -6,6 +6,7 @@ const nothing = () => undefined;
 export const logOnlyPolicy: DataPolicy = {
   needsShards: () => false,
   stopRisk: nothing,
+  scaleDownRisk: nothing,
   removalRisk: nothing,
   removalWarning: nothing,
   refuseRemoval: nothing,

@@ -22,6 +22,7 @@ export function replicaGroupsPolicy(noun: string): DataPolicy {
   return {
     ...logOnlyPolicy,
     stopRisk,
+    scaleDownRisk: replicaRisk,
     removalRisk: replicaRisk,
     refuseRemoval: replicasFirst,
     departureId,

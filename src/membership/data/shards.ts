@@ -1,11 +1,15 @@
+import { clipped } from '../../api/limits.ts';
 import { sh } from '../../api/shell.ts';
 import { labelOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
-import type { RemovalEffect } from '../model/evidence.ts';
+import type { DataPlacement, RemovalEffect } from '../model/evidence.ts';
+import { podOfMember } from '../model/identity.ts';
+import { desiredPodsOf } from '../model/observation.ts';
+import type { SetFacts } from '../model/observation.ts';
 import type { Target } from '../state/target.ts';
-import { mayMemberLeave } from '../state/planned-removal.ts';
+import { isScalingDown, mayMemberLeave } from '../state/planned-removal.ts';
 import { acceptLoss, departureId, fitted, isAccepted } from './accepted-loss.ts';
-import type { DataInputs, DataPolicy } from './data-policy.ts';
+import type { DataInputs, DataPolicy, SafeSize } from './data-policy.ts';
 import { logOnlyPolicy } from './log-only.ts';
 
 type EffectOf = (version: string) => RemovalEffect;
@@ -15,11 +19,18 @@ export function shardsPolicy(effectOf: EffectOf): DataPolicy {
   return {
     ...logOnlyPolicy,
     needsShards: (inputs) => {
+      const { facts, settings } = inputs;
+      if ([...facts.sets.values()].some((set) => set !== 'absent' && isChecked(set, inputs))) return true;
       const { effect } = effectIn(effectOf, inputs);
-      return effect !== 'keeps' && effect !== 'unknown' && mayMemberLeave(inputs.facts, inputs.settings);
+      return effect === 'keeps'
+        ? isScalingDown(facts, settings)
+        : effect !== 'unknown' && mayMemberLeave(facts, settings);
     },
     stopRisk: (_, isVolatile) =>
       isVolatile ? { message: 'The pod may hold the only copy of a shard.', isLasting: true } : undefined,
+    scaleDownRisk: (target, inputs) =>
+      removalRisk(target, effectOf, inputs) ??
+      unlessEmpty(`Stopping ${labelOf(target)} could make data unavailable.`, target, inputs),
     removalRisk: (target, inputs) => removalRisk(target, effectOf, inputs),
     refuseRemoval: (target, context) => {
       const risk = removalRisk(target, effectOf, context);
@@ -29,19 +40,50 @@ export function shardsPolicy(effectOf: EffectOf): DataPolicy {
       return refuse('Blocked', 'DataAtRisk', fitted([risk, keepData(target, context), acceptLoss(departure, context)]));
     },
     departureId,
+    lowestSafeSize: (set, inputs) => (isChecked(set, inputs) ? lastShardHolder(set, inputs) : undefined),
   };
 }
 
 function removalRisk(target: Target, effectOf: EffectOf, context: DataInputs): string | undefined {
   const { effect, cause } = effectIn(effectOf, context);
   if (effect === 'keeps') return undefined;
-  const member = labelOf(target);
-  const risk = `Removing ${member} could destroy data: ${cause}.`;
-  if (effect === 'unknown') return risk;
-  const { placement = { kind: 'unknown', cause: 'no leader has reported it yet' } } = context.facts;
+  const risk = `Removing ${labelOf(target)} could destroy data: ${cause}.`;
+  return effect === 'unknown' ? risk : unlessEmpty(risk, target, context);
+}
+
+/** `risk` with its evidence. Undefined if the member is verified to hold no shard. */
+function unlessEmpty(risk: string, target: Target, inputs: DataInputs): string | undefined {
+  const placement = placementIn(inputs);
   if (placement.kind === 'unknown') return `${risk} Shard placement is unknown: ${placement.cause}.`;
   const shards = placement.shards.get(target.id) ?? 0;
-  return shards === 0 ? undefined : `${risk} ${member} holds ${shards} ${shards === 1 ? 'shard' : 'shards'}.`;
+  return shards === 0 ? undefined : `${risk} ${labelOf(target)} holds ${shards} ${shards === 1 ? 'shard' : 'shards'}.`;
+}
+
+function placementIn({ facts }: DataInputs): DataPlacement {
+  return facts.placement ?? { kind: 'unknown', cause: 'no leader has reported it yet' };
+}
+
+/** Whether an admission policy reads its `minSafeReplicas`. Only then is it worth a request per collection in every poll. */
+function isChecked(set: SetFacts, { settings }: DataInputs): boolean {
+  return settings.checksScaleDowns || (settings.deletionGuard?.volumes === true && set.deletesClaims === true);
+}
+
+/** Shards are assigned by member name, and stay assigned to a member that left the configuration when its pod stopped. */
+function lastShardHolder(set: SetFacts, inputs: DataInputs): SafeSize | undefined {
+  const placement = placementIn(inputs);
+  const names =
+    placement.kind === 'known'
+      ? [...placement.shards].filter(([, count]) => count > 0).map(([name]) => name)
+      : inputs.raft.configuration.map(({ name }) => name);
+  const holders = new Set(names.map((name) => podOfMember(name, inputs.settings)));
+  const pods = desiredPodsOf(set);
+  const last = pods.findLastIndex((pod) => holders.has(pod));
+  if (last < 0) return undefined;
+  const state =
+    placement.kind === 'known'
+      ? 'holds shards. Move its replicas to other members first'
+      : `may hold shards. Shard placement is unknown: ${placement.cause}`;
+  return { minSafeReplicas: last + 1, minSafeCause: clipped(`Pod ${pods[last]} ${state}.`) };
 }
 
 /** What a removal does to the member's data, by the version that all responding members report. */

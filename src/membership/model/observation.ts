@@ -187,6 +187,8 @@ export interface PodFacts extends Placement {
   readonly crashLooping?: boolean;
   /** The kubelet reports that no container runs, or not those that declare these ports. No removal depends on it. */
   readonly stopped?: 'all' | readonly number[];
+  /** When its newest running container started, in wall milliseconds of the node. No removal depends on it. */
+  readonly startedAt?: number;
 }
 
 /** What decisions must know about a store, apart from its responses. Times are in milliseconds. */

@@ -25,9 +25,11 @@ export interface Settings {
   readonly size: DesiredSize | undefined;
   /** Whether the spec enforces the scale-down guard. */
   readonly isGuarded: boolean;
+  /** Whether the scale-down guard enforces or warns. */
+  readonly checksScaleDowns: boolean;
   /** Undefined unless `spec.disruptionGuard.evictions` is true. */
   readonly disruptionGuard: GuardSettings | undefined;
-  /** Undefined unless one of its fields is true. */
+  /** Undefined unless `volumes` or `pods` is true. */
   readonly deletionGuard: RaftClusterSpec['deletionGuard'];
   readonly maxPerHour: number;
   readonly removeTimeout: number;
@@ -86,6 +88,7 @@ function readSpec(namespace: string, spec: RaftClusterSpec): Settings {
     minVoters: spec.removal.minVoters,
     size: sizeIn(spec),
     isGuarded: spec.scaleDownGuard === 'Enforce',
+    checksScaleDowns: spec.scaleDownGuard !== 'Off',
     disruptionGuard: spec.disruptionGuard?.evictions === true ? spec.disruptionGuard : undefined,
     deletionGuard: spec.deletionGuard?.volumes || spec.deletionGuard?.pods ? spec.deletionGuard : undefined,
     maxPerHour: spec.removal.maxPerHour,

@@ -63,7 +63,12 @@ export function isDeletedByLastStep(
 
 /** Whether Kubernetes or the spec shows that a member may be about to leave. */
 export function mayMemberLeave(facts: Facts, settings: Settings): boolean {
-  const set = settings.size && facts.sets.get(settings.size.set);
-  const isScalingDown = settings.size !== undefined && typeof set === 'object' && settings.size.replicas < set.replicas;
-  return isScalingDown || settings.decommission.length > 0 || [...facts.pods.values()].includes('absent');
+  return (
+    isScalingDown(facts, settings) || settings.decommission.length > 0 || [...facts.pods.values()].includes('absent')
+  );
+}
+
+export function isScalingDown({ sets }: Facts, { size }: Settings): boolean {
+  const set = size && sets.get(size.set);
+  return size !== undefined && typeof set === 'object' && size.replicas < set.replicas;
 }

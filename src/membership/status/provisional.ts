@@ -3,8 +3,9 @@ import { domainTolerances, liveVotersIn } from '../../api/failure-domains.ts';
 import { labelOf } from '../../api/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { formatTime } from '../../ports/wall-time.ts';
-import { knownSet, marginOf, minSafeReplicas, sizeOf } from '../assess/min-safe-replicas.ts';
+import { knownSet, marginOf, minSafeReplicas, sizeOf, withRetention } from '../assess/min-safe-replicas.ts';
 import type { MemberNames } from '../assess/min-safe-replicas.ts';
+import { sizeWithoutNonMembers } from '../assess/non-members.ts';
 import { podName } from '../model/observation.ts';
 import type { Facts, Moment } from '../model/observation.ts';
 import type { Finding } from '../model/records.ts';
@@ -34,14 +35,19 @@ export function provisionalStatus(
   const status = withoutUnavailable(published, unverifiedPods, now);
   const facts = { ...published, cluster: { ...published.cluster, status } };
   const { statefulSets: rows = [], conditions = [] } = status;
-  const margin = marginOf(memberNamesIn(facts, unverifiedPods), facts, settings);
+  const names = memberNamesIn(facts, unverifiedPods);
+  const margin = marginOf(names, facts, settings);
   const raised = rows.map((row) => {
     const memberSet = settings.statefulSets.find(({ set }) => set === row.name);
     const set = memberSet && knownSet(memberSet, facts);
     if (!set) return row;
-    const minSafe = margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : set.replicas;
-    if (minSafe <= row.minSafeReplicas) return row;
-    const { start: _start, minSafeCause: _cause, ...rest } = row;
+    const byMargin = margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : set.replicas;
+    // Only a poll can show that the pods of a new range are not members.
+    const isSameRange = row.replicas >= set.replicas && (row.start ?? 0) === set.start;
+    const byMembers = isSameRange ? sizeWithoutNonMembers(set, names.members, { facts, settings, now }) : set.replicas;
+    const minSafe = Math.min(byMargin, byMembers);
+    if (minSafe <= row.minSafeReplicas) return withRetention(row, set);
+    const { start: _start, minSafeCause: _cause, lastOrdinals: _last, ...rest } = withRetention(row, set);
     return { ...rest, ...sizeOf(set), minSafeReplicas: minSafe };
   });
   if (raised.every((row, index) => row === rows[index]))

@@ -1,7 +1,7 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import { deletionGuardAfter } from '../assess/deletion-guard.ts';
-import { sizeOf } from '../assess/min-safe-replicas.ts';
+import { knownSet, sizeOf, withRetention } from '../assess/min-safe-replicas.ts';
 import type { SetRow } from '../assess/min-safe-replicas.ts';
 import type { Budget } from '../model/budget.ts';
 import { wasSuspended } from '../model/stored-conditions.ts';
@@ -79,9 +79,10 @@ export function suspendedStatus(
     const known = status.statefulSets?.find((row) => row.name === name);
     const row: SetRow['row'] = known ?? { name, replicas: 0, voters: 0, liveVoters: 0, minSafeReplicas: 0 };
     if (set === undefined || set === 'absent') return { ...row, minSafeReplicas: row.replicas };
-    const { start: _start, ...rest } = row;
+    const { start: _start, lastOrdinals: _last, ...rest } = row;
     return { ...rest, ...sizeOf(set), minSafeReplicas: set.replicas };
   });
+  const rows = wasSuspended(facts) ? status.statefulSets : statefulSets;
   const conditions = withCondition(status.conditions ?? [], 'DisruptionGuarded', guard.finding, { facts, now });
   const resting = conditions.filter(({ type }) => type !== 'Reconciling');
   return {
@@ -90,6 +91,6 @@ export function suspendedStatus(
     conditions: withCondition(status.removal ? conditions : resting, 'Suspended', suspended, { facts, now }),
     ...(guard.status && { disruptionGuard: guard.status }),
     ...(deletionGuard && { deletionGuard }),
-    ...(!wasSuspended(facts) && { statefulSets }),
+    ...(rows && { statefulSets: rows.map((row) => withRetention(row, knownSet({ set: row.name }, facts))) }),
   };
 }

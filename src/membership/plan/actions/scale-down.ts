@@ -1,5 +1,6 @@
 import { sh } from '../../../api/shell.ts';
 import { labelOf } from '../../../api/text.ts';
+import { minSafeReplicas as limitByMargin, safeMargin } from '../../assess/min-safe-replicas.ts';
 import { dataPolicyOf } from '../../data/policies.ts';
 import { firstFailure } from '../../model/check.ts';
 import type { Refusal } from '../../model/check.ts';
@@ -80,14 +81,17 @@ function notOneOfTwo(step: PodStep, scaling: ScalingContext): Refusal | undefine
 
 /** A pod without a member may add itself at any moment, even while it terminates. Only the user can rule that out. */
 function notJoining(step: Step, scaling: ScalingContext): Refusal | undefined {
-  const { set, context } = scaling;
+  const { set, memberSet, context } = scaling;
   const { facts, settings, raft } = context;
-  if (raft.voters.length > 1 || lastMember(scaling) || !minSafeReplicas(step, scaling)) return undefined;
+  if (raft.voters.length > 1 || lastMember(scaling)) return undefined;
+  const margin = safeMargin(context);
+  if (margin && step.to >= limitByMargin(set, memberSet, margin, settings.namespace)) return undefined;
+  const isRefused = settings.isGuarded && minSafeReplicas(step, scaling) !== undefined;
   const pod = lastPodOf(set);
   const scale = sh`\`kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${step.to}\``;
   const message =
     `Pod ${pod} has not joined the cluster. If it adds itself while it is being deleted, quorum is lost. ` +
-    `If it cannot add itself, ${settings.isGuarded ? `set spec.scaleDownGuard to Warn, run ${scale}, and set Enforce again` : `run ${scale}`}.`;
+    `If it cannot add itself, ${isRefused ? `set spec.scaleDownGuard to Warn, run ${scale}, and set Enforce again` : `run ${scale}`}.`;
   const found = facts.pods.get(pod);
   return typeof found === 'object' && found.crashLooping ? blocked(message) : waiting(message);
 }
@@ -123,6 +127,7 @@ function minSafePublished({ to }: Step, { set, context }: ScalingContext): Refus
   const { facts, settings, now } = context;
   const hasJustDropped = leavingPod(facts, settings) !== undefined || dataPolicyOf(context).evacuation !== undefined;
   const stored = facts.cluster.status.statefulSets?.find(({ name }) => name === set.name);
-  if (!hasJustDropped || !stored || stored.minSafeReplicas <= to) return undefined;
+  if (!stored || stored.minSafeReplicas <= to) return undefined;
+  if (!hasJustDropped && stored.minSafeCause === undefined) return undefined;
   return waiting('The lower minSafeReplicas must reach the scale-down guard first.', now.monotonic + guardLag);
 }

@@ -216,14 +216,15 @@ export function noLateRemoval(_: Step, { context }: ScalingContext): Refusal | u
   return request && waiting(describePending(request, context));
 }
 
-/** A step down whose removal would be blocked must not start. */
+/** A step down that would strand data, or whose removal would be blocked, must not start. */
 function dataKept(_: Step, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
-  const risk = member && dataPolicyOf(scaling.context).removalRisk(member.target, scaling.context);
+  const risk = member && dataPolicyOf(scaling.context).scaleDownRisk(member.target, scaling.context);
   if (risk === undefined) return undefined;
+  const override = scaling.context.settings.isGuarded ? 'set spec.scaleDownGuard to Warn, ' : '';
   return blocked(
     `${risk} Move its replicas to other members first. ` +
-      'To accept the loss instead, scale the StatefulSet itself and follow the DataAtRisk message.',
+      `To accept the loss instead, ${override}scale the StatefulSet itself and follow any DataAtRisk message.`,
   );
 }
 

@@ -87,7 +87,9 @@ function templateWorks(step: RolloutStep, rolling: RolloutContext): Hold | undef
   if (!isOutdated(pod, set)) return undefined;
   const updated = replacedPods(set, isOutdated, step, rolling);
   const [first] = updated;
-  return first !== undefined && updated.every((name) => hasFailed(name, set, rolling)) ? waitFor(first, rolling) : undefined;
+  return first !== undefined && updated.every((name) => hasFailed(name, set, rolling))
+    ? waitFor(first, rolling)
+    : undefined;
 }
 
 function hasFailed(name: string, set: SetFacts, rolling: RolloutContext): boolean {

@@ -1,0 +1,31 @@
+import { podOfMember } from '../model/identity.ts';
+import { desiredPodsOf } from '../model/observation.ts';
+import type { SetFacts } from '../model/observation.ts';
+import type { Context } from '../state/context.ts';
+
+/** Milliseconds after its start in which a pod is expected to join. */
+const joinWindow = 30_000;
+
+/**
+ * The replicas without the last pods that are not members. Dropping those costs no vote, whatever the margin. `members`
+ * holds the names in a committed configuration.
+ */
+export function sizeWithoutNonMembers(
+  set: SetFacts,
+  members: readonly string[],
+  context: Pick<Context, 'facts' | 'settings' | 'now'>,
+): number {
+  // An empty pod that leads a cluster of its own hides the real members. The deletion guard still lists them.
+  const { pods: guarded = [] } = context.facts.cluster.status.deletionGuard ?? {};
+  const kept = new Set([...members.map((name) => podOfMember(name, context.settings)), ...guarded]);
+  // A member that matches no pod could run in any of them.
+  if (kept.has(undefined)) return set.replicas;
+  return desiredPodsOf(set).findLastIndex((pod) => kept.has(pod) || isStarting(pod, context)) + 1;
+}
+
+/** Such a pod may become a voter before the status shows it, or while it terminates. */
+function isStarting(name: string, { facts, now }: Pick<Context, 'facts' | 'now'>): boolean {
+  const pod = facts.pods.get(name);
+  if (typeof pod !== 'object' || pod.ip === null || pod.stopped === 'all' || pod.crashLooping === true) return false;
+  return pod.startedAt === undefined || now.wall < pod.startedAt + joinWindow;
+}
