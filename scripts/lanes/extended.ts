@@ -47,8 +47,13 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     { ...suite('dashboard: valid PromQL', 'test/dashboard/expressions.check.ts'), ...needsPrometheus },
     { ...script('GitHub workflows', 'scripts/actionlint.ts'), shown: /^(building|downloading) / },
     ...endToEndFiles
-      .filter((file) => !admissionFiles.includes(file) && file !== 'nats-search')
+      .filter((file) => !admissionFiles.includes(file) && file !== 'nats-search' && file !== 'sequences')
       .map((file) => endToEnd(`end-to-end tests: ${file}`, file)),
+    endToEnd('end-to-end tests: accidents', 'sequences', {
+      select: {
+        titles: ['^accident: kubectl delete ', '^accident: Flux ', '^accident: helm ', '^accident: hibernation '],
+      },
+    }),
     natsSearch('2.15', laneSeeds.extended),
     twinRuns('7,13,214,448'),
     endToEnd('end-to-end tests: NATS', '(e2e|plugin)', {

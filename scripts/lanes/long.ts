@@ -5,7 +5,7 @@ import { supportedVersions } from '../../test/testbed/control-plane/versions.ts'
 import { endToEnd, real, script, suite } from '../steps/commands.ts';
 import { summaryLine } from '../steps/count.ts';
 import type { Step } from '../steps/step.ts';
-import { onHelm3, onKubernetes } from './versions.ts';
+import { accidents, onHelm3, onKubernetes } from './versions.ts';
 
 export interface Part {
   readonly name: string;
@@ -53,7 +53,7 @@ const bedParts: readonly Part[] = [
   {
     name: 'kubernetes',
     description: 'Every supported Kubernetes version, and Helm 3',
-    steps: [...supportedVersions.map(onKubernetes), onHelm3],
+    steps: [...supportedVersions.map(onKubernetes), ...accidents, onHelm3],
   },
   {
     name: 'contracts',

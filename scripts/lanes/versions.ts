@@ -11,6 +11,13 @@ export function onKubernetes(version: string): Step {
   );
 }
 
+/** The extended lane runs four of the accidents. */
+export const accidents: readonly Step[] = ['oldest', 'newest'].map((version) =>
+  endToEnd(`Kubernetes, ${version}: deletion guard and accidents`, '(deletion-guard|sequences)', {
+    env: { KUBERNETES: version },
+  }),
+);
+
 /** The extended lane runs the same tests with Helm 4. */
 export const onHelm3: Step = endToEnd(
   'Helm 3: chart rendering and release lifecycle',

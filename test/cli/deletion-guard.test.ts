@@ -26,8 +26,13 @@ test.each<[string, Given]>([
     'active: Protects 2 PVCs and 0 pods (lifted for pods).',
     { annotations: { 'raftcluster.dev/disruption-guard': 'disabled' } },
   ],
-  ['inactive: Its admission policies are not installed. Apply config/deletion-guard', { policies: all.slice(1) }],
-  ['inactive: Its admission policies are not installed.', { bindings: volumes }],
+  ['inactive: Its admission policies are missing or outdated. Apply config/deletion-guard', { policies: all.slice(1) }],
+  ['inactive: Its admission policies are missing or outdated.', { bindings: volumes }],
+  [
+    'active: Protects the RaftCluster, 0 PVCs',
+    { deletionGuard: { raftCluster: true }, policies: deletionPolicyNames.raftCluster, isListed: false },
+  ],
+  ['inactive: Its admission policies', { deletionGuard: { raftCluster: true } }],
   ['inactive: The status lists nothing to protect.', { isListed: false }],
   ['unverified: Lists 2 PVCs and 1 pod, but you may not', { forbidden: ['get validatingadmissionpolicies'] }],
 ])('status shows: Deletion guard %s', async (line, given) => {

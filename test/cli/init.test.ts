@@ -43,7 +43,7 @@ test.each([
 const allGuards = {
   scaleDownGuard: 'Enforce',
   disruptionGuard: { evictions: true, rollouts: true },
-  deletionGuard: { volumes: true, pods: true },
+  deletionGuard: { volumes: true, pods: true, raftCluster: true },
 };
 
 test('--guards enables every guard, stays in Observe mode, and warns if no voter can be spared', async () => {
@@ -60,6 +60,18 @@ test('--guards keeps the other settings of an existing RaftCluster', async () =>
     ...spec,
     ...allGuards,
     disruptionGuard,
+  });
+});
+
+test.each([
+  ['', 'Prune=false,Delete=false'],
+  ['Prune=confirm, ServerSideApply=true', 'ServerSideApply=true,Prune=false,Delete=false'],
+])('--guards adds the keep annotations to the sync options "%s"', async (before, after) => {
+  const objects = existing('db', {}, { annotations: { 'argocd.argoproj.io/sync-options': before } });
+  expect((await initWith({ objects }, { guards: true })).manifest.metadata).toHaveProperty('annotations', {
+    'kustomize.toolkit.fluxcd.io/prune': 'disabled',
+    'argocd.argoproj.io/sync-options': after,
+    'helm.sh/resource-policy': 'keep',
   });
 });
 

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { stores } from '../e2e/stores.ts';
-import { deletingCommandsIn, followed, natsAdviceTests } from './deleting-commands.ts';
+import { deletingCommandsIn, followed, natsAdviceTests, sequenceTests } from './deleting-commands.ts';
 import { pages } from './pages.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -22,7 +22,7 @@ test('every deleting command that a user is shown has a scenario that follows it
   );
 });
 
-const elsewhere = new Set<string>(['recoverVault', ...natsAdviceTests]);
+const elsewhere = new Set<string>(['recoverVault', ...natsAdviceTests, ...Object.keys(sequenceTests)]);
 const onEtcd = [...new Set(followed.map(({ by }) => by))].filter((name) => !elsewhere.has(name));
 
 test.each(onEtcd)('the scenario %s is run, and checks the data', (name) => {
@@ -36,6 +36,11 @@ test.each(natsAdviceTests)('the scenario %s is run on NATS, and deletes the pod 
   const declarations = find('test/e2e/scenarios/nats-*.ts').flatMap((file) => read(file).split(/^export const /m));
   expect(declarations.find((text) => text.startsWith(`${name} = `))).toContain("user.follow('kubectl delete pod')");
   expect(Object.values(stores.nats.scenarios).flat(2)).toContain(name);
+});
+
+test.each(Object.entries(sequenceTests))('the sequence %s follows "%s", and then checks the data', (name, advice) => {
+  const declarations = find('test/e2e/sequences/*.ts').flatMap((file) => read(file).split(/^const /m));
+  expect(declarations.find((text) => text.startsWith(`${name} = `))?.split(advice)[1]).toContain('expectIntact()');
 });
 
 test.each([

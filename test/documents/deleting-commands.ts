@@ -17,12 +17,15 @@ export type AdviceTest =
 /** The scenarios that follow the status on real NATS, where every scenario ends by reading all data back. */
 export const natsAdviceTests = ['receiverFreezes', 'removedWhileRunning'] as const;
 
+/** The scenarios in test/e2e/sequences, each with the words by which it finds the advice that it runs. */
+export const sequenceTests = { grownVolumes: 'Grow volumes', forcedReplace: 'To keep its pods and PVCs, run' } as const;
+
 interface Followed {
   readonly file: string;
   /** In the order in which they appear, repeats included. */
   readonly commands: readonly string[];
   /** `recoverVault` runs its whole page on real Vault. */
-  readonly by: AdviceTest | 'recoverVault' | (typeof natsAdviceTests)[number];
+  readonly by: AdviceTest | 'recoverVault' | (typeof natsAdviceTests)[number] | keyof typeof sequenceTests;
 }
 
 const pvc = 'kubectl delete pvc';
@@ -40,10 +43,16 @@ export const followed: readonly Followed[] = [
   { file: 'docs/quickstart.md', commands: [pvc], by: 'quickstart' },
   { file: 'docs/guides/old-data.md', commands: [pvc, pod], by: 'preUpgradeJob' },
   { file: 'docs/guides/lost-disks.md', commands: [pvc, pod], by: 'keptVolume' },
+  { file: 'docs/guides/scale-down-guard.md', commands: ['kubectl delete statefulset'], by: 'grownVolumes' },
   { file: 'docs/runbooks/lost-disk.md', commands: [member, pod], by: 'lostDisk' },
   { file: 'docs/runbooks/quorum-lost.md', commands: ['kubectl delete statefulset'], by: 'orderedReady' },
   { file: 'docs/runbooks/recover-etcd.md', commands: [pod, pvc, pod], by: 'recoverEtcd' },
   { file: 'docs/runbooks/recover-vault.md', commands: [pvc, pod, pod], by: 'recoverVault' },
+  ...[
+    'scripts/guard/deletion-policies.ts',
+    'config/deletion-guard/policies.yaml',
+    'charts/raftcluster-operator/templates/deletion-guard.yaml',
+  ].map((file): Followed => ({ file, commands: ['kubectl delete statefulset'], by: 'forcedReplace' })),
   { file: 'config/samples/etcd.yaml', commands: [member], by: 'lostDiskBySample' },
 ];
 

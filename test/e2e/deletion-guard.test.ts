@@ -3,8 +3,11 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 
 import { allowDeletionKey } from '../../src/api/deletion-guard.ts';
 import { liftCommand } from '../../src/api/disruption-guard.ts';
+import type { Manifest } from '../testbed/kube-object.ts';
 import { everything, ListedObjects } from './guard/listed-objects.ts';
 import type { Listing } from './guard/listed-objects.ts';
+import { scale } from './guard/requests.ts';
+import { arrangeRetention, expectDecision, retentionRows, setDelete } from './guard/retention-rows.ts';
 import { runScript } from './harness/follow-page.ts';
 
 /** Milliseconds. The first run on a machine builds the test bed's binaries. */
@@ -18,6 +21,7 @@ const lists = (persistentVolumeClaims: readonly string[], pods: readonly string[
 const rows: readonly (readonly [what: string, refused: string, listing: Listing])[] = [
   ['only volumes', 'pvc namespace', { spec: { deletionGuard: { volumes: true } } }],
   ['only pods', 'pod', { spec: { deletionGuard: { pods: true } } }],
+  ['only raftCluster', 'namespace', { spec: { deletionGuard: { raftCluster: true } }, status: {} }],
   ['stale lists and no spec.deletionGuard', '', { spec: {} }],
   ['no lists', '', { status: {} }],
   ['empty lists', '', lists([], [])],
@@ -33,18 +37,32 @@ const rows: readonly (readonly [what: string, refused: string, listing: Listing]
 
 /** The test bed's own kubelet and scheduler are administrators, so these are the identities of a real cluster. */
 const users: readonly (readonly [user: string, group: string, refused: string])[] = [
-  ['system:node:node-1', 'system:nodes', ''],
-  ['system:serviceaccount:kube-system:generic-garbage-collector', 'system:serviceaccounts:kube-system', ''],
-  ['system:kube-scheduler', 'system:authenticated', ''],
-  ['system:kube-controller-manager', 'system:authenticated', ''],
+  ['system:node:node-1', 'system:nodes', 'pvc namespace'],
+  [
+    'system:serviceaccount:kube-system:generic-garbage-collector',
+    'system:serviceaccounts:kube-system',
+    'pvc namespace',
+  ],
+  ['system:serviceaccount:kube-system:namespace-controller', 'system:serviceaccounts:kube-system', 'namespace'],
+  ['system:serviceaccount:kube-system:argocd-manager', 'system:serviceaccounts:kube-system', 'pvc namespace'],
+  // The account with which k3s installs and uninstalls a HelmChart.
+  ['system:serviceaccount:kube-system:helm-etcd', 'system:serviceaccounts:kube-system', 'pvc namespace'],
+  ['system:kube-scheduler', 'system:authenticated', 'pvc namespace'],
+  ['system:kube-controller-manager', 'system:authenticated', 'namespace'],
   ['system:admin', 'system:cluster-admins', everything],
   ['system:serviceaccount:argocd:argocd-application-controller', 'system:serviceaccounts:argocd', everything],
 ];
 
 let listed: ListedObjects;
+let sets: readonly Manifest[];
 
 beforeAll(async () => {
   listed = await ListedObjects.start(rows.map((row) => row[2]));
+  sets = await Promise.all(
+    retentionRows.map(([, given], index) => arrangeRetention(listed.bed, `set-${index}`, given)),
+  );
+  // The policies see RaftClusters in the order of their writes.
+  await listed.protect('last');
 }, startTimeout);
 
 afterAll(() => listed.bed.stop());
@@ -74,7 +92,7 @@ describe('the deletion guard', () => {
     const refusals = await listed.refusals('pasted');
     expect(refusals).toEqual([
       expect.stringMatching(/^PVC data-etcd-1 holds .* RaftCluster etcd.* Delete it once .* its member is removed\./),
-      expect.stringMatching(/^Namespace pasted holds .* RaftCluster etcd.* delete the RaftCluster first\./),
+      expect.stringMatching(/^Namespace pasted holds .* RaftCluster etcd.* no longer need the data, first run /),
       expect.stringMatching(/^Pod etcd-1 is a voter .* `kubectl raft restart sts\/etcd --pod=etcd-1 -n pasted`\./),
     ]);
     const left = [];
@@ -83,6 +101,32 @@ describe('the deletion guard', () => {
       left.push(await listed.refused('pasted'));
     }
     expect(left).toEqual(['namespace pod', 'pod', '']);
+  });
+
+  test.each(retentionRows.map(([what, , request, refusal], index) => ({ what, request, refusal, index })))(
+    'checks $what',
+    ({ request, refusal, index }) => expectDecision(listed.bed, request(sets[index] as Manifest), refusal),
+  );
+
+  test('refuses to set whenScaled: Delete while the pod of an earlier scale-down is stopping', async () => {
+    const { bed } = listed;
+    const set = await arrangeRetention(bed, 'stopping', {});
+    await runScript(bed, "kubectl -n stopping wait statefulset/db --for=jsonpath='{.status.replicas}'=1");
+    const pod = { apiVersion: 'v1', kind: 'Pod', namespace: 'stopping', name: 'db-0' };
+    await bed.kube.patch(pod, { metadata: { finalizers: ['raftcluster.dev/test'] } });
+    await expectDecision(bed, scale(0)(set));
+    await expectDecision(bed, setDelete(set), 'earlier scale-down');
+  });
+
+  test('refuses to delete a RaftCluster only while it has raftCluster: true', async () => {
+    const { bed } = listed;
+    const args = ['delete', 'raft', 'db', '-n', 'kept', '--dry-run=server'];
+    await arrangeRetention(bed, 'kept', { spec: { deletionGuard: { raftCluster: true } } });
+    const collection = '/apis/raftcluster.dev/v1alpha1/namespaces/kept/raftclusters';
+    await expectDecision(bed, { args: ['delete', '--raw', collection] }, 'RaftCluster db is protected');
+    await runScript(bed, /anyway, run `([^`]+)`/.exec((await bed.kubectl(args)).stderr)?.[1] ?? 'false');
+    await expectDecision(bed, { args });
+    await expectDecision(bed, { args: ['delete', 'raft', 'etcd', '-n', 'last', '--dry-run=server'] });
   });
 
   test('still protects the data once the disruption guard is lifted', async () => {
@@ -100,7 +144,7 @@ describe('the deletion guard', () => {
     await listed.refuses('store', 'namespace pod');
   });
 
-  test('refuses nothing once the CRD is deleted, even if the policies are reinstalled', async () => {
+  test('refuses nothing once the CRD is deleted with a protected RaftCluster, even if the policies are reinstalled', async () => {
     await listed.deleteCrd();
     await listed.refuses('store', '');
     await runScript(listed.bed, 'kubectl delete -k config/deletion-guard && kubectl apply -k config/deletion-guard');

@@ -153,7 +153,15 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     pollPaths: ['/nodes/statistics'],
     capabilities: { rejoins: true },
     scenarios: {
-      basic: ['dataSurvives', 'plannedWithData', 'acceptedLoss', 'weaviateRejoins', 'weaviateNonVoters', shared],
+      basic: [
+        'dataSurvives',
+        'plannedWithData',
+        'guardedShards',
+        'acceptedLoss',
+        'weaviateRejoins',
+        'weaviateNonVoters',
+        shared,
+      ],
     },
   },
   // No default version, so that `make test` need not build it. The extended lane selects one.

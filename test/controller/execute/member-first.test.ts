@@ -54,13 +54,16 @@ test.each([
   expect(world.status().removals).toEqual([]);
 });
 
-test('the guard, which counts the voter until it is removed, does not block the removal', async () => {
+test.each([
+  ['scale-down-enforce', 'Scaling StatefulSet arc from 5 to 4 risks the quorum'],
+  ['deletion-guard-scaling', 'This update of StatefulSet arc risks the data'],
+])('the policy %s, which counts the voter until it is removed, does not block the removal', async (policy, denial) => {
   const world = expelling();
   world.kube.before = ({ resource }) => {
     if (resource === 'statefulsets/scale')
       throw new KubeError(
         'forbidden',
-        "ValidatingAdmissionPolicy 'raftcluster-scale-down-enforce' denied request: Scaling StatefulSet arc from 5 to 4 risks the quorum of RaftCluster arc",
+        `ValidatingAdmissionPolicy 'raftcluster-${policy}' denied request: ${denial} of RaftCluster arc`,
       );
   };
   await world.reconcile();

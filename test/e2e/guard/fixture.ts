@@ -34,8 +34,10 @@ export interface Fixture {
   /** The RaftCluster's annotations. */
   readonly annotations?: Readonly<Record<string, string>>;
   readonly protectedOrdinals?: readonly number[];
-  /** Whether the PVCs are deleted with the StatefulSet. Default: false. */
-  readonly dropsVolumes?: boolean;
+  /** When the PVCs are deleted. Default: never. */
+  readonly deletesPvcs?: 'whenDeleted' | 'whenScaled';
+  /** Replaces fields of the StatefulSet's entry in the status. */
+  readonly row?: object;
   readonly deleted?: 'RaftCluster' | 'StatefulSet';
   /** The StatefulSet was deleted with `--cascade=orphan`; default false. */
   readonly orphaned?: boolean;
@@ -46,7 +48,7 @@ const finalizer = 'raftcluster.dev/test';
 
 /** A StatefulSet whose pods are never scheduled. */
 export function statefulSet(namespace: string, name: string, fixture: Fixture): Manifest {
-  const { replicas = 5, start, deleted, dropsVolumes = false, updateStrategy } = fixture;
+  const { replicas = 5, start, deleted, deletesPvcs, updateStrategy } = fixture;
   const labels = { app: name };
   const container = { name: 'store', image: 'none' };
   return {
@@ -57,7 +59,7 @@ export function statefulSet(namespace: string, name: string, fixture: Fixture): 
       serviceName: name,
       replicas,
       ...(start !== undefined && { ordinals: { start } }),
-      ...(dropsVolumes && { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }),
+      ...(deletesPvcs && { persistentVolumeClaimRetentionPolicy: { [deletesPvcs]: 'Delete' } }),
       ...(updateStrategy && { updateStrategy }),
       selector: { matchLabels: labels },
       template: {
@@ -97,6 +99,8 @@ export function statusOf(name: string, uid: string | undefined, generation: numb
     liveVoters: live,
     minSafeReplicas,
     minSafeCause: fixture.cause,
+    scaleDownDeletesPVCs: fixture.deletesPvcs === 'whenScaled',
+    ...fixture.row,
   };
   const members = Array.from({ length: live + (down?.length ?? 0) }, (_, index) => ({
     id: `${name}-${start + index}`,

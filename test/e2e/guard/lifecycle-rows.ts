@@ -3,6 +3,7 @@ import { create, mergePatch, remove, removeMany, scale } from './requests.ts';
 
 const annotations = { 'raftcluster.dev/allow-hibernation': 'true' };
 const suspended = { spec: { suspend: true } };
+const erasing = { annotations, ...suspended, deletesPvcs: 'whenScaled' } as const;
 
 export const hibernation: readonly Row[] = [
   {
@@ -16,6 +17,25 @@ export const hibernation: readonly Row[] = [
     what: 'hibernation by a patch',
     given: { annotations, ...suspended },
     request: mergePatch({ replicas: 0, template: true }),
+    outcome: 'allowed',
+  },
+  {
+    what: 'hibernation with whenScaled: Delete',
+    given: erasing,
+    request: scale(0),
+    outcome: 'refused',
+    message: 'whenScaled: Delete, a scale-down deletes the PVCs',
+  },
+  {
+    what: 'hibernation by a patch, before the status shows whenScaled: Delete',
+    given: { ...erasing, row: { scaleDownDeletesPVCs: false } },
+    request: mergePatch({ replicas: 0 }),
+    outcome: 'refused',
+  },
+  {
+    what: 'a safe step with whenScaled: Delete',
+    given: { deletesPvcs: 'whenScaled' },
+    request: scale(3),
     outcome: 'allowed',
   },
   { what: 'hibernation to 1', given: { annotations, ...suspended }, request: scale(1), outcome: 'refused' },
@@ -36,8 +56,34 @@ export const recreations: readonly Row[] = [
     what: 'recreated smaller',
     given: { orphaned },
     request: create(2),
+    outcome: 'refused',
+    message: '-4. Create it with replicas: 5. To override',
+  },
+  {
+    what: 'recreated with other ordinals',
+    given: { orphaned, start: 2, row: { replicas: 0, lastOrdinals: { start: 1, replicas: 6 } } },
+    request: create(4),
+    outcome: 'refused',
+    message: 'replicas: 6 and ordinals.start: 1.',
+  },
+  {
+    what: 'recreated without voters that were already scaled away',
+    given: { orphaned, row: { replicas: 0, lastOrdinals: { start: 0, replicas: 3 } } },
+    request: create(3),
     outcome: 'warned',
-    message: 'Creating StatefulSet arc with replicas: 2 risks the quorum',
+  },
+  {
+    what: 'recreated during hibernation',
+    given: { orphaned, annotations, ...suspended },
+    request: create(0),
+    outcome: 'warned',
+  },
+  {
+    what: 'recreated during hibernation, with whenScaled: Delete',
+    given: { orphaned, ...erasing },
+    request: create(0),
+    outcome: 'refused',
+    message: 'whenScaled: Delete deletes the PVCs',
   },
   {
     what: 'Warn: recreated smaller',
@@ -75,7 +121,7 @@ export const deletions: readonly Row[] = [
   },
   {
     what: 'kubectl delete of a StatefulSet that deletes its PVCs',
-    given: { dropsVolumes: true },
+    given: { deletesPvcs: 'whenDeleted' },
     request: remove(),
     outcome: 'warned',
     message: 'PVCs are deleted with the pods',

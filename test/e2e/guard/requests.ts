@@ -15,6 +15,7 @@ interface Change {
   /** A new value in the pod template, such as a list of peers. */
   readonly template?: boolean;
   readonly updateStrategy?: object;
+  readonly persistentVolumeClaimRetentionPolicy?: object;
 }
 
 export function scale(replicas: number): RequestBuilder {

@@ -218,12 +218,15 @@ export const accepted: readonly Accepted[] = [
   },
   {
     what: 'a deletion guard for volumes',
-    change: { members: [{ statefulSet: 'arc', memberId: '{pod}' }], deletionGuard: { volumes: true } },
+    change: {
+      members: [{ statefulSet: 'arc', memberId: '{pod}' }],
+      deletionGuard: { volumes: true, raftCluster: true },
+    },
     adds: { deletionGuard: { pods: false } },
   },
   {
     what: 'a deletion guard for pods',
-    change: { members: [{ statefulSet: 'arc', memberId: '{pod}' }], deletionGuard: { pods: true } },
+    change: { members: [{ statefulSet: 'arc', memberId: '{pod}' }], deletionGuard: { pods: true, raftCluster: false } },
     adds: { deletionGuard: { volumes: false } },
   },
   {

@@ -56,6 +56,8 @@ const statefulSet = {
   voters: 4,
   liveVoters: 3,
   minSafeReplicas: 2,
+  lastOrdinals: { start: 0, replicas: 3 },
+  scaleDownDeletesPVCs: true,
   minSafeCause: 'Pod arc-1 holds replicas of 1 stream.',
   scaleDownWarning: 'A scale-down cannot be undone.',
 };

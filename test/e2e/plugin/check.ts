@@ -31,9 +31,9 @@ export async function installed(user: User): Promise<void> {
   await user.apply(arcCluster({ namespace, name: 'arc', replicas: 1 }));
   await user.until('kubectl raft status sts/arc', 'Healthy.');
   await user.initAndApply('sts/arc', 'arc');
-  const plain = await check(/^(ok +\S.*\n){7}(off +\S.*\n( .*\n)+){5}$/);
+  const plain = await check(/^(ok +\S.*\n){7}(off +\S.*\n( .*\n)+){6}$/);
   expect(plain.code).toBe(0);
-  const [, enable = ''] = /pod deletion guard: [^]*\n +(kubectl patch .*)/.exec(plain.stdout) ?? [];
+  const [, enable = ''] = /pod deletion guard: [^]*?\n +(kubectl patch .*)/.exec(plain.stdout) ?? [];
   const limited = await user.run('kubectl raft check');
   expect(limited).toMatchObject({
     code: 2,

@@ -123,5 +123,5 @@ export { pollCost } from './vault-poll-cost.ts';
 export { recoverVault, recoverVaultFromTwo } from './vault-recovery.ts';
 export { sealedPods, tlsReload } from './vault-settings.ts';
 export { weaviateRejoins } from './weaviate-rejoin.ts';
-export { acceptedLoss, dataSurvives, plannedWithData } from './weaviate-data.ts';
+export { acceptedLoss, dataSurvives, guardedShards, plannedWithData } from './weaviate-data.ts';
 export { weaviateNonVoters } from './weaviate-non-voters.ts';

@@ -141,6 +141,11 @@ export const deletionsByKubernetes = scenario(
 
     const retention = { spec: { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } } };
     await runAsUser(scene, `kubectl patch statefulset arc -p '${JSON.stringify(retention)}'`);
+    await raft.becomes(
+      'the new leader and policy',
+      ({ leader, statefulSets: [set] = [] }) =>
+        leader === 'arc-0' && set?.scaleDownDeletesPVCs === true && set.minSafeReplicas <= 3,
+    );
     await store.scaleTo(3);
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     scene.expectDeletes([{ member: 'arc-3', status: 200 }]);

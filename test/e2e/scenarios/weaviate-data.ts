@@ -2,6 +2,7 @@ import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { WeaviateData } from '../../testbed/weaviate-data.ts';
+import { enforced, guard, minSafeReplicasOf, scaled } from '../guard/scaling.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
@@ -49,6 +50,31 @@ export const plannedWithData = scenario(
     await expectAllObjects(data, 400);
     await run(scene, 'kubectl scale raft/arc --replicas=4');
     await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);
+    await expectAllObjects(data, 400);
+    scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
+  },
+);
+
+export const guardedShards = scenario(
+  'data: the scale-down guard keeps a pod until its shards have moved',
+  async (scene) => {
+    const { store, raft } = await scene.healthy(4);
+    const data = dataIn(store);
+    await data.writeCollection('Article', 400);
+    scene.skipTimings();
+    await raft.becomes('that quorum alone allows the step', () => minSafeReplicasOf(raft) === 3);
+    await raft.apply(enforced);
+    await guard(scene);
+    await raft.conditionIs('ScaleDownSafe', { status: 'False', message: /arc-3 holds shards/ });
+    expect(await scaled(scene, 3)).toContain('risks the data');
+
+    await data.moveReplicas('arc-3', 'arc-0');
+    await waitUntil(
+      'the guard to allow 3',
+      { timeout: 60_000, interval: 1000 },
+      async () => (await scaled(scene, 3)) === undefined,
+    );
+    await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     await expectAllObjects(data, 400);
     scene.expectDeletes([{ member: 'arc-3', status: 200 }]);
   },

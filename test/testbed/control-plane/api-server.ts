@@ -63,13 +63,13 @@ export function apiServer(
   };
 }
 
-/** Logs one line for each completed request. Of the test bed's own requests, only pod deletions are logged. */
+/** Logs one line for each completed request. Of the test bed's own requests, only deletions of pods and PVCs are logged. */
 const AUDIT_POLICY = stringify({
   apiVersion: 'audit.k8s.io/v1',
   kind: 'Policy',
   omitStages: ['RequestReceived', 'ResponseStarted', 'Panic'],
   rules: [
-    { level: 'Metadata', verbs: ['delete'], resources: [{ group: '', resources: ['pods'] }] },
+    { level: 'Metadata', verbs: ['delete'], resources: [{ group: '', resources: ['pods', 'persistentvolumeclaims'] }] },
     { level: 'None', users: ['node-agent', 'controller-manager', 'scheduler', 'system:apiserver'] },
     { level: 'None', userGroups: ['system:serviceaccounts:kube-system'] },
     { level: 'Metadata' },
