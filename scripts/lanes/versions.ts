@@ -3,7 +3,13 @@ import type { Step } from '../steps/step.ts';
 
 /** Runs the tests that depend on the Kubernetes version. */
 export function onKubernetes(version: string): Step {
-  const titles = ['^the API server ', '^the scale-down guard ', '^[1-7]: ', '^disruption guard: a fix '];
+  const titles = [
+    '^the API server ',
+    '^the scale-down guard ',
+    '^[1-7]: ',
+    '^disruption guard: a fix ',
+    '^disruption guard: the controller ',
+  ];
   return endToEnd(
     `Kubernetes ${version}: manifests, scale-down guard, scenarios 1 to 7, a guarded rollout`,
     '(manifests|guard|e2e)',

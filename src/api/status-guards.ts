@@ -18,7 +18,7 @@ const rollout = z.object({
   statefulSet: objectName.meta({ description: 'Name of the StatefulSet.' }),
   revision: objectName.meta({ description: 'The revision that is being rolled out.' }),
   bypassRisk: message.optional().meta({
-    description: 'What a bypass of this rollout may cost. kubectl raft guard bypass then asks for confirmation.',
+    description: 'What a bypass of this rollout may cost. kubectl raft guard bypass then requires confirmation.',
   }),
 });
 

@@ -1,9 +1,9 @@
-/** Deletes each clause of the disruption guard in turn, and fails if its unit tests still pass. */
+/** Deletes each condition of the disruption guard in turn, and fails if its unit tests still pass. */
 import { globSync, readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { pathToFileURL } from 'node:url';
 
-import { clausesIn, instrumented } from './clauses.ts';
+import { conditionsIn, instrumented } from './conditions.ts';
 import * as jest from './collected-tests.ts';
 import type { Test } from './collected-tests.ts';
 
@@ -13,14 +13,14 @@ const tests = 'test/membership/plan/disruption/**/*.test.ts';
 interface Mutant {
   readonly description: string;
   readonly deletedAs: boolean;
-  /** The tests in which the clause has another value than `deletedAs`. No other test can notice its deletion. */
+  /** The tests in which the condition has another value than `deletedAs`. No other test can notice its deletion. */
   readonly affected: Set<Test>;
 }
 
 const mutants: Mutant[] = [];
 let running: { readonly test: Test; readonly mutant: Mutant | undefined } | undefined;
 
-function clause(id: number, value: unknown): unknown {
+function condition(id: number, value: unknown): unknown {
   const mutant = mutants[id];
   if (!running || !mutant || value === mutant.deletedAs) return value;
   if (!running.mutant) mutant.affected.add(running.test);
@@ -28,14 +28,14 @@ function clause(id: number, value: unknown): unknown {
 }
 
 function predicate(id: number, original: (...values: readonly unknown[]) => unknown) {
-  return (...values: readonly unknown[]) => clause(id, original(...values));
+  return (...values: readonly unknown[]) => condition(id, original(...values));
 }
 
 function instrument(path: string): string {
   const source = readFileSync(path, 'utf8');
-  const clauses = clausesIn(path, source);
-  const result = instrumented(source, clauses, mutants.length);
-  for (const { start, end, deletedAs } of clauses) {
+  const conditions = conditionsIn(path, source);
+  const result = instrumented(source, conditions, mutants.length);
+  for (const { start, end, deletedAs } of conditions) {
     const text = source.slice(start, end).replaceAll(/\s+/g, ' ');
     const line = source.slice(0, start).split('\n').length;
     mutants.push({
@@ -63,7 +63,7 @@ function isNoticed(mutant: Mutant): boolean {
 }
 
 const modules = new Map(globSync(sources).map((path) => [pathToFileURL(path).href, instrument(path)]));
-Object.assign(globalThis, { clause, predicate });
+Object.assign(globalThis, { condition, predicate });
 registerHooks({
   resolve: (specifier, context, next) =>
     next(specifier === '@jest/globals' ? new URL('collected-tests.ts', import.meta.url).href : specifier, context),
@@ -75,7 +75,7 @@ registerHooks({
 for (const path of globSync(tests)) await import(pathToFileURL(path).href);
 
 const failing = jest.collected.filter((test) => !passes(test));
-for (const { title } of failing) console.log(`Fails with every clause: ${title}`);
+for (const { title } of failing) console.log(`Fails without a mutation: ${title}`);
 const survivors = mutants.filter((mutant) => !isNoticed(mutant));
 for (const { description } of survivors) console.log(`No test fails if ${description}`);
 const failed = failing.length + survivors.length;

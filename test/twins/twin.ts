@@ -53,7 +53,9 @@ export class Twin {
     this.#cluster = cluster;
     this.#timeline = timeline;
     this.#desired = installed(setup);
-    this.#site = { namespace, setup, running, desired: () => this.#desired };
+    const hasVolumeOf: Site['hasVolumeOf'] = (pod) =>
+      setup.storage === 'pvc' || bed.agent.pods.some(({ uid }) => uid === pod.uid);
+    this.#site = { namespace, setup, running, hasVolumeOf, desired: () => this.#desired };
     this.#store = createStore(this.#site);
     this.#manifests = manifestsOf(this.#site, this.#store, kind === 'guarded');
     this.client = new Client(this.#site, this.#store);

@@ -1315,7 +1315,7 @@ spec:
                             minLength: 1
                             maxLength: 253
                           bypassRisk:
-                            description: What a bypass of this rollout may cost. kubectl raft guard bypass then asks for confirmation.
+                            description: What a bypass of this rollout may cost. kubectl raft guard bypass then requires confirmation.
                             type: string
                             maxLength: 1024
                     bypasses:

@@ -4,7 +4,7 @@ import type { Context } from '../state/context.ts';
 import { knownSet } from './min-safe-replicas.ts';
 
 /**
- * Why the pod cannot join once it has left, and the remedy. A follower of Arc leaves when it stops, and then asks every seed
+ * Why the pod cannot join once it has left, and the remedy. A follower of Arc leaves when it stops, and then contacts every seed
  * but itself (`discoverPeers` in Arc). A leader stays a member.
  */
 export function describeMissingSeed(set: string, pod: string, context: Context): string | undefined {

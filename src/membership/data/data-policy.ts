@@ -20,7 +20,7 @@ export interface DataPolicy {
   // What stopping a pod risks.
 
   /** What a restart of the pod would lose, even beside a quorum. With `isVolatile` it returns with an empty data directory. */
-  readonly stopRisk: (pod: PodFacts, isVolatile: boolean, inputs: DataInputs) => StopRisk | undefined;
+  readonly stopRisks: (pod: PodFacts, isVolatile: boolean, inputs: DataInputs) => readonly StopRisk[];
 
   // What a removal risks.
 
@@ -61,6 +61,8 @@ export interface StopRisk {
   readonly message: string;
   /** Waiting does not help. Otherwise the risk is only not ruled out yet. */
   readonly isLasting: boolean;
+  /** A pod that started empty and never became a live member does not have this risk. */
+  readonly onlyIfOnceLive?: boolean;
 }
 
 interface EvacuationPolicy {

@@ -9,15 +9,15 @@ import { logOnlyPolicy } from './log-only.ts';
  */
 export const filesPolicy: DataPolicy = {
   ...logOnlyPolicy,
-  stopRisk: ({ name, uid }, isVolatile, { facts, raft, settings }) => {
+  stopRisks: ({ name, uid }, isVolatile, { facts, raft, settings }) => {
     const id = memberOfPod(name, raft.configuration, settings)?.id ?? '';
     const storage = facts.storage?.get(uid);
     // A reader leaves the cluster when it stops. If it then fails to start, only its pod spec shows its role.
     const keepsNothing =
       (storage?.kind === 'volatile' && storage.keepsNoData === true) ||
       raft.views.some(({ view }) => view.keepsNoData?.has(id));
-    if (!isVolatile || keepsNothing) return undefined;
-    return { message: 'The pod may hold the only copy of files that it has not published.', isLasting: true };
+    if (!isVolatile || keepsNothing) return [];
+    return [{ message: 'The pod may hold the only copy of files that it has not published.', isLasting: true }];
   },
   removalWarning: ({ id, name }, { raft }) =>
     raft.leader?.view.mayHoldUnpublished?.has(id) === true

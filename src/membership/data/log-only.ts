@@ -5,7 +5,7 @@ const nothing = () => undefined;
 /** All data is in the Raft log, so a quorum holds everything. The other policies override what differs. */
 export const logOnlyPolicy: DataPolicy = {
   needsShards: () => false,
-  stopRisk: nothing,
+  stopRisks: () => [],
   removalRisk: nothing,
   removalWarning: nothing,
   refuseRemoval: nothing,

@@ -18,8 +18,8 @@ export function shardsPolicy(effectOf: EffectOf): DataPolicy {
       const { effect } = effectIn(effectOf, inputs);
       return effect !== 'keeps' && effect !== 'unknown' && mayMemberLeave(inputs.facts, inputs.settings);
     },
-    stopRisk: (_, isVolatile) =>
-      isVolatile ? { message: 'The pod may hold the only copy of a shard.', isLasting: true } : undefined,
+    stopRisks: (_, isVolatile) =>
+      isVolatile ? [{ message: 'The pod may hold the only copy of a shard.', isLasting: true }] : [],
     removalRisk: (target, inputs) => removalRisk(target, effectOf, inputs),
     refuseRemoval: (target, context) => {
       const risk = removalRisk(target, effectOf, context);

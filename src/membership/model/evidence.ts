@@ -178,6 +178,8 @@ export interface ReplicaGroup {
   readonly moveCommands?: ReadonlyMap<string, string | undefined>;
   /** What the move in progress waits for, in the store's words. */
   readonly progress?: string;
+  /** The reporters that hold a replica. Absent unless a member that returns empty is known to get everything back from them. */
+  readonly copies?: readonly string[];
   /** A restart of a member erases its replica. */
   readonly isInMemory?: boolean;
   /** It is in memory, and its new replicas may not have the data yet. */

@@ -45,7 +45,7 @@ export interface Memory {
   /** The last write of the PodDisruptionBudget failed. */
   readonly refusedBudget?: RefusedRequest | undefined;
   readonly refusedEviction?: RefusedRequest | undefined;
-  /** Since when each pod has been failing, by its UID and the severity. Only with guarded rollouts. */
+  /** Since when each pod has been failing, by pod and symptom. Only with guarded rollouts. */
   readonly failingSince?: ReadonlyMap<string, number> | undefined;
   /** The UID of the broken pod that may be evicted outside the budget. */
   readonly exemptPod?: string | undefined;

@@ -28,6 +28,14 @@ export function dropsOnRestart(stream: Stream): boolean {
   );
 }
 
+/** The stream and its durable consumers have three or more replicas, which are not changing. */
+export function isFullyReplicated(stream: Stream): boolean {
+  const durable = stream.consumer_detail.filter(({ config }) => config.durable_name !== '');
+  return [stream, ...durable].every(
+    ({ config, cluster }) => (config.num_replicas || stream.config.num_replicas) >= 3 && cluster.desired === undefined,
+  );
+}
+
 function isInMemory(stream: Stream, consumer: { readonly mem_storage: boolean }): boolean {
   return consumer.mem_storage || stream.config.storage === 'memory';
 }

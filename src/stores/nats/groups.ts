@@ -1,6 +1,6 @@
 import type { ReplicaGroup, UnknownPlacement } from '../../membership/model/evidence.ts';
 import { excerpt } from '../common/errors.ts';
-import { dropsOnRestart, volatileConsumersOf } from './consumers.ts';
+import { dropsOnRestart, isFullyReplicated, volatileConsumersOf } from './consumers.ts';
 import { immovableBecause } from './movable.ts';
 import { moveCommand } from './move-command.ts';
 import { groupName } from './names.ts';
@@ -64,6 +64,9 @@ function toGroup(name: string, replicas: readonly Replica[], reports: readonly R
   // Only the leader of the group has a status.
   const status = streams.map(({ cluster }) => cluster.desired?.status).find((each) => each !== undefined);
   const receivers = reports.filter((report) => streams.every((stream) => mayBeChosen(report, stream)));
+  const isRecent = reports.every(({ server }) => canEvacuate(server));
+  // A server that returns empty is a new replica, so only what is verified for a move applies to it.
+  const isRestorable = isRecent && !immovable && streams.every(isFullyReplicated);
   return {
     name,
     replicas: Math.max(...streams.map(({ config }) => config.num_replicas)),
@@ -73,7 +76,8 @@ function toGroup(name: string, replicas: readonly Replica[], reports: readonly R
     footprint: footprintOf(streams),
     ...(streams.some(({ config }) => config.placement.tags.length > 0) && { pinnedBy: 'its placement tags' }),
     ...(immovable && { immovable }),
-    ...(!reports.every(({ server }) => canEvacuate(server)) && { moveCommands: moveCommandsOf(replicas) }),
+    ...(isRestorable && { copies: replicas.map(({ report }) => report.meta.id) }),
+    ...(!isRecent && { moveCommands: moveCommandsOf(replicas) }),
     ...(status && { progress: excerpt(status.description) }),
     ...(isInMemory && { isInMemory }),
     ...(isInMemory && streams.some(({ cluster }) => cluster.desired) && { isChangingInMemory: true }),

@@ -1,3 +1,4 @@
+import { settingsOf, verifiedSettings } from '../../../src/stores/nats/movable.ts';
 import { Seeded } from '../../simulation/engine/seeded.ts';
 import { drawStreams } from './draw-streams.ts';
 import type { StreamPlan } from './draw-streams.ts';
@@ -24,7 +25,12 @@ export interface Setting {
 
 export interface Plan extends Setting {
   readonly streams: readonly StreamPlan[];
+  /** Every pod returns empty from a restart. */
+  readonly usesEmptyDir?: boolean;
 }
+
+/** Higher seeds run without PVCs. */
+const lastSeedWithPvcs = 100_000;
 
 /** Everything that a seed decides. The timing of the servers, and where they move a stream, differ between runs. */
 export function drawPlan(seed: number, version: string): Plan {
@@ -48,7 +54,26 @@ export function drawPlan(seed: number, version: string): Plan {
     hasUniqueTag: random.chance(0.1),
     createsStreams: random.chance(0.15),
   };
+  if (seed > lastSeedWithPvcs) return withoutPvcs(setting, seeded.fork('streams'));
   return { ...setting, streams: drawStreams(seeded.fork('streams'), setting) };
+}
+
+/** Three servers, and only the streams for which the guard lets a pod return empty. */
+function withoutPvcs(drawn: Setting, random: Seeded): Plan {
+  const operations = ['rollout', 'restart'] as const;
+  const setting = { ...drawn, servers: 3, operations, victim: undefined, hasUniqueTag: false };
+  const streams = drawStreams(random, setting)
+    .filter(({ config }) => config.retention !== 'interest')
+    .filter(({ config }) => settingsOf(config).every(([name]) => verifiedSettings.has(name)))
+    .map((stream) => ({
+      ...stream,
+      on: [0, 1, 2],
+      config: { ...stream.config, num_replicas: 3, placement: undefined },
+      consumers: stream.consumers.map((each) =>
+        each.pace === 'watcher' ? each : { ...each, config: { ...each.config, num_replicas: 3 } },
+      ),
+    }));
+  return { ...setting, streams, usesEmptyDir: true };
 }
 
 export function describeSetting(plan: Plan): string {
@@ -58,7 +83,7 @@ export function describeSetting(plan: Plan): string {
     return step === 'crash' || step === 'loss' ? `${step} of arc-${victim}` : step;
   });
   const cluster = [
-    `${servers} servers${hasUniqueTag ? ' with unique_tag' : ''}`,
+    `${servers} servers${hasUniqueTag ? ' with unique_tag' : ''}${plan.usesEmptyDir ? ' on emptyDir' : ''}`,
     `${fill.share * 100}% full of ${fill.by}`,
     `${streams.length} streams`,
     `${streams.flatMap(({ consumers }) => consumers).length} consumers`,

@@ -30,7 +30,12 @@ export async function runSeed(scene: Scene, plan: Plan, plugin: string, observer
   await Promise.all([scene.suite.crds(), scene.suite.permit('rbac-disruption')]);
   scene.skipTimings();
   const spec = plan.operations.includes('rollout') ? bothGuards : {};
-  const healthy = await healthyNats(scene, plan.servers, { dataOn: 0, extraConfig: configOf(plan) }, spec);
+  const options = {
+    dataOn: 0,
+    extraConfig: configOf(plan),
+    ...(plan.usesEmptyDir && { storage: 'emptyDir' as const }),
+  };
+  const healthy = await healthyNats(scene, plan.servers, options, spec);
   const workload = workloadOn(scene, healthy.store, plan);
   await workload.start(plan.streams, plan.victim === undefined ? undefined : `arc-${plan.victim}`);
   log('clients started');

@@ -4,7 +4,7 @@ import type { ReadBack } from './read-back.ts';
 import type { Observer } from './run-seed.ts';
 
 /** The seeds of the extended lane and of the long lane. */
-export const laneSeeds = { extended: '20', long: '1-40' } as const;
+export const laneSeeds = { extended: '20', long: '1-40,100001-100006' } as const;
 
 /** Parses a list such as `1-8,12`. */
 export function seedsIn(list: string): readonly number[] {

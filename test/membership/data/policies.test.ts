@@ -10,7 +10,7 @@ const healthy = () => cluster().set('arc').voters(3);
 
 test('a pod with shards on a PVC may be restarted', () => {
   const pod = { name: 'arc-2' } as PodFacts;
-  expect(shardsPolicy(() => 'destroys').stopRisk(pod, false, healthy().context())).toBeUndefined();
+  expect(shardsPolicy(() => 'destroys').stopRisks(pod, false, healthy().context())).toEqual([]);
 });
 
 test('the files of a voter that was removed late expire from the recorded end, and a non-voter has none', () => {

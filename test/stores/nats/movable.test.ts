@@ -121,6 +121,19 @@ describe('a consumer', () => {
     ),
   );
 
+  const replicated = () => listed({ durable_name: 'C' });
+
+  test.each<[string, Replay, boolean]>([
+    ['inherits three replicas', replicated(), true],
+    ['is ephemeral', listed({ num_replicas: 1 }), true],
+    ['has one replica', listed({ durable_name: 'C', num_replicas: 1 }), false],
+    ['is getting more replicas', listed({ durable_name: 'C' }, { desired: {} }), false],
+    ['is on a stream with two replicas', replicated().setStream('config.num_replicas', 2), false],
+    ['is on an interest stream', replicated().setStream('config.retention', 'interest'), false],
+  ])('decides whether a server may return empty if it %s', async (_, replay, isRestored) =>
+    expect((await groupOf(replay, true))?.copies?.length).toBe(isRestored ? 3 : undefined),
+  );
+
   const ofInterest = (config: object) => listed(config).setStream('config.retention', 'interest');
 
   test.each<[string, Replay, boolean]>([

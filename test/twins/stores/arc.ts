@@ -11,7 +11,10 @@ import type { Site, Store } from './store.ts';
 const READ_TOKEN = 'client-token';
 const READY = { path: '/ready', port: 'http' };
 
-/** `arcd` in the shape of Arc's chart. A write needs a writer that knows the leader, and is a record in the Raft log. */
+/**
+ * `arcd` in the shape of Arc's chart, with local storage. A write needs a writer that knows the leader. It is a record in the
+ * Raft log, and a file on the volume of that writer.
+ */
 export class ArcStore implements Store {
   readonly secret = 'arc-bootstrap-token';
   readonly setting = { name: 'ARCD_HEARTBEAT_INTERVAL', value: '5s' };
@@ -23,6 +26,7 @@ export class ArcStore implements Store {
   };
   readonly #site: Site;
   readonly #options: ArcOptions;
+  readonly #files: { readonly id: string; readonly writer: RunningPod }[] = [];
 
   constructor(site: Site, options: ArcOptions) {
     this.#site = site;
@@ -50,10 +54,13 @@ export class ArcStore implements Store {
   async write(pod: RunningPod, _collection: string, id: string): Promise<void> {
     if (!pod.key.includes('writer')) throw new Error(`${pod.key} is not a writer`);
     await requestJson(await this.#leaderOf(pod), 'PUT', `/records/${id}`);
+    this.#files.push({ id, writer: pod });
   }
 
   async read(pod: RunningPod): Promise<readonly string[]> {
-    return (await requestJson(await this.#leaderOf(pod), 'GET', '/records')) as readonly string[];
+    const records = (await requestJson(await this.#leaderOf(pod), 'GET', '/records')) as readonly string[];
+    const files = this.#files.filter(({ writer }) => this.#site.hasVolumeOf(writer)).map(({ id }) => id);
+    return records.filter((id) => files.includes(id));
   }
 
   /** The origin of the leader's control port. */

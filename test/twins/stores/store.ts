@@ -11,6 +11,8 @@ export interface Site {
   readonly desired: () => Desired;
   /** The pods that have a process. */
   readonly running: () => readonly RunningPod[];
+  /** Whether the volume that this pod had for its data still exists. */
+  readonly hasVolumeOf: (pod: RunningPod) => boolean;
 }
 
 /** The manifests and the client of one store in one twin. */

@@ -3,14 +3,13 @@ import { limits } from '../../../api/limits.ts';
 import { counted, labelOf, someOf } from '../../../api/text.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { describeLagging } from '../../assess/impaired-voters.ts';
-import { dataPolicyOf } from '../../data/policies.ts';
 import { isSameBudget } from '../../model/budget.ts';
 import type { Budget } from '../../model/budget.ts';
 import { desiredPodsOf, isDesired } from '../../model/observation.ts';
 import type { Finding } from '../../model/records.ts';
 import { scaleCommand } from '../../model/scale-command.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
-import { futureQuorum, joiningPods, strayedPods, unverifiedPods } from './budget/desired-budget.ts';
+import { joiningPods, strayedPods, unverifiedPods } from './budget/desired-budget.ts';
 import { evictionsAllowed, isReady, isVoter, runningPod, votingSets } from './budget/guard-context.ts';
 import type { GuardContext } from './budget/guard-context.ts';
 import { liftAdvice, plainLiftAdvice } from './guard-state.ts';
@@ -49,12 +48,11 @@ export function describeGuard(situation: Situation, guarded: GuardContext, { bud
   }
   if (budgets.problem !== undefined) return inactive('BudgetUnavailable', budgets.problem);
   const allowed = evictionsAllowed(stored, facts);
-  const effect = allowed > 0 ? `allows ${counted(allowed, 'eviction')}` : 'refuses to evict a live voter';
   const bypass = describeBypass(guarded);
   const isRollingOut = rollout?.next !== undefined;
   const details = [
     ...(rollout ? describeRollout(rollout) : []),
-    `${name} ${effect}: ${counts(stored, guarded)}`,
+    `${name} ${effectOf(stored, allowed, guarded)}`,
     ...(allowed > 0 ? [] : [describeDeletingPvcs(facts), ...whyBlocked(guarded)]),
     ...(rollout ? [...describeOverrides(rollout), describeOnDelete(rollout.rolling)] : []),
     budgets.pvcProblem,
@@ -101,18 +99,17 @@ function inactive(reason: Finding['reason'], ...sentences: readonly Sentence[]):
 
 /** Leaves out what does not fit, because half a command is worse than none. */
 function joined(sentences: readonly Sentence[]): string {
-  const [first, ...rest] = sentences.filter((sentence) => sentence !== false && sentence !== undefined);
+  const [first, ...rest] = sentences.flatMap((sentence) => (sentence ? [sentence] : []));
   return rest.reduce<string>((text, forms) => {
     const sentence = [forms].flat().find((form) => text.length + form.length < limits.text);
     return sentence === undefined ? text : `${text} ${sentence}`;
   }, String(first));
 }
 
-function counts({ pods, minAvailable }: Budget, { desiredBudget, context: { raft } }: GuardContext): string {
-  const counting = desiredBudget
-    ? `${pods.size} of ${counted(raft.voters.length, 'voter')}`
-    : counted(pods.size, 'pod');
-  return `it counts ${counting}, and ${minAvailable} must stay available.`;
+function effectOf({ pods, minAvailable }: Budget, allowed: number, { desiredBudget, context }: GuardContext): string {
+  if (desiredBudget === undefined) return `selects ${counted(pods.size, 'pod')}, and allows no eviction.`;
+  const effect = allowed > 0 ? `allows ${counted(allowed, 'eviction')}` : 'refuses to evict a live voter';
+  return `${effect}: it counts ${pods.size} of ${counted(context.raft.voters.length, 'voter')}, and ${minAvailable} must stay available.`;
 }
 
 export const addVoters =
@@ -134,9 +131,9 @@ function whyBlocked(guarded: GuardContext): readonly Sentence[] {
     listed('Not live or not Ready, and to be restored first', missingWhere(true)),
     listed(`Scaled away, but counted toward quorum until removed${remedy}`, missingWhere(false)),
     describeLagging(guarded),
-    ...(futureQuorum(guarded) > raft.quorum || dataPolicyOf(context).sparesOneVoter ? describeJoining(guarded) : []),
+    ...describeJoining(guarded),
     guard.spareVoters > 0 && `spec.disruptionGuard.spareVoters is ${guard.spareVoters}: lower it, or add voters.`,
-    raft.voters.length < 3 && addVoters,
+    raft.voters.length + joiningPods(guarded).length < 3 && addVoters,
   ];
 }
 
@@ -161,7 +158,7 @@ function describeJoining(guarded: GuardContext): readonly Sentence[] {
   const { facts } = guarded.context;
   const members = new Set(guarded.assessments.map(({ target }) => target.pod));
   const joining = joiningPods(guarded);
-  const isStuck = (pod: string) => joining.includes(pod) && !members.has(pod) && !isReady(pod, facts);
+  const isStuck = (pod: string) => !members.has(pod) && !isReady(pod, facts);
   const commands = votingSets(guarded).flatMap((set) => {
     const replicas = desiredPodsOf(set).findLastIndex((pod) => !isStuck(pod)) + 1;
     return replicas < set.replicas ? scaleCommand(set, replicas, guarded.context) : [];

@@ -103,7 +103,7 @@ export function statusOf(
   held: readonly string[],
   context: Pick<Context, 'facts' | 'settings'>,
   rollout?: RolloutPlan,
-): GuardReport['status'] {
+): NonNullable<GuardReport['status']> {
   const { facts, settings } = context;
   const budget = stored ?? { pods: new Map(held.map((pod) => [pod, ''])), minAvailable: 0, labels: '' };
   return {
@@ -146,10 +146,9 @@ export function plainLiftAdvice({ cluster }: Pick<Facts, 'cluster'>, { namespace
 /** The status of a guard that has been active. While budgets cannot be read, its numbers are the last known ones. */
 function keptStatus(members: readonly Member[], facts: Facts, settings: Settings): GuardReport['status'] {
   const [own, before] = [ownBudget(facts), facts.cluster.status.disruptionGuard];
-  if (!own && !before) return undefined;
   const status = statusOf(own, heldPods(members, facts, settings), { facts, settings });
-  if (!before || facts.budgets?.kind === 'known') return status;
-  return status && { ...status, minAvailable: before.minAvailable, evictionsAllowed: before.evictionsAllowed };
+  if (facts.budgets?.kind === 'known') return own || before ? status : undefined;
+  return before && { ...status, minAvailable: before.minAvailable, evictionsAllowed: before.evictionsAllowed };
 }
 
 function stillHeld({ rollouts }: GuardSettings): string {

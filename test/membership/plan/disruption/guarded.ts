@@ -1,7 +1,11 @@
+import { assess } from '../../../../src/membership/assess/assess.ts';
 import type { Action } from '../../../../src/membership/model/action.ts';
 import type { Budget, KnownBudgets } from '../../../../src/membership/model/budget.ts';
 import type { ReadFailure } from '../../../../src/membership/model/evidence.ts';
 import type { PodFacts, SetFacts, StoreTraits } from '../../../../src/membership/model/observation.ts';
+import { planGuard } from '../../../../src/membership/plan/disruption/guard.ts';
+import type { GuardPlan } from '../../../../src/membership/plan/disruption/guard.ts';
+import type { Memory } from '../../../../src/membership/state/memory.ts';
 import { cluster } from '../../cluster.ts';
 import type { Cluster } from '../../cluster.ts';
 
@@ -35,6 +39,16 @@ export class Guarded {
       else if (!budgetChange) return action;
     }
     throw new Error('The budget does not settle');
+  }
+
+  /** The guard's part of a decision, which is not kept. */
+  plan(step?: Action): GuardPlan {
+    return planGuard(assess(this.publish().context()), step);
+  }
+
+  remember(memory: Partial<Memory>): this {
+    this.world.memory = { ...this.world.memory, ...memory };
+    return this;
   }
 
   publish(): Cluster {

@@ -153,6 +153,29 @@ describe('beside another budget', () => {
     expect(make().condition).not.toContain('remove that budget');
   });
 
+  test('one on a learner is no conflict', () => {
+    const guard = enabled();
+    guard.world.set('read', { replicas: 1 }).member('read-0', 'Nonvoter');
+    expect(beside(other({ pods: ['read-0'] }), guard).condition).toMatch(/^True/);
+  });
+
+  test('pods of a StatefulSet that it does not select do not hide its other workloads', () => {
+    const guard = enabled();
+    guard.world.set('read', { replicas: 4 });
+    expect(beside(other({ expectedPods: 7 }), guard).condition).toMatch(/guards neither.*other workloads/);
+  });
+
+  test('an active guard replaces it also without a quorum', () => {
+    const guard = guarded(3, {}, verifiedBy('quorumRead', cluster));
+    guard.world.hangs(...voters);
+    expect(beside(other(), guard).condition).toContain('remove that budget');
+  });
+
+  test('no spare voter is advised for a single voter', () => {
+    const guard = new Guarded(verifiedBy('quorumRead', cluster).set('arc', { replicas: 1 }).voters(1));
+    expect(beside(other(), guard).condition).toMatch(/rollouts\. To use the guard/);
+  });
+
   test('one on non-voters alone is no conflict', () => {
     expect(beside(other({ pods: ['read-0'] })).budget).toBe('2 of arc-0 arc-1 arc-2');
   });

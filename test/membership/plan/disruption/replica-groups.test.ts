@@ -14,6 +14,7 @@ const interest = { immovable: { cause: 'It loses messages', remedy: 'Change it.'
 const consumer = (ordinal: number, isSingle = true) => ({
   volatileConsumers: [{ name: 'worker', member: `arc-${ordinal}`, isSingle }],
 });
+const copiedOn = (...ordinals: number[]) => stream('LOG', [0, 1, 4], { copies: ordinals.map((each) => `arc-${each}`) });
 const lagging = (world: Cluster, ordinal: number) => reports(world, ordinal, { isCurrent: false });
 const stopped = (world: Cluster, pod: string) => world.pod(pod, { ready: false }).responds(pod, failure('unreachable'));
 
@@ -37,6 +38,13 @@ describe('the budget of a store with replica groups', () => {
       /current in all their streams: arc-2\./,
     ],
     ['a voter is down', (w) => stopped(w, 'arc-4'), '4 of arc-0 arc-1 arc-2 arc-3', /restored first: arc-4/],
+    ['a voter hangs', (w) => w.hangs('arc-4'), '4 of arc-0 arc-1 arc-2 arc-3', /restored first: arc-4/],
+    [
+      'one lags, and one hangs after it was scaled away',
+      (w) => lagging(w, 2).scale('arc', 4).pod('arc-4').hangs('arc-4'),
+      '4 of arc-0 arc-1 arc-2 arc-3',
+      /until removed: arc-4/,
+    ],
     ['a voter is dead', (w) => w.scale('arc', 4), '4 of arc-0 arc-1 arc-2 arc-3', /until removed: arc-4/],
     ['two are down', (w) => stopped(stopped(w, 'arc-4'), 'arc-3'), '3 of arc-0 arc-1 arc-2', /arc-3, arc-4/],
     ['a pod is joining', (w) => w.scale('arc', 6), `5 of ${all.join(' ')}`, /Not voters yet.*arc-5/],
@@ -140,13 +148,16 @@ describe('the budget of a store with replica groups', () => {
     [
       'has the only copy',
       (w) => listing(w, [stream('LOG', [4])]),
-      /only copy .*: LOG\..*may lose data, run `kubectl raft guard bypass/,
+      /not get back .*: LOG\..*may lose data, run `kubectl raft guard bypass/,
     ],
     [
       'may have the only copy of a consumer',
       (w) => listing(w, [stream('LOG', [0, 1, 4]), stream('ONE', [4])]),
       /consumers: ONE, LOG/,
     ],
+    ['has one of three copies', (w) => listing(w, [copiedOn(0, 1, 4)]), undefined],
+    ['has one of the two copies that exist so far', (w) => listing(w, [copiedOn(0, 4)]), /Fewer than two .*: LOG/],
+    ['is down', (w) => listing(stop(w, 'arc-4'), [copiedOn(0, 1)], { silent: [4] }), /cannot list its consumers/],
     ['holds no stream', (w) => listing(w, [stream('LOG', [0, 1, 2])]), undefined],
     [
       'is down, while a stream is hidden',
@@ -165,11 +176,31 @@ describe('the budget of a store with replica groups', () => {
 
   test.each<[string, (world: Cluster) => unknown, string | undefined]>([
     ['is the only one', (w) => w, 'arc-4 after 30s'],
+    ['then stops, while another voter lags', (w) => lagging(stop(w, 'arc-4'), 2), 'arc-4 after 30s'],
     ['may serve a stream that another voter cannot', (w) => lagging(w, 2), undefined],
   ])('decides on a running pod that is not live and %s', (_, change, eviction) => {
     const guard = guarded(5, { rollouts: true }, natsCluster(5));
     change(listing(guard.world.set('arc', { revision: 'new', rolling: 1 }).hangs('arc-4'), [], { silent: [4] }));
     expect(evictionIn(guard)).toBe(eviction);
+  });
+
+  test.each<[string, (world: Cluster) => unknown, boolean]>([
+    ['has never started', (w) => stop(w, 'arc-4'), true],
+    ['was down during an election', (w) => stop(w, 'arc-4').leader(undefined), true],
+    ['has run without joining', (w) => w.pod('arc-4').hangs('arc-4'), true],
+    ['was live once', (w) => w.pod('arc-4'), false],
+    ['responded during an election', (w) => w.pod('arc-4').leader(undefined), false],
+  ])('decides on a revert for a stopped, new pod without a PVC that %s', (_, start, isReplaced) => {
+    const guard = guarded(5, { rollouts: true }, natsCluster(5));
+    guard.world.pod('arc-4', 'absent').storage.set('arc-4', withoutPvc);
+    guard.settle();
+    start(guard.world);
+    guard.settle();
+    stop(guard.world.leader('arc-0'), 'arc-4', { revision: 'bad' });
+    listing(guard.world, [copiedOn(0, 1)], { silent: [4], hidden: ['ONE'] });
+    expect(evictionIn(guard)).toBeUndefined();
+    listing(guard.world, [copiedOn(0, 1)], { silent: [4] });
+    expect(evictionIn(guard) !== undefined).toBe(isReplaced);
   });
 
   test('explains why a fix does not reach a live pod that is not Ready beside a dead voter, and offers an override', () => {
@@ -205,6 +236,9 @@ describe('a restart', () => {
   ])('waits until %s is current', (_, selected) =>
     expect(next(lagging(natsCluster(5), 2), selected)).toEqual(waitsFor('streams: arc-2.')),
   );
+
+  test('blames no single pod for a missing leader', () =>
+    expect(next(natsCluster(5).leader(undefined), all)).toEqual(waitsFor('No quorum is verified.')));
 
   test('names a dead voter', () =>
     expect(next(natsCluster(5).member('arc-5'), all)).toEqual(waitsFor('remove these voters first: arc-5.')));

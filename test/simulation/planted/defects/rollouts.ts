@@ -113,9 +113,9 @@ const holdDefects = [
     replace: '',
   }),
   defect('ignores the streams of a pod without a PVC', 'it may hold the only copy of one', '57e', {
-    file: 'src/membership/data/replica-groups.ts',
-    find: 'isVolatile && held.length > 0',
-    replace: 'held.length < 0',
+    file: 'src/membership/data/group-stop-risks.ts',
+    find: 'isVolatile ? directoryRisks(held, holder) : []',
+    replace: '[]',
   }),
   defect('charges the budget for an unready pod', 'a revert must reach a pod that is not Ready', '57h', {
     file: nextStep,

@@ -48,7 +48,8 @@ export function closingOnChange(facts: Facts): BudgetChange | undefined {
 /** Closes the stored budget on the pods that it selects, for when the store cannot be queried at all. */
 export function closing({ budgets, cluster: { settings } }: Facts): (BudgetChange & { from: Budget }) | undefined {
   const own = budgets?.kind === 'known' && budgets.own;
-  if (!own || own.minAvailable >= own.pods.size || ('suspend' in settings && settings.suspend)) return undefined;
+  const isSuspended = 'suspend' in settings && settings.suspend;
+  if (!own || own.minAvailable >= own.pods.size || isSuspended) return undefined;
   return { from: own, to: shut(own) };
 }
 

@@ -82,10 +82,11 @@ export function unverifiedPods(cluster: ClusterAssessment): readonly string[] {
   const { facts, raft } = cluster.context;
   const impaired = dataPolicyOf(cluster.context).impairedVoters(cluster.context);
   if (impaired.length < 2) return [];
-  return impaired.flatMap(({ id, pod: name, podOrdinal }) => {
-    const pod = !raft.live.has(id) && isDesired(podOrdinal, facts) && runningPod(String(name), facts);
-    return pod && !isDown(pod, facts) ? pod.name : [];
-  });
+  return impaired
+    .filter(({ id, podOrdinal }) => !raft.live.has(id) && isDesired(podOrdinal, facts))
+    .flatMap(({ pod }) => runningPod(String(pod), facts) ?? [])
+    .filter((pod) => !isDown(pod, facts))
+    .map(({ name }) => name);
 }
 
 /**

@@ -1,9 +1,7 @@
-import { knownSet } from '../../../assess/min-safe-replicas.ts';
-import type { Action } from '../../../model/action.ts';
+import type { Action, Scale } from '../../../model/action.ts';
 import type { Budget, Reservation } from '../../../model/budget.ts';
 import { podName } from '../../../model/observation.ts';
-import { quorumOf } from '../../../views/quorum.ts';
-import { futureQuorum, joiningPods } from './desired-budget.ts';
+import { futureQuorum } from './desired-budget.ts';
 import { votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 
@@ -26,34 +24,28 @@ export function charge(step: Action, guarded: GuardContext): Action | undefined 
  */
 function reservationFor(action: Action, budget: Budget, guarded: GuardContext): Reservation | undefined {
   const needed = neededFor(action, budget, guarded);
-  if (!needed) return undefined;
-  const minAvailable = needed.voters + guarded.guard.spareVoters;
+  if (needed === undefined) return undefined;
+  const minAvailable = needed + guarded.guard.spareVoters;
   return {
     from: budget,
     to: { ...budget, minAvailable: Math.max(budget.minAvailable, minAvailable) },
-    healthy: Math.min(minAvailable, needed.orAll),
+    // All voters suffice, so that a cluster with none to spare can still be scaled.
+    healthy: Math.min(minAvailable, guarded.context.raft.voters.length),
   };
 }
 
-interface Needed {
-  /** The selected pods that must stay up for quorum to hold before, during and after the step. */
-  readonly voters: number;
-  /** This many suffice if that is fewer, so that a cluster with no voter to spare can still be scaled. */
-  readonly orAll: number;
+/** How many selected pods must stay up for quorum to hold before, during and after the step. */
+function neededFor(action: Action, budget: Budget, guarded: GuardContext): number | undefined {
+  if (action.kind === 'PromoteLearner') return futureQuorum(guarded);
+  if (action.kind === 'RemoveMember')
+    return budget.pods.has(String(action.pod)) ? futureQuorum(guarded, -1) + 1 : undefined;
+  if (action.kind === 'Scale') return neededToScale(action, budget, guarded);
+  return undefined;
 }
 
-function neededFor(action: Action, { pods }: Budget, guarded: GuardContext): Needed | undefined {
-  const { facts, raft } = guarded.context;
-  const voters = raft.voters.length;
-  if (action.kind === 'PromoteLearner') return { voters: futureQuorum(guarded), orAll: voters };
-  if (action.kind === 'RemoveMember' && pods.has(String(action.pod))) {
-    const afterwards = quorumOf(voters + joiningPods(guarded).length - 1);
-    return { voters: afterwards + 1, orAll: voters };
-  }
-  const set = action.kind === 'Scale' && knownSet(action, facts);
+function neededToScale({ set: name, from, to }: Scale, { pods }: Budget, guarded: GuardContext): number | undefined {
+  const set = votingSets(guarded).find((each) => each.name === name);
   if (!set) return undefined;
-  if (action.to > action.from)
-    return votingSets(guarded).includes(set) ? { voters: futureQuorum(guarded, 1), orAll: voters } : undefined;
-  const isSelected = pods.has(podName(set.name, set.start + action.to));
-  return isSelected ? { voters: futureQuorum(guarded) + 1, orAll: voters } : undefined;
+  if (to > from) return futureQuorum(guarded, 1);
+  return pods.has(podName(name, set.start + to)) ? futureQuorum(guarded) + 1 : undefined;
 }

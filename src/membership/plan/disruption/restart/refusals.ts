@@ -68,10 +68,11 @@ function learnerRefusal(
   const { joining } = guarded.context.traits;
   const pods = new Set(joiningPods(guarded)).intersection(new Set(nonVoters));
   const learners = guarded.assessments.filter(({ target }) => pods.has(String(target.pod)));
-  const [first] = learners;
-  if (!joining || !first || learners.length < spare || operator?.isChanging === true) return undefined;
+  // This one takes the last spare voter.
+  const learner = learners[spare - 1];
+  if (!joining || !learner || operator?.isChanging === true) return undefined;
   return (
-    `The store cannot spare a voter: ${labelOf(first.target)} is a learner, and would raise the quorum if it were promoted ` +
-    `while a pod is down. Remove it, or promote it first: \`${joining.promote(first.target.id)}\`.`
+    `The store cannot spare a voter: ${labelOf(learner.target)} is a learner, and would raise the quorum if it were promoted ` +
+    `while a pod is down. Remove it, or promote it first: \`${joining.promote(learner.target.id)}\`.`
   );
 }

@@ -8,12 +8,12 @@ import { firstFailure } from '../../../model/check.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts } from '../../../model/observation.ts';
 import type { Memory } from '../../../state/memory.ts';
-import { desiredBudgetOf, joiningPods, unverifiedPods } from '../budget/desired-budget.ts';
-import { isStopped, knownSets, membersOf, runningPod, runningPods, votingSets } from '../budget/guard-context.ts';
+import { desiredBudgetOf, joiningPods, unverifiedPods, without } from '../budget/desired-budget.ts';
+import { isStopped, knownSets, runningPod, runningPods } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { listed } from '../describe.ts';
-import { noOnlyCopy } from '../rollout/data-checks.ts';
+import { onlyCopiesOn } from '../rollout/data-checks.ts';
 import type { Hold } from '../rollout/hold.ts';
 import { actionFor, evictionChecks, nextStep } from '../rollout/next-step.ts';
 import { brokenAmong, leaderLast, primaryPod, recreatableFirst } from '../rollout/order.ts';
@@ -67,8 +67,8 @@ export function planRestart(cluster: ClusterAssessment, restart: Restart): Resta
   const rolling = asRollout(cluster, restart);
   const steps = stepsOf(rolling, restart);
   const losses = steps
-    .flatMap((step) => noOnlyCopy(step, rolling) ?? [])
-    .filter(({ kind }) => kind === 'lasting')
+    .flatMap((step) => onlyCopiesOn(step, rolling))
+    .filter(({ isLasting }) => isLasting)
     .map(({ message }) => message);
   const about = { order: orderOf(steps, rolling), losses, failingSince: rolling.failingSince };
   const refusal = refusalOf(steps, rolling, restart);
@@ -124,9 +124,7 @@ function asRollout(cluster: ClusterAssessment, restart: Restart): RolloutContext
  */
 function presumedVoters(cluster: ClusterAssessment, operator: OperatorFacts | undefined): OwnBudget {
   const nonVoters = new Set(nonVoterPods(cluster));
-  // A stray cluster lists no member of the other StatefulSets.
-  const withoutMembers = knownSets(cluster.context).filter((set) => membersOf(set, cluster).length === 0);
-  const presumed = [...votingSets(cluster), ...withoutMembers]
+  const presumed = knownSets(cluster.context)
     .flatMap(desiredPodsOf)
     .filter((name) => !nonVoters.has(name))
     .map((name) => [name, unverified.voter] as const);
@@ -205,10 +203,9 @@ function explain({ kind, message, failingPod }: Hold, rolling: RolloutContext): 
 function replace(step: RolloutStep, rolling: RolloutContext, { operator }: Restart): Next {
   const { verifiedCluster, desiredBudget, context } = rolling;
   const { pod } = step;
-  if (!verifiedCluster) {
-    if (!isStopped(pod, context)) return waiting(`Pod ${pod.name} is starting, and may restore quorum.`);
-    return operator?.budget ? { kind: 'DeletePod', pod: pod.name, podUid: pod.uid } : actionFor(step, rolling);
-  }
+  if (!verifiedCluster && !isStopped(pod, context))
+    return waiting(`Pod ${pod.name} is starting, and may restore quorum.`);
+  if (!verifiedCluster && operator?.budget) return { kind: 'DeletePod', pod: pod.name, podUid: pod.uid };
   const storedBudget = operator?.budget ?? budgetWithoutOperator(pod, rolling);
   const hold = firstFailure(evictionChecks, step, { ...rolling, storedBudget });
   if (!hold) return actionFor(step, rolling);
@@ -223,8 +220,9 @@ function replace(step: RolloutStep, rolling: RolloutContext, { operator }: Resta
 /** The budget that the operator would write now. It would exempt a broken pod. */
 function budgetWithoutOperator(pod: PodFacts, rolling: RolloutContext): OwnBudget | undefined {
   const { desiredBudget } = rolling;
-  if (desiredBudget === undefined || isBroken(pod, rolling)) return undefined;
-  return { ...desiredBudget, healthy: desiredBudget.pods.size };
+  if (desiredBudget === undefined) return undefined;
+  const pods = isBroken(pod, rolling) ? without(pod.name, desiredBudget.pods) : desiredBudget.pods;
+  return { ...desiredBudget, pods, healthy: pods.size };
 }
 
 function whyUnverified(guarded: GuardContext): string {

@@ -6,7 +6,7 @@ import { isReady, runningPod, runningPods, votingSets } from '../budget/guard-co
 import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { lacksPvc, lowerPods } from './controller-checks.ts';
-import { dataChecks, describeVolatile } from './data-checks.ts';
+import { dataChecks, describeVolatile, keepsNoData } from './data-checks.ts';
 import { failedBesideQuorum } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
 import { seedRemains } from './stop-rule.ts';
@@ -16,8 +16,7 @@ import { seedRemains } from './stop-rule.ts';
 /** The first data that may be lost. The controller does not wait until an empty pod has caught up. */
 export function dataRiskOf(steps: readonly RolloutStep[], rolling: RolloutContext): string | undefined {
   const risks = steps.map((step) => {
-    const storage = rolling.context.facts.storage?.get(step.pod.uid);
-    if (storage?.kind === 'volatile' && storage.keepsNoData === true) return undefined;
+    if (keepsNoData(step.pod, rolling.context)) return undefined;
     return firstFailure(dataChecks, step, rolling)?.message ?? describeVolatile(step.pod, rolling.context);
   });
   return risks.find((risk) => risk !== undefined);
@@ -43,7 +42,7 @@ function spreadsFailure(step: RolloutStep, rolling: RolloutContext): string | un
   );
 }
 
-/** False if the controller would wait too, so that a bypass cannot help. */
+/** False if the controller of every Kubernetes version would wait too, so that a bypass cannot help. */
 export function wouldContinue(set: SetFacts, { context: { facts } }: RolloutContext): boolean {
   if (set.strategy === 'Recreate') return false;
   if (runningPods(set, facts).some((pod) => lacksPvc(pod, set))) return false;

@@ -1,8 +1,10 @@
+import type { StopRisk } from '../../../data/data-policy.ts';
 import { dataPolicyOf } from '../../../data/policies.ts';
 import type { PodFacts } from '../../../model/observation.ts';
 import type { Context } from '../../../state/context.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import type { Hold, PodChecks } from './hold.ts';
+import { wasNeverLive } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
 
 /** The pod returns with its data, or the store keeps nothing that exists only there. */
@@ -26,20 +28,33 @@ function pvcStays({ pod }: RolloutStep, { context }: RolloutContext): Hold | und
   return untilReread('lasting', message, context);
 }
 
-/** The only loss that a user can accept for a restart. */
-export function noOnlyCopy({ pod }: RolloutStep, { acceptedLosses, context }: RolloutContext): Hold | undefined {
+function noOnlyCopy(step: RolloutStep, rolling: RolloutContext): Hold | undefined {
+  const risks = onlyCopiesOn(step, rolling);
+  const risk = risks.find(({ isLasting }) => isLasting) ?? risks[0];
+  return risk && untilReread(risk.isLasting ? 'lasting' : 'wait', risk.message, rolling.context);
+}
+
+/** What may exist only in the pod, unless a user has accepted its loss. No other loss can be accepted. */
+export function onlyCopiesOn({ pod }: RolloutStep, rolling: RolloutContext): readonly StopRisk[] {
+  const { acceptedLosses = [], context } = rolling;
   const volatile = describeVolatile(pod, context);
-  const risk = dataPolicyOf(context).stopRisk(pod, volatile !== undefined, context);
-  if (!risk) return undefined;
-  const message = [volatile ?? [], risk.message].flat().join(' ');
-  if (acceptedLosses?.includes(message) === true) return undefined;
-  return untilReread(risk.isLasting ? 'lasting' : 'wait', message, context);
+  return dataPolicyOf(context)
+    .stopRisks(pod, volatile !== undefined, context)
+    .filter(({ onlyIfOnceLive }) => onlyIfOnceLive !== true || !wasNeverLive(pod, rolling))
+    .map((risk) => ({ ...risk, message: [volatile ?? [], risk.message].flat().join(' ') }))
+    .filter(({ message }) => !acceptedLosses.includes(message));
 }
 
 /** Undefined unless the pod returns with an empty data directory. */
 export function describeVolatile(pod: PodFacts, { facts }: Context): string | undefined {
   const storage = facts.storage?.get(pod.uid);
   return storage?.kind === 'volatile' ? mayNotSurvive(pod, storage.cause) : undefined;
+}
+
+/** Its role gives the pod nothing but a copy of the log, as for a reader of Arc. */
+export function keepsNoData(pod: PodFacts, { facts }: Context): boolean {
+  const storage = facts.storage?.get(pod.uid);
+  return storage?.kind === 'volatile' && storage.keepsNoData === true;
 }
 
 function mayNotSurvive({ name }: PodFacts, cause: string): string {

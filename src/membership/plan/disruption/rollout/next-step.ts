@@ -37,9 +37,9 @@ export const evictionChecks: PodChecks = [
 function budgetAllows({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
   const { storedBudget, desiredBudget, context } = rolling;
   const mustBeCharged = !isBroken(pod, rolling) && desiredBudget?.pods.has(pod.name) === true;
-  if (!mustBeCharged && storedBudget?.pods.has(pod.name) !== true) return undefined;
   const hold = { kind: 'budget', message: 'The budget does not allow its eviction yet.' } as const;
-  if (!storedBudget || !isSameBudget(storedBudget, desiredBudget)) return hold;
+  if (storedBudget?.pods.has(pod.name) !== true) return mustBeCharged ? hold : undefined;
+  if (!isSameBudget(storedBudget, desiredBudget)) return hold;
   const spare = (storedBudget.healthy ?? 0) - storedBudget.minAvailable;
   // Kubernetes lets a pod that is not Ready go while the others satisfy the budget.
   if (pod.ready !== true) return spare >= 0 ? undefined : hold;

@@ -1,11 +1,12 @@
 import { nounOf } from '../../../data/evacuation-checks.ts';
 import { verifiedIn } from '../../../model/budget.ts';
+import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts, SetFacts } from '../../../model/observation.ts';
 import type { Memory } from '../../../state/memory.ts';
 import { quorumOf } from '../../../views/quorum.ts';
 import { buildRaftState } from '../../../views/raft-state.ts';
 import type { RaftState } from '../../../views/raft-state.ts';
-import { isDown, isReady, isStopped, knownSets, runningPod, runningPods } from '../budget/guard-context.ts';
+import { isDown, isReady, isStopped, knownSets, runningPod } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
 
 /** What differs between a guarded rollout and a restart. */
@@ -35,8 +36,11 @@ export function withHealth(guarded: GuardContext, scope: Scope): RolloutContext 
   const verifiedCluster = guarded.desiredBudget === undefined ? quorumBesideOthers(guarded) : raft;
   const untimed = { ...guarded, ...scope, verifiedCluster };
   const timers = knownSets(guarded.context)
-    .flatMap((set) => runningPods(set, facts))
-    .flatMap((pod) => runningTimers(pod, untimed))
+    .flatMap(desiredPodsOf)
+    .flatMap((name) => {
+      const pod = runningPod(name, facts);
+      return pod ? [...runningTimers(pod, untimed), ...neverLiveTimer(pod, untimed)] : missingKey(name);
+    })
     .map((key) => [key, memory.failingSince?.get(key) ?? now.monotonic] as const);
   return { ...untimed, failingSince: new Map(timers) };
 }
@@ -51,7 +55,21 @@ function runningTimers(pod: PodFacts, untimed: Untimed): readonly string[] {
   return level === severity.stopped ? [...levels, ...remembered] : remembered;
 }
 
-function timerKey({ uid }: PodFacts, level: number | 'besideQuorum'): string {
+/** Starts when a missing pod appears. Ends when the pod is live, or may be without the guard's knowledge. */
+function neverLiveTimer(pod: PodFacts, untimed: Untimed): readonly string[] {
+  const key = timerKey(pod, 'neverLive');
+  const isWatched = [key, missingKey(pod.name)].some((each) => untimed.context.memory.failingSince?.has(each));
+  const isOut = untimed.verifiedCluster
+    ? severityOf(pod.name, untimed) >= severity.notLive
+    : isDown(pod, untimed.context.facts);
+  return isWatched && isOut ? [key] : [];
+}
+
+function missingKey(pod: string): string {
+  return `${pod} missing`;
+}
+
+function timerKey({ uid }: PodFacts, level: number | 'besideQuorum' | 'neverLive'): string {
   return `${uid} ${level}`;
 }
 
@@ -80,6 +98,11 @@ export function failingSinceOf(pod: PodFacts, rolling: RolloutContext): number |
 /** The pod was not live when a quorum was last verified, so the lack of a quorum does not explain its failure. */
 export function failedBesideQuorum(pod: PodFacts, { failingSince }: RolloutContext): boolean {
   return failingSince?.has(timerKey(pod, 'besideQuorum')) === true;
+}
+
+/** The pod has been watched since it was created, and was live in no poll. */
+export function wasNeverLive(pod: PodFacts, { failingSince }: RolloutContext): boolean {
+  return failingSince?.has(timerKey(pod, 'neverLive')) === true;
 }
 
 /** What is wrong with a pod that is not healthy, and the remedy. */

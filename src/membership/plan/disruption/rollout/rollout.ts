@@ -93,7 +93,7 @@ function planReplacement(outdated: readonly RolloutStep[], rolling: RolloutConte
   if (!rolling.verifiedCluster) {
     // The guard takes no initiative. It only withdraws its veto, and the controller decides.
     const releasedPods = steps.filter((each) => !firstFailure(stopRule, each, rolling)).map(({ pod }) => pod);
-    const hold = wait(`No quorum is verified, so pod ${step.pod.name} is left to the StatefulSet controller.`);
+    const hold = wait('No quorum is verified, so the operator neither evicts nor holds that pod.');
     return { next: { step, hold }, releasedPods };
   }
   const hold = firstFailure(evictionChecks, step, rolling);

@@ -8,7 +8,7 @@ import { isDown, runningPod, runningPods, votingSets } from '../budget/guard-con
 import { isOutdated } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { controllerChecks } from './controller-checks.ts';
-import { dataChecks, describeVolatile } from './data-checks.ts';
+import { dataChecks, describeVolatile, keepsNoData } from './data-checks.ts';
 import { wait } from './hold.ts';
 import type { Hold, PodChecks } from './hold.ts';
 import {
@@ -43,9 +43,11 @@ export const stopRule: PodChecks = [
   ['failureLasts', failureLasts],
 ];
 
-function logHeldElsewhere({ pod }: RolloutStep, { desiredBudget, context }: RolloutContext): Hold | undefined {
-  const volatile = describeVolatile(pod, context);
-  if (volatile === undefined || desiredBudget !== undefined) return undefined;
+/** A pod that leads a stray cluster may have accepted writes, unless its role takes none. */
+function logHeldElsewhere({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
+  const volatile = describeVolatile(pod, rolling.context);
+  if (volatile === undefined || rolling.desiredBudget !== undefined) return undefined;
+  if (rolling.verifiedCluster && keepsNoData(pod, rolling.context)) return undefined;
   return wait(`${volatile} No quorum is verified to hold that data too.`);
 }
 
@@ -87,7 +89,9 @@ function templateWorks(step: RolloutStep, rolling: RolloutContext): Hold | undef
   if (!isOutdated(pod, set)) return undefined;
   const updated = replacedPods(set, isOutdated, step, rolling);
   const [first] = updated;
-  return first !== undefined && updated.every((name) => hasFailed(name, set, rolling)) ? waitFor(first, rolling) : undefined;
+  return first !== undefined && updated.every((name) => hasFailed(name, set, rolling))
+    ? waitFor(first, rolling)
+    : undefined;
 }
 
 function hasFailed(name: string, set: SetFacts, rolling: RolloutContext): boolean {
@@ -95,7 +99,7 @@ function hasFailed(name: string, set: SetFacts, rolling: RolloutContext): boolea
   if (severityOf(name, rolling) === severity.impaired)
     return runningPods(set, rolling.context.facts).some((other) => !isBroken(other, rolling));
   const pod = runningPod(name, rolling.context.facts);
-  return !pod || severityOf(name, rolling) === severity.stopped || failedBesideQuorum(pod, rolling);
+  return !pod || failedBesideQuorum(pod, rolling) || severityOf(name, rolling) === severity.stopped;
 }
 
 /** The pods that are not pending. A missing one is on its way, unless OrderedReady makes it wait for the pod of `step`. */

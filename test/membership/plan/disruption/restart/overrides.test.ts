@@ -49,6 +49,16 @@ describe('data that is only in memory', () => {
       { silent: [1] },
     );
 
+  test('is listed with every other loss of its pod', () => {
+    const volatileConsumers = [{ name: 'worker', member: 'arc-4', isSingle: true }];
+    const streams = [stream('CACHE', [4], { isInMemory: true }), stream('LOG', [0, 1, 4], { volatileConsumers })];
+    const world = () => listing(natsCluster(5).set('arc', { revision: 'old' }), streams, { omitsConsumers: true });
+    const { losses } = plan(world());
+    expect(losses).toEqual([expect.stringContaining('CACHE'), expect.stringContaining('LOG/worker')]);
+    expect(outcome(world(), { acceptedLosses: losses.slice(0, 1) })).toMatch(/^refused: .*worker/);
+    expect(outcome(world(), { acceptedLosses: losses })).toMatch(/^waiting: .*not listed its consumers/);
+  });
+
   test('is lost only once the user has accepted that very loss', () => {
     const { losses, next } = plan(withCaches('CACHE'));
     expect(next.kind).toBe('refused');

@@ -40,7 +40,7 @@ describe('after a second claim template was added', () => {
 });
 
 test.each<[string, Change, boolean]>([
-  ['live', (world) => world.pod('arc-0', { ...updated(0), ready: false }), true],
+  ['live', (world) => world.pod('arc-4', updated(4)).pod('arc-0', { ...updated(0), ready: false }), true],
   ['stopped', (world) => stop(world.pod('arc-4', updated(4)), 'arc-0', updated(0)), false],
 ])('behind an OrderedReady pod that is %s and not Ready, another probe is advised: %p', (_, change, isAdvised) => {
   const guard = after((world) => change(world.leader('arc-3').hangs('arc-1')), {}, 5);
@@ -74,6 +74,7 @@ function chart(leader: string, seeds = ['writer-0.writers:9100']): Guarded {
     .set('reader', { replicas: 2, revision: 'old', seeds })
     .set('compactor', { replicas: 1, revision: 'old', seeds });
   world.voters(1, 'writer').voters(2, 'reader').leader(leader).hangs('compactor-0');
+  world.member('reader-0', 'Voter', 'reader-0.readers:9200');
   const guard = new Guarded(world, { rollouts: true });
   guard.settle();
   return guard;
@@ -108,7 +109,7 @@ describe('the only seed', () => {
 
   test('gets the remedy once it has left, and stays guarded', () => {
     const guard = chart('reader-0');
-    guard.world.notMember('writer-0').hangs('writer-0');
+    guard.world.notMember('writer-0').responds('writer-0', { leaderId: null, leaderContact: null });
     expect(evictionOf(guard, 'writer')).toBe('writer-0 after 30s');
     expect(guard.world.status.absentees?.find(({ pod }) => pod === 'writer-0')?.message).toMatch(remedy);
   });

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 
-import { cluster } from '../../cluster.ts';
-import type { Cluster } from '../../cluster.ts';
-import { scaled, toOne, scalingTo } from '../scaling-clusters.ts';
-import { addingMembers, addLearner, starts } from '../learner-clusters.ts';
-import { Guarded, summary } from './guarded.ts';
+import { cluster } from '../../../cluster.ts';
+import type { Cluster } from '../../../cluster.ts';
+import { scaled, toOne, scalingTo } from '../../scaling-clusters.ts';
+import { addingMembers, addLearner, starts } from '../../learner-clusters.ts';
+import { Guarded, summary } from '../guarded.ts';
 
 const podFirst = (replicas: number, pods: number) =>
   cluster().set('arc', { replicas: pods, statusReplicas: pods }).voters(pods).spec({ replicas });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { addVoters } from '../../../../src/membership/plan/disruption/describe.ts';
-import { cluster, scaledDown } from '../../cluster.ts';
-import type { Cluster } from '../../cluster.ts';
-import { Guarded, guarded, lift, summary } from './guarded.ts';
+import { addVoters } from '../../../../../src/membership/plan/disruption/describe.ts';
+import { cluster, scaledDown } from '../../../cluster.ts';
+import type { Cluster } from '../../../cluster.ts';
+import { Guarded, guarded, lift, summary } from '../guarded.ts';
 
 describe('with verified live voters', () => {
   test.each([

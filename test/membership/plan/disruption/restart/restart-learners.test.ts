@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
 
-import { assess } from '../../../../src/membership/assess/assess.ts';
-import { planRestart } from '../../../../src/membership/plan/disruption/restart/restart.ts';
-import type { OperatorFacts } from '../../../../src/membership/plan/disruption/restart/request.ts';
-import { drivers } from '../../../../src/stores/drivers.ts';
-import { cluster } from '../../cluster.ts';
-import type { Cluster } from '../../cluster.ts';
+import { assess } from '../../../../../src/membership/assess/assess.ts';
+import { planRestart } from '../../../../../src/membership/plan/disruption/restart/restart.ts';
+import type { OperatorFacts } from '../../../../../src/membership/plan/disruption/restart/request.ts';
+import { drivers } from '../../../../../src/stores/drivers.ts';
+import { cluster } from '../../../cluster.ts';
+import type { Cluster } from '../../../cluster.ts';
 
 const { joining } = drivers.Etcd.traits;
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { Budget } from '../../../../src/membership/model/budget.ts';
-import { closingOnChange } from '../../../../src/membership/plan/disruption/budget/closed-budget.ts';
-import { cluster } from '../../cluster.ts';
-import type { Cluster } from '../../cluster.ts';
-import { Guarded, guarded, stop, summary } from './guarded.ts';
+import type { Budget } from '../../../../../src/membership/model/budget.ts';
+import { closingOnChange } from '../../../../../src/membership/plan/disruption/budget/closed-budget.ts';
+import { cluster } from '../../../cluster.ts';
+import type { Cluster } from '../../../cluster.ts';
+import { Guarded, guarded, stop, summary } from '../guarded.ts';
 
 describe('without verified live voters', () => {
   test('no budget is created', () => {

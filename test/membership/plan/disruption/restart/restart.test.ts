@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { Restart } from '../../../../src/membership/plan/disruption/restart/request.ts';
-import type { Cluster } from '../../cluster.ts';
-import { deletingPvc, withoutPvc } from '../../storage.ts';
-import { all, failure, stop, stray } from './guarded.ts';
-import type { Change } from './guarded.ts';
-import { operator, outcome, plan, replaced, store, withStorage } from './restarting.ts';
+import type { Restart } from '../../../../../src/membership/plan/disruption/restart/request.ts';
+import type { Cluster } from '../../../cluster.ts';
+import { deletingPvc, withoutPvc } from '../../../storage.ts';
+import { all, failure, stop, stray } from '../guarded.ts';
+import type { Change } from '../guarded.ts';
+import { operator, outcome, plan, replaced, store, withStorage } from '../restarting.ts';
 
 describe('the order', () => {
   test('ends with a primary that is not the leader', () => {

@@ -2,7 +2,7 @@ import { parseSync, Visitor } from 'oxc-parser';
 import type { Argument, Expression } from 'oxc-parser';
 
 /** One condition in the source. Deleting it is the same as giving it the value `deletedAs`. */
-export interface Clause {
+export interface Condition {
   readonly start: number;
   readonly end: number;
   readonly deletedAs: boolean;
@@ -11,10 +11,11 @@ export interface Clause {
 }
 
 /** Each operand of `&&` and `||`, the condition of each `if` and `?:`, and the predicate of each `filter`. */
-export function clausesIn(path: string, source: string): readonly Clause[] {
-  const clauses: Clause[] = [];
-  const add = ({ start, end }: Argument, deletedAs: boolean, isPredicate = false) =>
-    clauses.push({ start, end, deletedAs, isPredicate });
+export function conditionsIn(path: string, source: string): readonly Condition[] {
+  const conditions: Condition[] = [];
+  const add = (node: Argument, deletedAs: boolean, isPredicate = false) => {
+    if (!isTypeGuard(node)) conditions.push({ start: node.start, end: node.end, deletedAs, isPredicate });
+  };
   const { program, errors } = parseSync(path, source);
   if (errors.length > 0) throw new Error(`Cannot parse ${path}: ${errors[0]?.message}`);
   new Visitor({
@@ -33,21 +34,31 @@ export function clausesIn(path: string, source: string): readonly Clause[] {
       if (predicate && source.slice(callee.start, callee.end).endsWith('.filter')) add(predicate, true, true);
     },
   }).visit(program);
-  return clauses;
+  return conditions;
 }
 
-/** The operands of such an expression are clauses themselves. */
+/** The type checker fails without such a condition. */
+function isTypeGuard(node: Argument): boolean {
+  if (node.type === 'BinaryExpression') return node.operator === 'in';
+  return node.type === 'ArrowFunctionExpression' && node.returnType?.typeAnnotation.type === 'TSTypePredicate';
+}
+
+/** The operands of such an expression are conditions themselves. */
 function continues(node: Expression, operator: string): boolean {
   return node.type === 'LogicalExpression' && node.operator === operator;
 }
 
-/** Passes each clause through the global function `clause` or `predicate`, with its index plus `firstId`. */
-export function instrumented(source: string, clauses: readonly Clause[], firstId: number): string {
-  const insertions = clauses.flatMap(({ start, end, isPredicate }, index) => [
-    { at: start, length: end - start, text: `globalThis.${isPredicate ? 'predicate' : 'clause'}(${firstId + index}, ` },
+/** Passes each condition through the global function `condition` or `predicate`, with its index plus `firstId`. */
+export function instrumented(source: string, conditions: readonly Condition[], firstId: number): string {
+  const insertions = conditions.flatMap(({ start, end, isPredicate }, index) => [
+    {
+      at: start,
+      length: end - start,
+      text: `globalThis.${isPredicate ? 'predicate' : 'condition'}(${firstId + index}, `,
+    },
     { at: end, length: 0, text: ')' },
   ]);
-  // From the end, and of two clauses that start together the inner one first.
+  // From the end, and of two conditions that start together the inner one first.
   return insertions
     .toSorted((a, b) => b.at - a.at || a.length - b.length)
     .reduce((result, { at, text }) => result.slice(0, at) + text + result.slice(at), source);

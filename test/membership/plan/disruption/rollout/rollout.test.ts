@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { guardedOutdatedPods } from '../../../../src/membership/plan/disruption/budget/outdated-pods.ts';
-import { cluster, scaledDown } from '../../cluster.ts';
-import { failure, Guarded, guarded, rolling, updated } from './guarded.ts';
+import { guardedOutdatedPods } from '../../../../../src/membership/plan/disruption/budget/outdated-pods.ts';
+import { cluster, scaledDown } from '../../../cluster.ts';
+import { failure, Guarded, guarded, rolling, updated } from '../guarded.ts';
 
 const spare = (spareVoters: number) => ({ disruptionGuard: { evictions: true, rollouts: true, spareVoters } });
 const held = ({ world }: Guarded) => world.status.disruptionGuard?.heldPods;

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 
-import type { SetFacts } from '../../../../src/membership/model/observation.ts';
-import type { Cluster } from '../../cluster.ts';
-import { deletingPvc, withoutPvc } from '../../storage.ts';
-import { after, all, evictionIn, failure, guarded, parallel, stop, stray, updated } from './guarded.ts';
-import type { Change } from './guarded.ts';
+import type { SetFacts } from '../../../../../src/membership/model/observation.ts';
+import type { Cluster } from '../../../cluster.ts';
+import { deletingPvc, withoutPvc } from '../../../storage.ts';
+import { after, all, evictionIn, failure, guarded, parallel, stop, stray, updated } from '../guarded.ts';
+import type { Change } from '../guarded.ts';
 
 const unready = (world: Cluster, ...pods: string[]) => pods.map((pod) => world.pod(pod, { ready: false }));
 
@@ -58,8 +58,8 @@ describe('a broken pod is replaced outside the budget if', () => {
       'arc-1',
     ],
     [
-      'the previous pod is no worse: live but not Ready',
-      (world) => (unready(world, 'arc-3'), world.pod('arc-4', { ...updated(4), ready: false })),
+      'the previous pod is no worse: all are live but not Ready',
+      (world) => (unready(world, ...all, 'arc-3'), world.pod('arc-4', { ...updated(4), ready: false })),
       'arc-3',
       parallel,
     ],

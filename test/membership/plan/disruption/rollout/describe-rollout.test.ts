@@ -1,0 +1,34 @@
+import { expect, test } from '@jest/globals';
+
+import { after, all, failure, rolling, stop, updated } from '../guarded.ts';
+import type { Change } from '../guarded.ts';
+
+test.each<[string, boolean, Change]>([
+  ['is Ready but not live', true, (world) => world.hangs('arc-1')],
+  ['is not Ready without a quorum', true, (world) => world.leader(undefined).pod('arc-1', { ready: false })],
+  ['is healthy', false, () => {}],
+  ['is stopped, but updated', false, (world) => stop(world, 'arc-1', updated(1))],
+])('if a lower pod %s, a partition is advised: %s', (_, isAdvised, change) => {
+  const guard = after(change, { isUnpartitioned: true });
+  guard.settle();
+  expect(guard.condition?.includes('set a partition')).toBe(isAdvised);
+});
+
+test.each<[string, Change]>([
+  ['the updated pod is stopped', (world) => stop(world, 'arc-2', updated(2))],
+  ['the updated pod hangs', (world) => world.pod('arc-2', updated(2)).hangs('arc-2')],
+  ['no pod is updated', (world) => all.map((pod) => world.responds(pod, failure('tls')))],
+  ['no pod has been queried', (world) => (world.pod('arc-2', updated(2)).poll = () => [])],
+])('a change of TLS is not suspected if %s', (_, change) => {
+  const guard = after(change);
+  guard.settle();
+  expect(guard.condition).toMatch(/^True RolloutWaiting/);
+  expect(guard.condition).not.toContain('tls-and-auth.md');
+});
+
+test('with OnDelete, the lack of a spare voter is not repeated after the command', () => {
+  const guard = rolling(3, { strategy: 'OnDelete' });
+  guard.healthy = () => 2;
+  guard.settle();
+  expect(guard.condition).toMatch(/--outdated`\.$/);
+});
