@@ -1,6 +1,7 @@
 /**
  * A seeded search on real NATS servers, for anything that the operator or the plugin could lose. `SEEDS=5` replays one seed
  * and `SEEDS=1-8,12` runs several. `NATS=2.12` selects a version, and `SHOW=1` prints every stream that was drawn.
+ * Seeds above 100000 restart servers that have no PVC.
  */
 import { afterAll, beforeAll, test } from '@jest/globals';
 

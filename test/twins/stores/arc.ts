@@ -59,8 +59,8 @@ export class ArcStore implements Store {
 
   async read(pod: RunningPod): Promise<readonly string[]> {
     const records = (await requestJson(await this.#leaderOf(pod), 'GET', '/records')) as readonly string[];
-    const files = this.#files.filter(({ writer }) => this.#site.hasVolumeOf(writer)).map(({ id }) => id);
-    return records.filter((id) => files.includes(id));
+    const files = new Set(this.#files.filter(({ writer }) => this.#site.hasVolumeOf(writer)).map(({ id }) => id));
+    return records.filter((id) => files.has(id));
   }
 
   /** The origin of the leader's control port. */

@@ -1,7 +1,18 @@
+import { readFileSync } from 'node:fs';
+
 import { expect, test } from '@jest/globals';
 
-import { after, all, failure, rolling, stop, updated } from '../guarded.ts';
+import { after, all, evictionIn, failure, rolling, stop, updated } from '../guarded.ts';
 import type { Change } from '../guarded.ts';
+
+test('the example of the guide is true', () => {
+  const [, example] = /```text\n([^`]+)\n```/.exec(readFileSync('docs/guides/disruption-guard.md', 'utf8')) ?? [];
+  const guard = after((world) => world.pod('arc-2', updated(2)).hangs('arc-2'));
+  expect(evictionIn(guard)).toBeUndefined();
+  expect(guard.condition).toContain(example?.replaceAll('\n', ' '));
+  guard.world.set('arc', { revision: 'old' });
+  expect(evictionIn(guard)).toBe('arc-2 after 0s');
+});
 
 test.each<[string, boolean, Change]>([
   ['is Ready but not live', true, (world) => world.hangs('arc-1')],
