@@ -26,8 +26,8 @@ export function shardsPolicy(effectOf: EffectOf): DataPolicy {
         ? isScalingDown(facts, settings)
         : effect !== 'unknown' && mayMemberLeave(facts, settings);
     },
-    stopRisk: (_, isVolatile) =>
-      isVolatile ? { message: 'The pod may hold the only copy of a shard.', isLasting: true } : undefined,
+    stopRisks: (_, isVolatile) =>
+      isVolatile ? [{ message: 'The pod may hold the only copy of a shard.', isLasting: true }] : [],
     scaleDownRisk: (target, inputs) =>
       removalRisk(target, effectOf, inputs) ??
       unlessEmpty(`Stopping ${labelOf(target)} could make data unavailable.`, target, inputs),
