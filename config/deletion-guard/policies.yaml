@@ -284,8 +284,8 @@ spec:
           variables.after < variables.floor ? 'the lowest safe replica count is now ' + string(variables.floor) + '.' :
           'the remaining pods may not be a quorum with all data.') +
         ' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +
-        'To keep them, first run `kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace +
-        ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`.' +
+        'To keep them, first run ' +
+        '`kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`.' +
         ' If you no longer need the data, first run ' + '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":null}}\'`' + '.'
       reason: Forbidden
 ---

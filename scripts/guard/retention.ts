@@ -10,6 +10,6 @@ const retain = JSON.stringify({ spec: { persistentVolumeClaimRetentionPolicy: { 
 /** CEL: what `whenScaled: Delete` does, and the command that changes it. */
 export const retentionAdvice = [
   "' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +",
-  "'To keep them, first run `kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace +",
-  `' --field-manager=${manualManager} -p \\'${retain}\\'\`.'`,
+  "'To keep them, first run ' +",
+  `'\`kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=${manualManager} -p \\'${retain}\\'\`.'`,
 ].join('\n');
