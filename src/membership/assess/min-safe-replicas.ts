@@ -194,11 +194,12 @@ export function setRows(context: Context): readonly SetRow[] {
 
 /** `minSafeReplicas` without regard to data. */
 export function quorumLimit(set: SetFacts, memberSet: MemberSet, margin: Margin | undefined, context: Context): number {
-  const { raft, state, settings } = context;
+  const { raft, state, settings, acceptedSets } = context;
   const byMargin = margin ? minSafeReplicas(set, memberSet, margin, settings.namespace) : set.replicas;
-  if (!state.committed || raft.misnamed.length > 0) return byMargin;
+  const areMembersKnown = state.committed && raft.misnamed.length === 0 && acceptedSets.get(set.name)?.uid === set.uid;
+  if (byMargin < set.replicas || !areMembersKnown) return byMargin;
   const members = raft.configuration.map(({ name }) => name);
-  return Math.min(byMargin, sizeWithoutNonMembers(set, members, context));
+  return sizeWithoutNonMembers(set, members, context);
 }
 
 type KnownSize = Pick<SetRow['row'], 'replicas' | 'start' | 'lastOrdinals' | 'scaleDownDeletesPVCs'>;

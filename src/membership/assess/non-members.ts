@@ -1,7 +1,7 @@
 import { podOfMember } from '../model/identity.ts';
-import { desiredPodsOf } from '../model/observation.ts';
 import type { SetFacts } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
+import { sizeToKeep } from '../views/size.ts';
 
 /** Milliseconds after its start in which a pod is expected to join. */
 const joinWindow = 30_000;
@@ -17,10 +17,11 @@ export function sizeWithoutNonMembers(
 ): number {
   // An empty pod that leads a cluster of its own hides the real members. The deletion guard still lists them.
   const { pods: guarded = [] } = context.facts.cluster.status.deletionGuard ?? {};
-  const kept = new Set([...members.map((name) => podOfMember(name, context.settings)), ...guarded]);
+  const pods = members.flatMap((name) => podOfMember(name, context.settings) ?? []);
   // A member that matches no pod could run in any of them.
-  if (kept.has(undefined)) return set.replicas;
-  return desiredPodsOf(set).findLastIndex((pod) => kept.has(pod) || isStarting(pod, context)) + 1;
+  if (pods.length < members.length) return set.replicas;
+  const starting = [...context.facts.pods.keys()].filter((pod) => isStarting(pod, context));
+  return sizeToKeep(set, [...pods, ...guarded, ...starting]);
 }
 
 /** Such a pod may become a voter before the status shows it, or while it terminates. */

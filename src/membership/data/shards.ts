@@ -4,10 +4,11 @@ import { labelOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { DataPlacement, RemovalEffect } from '../model/evidence.ts';
 import { podOfMember } from '../model/identity.ts';
-import { desiredPodsOf } from '../model/observation.ts';
+import { podName } from '../model/observation.ts';
 import type { SetFacts } from '../model/observation.ts';
 import type { Target } from '../state/target.ts';
 import { isScalingDown, mayMemberLeave } from '../state/planned-removal.ts';
+import { sizeToKeep } from '../views/size.ts';
 import { acceptLoss, departureId, fitted, isAccepted } from './accepted-loss.ts';
 import type { DataInputs, DataPolicy, SafeSize } from './data-policy.ts';
 import { logOnlyPolicy } from './log-only.ts';
@@ -75,15 +76,14 @@ function lastShardHolder(set: SetFacts, inputs: DataInputs): SafeSize | undefine
     placement.kind === 'known'
       ? [...placement.shards].filter(([, count]) => count > 0).map(([name]) => name)
       : inputs.raft.configuration.map(({ name }) => name);
-  const holders = new Set(names.map((name) => podOfMember(name, inputs.settings)));
-  const pods = desiredPodsOf(set);
-  const last = pods.findLastIndex((pod) => holders.has(pod));
-  if (last < 0) return undefined;
+  const holders = names.map((name) => podOfMember(name, inputs.settings)).filter((pod) => pod !== undefined);
+  const size = sizeToKeep(set, holders);
+  if (size === 0) return undefined;
   const state =
     placement.kind === 'known'
       ? 'holds shards. Move its replicas to other members first'
       : `may hold shards. Shard placement is unknown: ${placement.cause}`;
-  return { minSafeReplicas: last + 1, minSafeCause: clipped(`Pod ${pods[last]} ${state}.`) };
+  return { minSafeReplicas: size, minSafeCause: clipped(`Pod ${podName(set.name, set.start + size - 1)} ${state}.`) };
 }
 
 /** What a removal does to the member's data, by the version that all responding members report. */
