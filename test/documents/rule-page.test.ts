@@ -56,7 +56,9 @@ test('scenario-table.md lists the simulated scenarios in order', () => {
 test('every disruption scenario that the limits and hazards name exists', () => {
   const named = disruptionScenariosOfPage();
   expect(named).not.toEqual([]);
-  expect(disruptionScenarios.map(({ number }) => number)).toEqual(expect.arrayContaining([...named]));
+  expect([...disruptionScenarios, ...natsScenarios].map(({ number }) => number)).toEqual(
+    expect.arrayContaining([...named]),
+  );
 });
 
 // The alert fires for any reason that keeps a dead voter, so the runbook must also cover the intentional ones.

@@ -10,7 +10,7 @@ import { PATIENCE, User } from './user.ts';
 
 /** Seconds by which two runs of one history can differ: a command's start, elections and restart backoffs. */
 const JITTER = 15;
-/** Seconds without a change after which a healthy twin has settled, and one that nobody will help. */
+/** Seconds without a change after which a healthy twin has settled, and one whose user has no command left. */
 const SETTLED = { healthy: 8, stuck: 25 };
 /** Seconds after the last step at which twins that keep changing are judged. */
 const LIMIT = 240;

@@ -140,6 +140,8 @@ export class Twin {
   }
 
   get #isUpdated(): boolean {
+    // As for `kubectl rollout status`, a pod that only crash-loops does not complete a scale-up.
+    if (this.#desired.replicas > this.#site.setup.replicas && !this.#isReady) return false;
     return this.#refusal === undefined && this.#drain.isDone && this.#workloads.every((each) => each.isUpdated);
   }
 

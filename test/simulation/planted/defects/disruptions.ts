@@ -92,13 +92,13 @@ const budgetDefects = [
 const stepDefects = [
   defect('removal reserves nothing', 'an eviction during 3→2 leaves one of two', '51a', {
     file: reservation,
-    find: 'voters: afterwards + 1,',
-    replace: 'voters: afterwards,',
+    find: 'futureQuorum(guarded, -1) + 1',
+    replace: 'futureQuorum(guarded, -1)',
   }),
   defect('scale-down reserves nothing', 'an eviction and the step stop two voters', '51c', {
     file: reservation,
-    find: 'voters: futureQuorum(guarded) + 1,',
-    replace: 'voters: futureQuorum(guarded),',
+    find: 'futureQuorum(guarded) + 1',
+    replace: 'futureQuorum(guarded)',
   }),
   defect('scale-up reserves nothing', 'the new voter raises the quorum', '51d', {
     file: reservation,
@@ -132,7 +132,7 @@ const stepDefects = [
   }),
   defect('last of two needs a spare voter', 'a planned 2→1 must work', '51g', {
     file: reservation,
-    find: 'Math.min(minAvailable, needed.orAll)',
+    find: 'Math.min(minAvailable, guarded.context.raft.voters.length)',
     replace: 'minAvailable + 1',
   }),
 ];

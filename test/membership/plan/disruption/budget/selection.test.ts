@@ -19,7 +19,7 @@ describe('a closed budget', () => {
     const guard = guarded(3, { rollouts: true });
     guard.world.hangs(...all).status = { disruptionGuard: guard.plan().status };
     guard.own = { pods: new Map(), minAvailable: 0, labels: '' };
-    guard.settle();
+    guard.reconcile();
     expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
   });
 
