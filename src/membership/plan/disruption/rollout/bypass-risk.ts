@@ -25,7 +25,7 @@ export function dataRiskOf(steps: readonly RolloutStep[], rolling: RolloutContex
 /** Why the store may stay down, or a member short. Another remedy is better then. */
 export function outageRiskOf(steps: readonly RolloutStep[], rolling: RolloutContext): string | undefined {
   const { facts, settings, state } = rolling.context;
-  if (state.problem?.reason === 'SplitBrain') return 'The pods form more than one cluster.';
+  if (state.problem?.reason === 'SplitBrain') return 'The pods form more than one cluster, so a restart may lose data.';
   if (votingSets(rolling).flatMap(desiredPodsOf).length < lastKnownVoters(facts, settings).quorum)
     return 'Too few pods are desired for a quorum, and a restarted pod may not respond until there is one.';
   const risks = steps.map((step) => seedRemains(step, rolling)?.message ?? spreadsFailure(step, rolling));
