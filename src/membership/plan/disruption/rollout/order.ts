@@ -1,5 +1,6 @@
 import type { GuardContext } from '../budget/guard-context.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
+import { podsOfMembers } from '../budget/protected-pods.ts';
 import { lacksPvc, lowerPods } from './controller-checks.ts';
 import { isBroken, severityOf } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
@@ -35,7 +36,12 @@ export function brokenAmong(steps: readonly RolloutStep[], rolling: RolloutConte
   const level = ({ pod }: RolloutStep) => severityOf(pod.name, rolling);
   const readiness = ({ pod }: RolloutStep) => Number(pod.ready === true);
   const turn = (step: RolloutStep) => (step.set.isParallel === true ? 0 : lowerPods(step).length);
+  // A pod that is not a member may fail with any template, which would then keep the fix from the members.
+  const members = new Set(podsOfMembers(rolling.verifiedCluster?.configuration ?? [], rolling.context.settings));
+  const outside = ({ pod }: RolloutStep) => Number(!members.has(pod.name));
   return steps
     .filter(({ pod }) => isBroken(pod, rolling))
-    .toSorted((a, b) => level(b) - level(a) || readiness(a) - readiness(b) || turn(a) - turn(b));
+    .toSorted(
+      (a, b) => level(b) - level(a) || readiness(a) - readiness(b) || turn(a) - turn(b) || outside(a) - outside(b),
+    );
 }

@@ -11,6 +11,7 @@ test.each<[string, Change, Partial<SetFacts>?]>([
   ['fails worse', (world) => unready(stop(world, 'arc-1'), 'arc-3'), parallel],
   ['is also not Ready', (world) => unready(world.hangs('arc-1', 'arc-3'), 'arc-1'), parallel],
   ['OrderedReady recreates first', (world) => world.hangs('arc-1', 'arc-3')],
+  ['is a member', (world) => world.scale('arc', 6).hangs('arc-1', 'arc-5'), parallel],
   ['has lost contact with the leader', (world) => world.responds('arc-1', { leaderContact: 60_000 })],
 ])('the first pod is one that %s', (...[, change, set]) =>
   expect(evictionIn(after(change, set, 5))).toBe('arc-1 after 30s'),
