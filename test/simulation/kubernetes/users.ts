@@ -16,6 +16,8 @@ export interface DesiredSet extends Key {
   readonly grace?: number;
   /** Whether its pods have PVCs. Default: true. */
   readonly keepsData?: boolean;
+  /** Of an Arc node. As in Arc's chart, the pod template shows it. */
+  readonly role?: string | undefined;
   /** Whether a pod that is scaled away loses its data. Default: false. */
   readonly dropsScaled?: boolean;
 }
@@ -244,7 +246,8 @@ function annotated({ template, ...spec }: SetSpec, key: string, value: string | 
 
 function draftOf(desired: DesiredSet): Draft {
   const { namespace, name, replicas, start = 0, parallel = false, grace = 30 } = desired;
-  const { keepsData = true, dropsScaled = false } = desired;
+  const { keepsData = true, dropsScaled = false, role } = desired;
+  const containers = role && { containers: [{ name: 'store', env: [{ name: 'ARC_CLUSTER_ROLE', value: role }] }] };
   const labels = { app: name };
   return {
     metadata: { namespace, name, labels },
@@ -254,7 +257,7 @@ function draftOf(desired: DesiredSet): Draft {
       podManagementPolicy: parallel ? 'Parallel' : 'OrderedReady',
       ...(start > 0 && { ordinals: { start } }),
       selector: { matchLabels: labels },
-      template: { metadata: { labels }, spec: { terminationGracePeriodSeconds: grace } },
+      template: { metadata: { labels }, spec: { terminationGracePeriodSeconds: grace, ...containers } },
       ...(keepsData && { volumeClaimTemplates: [{ metadata: { name: 'data' } }] }),
       persistentVolumeClaimRetentionPolicy: { whenScaled: dropsScaled ? 'Delete' : 'Retain', whenDeleted: 'Retain' },
     },

@@ -113,7 +113,7 @@ export class World {
     users.setSecret(adminSecret, this.secret);
     for (const [name, values] of Object.entries(this.#kind.otherSecrets ?? {}))
       users.setSecret({ namespace, name }, values);
-    for (const { role: _, ...set } of options.sets) users.createSet({ namespace, ...set });
+    for (const set of options.sets) users.createSet({ namespace, ...set });
   }
 
   get now(): number {

@@ -23,6 +23,7 @@ export function podOf(set: SetObject, ordinal: number, revision: string, templat
       ownerReferences: [ownerOf(set)],
     },
     spec: {
+      ...template.spec,
       terminationGracePeriodSeconds: template.spec.terminationGracePeriodSeconds ?? 30,
       hostname: name,
       volumes: claims ?? [{ name: 'data', emptyDir: {} }],

@@ -91,7 +91,8 @@ export function unverifiedPods(cluster: ClusterAssessment): readonly string[] {
 
 /**
  * The selected voters that may be the real cluster, out of the operator's reach, while the leader belongs to a stray one. That is
- * so if the leader omits most of them. It is also so if no verified one is live, because two quorums of one cluster overlap.
+ * so if the leader omits most of them, or half of them once every verified pod has been replaced. It is also so if no
+ * verified one is live, because two quorums of one cluster overlap.
  */
 export function strayedPods({ storedBudget, context: { facts, settings, raft } }: Undecided): readonly string[] {
   const outside = (pods: Iterable<string>, members: readonly Member[]) => {
@@ -101,6 +102,8 @@ export function strayedPods({ storedBudget, context: { facts, settings, raft } }
   const unlisted = outside(votersIn(storedBudget), raft.configuration);
   if (unlisted.length >= quorumOf(votersIn(storedBudget).length)) return unlisted;
   const verified = verifiedIn(storedBudget);
+  const areReplaced = verified.size > 0 && [...verified].every(([pod, uid]) => runningPod(pod, facts)?.uid !== uid);
+  if (areReplaced && 2 * unlisted.length === votersIn(storedBudget).length) return unlisted;
   const notLive = outside(
     verified.keys(),
     raft.configuration.filter(({ id }) => raft.live.has(id)),

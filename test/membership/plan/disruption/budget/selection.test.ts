@@ -70,6 +70,18 @@ test('a leader that omits only pods which are scaled away is not a stray', () =>
   expect(guard.plan().onceWritten?.finding?.message).toContain('counts 1 of 1 voter');
 });
 
+test.each([
+  [2, 'uid', 'arc-0'],
+  [2, 'replaced', 'arc-0 arc-1'],
+  [3, 'replaced', 'arc-0 arc-2'],
+])('if the leader omits one of %d voters, and the UIDs end in %s, the budget selects %s', (voters, suffix, pods) => {
+  const guard = guarded(voters);
+  for (const pod of all.slice(0, voters)) guard.world.pod(pod, { uid: `${pod}-${suffix}` });
+  guard.world.notMember('arc-1').leader('arc-0');
+  guard.settle();
+  expect(guard.budget).toBe(`2 of ${pods}`);
+});
+
 test('a pod whose StatefulSet has left the spec is scaled away, also while another one is missing', () => {
   const world = cluster().missing('arc');
   expect(isScaledAway('old-0', world.observe(), world.settings())).toBe(true);

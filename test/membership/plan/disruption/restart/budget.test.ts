@@ -17,6 +17,11 @@ test('non-voters lend no weight to a leader that omits most other pods', () => {
   expect(outcome(world, { scope: ['arc-1'] })).toContain('stray cluster');
 });
 
+test('a pod that never joins is restarted beside a single voter', () => {
+  const world = store(1).set('b', { replicas: 1, revision: 'old' });
+  expect(outcome(world, { scope: ['b-0'], nonMembers: ['b-0'] })).toBe('evict b-0-uid after 0s');
+});
+
 test('more voters are not advised to a store that has three', () =>
   expect(outcome(store(), operator({ spareVoters: 1 }, 3))).toMatch(/^refused: .*StatefulSet of the store\.$/));
 
