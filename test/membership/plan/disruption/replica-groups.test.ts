@@ -45,6 +45,12 @@ describe('the budget of a store with replica groups', () => {
       '4 of arc-0 arc-1 arc-2 arc-3',
       /until removed: arc-4/,
     ],
+    [
+      'one lags and one is missing',
+      (w) => lagging(w, 2).pod('arc-4', 'absent'),
+      '4 of arc-0 arc-1 arc-2 arc-3',
+      /first: arc-4/,
+    ],
     ['a voter is dead', (w) => w.scale('arc', 4), '4 of arc-0 arc-1 arc-2 arc-3', /until removed: arc-4/],
     ['two are down', (w) => stopped(stopped(w, 'arc-4'), 'arc-3'), '3 of arc-0 arc-1 arc-2', /arc-3, arc-4/],
     ['a pod is joining', (w) => w.scale('arc', 6), `5 of ${all.join(' ')}`, /Not voters yet.*arc-5/],

@@ -5,7 +5,7 @@ import { verifiedIn, votersIn } from '../../../model/budget.ts';
 import type { Budget, KnownBudgets } from '../../../model/budget.ts';
 import type { Member } from '../../../model/evidence.ts';
 import { desiredPodsOf, isDesired } from '../../../model/observation.ts';
-import type { Facts } from '../../../model/observation.ts';
+import type { Facts, PodFacts } from '../../../model/observation.ts';
 import type { Settings } from '../../../model/settings.ts';
 import { leavingPod } from '../../../state/planned-removal.ts';
 import { lastingProblemOf } from '../../../state/replica-problems.ts';
@@ -40,7 +40,8 @@ export function desiredBudgetOf(guarded: Undecided): Budget | undefined {
 function liveVoterPods({ assessments, context: { facts, raft } }: ClusterAssessment): Budget['pods'] {
   const pods = assessments
     .filter(({ target }) => raft.stayingVoters.has(target.id) && isDesired(target.podOrdinal, facts))
-    .flatMap(({ target }) => runningPod(String(target.pod), facts) ?? []);
+    .map(({ target }) => runningPod(String(target.pod), facts))
+    .filter((pod): pod is PodFacts => pod !== undefined);
   return new Map(pods.map(({ name, uid }) => [name, uid]));
 }
 

@@ -61,6 +61,14 @@ test('the budget closes while the store is too slow for its responses to be trus
   expect(guard.plan().change?.to?.minAvailable).toBe(3);
 });
 
+test('a pod that was deleted after it responded is not counted', () => {
+  const guard = guarded();
+  const readings = guard.world.readings();
+  guard.world.pod('arc-2', 'absent').poll = () => readings;
+  guard.settle();
+  expect(guard.budget).toBe('2 of arc-0 arc-1');
+});
+
 test('only the equalities of a selector become labels of the budget', () =>
   expect(guarded(3, {}, cluster().set('arc', { selector: 'app=arc,tier' })).own?.labels).toBe('app=arc'));
 
