@@ -20,6 +20,7 @@ import {
   severity,
   severityOf,
   symptomOf,
+  wasNeverLive,
 } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
 
@@ -55,7 +56,7 @@ function emptyPodRejoins(step: RolloutStep, rolling: RolloutContext): Hold | und
   const volatile = describeVolatile(step.pod, rolling.context);
   if (volatile === undefined) return undefined;
   if (rolling.context.traits.rejoins || step.set.startup?.kind === 'repairsItself') return undefined;
-  if (isRepair(step, rolling)) return undefined;
+  if (isRepair(step, rolling) || wasNeverLive(step.pod, rolling)) return undefined;
   return { kind: 'lasting', message: `${volatile} An empty pod cannot rejoin by itself.` };
 }
 

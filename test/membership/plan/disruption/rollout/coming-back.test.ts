@@ -67,6 +67,13 @@ test.each<[string, Change, string | undefined, Partial<SetFacts>?]>([
   },
 );
 
+test('a fix reaches a pod without a PVC that has been down since its creation', () => {
+  const guard = after((world) => world.pod('arc-2', 'absent')).traits({ rejoins: false });
+  guard.settle();
+  stop(guard.world, 'arc-2').storage.set('arc-2', withoutPvc);
+  expect(evictionIn(guard)).toBe('arc-2 after 30s');
+});
+
 /** As Arc's chart runs it up to 26.09.1: one writer as the seed, two readers that vote, and a compactor that never joins. */
 function chart(leader: string, seeds = ['writer-0.writers:9100']): Guarded {
   const world = cluster()
