@@ -107,6 +107,9 @@ function membersIn(readings: readonly Reading[], known: readonly Named[]): Itera
     ids.add(member.id);
     members.set(member.id === member.name ? member.id : `${member.id} ${member.name}`, member);
   };
+  const addRecord = (_: unknown, id: string): void => {
+    if (!ids.has(id)) add(asNamed(id));
+  };
   known.forEach(add);
   let last: readonly Named[] = [];
   for (const { result } of readings) {
@@ -115,7 +118,7 @@ function membersIn(readings: readonly Reading[], known: readonly Named[]): Itera
     // Drivers that cache parsed responses return the same array for the same text.
     if (configuration !== last) configuration.forEach(add);
     last = configuration;
-    for (const id of records.keys()) if (!ids.has(id)) add(asNamed(id));
+    records.forEach(addRecord);
   }
   return members.values();
 }

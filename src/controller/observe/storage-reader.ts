@@ -57,12 +57,7 @@ export class StorageReader {
     return new Map(await Promise.all(entries));
   }
 
-  async #read(
-    { set, pod }: RolloutStep,
-
-    { namespace, store }: Settings,
-    signal: AbortSignal,
-  ): Promise<PodStorage> {
+  async #read({ set, pod }: RolloutStep, { namespace, store }: Settings, signal: AbortSignal): Promise<PodStorage> {
     const get = async (resource: Resource, name: string) =>
       this.#client.get(resource, { namespace, name }, { timeout, signal });
     const [podObject, setObject] = await Promise.all([get(pods, pod.name), get(statefulSets, set.name)]);

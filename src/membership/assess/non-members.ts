@@ -25,7 +25,7 @@ export function sizeWithoutNonMembers(
 }
 
 /** Such a pod may become a voter before the status shows it, or while it terminates. */
-function isStarting(name: string, { facts, now }: Pick<Context, 'facts' | 'now'>): boolean {
+export function isStarting(name: string, { facts, now }: Pick<Context, 'facts' | 'now'>): boolean {
   const pod = facts.pods.get(name);
   if (typeof pod !== 'object' || pod.ip === null || pod.stopped === 'all' || pod.crashLooping === true) return false;
   return pod.startedAt === undefined || now.wall < pod.startedAt + joinWindow;

@@ -103,9 +103,8 @@ function patternOf(template: string, namespace: string): string {
 
 /** The pod of the spec's StatefulSets that the first DNS label of a member's address names, if any. */
 export function podInAddress(member: Pick<Member, 'address'>, settings: Settings): string | undefined {
-  const label = /^[^.:/[\]]+/.exec(member.address)?.[0] ?? '';
-  const set = /^(.+)-(?:0|[1-9]\d*)$/.exec(label)?.[1];
-  return set !== undefined && settings.statefulSets.some((memberSet) => memberSet.set === set) ? label : undefined;
+  const match = /^([^.:/[\]]+)-(?:0|[1-9]\d*)(?=[.:/[\]]|$)/.exec(member.address);
+  return match && settings.statefulSets.some(({ set }) => set === match[1]) ? match[0] : undefined;
 }
 
 /** What to do about a pod whose member has this name. Every template contains the ordinal, so without it none can fit. */

@@ -3,6 +3,7 @@ import { limits } from '../../../api/limits.ts';
 import { counted, labelOf, someOf } from '../../../api/text.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { describeLagging } from '../../assess/impaired-voters.ts';
+import { isStarting } from '../../assess/non-members.ts';
 import { isSameBudget } from '../../model/budget.ts';
 import type { Budget } from '../../model/budget.ts';
 import { desiredPodsOf, isDesired } from '../../model/observation.ts';
@@ -158,7 +159,7 @@ function describeJoining(guarded: GuardContext): readonly Sentence[] {
   const { facts } = guarded.context;
   const members = new Set(guarded.assessments.map(({ target }) => target.pod));
   const joining = joiningPods(guarded);
-  const isStuck = (pod: string) => !members.has(pod) && !isReady(pod, facts);
+  const isStuck = (pod: string) => !members.has(pod) && !isReady(pod, facts) && !isStarting(pod, guarded.context);
   const commands = votingSets(guarded).flatMap((set) => {
     const replicas = desiredPodsOf(set).findLastIndex((pod) => !isStuck(pod)) + 1;
     return replicas < set.replicas ? scaleCommand(set, replicas, guarded.context) : [];

@@ -213,7 +213,7 @@ function adviceOn(other: OtherBudget, needed: number, context: Inputs, isReplace
   const { facts, settings } = context;
   const { store, statefulSets, disruptionGuard } = settings;
   if (store.chartBudget === undefined)
-    return `Keep it: ${store.name} pods also hold data outside the Raft log, which a budget for quorum does not protect.`;
+    return `Keep it, with maxUnavailable: 1. ${store.name} pods also hold data outside the Raft log, which a budget for quorum does not protect.`;
   const replicas = statefulSets
     .filter(({ set }) => other.pods.some((pod) => ordinalIn(set, pod) !== undefined))
     .reduce((sum, memberSet) => sum + (knownSet(memberSet, facts)?.replicas ?? 0), 0);

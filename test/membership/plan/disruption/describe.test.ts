@@ -38,11 +38,18 @@ describe('a pod that is not a voter yet', () => {
   const listed = /future quorum: arc-2\.$/;
 
   test('is only named while it is Ready', () =>
-    expect(messageOf(guarded(2), (world) => world.scale('arc', 3))).toMatch(listed));
+    expect(messageOf(guarded(2), (world) => world.scale('arc', 3).pod('arc-2', { startedAt: 1 }))).toMatch(listed));
+
+  test('is not to be scaled away while the scale-down guard expects it to join', () => {
+    const guard = guarded(2);
+    guard.world.scale('arc', 3).pod('arc-2', { ready: false, startedAt: guard.world.wall });
+    expect(messageOf(guard)).toMatch(listed);
+    expect(messageOf(guard, (world) => world.after(30_000))).toContain('scale back');
+  });
 
   test('is not to be scaled away once it is a learner', () => {
     const guard = guarded(2).traits({ promotesLearners: true });
-    guard.world.scale('arc', 3).member('arc-2', 'Nonvoter').pod('arc-2', { ready: false });
+    guard.world.scale('arc', 3).member('arc-2', 'Nonvoter').pod('arc-2', { ready: false, startedAt: 1 });
     expect(messageOf(guard)).toMatch(listed);
   });
 });

@@ -146,7 +146,7 @@ describe('beside another budget', () => {
     [
       'protects data outside the Raft log',
       () => beside(other(), enabled(cluster())),
-      'Keep it: Arc pods also hold data',
+      'Keep it, with maxUnavailable: 1. Arc pods also hold data',
     ],
   ])('one that %s is to be kept', (_, make, advice) => {
     expect(make().condition).toContain(advice);
