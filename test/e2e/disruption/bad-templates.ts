@@ -82,8 +82,9 @@ export const largerQuotaInOrder = guarded(
   async (scene, guard) => {
     const { store, raft, writes, nodes, overfill } = await outOfSpace(scene, guard, 'orderedReady');
     const fewest = fewestRunning(scene, store);
-    const { message = '' } = raft.status.conditions?.find(({ type }) => type === 'Ready') ?? {};
-    await guard.addFlagAndProbe(`--quota-backend-bytes=${64 * quota}`, String(/probe on (\S+)/.exec(message)?.[1]));
+    // The condition has another message for a moment after a pod becomes unready.
+    await raft.conditionIs('Ready', { message: /probe on \/health\?exclude=NOSPACE / });
+    await guard.addFlagAndProbe(`--quota-backend-bytes=${64 * quota}`, '/health?exclude=NOSPACE');
     await guard.rolledOut();
     await nodes()[0]?.disarm();
     for (const node of nodes()) await overfill(node);
