@@ -69,7 +69,7 @@ test-times: ### Show the duration of each step in the last run of each lane.
 e2e: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Run the end-to-end tests. ONLY=plugin runs matching files. STORE=etcd [VERSION=3.5] runs all scenarios of a store.
 	@$(if $(STORE),node scripts/e2e-stores.ts $(STORE) $(VERSION),$(if $(VERSION),$(error VERSION needs STORE))SCENARIOS=all $(JEST) --selectProjects e2e --runInBand)
 
-twins: needs-all install ## Compare random failures and rollouts with and without the guards, on real servers. SEEDS=1-100 selects seeds.
+twins: needs-all install ### Compare random failures and rollouts with and without the guards, on real servers. SEEDS=1-100 selects seeds.
 	@node test/twins/main.ts $(if $(SEEDS),--seeds='$(SEEDS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(SHOW),--show) $(if $(LIST),--list)
 
 simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a crash at every step.

@@ -20,7 +20,7 @@ export const minSafeReplicasDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/assess/min-safe-replicas.ts',
-        find: 'minSafeReplicas(set, memberSet, margin, settings.namespace) : replicas;',
+        find: 'minSafeReplicas(set, memberSet, margin, settings.namespace) : set.replicas;',
         replace: 'minSafeReplicas(set, memberSet, margin, settings.namespace) : 0;',
       },
     ],
