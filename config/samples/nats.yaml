@@ -11,7 +11,7 @@ spec:
   members:
     - statefulSet: nats
   admin:
-    # The user in the system account. Observe mode and both guards work without it.
+    # The user in the system account. Observe mode and the guards work without it.
     passwordSecretRef:
       name: nats-system-user
     nats:

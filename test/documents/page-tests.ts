@@ -3,6 +3,7 @@ export const pageTests: Readonly<Record<string, string>> = {
   'README.md': 'test/documents/documents.check.ts',
   'docs/stores/arc.md': 'test/documents/documents.check.ts',
   'docs/stores/nats.md': 'test/e2e/scenarios/nats-sample.ts',
+  'docs/guides/scale-down-nats.md': 'test/e2e/scenarios/nats-versions.ts',
   'docs/guides/old-data.md': 'test/e2e/scenarios/etcd-charts.ts',
   'docs/guides/lost-disks.md': 'test/e2e/scenarios/48-kept-volume.ts',
   'docs/guides/tls-and-auth.md': 'test/documents/documents.check.ts',

@@ -103,7 +103,7 @@ async function addSingle({ data }: NatsStore): Promise<void> {
 
 /** The login, the move and the removal. */
 function pageBlocks(): readonly string[] {
-  return blocksOf('docs/stores/nats.md')
+  return blocksOf('docs/guides/scale-down-nats.md')
     .filter(({ section }) => section === 'Scale down before 2.15')
     .map(({ text }) => text);
 }

@@ -31,7 +31,7 @@ describe('every setting that may be moved', () => {
 
   test('is on the store page', () => {
     const [, section = ''] =
-      /### Which streams are moved\n(.*?)\n#/s.exec(readFileSync('docs/stores/nats.md', 'utf8')) ?? [];
+      /## Which streams are moved\n(.*?)\n#/s.exec(readFileSync('docs/guides/scale-down-nats.md', 'utf8')) ?? [];
     const names = [...verifiedSettings.keys()].flatMap((name) => name.split('.'));
     expect(names.filter((name) => !section.includes(`\`${name}\``))).toEqual([]);
   });
