@@ -16,7 +16,7 @@ ${description} \`kubectl explain ${names.singular} --recursive\` shows the same 
 
 ## spec
 
-${table([...columns, 'Must'], rows('spec', properties.spec))}
+${table(rows('spec', properties.spec))}
 
 ## Combinations
 
@@ -26,34 +26,28 @@ ${combinations('spec', properties.spec).join('\n')}
 
 ## status
 
-${table(columns, rows('status', properties.status))}
+${table(rows('status', properties.status))}
 `;
   });
   return `<!-- Generated from src/api by \`make generate\`; do not edit. -->\n\n${sections.join('\n')}`;
 }
 
-function table(head: readonly string[], lines: readonly string[]): string {
-  return [`| ${head.join(' | ')} |`, `|${' --- |'.repeat(head.length)}`, ...lines].join('\n');
+function table(lines: readonly string[]): string {
+  return [`| ${columns.join(' | ')} |`, `|${' --- |'.repeat(columns.length)}`, ...lines].join('\n');
 }
 
 function rows(path: string, schema: StructuralSchema): string[] {
-  // Only the operator writes the status, so users need none of its constraints.
-  const isSpec = path.startsWith('spec');
-  const required = new Set(isSpec ? schema.required : []);
+  // Only the operator writes the status, so users need not know what it requires.
+  const required = new Set(path.startsWith('spec') ? schema.required : []);
   return Object.entries(schema.properties ?? {}).flatMap(([name, field]) => {
     const here = `${path}.${name}`;
-    const cells = [
-      `\`${here}\`${required.has(name) ? ' (required)' : ''}`,
-      typeName(field),
-      field.description ?? '',
-      ...(isSpec ? [constraints(field)] : []),
-    ];
+    const cells = [`\`${here}\`${required.has(name) ? ' (required)' : ''}`, typeName(field), field.description ?? ''];
     const row = `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
     return [row].concat(rows(here, field), field.items ? rows(`${here}[]`, field.items) : []);
   });
 }
 
-/** The rules that relate the fields of an object, as a list. A table cell cannot hold that many. */
+/** The rules that relate the fields of an object, as a list. */
 function combinations(path: string, schema: StructuralSchema): string[] {
   const own = schema.type === 'object' ? ruleMessages(schema).map((message) => `- \`${path}\`: ${message}`) : [];
   return own.concat(
@@ -68,31 +62,8 @@ function typeName(schema: StructuralSchema): string {
   return schema.format === 'date-time' ? 'time' : schema.type;
 }
 
-/** A field's constraints: the bounds that its description omits, and the messages of its validation rules. */
-function constraints(schema: StructuralSchema): string {
-  return [
-    schema.type === 'string' ? length('characters', schema.minLength, schema.maxLength) : [],
-    length('entries', schema.minItems, schema.maxItems),
-    listRule(schema),
-    schema.type === 'object' ? [] : ruleMessages(schema).map((message) => message.replace(/^must /, '')),
-  ]
-    .flat()
-    .join('; ');
-}
-
 function ruleMessages(schema: StructuralSchema): string[] {
   return (schema['x-kubernetes-validations'] ?? [])
     .filter(({ message }) => message !== quotedInteger)
     .map(({ message, fieldPath = '' }) => `${fieldPath.slice(1)} ${message}`.trim());
-}
-
-function length(of: string, low: number | undefined, high: number | undefined): string[] {
-  if (high === undefined) return [];
-  return [low === undefined ? `have at most ${high} ${of}` : `have ${low} to ${high} ${of}`];
-}
-
-function listRule(schema: StructuralSchema): string[] {
-  if (schema['x-kubernetes-list-type'] === 'set') return ['have unique items'];
-  const keys = schema['x-kubernetes-list-map-keys'];
-  return keys ? [`have a unique ${keys.join(', ')}`] : [];
 }
