@@ -7,6 +7,8 @@ export interface CertificateOptions {
   readonly address?: string;
   /** The last valid day, as YYMMDD. */
   readonly until?: string;
+  /** The last valid second, instead of a day. */
+  readonly notAfter?: Date;
   /** Defaults to `test`. With `''`, the subject has no common name. */
   readonly commonName?: string;
   /** Extended key usages. By default any usage is allowed. */
@@ -32,14 +34,15 @@ let serial = 0;
 
 /** Creates a CA certificate, with just enough DER (RFC 5280) for a TLS handshake. */
 export function certificate(options: CertificateOptions = {}): Certificate {
-  const { until = '491231', commonName = 'test', issuer } = options;
+  const { until = '491231', notAfter, commonName = 'test', issuer } = options;
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const algorithm = sequence(oid('2a8648ce3d040302'));
   // Without a common name, the subject has an organization.
   const [kind, value] = commonName === '' ? ['55040a', 'test'] : ['550403', commonName];
   const subject = sequence(tlv(0x31, sequence(oid(kind), tlv(0x0c, Buffer.from(value)))));
   const signer = issuer?.signer ?? { key: privateKey, subject };
-  const validity = sequence(tlv(0x17, Buffer.from('200101000000Z')), tlv(0x17, Buffer.from(`${until}235959Z`)));
+  const end = notAfter?.toISOString().replaceAll(/\D/g, '').slice(2, 14) ?? `${until}235959`;
+  const validity = sequence(tlv(0x17, Buffer.from('200101000000Z')), tlv(0x17, Buffer.from(`${end}Z`)));
   const body = sequence(
     tlv(0xa0, tlv(0x02, Buffer.from([2]))),
     tlv(0x02, Buffer.from([1 + (serial++ % 127)])),

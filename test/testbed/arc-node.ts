@@ -1,5 +1,5 @@
-import { Agent } from 'undici';
 import { ARC_PORTS } from './arc-cluster.ts';
+import { verifyingAgent } from './verifying-agent.ts';
 
 const DEADLINE = 5_000;
 
@@ -7,6 +7,8 @@ export interface ArcAccess {
   readonly scheme?: 'http' | 'https';
   readonly port?: number;
   readonly token?: string;
+  /** Default: any certificate is accepted. */
+  readonly ca?: string;
 }
 
 export interface ArcResponse {
@@ -21,27 +23,25 @@ export interface ArcMember {
   readonly address: string;
 }
 
-const agent = new Agent({ allowH2: false, connect: { rejectUnauthorized: false } });
-
 /** A client for one `arcd`, so that tests can read its state independently of the operator. */
 export class ArcNode {
   readonly #address: string;
   readonly #origin: string;
-  readonly #token: string | undefined;
+  readonly #access: ArcAccess;
 
   constructor(address: string, access: ArcAccess = {}) {
     this.#address = address;
     this.#origin = `${access.scheme ?? 'http'}://${address}:${access.port ?? ARC_PORTS.http}`;
-    this.#token = access.token;
+    this.#access = access;
   }
 
   get(path: string): Promise<ArcResponse> {
-    return send(this.#origin, 'GET', path, this.#token);
+    return send(this.#origin, 'GET', path, this.#access);
   }
 
   /** Only the leader removes the member. */
   remove(id: string): Promise<ArcResponse> {
-    return send(this.#origin, 'DELETE', `/api/v1/cluster/nodes/${id}`, this.#token);
+    return send(this.#origin, 'DELETE', `/api/v1/cluster/nodes/${id}`, this.#access);
   }
 
   /** This node's latest configuration, committed or not, sorted by ID. */
@@ -100,7 +100,7 @@ export class ArcNode {
   }
 
   async #control(method: 'PUT' | 'POST', path: string, body?: unknown): Promise<void> {
-    const response = await send(`http://${this.#address}:${ARC_PORTS.control}`, method, path, undefined, body);
+    const response = await send(`http://${this.#address}:${ARC_PORTS.control}`, method, path, {}, body);
     if (response.status >= 300)
       throw new Error(`${method} ${path}: ${response.status} ${JSON.stringify(response.body)}`);
   }
@@ -110,10 +110,10 @@ async function send(
   origin: string,
   method: 'GET' | 'PUT' | 'POST' | 'DELETE',
   path: string,
-  token: string | undefined,
+  { token, ca }: ArcAccess,
   content?: unknown,
 ): Promise<ArcResponse> {
-  const { statusCode, body } = await agent.request({
+  const { statusCode, body } = await verifyingAgent(ca).request({
     origin,
     method,
     path,

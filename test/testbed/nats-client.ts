@@ -33,6 +33,8 @@ const TIMEOUT = 3_000;
 export interface NatsAccess extends Pick<NatsSet, 'tls' | 'handshakeFirst'> {
   /** Undefined for an anonymous client. */
   readonly login: { readonly user: string; readonly password: string } | undefined;
+  /** Default: the test bed's certificate. */
+  readonly ca?: string;
   /** Many streams use the connection at once, so a request without a response does not close it. */
   readonly isShared?: boolean;
 }
@@ -102,8 +104,8 @@ export class NatsClient {
     const addresses = this.#addresses();
     const address = addresses[NatsClient.#turn++ % addresses.length];
     if (address === undefined) throw new Error('no pod is running');
-    const { login, tls, handshakeFirst = false } = this.#access;
     const { cert, key } = natsCertificate();
+    const { login, tls, handshakeFirst = false, ca = cert } = this.#access;
     return connect({
       servers: `${address}:${NATS_PORTS.nats}`,
       reconnect: false,
@@ -111,7 +113,7 @@ export class NatsClient {
       resolve: false,
       timeout: TIMEOUT,
       ...(login && { user: login.user, pass: login.password }),
-      ...(tls !== undefined && { tls: { ca: cert, cert, key, servername: NATS_TLS.serverName, handshakeFirst } }),
+      ...(tls !== undefined && { tls: { ca, cert, key, servername: NATS_TLS.serverName, handshakeFirst } }),
     });
   }
 }

@@ -1,13 +1,12 @@
-import { Agent } from 'undici';
 import { requestJson } from './request-json.ts';
 import { nameIn, VAULT_PORTS, type VaultServer } from './vault-cluster.ts';
-
-/** The operator verifies certificates. The tests' own requests need not. */
-const agent = new Agent({ allowH2: false, connect: { rejectUnauthorized: false } });
+import { verifyingAgent } from './verifying-agent.ts';
 
 export interface VaultAccess {
   readonly scheme: 'http' | 'https';
   readonly token: string;
+  /** Default: any certificate is accepted. */
+  readonly ca?: string;
 }
 
 /** A client for one Vault server, so that tests can read its state independently of the operator. */
@@ -22,8 +21,8 @@ export class VaultNode {
 
   /** The response to a request below `/v1/`, which a standby may forward. Throws unless it is a success. */
   async call<Body = unknown>(method: 'GET' | 'POST' | 'DELETE', path: string, content?: unknown): Promise<Body> {
-    const { scheme, token } = this.#access;
-    const { statusCode, body } = await agent.request({
+    const { scheme, token, ca } = this.#access;
+    const { statusCode, body } = await verifyingAgent(ca).request({
       origin: `${scheme}://${this.#address}:${VAULT_PORTS.api}`,
       method,
       path: `/v1/${path}`,

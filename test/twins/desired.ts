@@ -10,7 +10,7 @@ export interface Desired {
   readonly secret: 'same' | 'new';
 }
 
-export function installed({ replicas }: Setup): Desired {
+export function installed({ replicas }: Pick<Setup, 'replicas'>): Desired {
   return { release: 0, template: 'good', replicas, hasConfigTypo: false, credentials: 'old', secret: 'same' };
 }
 

@@ -4,6 +4,8 @@ import type { Cluster } from './cluster.ts';
 import { describeAction, endOf, type History } from './history.ts';
 import { judge, type Judgement, type Outcome } from './judge.ts';
 import { recordChanges, recordEnd } from './record.ts';
+import { createStore } from './stores/create.ts';
+import type { Site } from './stores/store.ts';
 import type { Timeline } from './timeline.ts';
 import { Twin } from './twin.ts';
 import { PATIENCE, User } from './user.ts';
@@ -28,9 +30,11 @@ export async function runSeed(
   history: History,
   timeline: Timeline,
 ): Promise<SeedResult> {
+  const { setup } = history;
+  const create = (site: Site) => createStore(site, setup.store);
   const twins = [
-    new Twin(cluster, timeline, seed, history.setup, 'guarded'),
-    new Twin(cluster, timeline, seed, history.setup, 'plain'),
+    new Twin(cluster, timeline, { seed, setup, create }, 'guarded'),
+    new Twin(cluster, timeline, { seed, setup, create }, 'plain'),
   ] as const;
   const user = new User(cluster, twins[0], timeline);
   const end = endOf(history);

@@ -9,13 +9,12 @@ import type { Cluster } from './cluster.ts';
 import { type Desired, desiredAfter, installed } from './desired.ts';
 import { Drain } from './drain.ts';
 import { Failures } from './failures.ts';
-import type { Action, Setup } from './history.ts';
+import type { Action } from './history.ts';
 import type { Outcome } from './judge.ts';
 import { manifestsOf } from './manifests.ts';
 import { Pipeline } from './pipeline.ts';
 import { guardEnforced, statusMessages } from './raft-status.ts';
 import { isStatefulSet } from './stateful-set.ts';
-import { createStore } from './stores/create.ts';
 import type { Site, Store } from './stores/store.ts';
 import type { Timeline } from './timeline.ts';
 import { type Workload, workloadOf } from './workload.ts';
@@ -24,17 +23,24 @@ const WAIT = { timeout: 60_000, interval: 500 };
 /** Seconds between two attempts of a refused request. */
 const RETRY = 3;
 
+export interface Blueprint<S extends Store> {
+  /** Makes the namespace unique. */
+  readonly seed: number;
+  readonly setup: Site['setup'];
+  readonly create: (site: Site) => S;
+}
+
 /** One store in its own namespace, with every guard or with only a budget. */
-export class Twin {
+export class Twin<S extends Store = Store> {
   readonly kind: 'guarded' | 'plain';
   readonly namespace: string;
+  readonly site: Site;
+  readonly store: S;
   readonly client: Client;
   /** How often the manifests have changed. */
   commits = 0;
   readonly #cluster: Cluster;
   readonly #timeline: Timeline;
-  readonly #site: Site;
-  readonly #store: Store;
   readonly #pipeline: Pipeline;
   readonly #failures: Failures;
   readonly #drain: Drain;
@@ -44,7 +50,7 @@ export class Twin {
   readonly #progress = { pods: '', at: 0 };
   readonly #activity = { state: '', at: 0 };
 
-  constructor(cluster: Cluster, timeline: Timeline, seed: number, setup: Setup, kind: Twin['kind']) {
+  constructor(cluster: Cluster, timeline: Timeline, { seed, setup, create }: Blueprint<S>, kind: Twin['kind']) {
     const { bed } = cluster;
     const namespace = `${kind}-${seed}`;
     const running = () => bed.agent.pods.filter(({ key, pid }) => key.startsWith(`${namespace}/`) && pid !== undefined);
@@ -55,12 +61,12 @@ export class Twin {
     this.#desired = installed(setup);
     const hasVolumeOf: Site['hasVolumeOf'] = (pod) =>
       setup.storage === 'pvc' || bed.agent.pods.some(({ uid }) => uid === pod.uid);
-    this.#site = { namespace, setup, running, hasVolumeOf, desired: () => this.#desired };
-    this.#store = createStore(this.#site);
-    this.#manifests = manifestsOf(this.#site, this.#store, kind === 'guarded');
-    this.client = new Client(this.#site, this.#store);
+    this.site = { namespace, setup, running, hasVolumeOf, desired: () => this.#desired };
+    this.store = create(this.site);
+    this.#manifests = manifestsOf(this.site, this.store, kind === 'guarded');
+    this.client = new Client(this.site, this.store);
     this.#pipeline = new Pipeline(bed.kube);
-    this.#failures = new Failures(bed, this.#site, this.#store);
+    this.#failures = new Failures(bed, this.site, this.store);
     this.#drain = new Drain(cluster, namespace, (state) => timeline.track(kind, 'drain', state));
   }
 
@@ -90,10 +96,10 @@ export class Twin {
     const isGuarded = this.kind === 'guarded';
     await bed.namespace(this.namespace, isGuarded ? { 'raftcluster.dev/scale-down-guard': 'enabled' } : {});
     // Under OrderedReady, a store whose probe needs quorum could never form.
-    const parallel = { ...this.#site, setup: { ...this.#site.setup, policy: 'Parallel' } } as const;
-    await this.#pipeline.apply(manifestsOf(parallel, this.#store, isGuarded).slice(0, -1));
+    const parallel = { ...this.site, setup: { ...this.site.setup, policy: 'Parallel' } } as const;
+    await this.#pipeline.apply(manifestsOf(parallel, this.store, isGuarded).slice(0, -1));
     await until('to be Ready', () => this.#isReady);
-    await until('to form a cluster', () => this.#store.prepare().then(() => true));
+    await until('to form a cluster', () => this.store.prepare().then(() => true));
     await this.#pipeline.apply(this.#manifests);
     await until('to be up to date', () => this.#isReady && this.#isUpdated);
     if (isGuarded) await until('to be guarded', () => guardEnforced(this.#cluster, this.namespace));
@@ -113,9 +119,16 @@ export class Twin {
     if (now % RETRY === 0) {
       if (this.#refusal !== undefined) await this.#apply();
       await this.#drain.retry();
-      if (this.kind === 'plain' && this.#site.setup.strategy === 'OnDelete') await this.#deleteOutdated();
+      if (this.kind === 'plain' && this.site.setup.strategy === 'OnDelete') await this.#deleteOutdated();
     }
     this.#notice();
+  }
+
+  /** Commits the manifests as the store now gives them. */
+  async recommit(): Promise<void> {
+    this.commits++;
+    this.#manifests = manifestsOf(this.site, this.store, this.kind === 'guarded');
+    await this.#apply();
   }
 
   async outcome(): Promise<Outcome> {
@@ -126,12 +139,12 @@ export class Twin {
   async remove(): Promise<void> {
     const { agent, kube, run } = this.#cluster.bed;
     agent.ungraceful(this.namespace);
-    await this.#store.close?.();
+    await this.store.close?.();
     await waitUntil(`${this.namespace} to be removed`, WAIT, async () => {
       for (const manifest of this.#manifests.toReversed()) await kube.delete(refOf(manifest));
       return true;
     });
-    await waitUntil(`the pods of ${this.namespace} to stop`, WAIT, () => this.#site.running().length === 0);
+    await waitUntil(`the pods of ${this.namespace} to stop`, WAIT, () => this.site.running().length === 0);
     await rm(run.folder('claims', this.namespace), { recursive: true, force: true, maxRetries: 3 });
   }
 
@@ -141,7 +154,7 @@ export class Twin {
 
   get #isUpdated(): boolean {
     // As for `kubectl rollout status`, a pod that only crash-loops does not complete a scale-up.
-    if (this.#desired.replicas > this.#site.setup.replicas && !this.#isReady) return false;
+    if (this.#desired.replicas > this.site.setup.replicas && !this.#isReady) return false;
     return this.#refusal === undefined && this.#drain.isDone && this.#workloads.every((each) => each.isUpdated);
   }
 
@@ -151,10 +164,8 @@ export class Twin {
 
   async #commit(desired: Desired): Promise<void> {
     if (desired === this.#desired) return;
-    this.commits++;
     this.#desired = desired;
-    this.#manifests = manifestsOf(this.#site, this.#store, this.kind === 'guarded');
-    await this.#apply();
+    await this.recommit();
   }
 
   async #apply(): Promise<void> {

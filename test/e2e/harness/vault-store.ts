@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { blocksOf } from '../../documents/pages.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
 import { nameIn, vaultCluster, type VaultSet } from '../../testbed/vault-cluster.ts';
 import { VaultNode } from '../../testbed/vault-node.ts';
+import { configureVault, initializeVault, unsealVault } from '../../testbed/vault-setup.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import type { MemberNames } from './member-names.ts';
 import { repeated } from './repeated.ts';
@@ -120,22 +120,11 @@ export class VaultStore extends Store {
   async #initialize(): Promise<void> {
     const first = `${this.name}-0`;
     await waitUntil(`${first} to listen`, waitOptions, () => this.at(first).call('GET', 'sys/seal-status'));
-    const shares = { secret_shares: 1, secret_threshold: 1 };
-    const { root_token, keys } = await this.at(first).call<{ root_token: string; keys: [string] }>(
-      'POST',
-      'sys/init',
-      shares,
-    );
-    this.#keys = { rootToken: root_token, unsealKey: keys[0] };
+    this.#keys = await initializeVault(this.at(first));
     repeated(this.#scene, () => this.#unsealAll());
     await waitUntil(`${first} to be active`, waitOptions, async () => (await this.at(first).leader()) === first);
-    const root = this.at(first);
-    const { id, policy, secret } = operatorToken;
-    const rules = blocksOf('docs/stores/vault.md').find(({ text }) => text.startsWith('path "sys/'));
-    await root.call('POST', 'sys/storage/raft/autopilot/configuration', { server_stabilization_time: '1s' });
-    await root.call('POST', 'sys/mounts/secret', { type: 'kv' });
-    await root.call('POST', `sys/policies/acl/${policy}`, { policy: rules?.text });
-    await root.call('POST', 'auth/token/create-orphan', { id, policies: [policy], period: '24h' });
+    await configureVault(this.at(first), operatorToken);
+    const { id, secret } = operatorToken;
     this.#scene.keepSecret(id);
     const metadata = { name: secret, namespace: this.#scene.namespace };
     await this.#scene.suite.bed.kube.apply([{ apiVersion: 'v1', kind: 'Secret', metadata, stringData: { token: id } }]);
@@ -146,10 +135,7 @@ export class VaultStore extends Store {
     const due = this.running.filter(({ key, pid }) => (this.#unsealAt.get(pid) ?? 0) <= Date.now() && !kept.has(key));
     await Promise.allSettled(
       due.map(async ({ address, pid }) => {
-        const node = this.nodeAt(address);
-        const { sealed } = await node.call<{ sealed: boolean }>('POST', 'sys/unseal', { key: this.#keys.unsealKey });
-        // A joining node unseals in the background. A second key meanwhile unseals it twice, and it then ignores step-downs.
-        this.#unsealAt.set(pid, sealed ? Date.now() + 20_000 : Infinity);
+        this.#unsealAt.set(pid, await unsealVault(this.nodeAt(address), this.#keys.unsealKey));
       }),
     );
     await sleep(500);

@@ -7,7 +7,7 @@ import { ExecEndpoint } from './exec.ts';
 import { Faults } from './faults.ts';
 import type { HostsFile } from './hosts-file.ts';
 import { registerNode, renewLease, reportReady } from './node.ts';
-import { type Pod, type PodKey } from './pod.ts';
+import { keyOf, type Pod, type PodKey } from './pod.ts';
 import { PodRunner } from './pod-runner.ts';
 import { PortForwardEndpoint } from './port-forward.ts';
 import { Readiness } from './readiness.ts';
@@ -115,6 +115,11 @@ export class NodeAgent {
     this.#faults.hold(key, false);
   }
 
+  /** Later pods of this name stay Pending, as if no node had room for them. */
+  unschedulable(key: PodKey, on = true): void {
+    this.#faults.keepUnschedulable(key, on);
+  }
+
   /** Sends SIGSTOP. The process keeps its connections but does not respond. */
   freeze(key: PodKey): void {
     this.#processOf(key).signal('SIGSTOP');
@@ -189,7 +194,8 @@ export class NodeAgent {
       else if (!this.#runners.has(uid) && !isOver(pod)) this.#runners.set(uid, this.#run(uid, pod));
     } else if (wants(pod, this.name, this.#options.isDefault) && !this.#binding.has(uid)) {
       this.#binding.add(uid);
-      void bind(this.#options.host.kube, pod, this.name, this.#stopping.signal)
+      const isUnschedulable = () => this.#faults.isUnschedulable(keyOf(pod));
+      void bind(this.#options.host.kube, pod, this.name, this.#stopping.signal, isUnschedulable)
         .catch(() => undefined)
         .finally(() => this.#binding.delete(uid));
     }

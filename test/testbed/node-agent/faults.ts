@@ -5,12 +5,17 @@ import type { PodKey } from './pod.ts';
 export class Faults {
   readonly #changes = new EventEmitter().setMaxListeners(0);
   readonly #held = new Set<PodKey>();
+  readonly #unschedulable = new Set<PodKey>();
   readonly #unconfirmed = new Set<PodKey>();
   readonly #ungraceful = new Set<string>();
   #nodeLost = false;
 
   hold(key: PodKey, on: boolean): void {
     this.#set(this.#held, key, on);
+  }
+
+  keepUnschedulable(key: PodKey, on: boolean): void {
+    this.#set(this.#unschedulable, key, on);
   }
 
   keepUnconfirmed(key: PodKey, on: boolean): void {
@@ -32,6 +37,10 @@ export class Faults {
 
   isHeld(key: PodKey): boolean {
     return this.#held.has(key);
+  }
+
+  isUnschedulable(key: PodKey): boolean {
+    return this.#unschedulable.has(key);
   }
 
   endsUngracefully(key: PodKey): boolean {

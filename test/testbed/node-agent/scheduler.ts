@@ -5,6 +5,13 @@ import { isGone } from './status-writer.ts';
 
 const RETRY = 250;
 const HOSTNAME = 'kubernetes.io/hostname';
+const UNSCHEDULABLE = {
+  type: 'PodScheduled',
+  status: 'False',
+  reason: 'Unschedulable',
+  message:
+    '0/1 nodes are available: 1 Insufficient memory. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.',
+};
 
 /** Whether an unbound pod belongs on this node: the node that it selects by host name, or else the default node. */
 export function wants(pod: Pod, node: string, isDefault: boolean): boolean {
@@ -13,8 +20,14 @@ export function wants(pod: Pod, node: string, isDefault: boolean): boolean {
   return selected === undefined ? isDefault : selected === node;
 }
 
-/** Binds a pod to a node once its PVCs are usable, trying until it is bound or gone. */
-export async function bind(kube: KubeClient, pod: Pod, node: string, signal: AbortSignal): Promise<void> {
+/** Binds a pod to a node once it is schedulable and its PVCs are usable, trying until it is bound or gone. */
+export async function bind(
+  kube: KubeClient,
+  pod: Pod,
+  node: string,
+  signal: AbortSignal,
+  isUnschedulable = () => false,
+): Promise<void> {
   const metadata = {
     name: pod.metadata.name,
     namespace: pod.metadata.namespace ?? 'default',
@@ -22,9 +35,14 @@ export async function bind(kube: KubeClient, pod: Pod, node: string, signal: Abo
   };
   const target = { apiVersion: 'v1', kind: 'Node', name: node };
   const path = await kube.resources.path(podRef(pod), 'binding');
+  let isReported = false;
   while (!signal.aborted) {
     try {
-      if (await hasUsableClaims(kube, pod)) {
+      if (isUnschedulable()) {
+        const report = { metadata: { uid: metadata.uid }, status: { conditions: [UNSCHEDULABLE] } };
+        if (!isReported) await kube.patch(podRef(pod), report, 'strategic-merge', 'status');
+        isReported = true;
+      } else if (await hasUsableClaims(kube, pod)) {
         await kube.connection.send('POST', path, { body: { apiVersion: 'v1', kind: 'Binding', metadata, target } });
         return;
       }

@@ -1,6 +1,6 @@
 import { arcChart } from '../../testbed/arc-chart.ts';
 import { ARC_PORTS, tokenSecret } from '../../testbed/arc-cluster.ts';
-import { ArcNode } from '../../testbed/arc-node.ts';
+import { type ArcAccess, ArcNode } from '../../testbed/arc-node.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
 import type { RunningPod } from '../../testbed/node-agent/agent.ts';
 import { requestJson } from '../../testbed/request-json.ts';
@@ -18,9 +18,9 @@ const READY = { path: '/ready', port: 'http' };
 export class ArcStore implements Store {
   readonly secret = 'arc-bootstrap-token';
   readonly setting = { name: 'ARCD_HEARTBEAT_INTERVAL', value: '5s' };
-  readonly probes = { process: READY, cluster: READY };
+  readonly probes: Store['probes'] = { process: READY, cluster: READY };
   readonly collections = ['records'];
-  readonly spec = {
+  readonly spec: object = {
     store: { type: 'Arc' },
     admin: { tokenSecretRef: { name: this.secret, key: 'bootstrap-token' } },
   };
@@ -63,9 +63,13 @@ export class ArcStore implements Store {
     return records.filter((id) => files.has(id));
   }
 
+  nodeOf({ address }: RunningPod, access: ArcAccess = {}): ArcNode {
+    return new ArcNode(address, { token: READ_TOKEN, ...access });
+  }
+
   /** The origin of the leader's control port. */
   async #leaderOf(pod: RunningPod): Promise<string> {
-    const id = await new ArcNode(pod.address, { token: READ_TOKEN }).leader();
+    const id = await this.nodeOf(pod).leader();
     const leader = this.#site.running().find(({ key }) => key.endsWith(`/${id.replace(/^new-/, '')}`));
     if (!leader) throw new Error(`${pod.key} knows no running leader`);
     return `http://${leader.address}:${ARC_PORTS.control}`;

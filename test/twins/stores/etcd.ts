@@ -92,35 +92,35 @@ export class EtcdStore implements Store {
   /** Gives both twins the same leader. */
   async prepare(): Promise<void> {
     const members = await Promise.all(
-      this.#site.running().map(async (pod) => ({ pod, ...((await this.#post(pod, 'maintenance/status')) as Status) })),
+      this.#site.running().map(async (pod) => ({ pod, ...((await this.post(pod, 'maintenance/status')) as Status) })),
     );
     const leader = members.find((member) => member.leader === member.header.member_id);
     const drawn = members.find(({ pod }) => pod.key.endsWith(`-${this.#options.leader}`));
     if (!leader || !drawn) throw new Error('etcd has no leader yet');
     this.#firstLeader = drawn.header.member_id;
-    await this.#post(leader.pod, 'maintenance/transfer-leadership', { targetID: this.#firstLeader });
+    await this.post(leader.pod, 'maintenance/transfer-leadership', { targetID: this.#firstLeader });
   }
 
   async write(pod: RunningPod, collection: string, id: string): Promise<void> {
-    await this.#post(pod, 'kv/put', { key: btoa(`${collection}/${id}`), value: btoa(id) });
+    await this.post(pod, 'kv/put', { key: btoa(`${collection}/${id}`), value: btoa(id) });
   }
 
   async read(pod: RunningPod, collection: string): Promise<readonly string[]> {
     const range = { key: btoa(`${collection}/`), range_end: btoa(`${collection}0`) };
-    const { kvs = [] } = (await this.#post(pod, 'kv/range', range)) as { kvs?: readonly { value: string }[] };
+    const { kvs = [] } = (await this.post(pod, 'kv/range', range)) as { kvs?: readonly { value: string }[] };
     return kvs.map(({ value }) => atob(value));
   }
 
   async setQuotaAlarm(pod: RunningPod, isRaised: boolean): Promise<void> {
     const action = isRaised ? 'ACTIVATE' : 'DEACTIVATE';
-    await this.#post(pod, 'maintenance/alarm', { action, memberID: this.#firstLeader, alarm: 'NOSPACE' });
+    await this.post(pod, 'maintenance/alarm', { action, memberID: this.#firstLeader, alarm: 'NOSPACE' });
   }
 
   async close(): Promise<void> {
     await Promise.all(Object.values(this.#credentials).map(({ agent }) => agent.destroy()));
   }
 
-  async #post({ address }: RunningPod, path: string, content: object = {}): Promise<unknown> {
+  protected async post({ address }: RunningPod, path: string, content: object = {}): Promise<unknown> {
     const { tls, clientKeepsOldCa } = this.#options;
     const { credentials } = this.#site.desired();
     const origin = `${tls ? 'https' : 'http'}://${address}:${ETCD_PORTS.client}`;

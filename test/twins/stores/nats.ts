@@ -1,7 +1,7 @@
 import type { Manifest } from '../../testbed/kube-object.ts';
 import { NATS_SECRETS } from '../../testbed/nats-accounts.ts';
 import { JetStreamError, NatsClient } from '../../testbed/nats-client.ts';
-import { natsCluster } from '../../testbed/nats-cluster.ts';
+import { natsCluster, type NatsSet } from '../../testbed/nats-cluster.ts';
 import type { RunningPod } from '../../testbed/node-agent/agent.ts';
 import type { NatsOptions } from '../history.ts';
 import { withContainer, withVariables } from '../stateful-set.ts';
@@ -22,7 +22,7 @@ export class NatsStore implements Store {
     process: { path: '/healthz?js-server-only=true', port: 'monitor' },
     cluster: { path: '/healthz', port: 'monitor' },
   };
-  readonly spec = { store: { type: 'Nats' }, admin: { passwordSecretRef: { name: this.secret } } };
+  readonly spec: object = { store: { type: 'Nats' }, admin: { passwordSecretRef: { name: this.secret } } };
   readonly collections: readonly string[];
   readonly #site: Site;
   readonly #clients = new Map<string, NatsClient>();
@@ -32,7 +32,7 @@ export class NatsStore implements Store {
     this.collections = memoryStream ? ['file', 'memory'] : ['file'];
   }
 
-  manifests(): readonly Manifest[] {
+  manifests(overrides: Partial<NatsSet> = {}): readonly Manifest[] {
     const { namespace, setup } = this.#site;
     const { replicas, template, credentials } = this.#site.desired();
     const variables = [
@@ -48,6 +48,7 @@ export class NatsStore implements Store {
       serverNamePrefix: template === 'renaming' ? 'new-' : '',
       maxMemoryStore: '<< $MAX_MEMORY_STORE >>',
       extraConfig: `max_connections: $${this.setting.name}`,
+      ...overrides,
     }).map((manifest) =>
       manifest.metadata.name === this.secret
         ? { ...manifest, stringData: { ...NATS_SECRETS.system.data, password: `${credentials}-password` } }
@@ -62,18 +63,18 @@ export class NatsStore implements Store {
     for (const name of this.collections) {
       const placement = this.#site.setup.replicas > 3 && { placement: { tags: ['!nats-0', '!nats-3'] } };
       const config = { name, storage: name, subjects: [`${name}.*`], num_replicas: 3 };
-      await this.#client(pod).call(`$JS.API.STREAM.CREATE.${name}`, { ...config, ...placement });
-      if (placement) await this.#client(pod).call(`$JS.API.STREAM.UPDATE.${name}`, config);
+      await this.call(pod, `$JS.API.STREAM.CREATE.${name}`, { ...config, ...placement });
+      if (placement) await this.call(pod, `$JS.API.STREAM.UPDATE.${name}`, config);
     }
   }
 
   async write(pod: RunningPod, stream: string, id: string): Promise<void> {
-    await this.#client(pod).call(`${stream}.${id}`, id, { 'Nats-Msg-Id': id });
+    await this.call(pod, `${stream}.${id}`, id, { 'Nats-Msg-Id': id });
   }
 
   async read(pod: RunningPod, stream: string): Promise<readonly string[]> {
     try {
-      const info = await this.#client(pod).call<StreamInfo>(`$JS.API.STREAM.INFO.${stream}`, { subjects_filter: '>' });
+      const info = await this.call<StreamInfo>(pod, `$JS.API.STREAM.INFO.${stream}`, { subjects_filter: '>' });
       if (!info.cluster?.leader) throw new Error(`stream ${stream} has no leader`);
       return Object.keys(info.state.subjects ?? {}).map((subject) => subject.slice(stream.length + 1));
     } catch (error) {
@@ -86,9 +87,9 @@ export class NatsStore implements Store {
     for (const client of this.#clients.values()) client.close();
   }
 
-  #client({ address }: RunningPod): NatsClient {
+  protected call<T>({ address }: RunningPod, ...request: Parameters<NatsClient['call']>): Promise<T> {
     const client = this.#clients.get(address) ?? new NatsClient(() => [address], { login: undefined, isShared: true });
     this.#clients.set(address, client);
-    return client;
+    return client.call<T>(...request);
   }
 }
