@@ -21,6 +21,7 @@ interface Cluster {
   readonly pods: readonly Responder[];
   /** By ordinal, the statuses of the pods that are not simply running. */
   readonly podStatuses?: Readonly<Record<number, object>>;
+  readonly hasPvcs?: boolean;
   /** Merged into the StatefulSet. */
   readonly metadata?: object;
   /** Other objects, by the plural of their resource. */
@@ -52,7 +53,12 @@ export async function fakeCluster(cluster: Cluster) {
   const all: NonNullable<Cluster['objects']> = {
     statefulsets: [0].map(() => ({
       metadata: { ...metadataOf('db'), ...metadata },
-      spec: { replicas: pods.length, updateStrategy: { type: 'OnDelete' }, template: { spec } },
+      spec: {
+        replicas: pods.length,
+        updateStrategy: { type: 'OnDelete' },
+        template: { spec },
+        ...(cluster.hasPvcs === true && { volumeClaimTemplates: [{ metadata: { name: 'data' } }] }),
+      },
       status: { replicas: pods.length, observedGeneration: 1, updateRevision: 'new' },
     })),
     pods: pods.map((_, ordinal) => ({
@@ -72,6 +78,7 @@ export async function fakeCluster(cluster: Cluster) {
   };
   const api = {
     serves: async () => true,
+    allows: async () => true,
     list: async (resource: Resource) => read('list', resource),
     find: async (resource: Resource, { name }: { name: string }) =>
       read('get', resource).find((each) => each.metadata.name === name),

@@ -8,7 +8,7 @@ import type { KubeObject } from '../../kube/kube-object.ts';
 import { persistentVolumeClaims, podDisruptionBudgets, pods, statefulSets } from '../../kube/resource.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { forPluginUsers } from '../io/printed-commands.ts';
-import { at, listAt } from '../kube/api.ts';
+import { at, Forbidden, listAt } from '../kube/api.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { needsAttention, remedyFor } from '../report/operation.ts';
 import { conditionOf } from '../report/report.ts';
@@ -29,6 +29,18 @@ export interface Gap {
   readonly verdict?: Verdict;
   /** The guard works, but holds something up. */
   readonly stillGuards?: boolean;
+  /** The cause is a permission that the user lacks, so there may be no gap. */
+  readonly isDenied?: true;
+}
+
+/** A forbidden request becomes a gap of its own, so that it does not hide what other requests show. */
+export async function orDenied(find: () => Promise<readonly Gap[]>): Promise<readonly Gap[]> {
+  try {
+    return await find();
+  } catch (error) {
+    if (error instanceof Forbidden) return [{ cause: error.message, isDenied: true }];
+    throw error;
+  }
 }
 
 export async function drainGaps(subject: Subject): Promise<readonly Gap[]> {
@@ -88,9 +100,12 @@ export async function pvcGaps(subject: Subject): Promise<readonly Gap[]> {
       fix: 'Check that the operator runs, and that it and the CRD are up to date.',
     }));
   const setNames = sets.map(({ metadata }) => metadata.name);
+  const onPvcs = async () => overridden('pvc', listed, await api.list(persistentVolumeClaims, { namespace }));
+  const onNamespace = async () =>
+    overridden('namespace', [namespace], [(await api.find(namespaces, { name: namespace })) ?? []].flat());
   return [
-    ...overridden('pvc', listed, await api.list(persistentVolumeClaims, { namespace })),
-    ...overridden('namespace', [namespace], [(await api.find(namespaces, { name: namespace })) ?? []].flat()),
+    ...(await orDenied(onPvcs)),
+    ...(await orDenied(onNamespace)),
     ...overridden('statefulset', setNames, sets),
     ...unreported,
   ];

@@ -5,11 +5,11 @@ import { patchCommand } from '../../api/manual-change.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { worstOf } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
-import { drainGaps, podGaps, pvcGaps, rolloutGaps } from './guard-gaps.ts';
+import { drainGaps, orDenied, podGaps, pvcGaps, rolloutGaps } from './guard-gaps.ts';
 import type { Gap, Subject } from './guard-gaps.ts';
 import { allSetupSteps, setupGaps } from './guard-setup.ts';
 import type { Setup } from './guard-setup.ts';
-import { unlessForbidden } from './result.ts';
+import { forbidden } from './result.ts';
 import type { CheckResult } from './result.ts';
 
 interface Guard extends Setup {
@@ -26,7 +26,7 @@ interface Guard extends Setup {
 
 const deletionSetup = { chartValue: 'deletionGuard.enabled', folder: 'deletion-guard' };
 
-const guards: readonly Guard[] = [
+const quorumGuards: readonly Guard[] = [
   {
     check: 'scale-down guard',
     operations: 'Scale-downs',
@@ -57,6 +57,9 @@ const guards: readonly Guard[] = [
     policies: [rolloutPolicyName],
     gaps: rolloutGaps,
   },
+];
+
+const deletionGuards: readonly Guard[] = [
   {
     check: 'PVC deletion guard',
     operations: 'PVC deletions',
@@ -88,22 +91,39 @@ const guards: readonly Guard[] = [
 
 /** One result for each guard. A guard that the spec does not enable is healthy, and its fix enables it. */
 export async function checkGuards(subject: Subject): Promise<readonly CheckResult[]> {
-  const results = guards.map(async (guard) =>
-    guard.isEnabled(subject.spec)
-      ? unlessForbidden(guard.check, async () => checkEnabled(guard, subject))
-      : describeDisabled(guard, subject),
+  const results = [...quorumGuards, ...deletionGuards].map(async (guard) =>
+    guard.isEnabled(subject.spec) ? resultOf(guard, await gapsOf(guard, subject)) : describeDisabled(guard, subject),
   );
-  return (await Promise.all(results)).flat();
+  return Promise.all(results);
 }
 
-async function checkEnabled(guard: Guard, subject: Subject): Promise<CheckResult> {
-  const gaps = [...(await setupGaps(guard, subject)), ...((await guard.gaps?.(subject)) ?? [])];
+/** One result for all deletion guards that the spec enables. Undefined if it enables none. */
+export async function checkDeletionGuards(subject: Subject): Promise<CheckResult | undefined> {
+  const enabled = deletionGuards.filter(({ isEnabled }) => isEnabled(subject.spec));
+  if (enabled.length === 0) return undefined;
+  const gaps = await Promise.all(enabled.map(async (guard) => gapsOf(guard, subject)));
+  return resultOf({ check: 'deletion guard', operations: 'Deletions' }, gaps.flat());
+}
+
+async function gapsOf(guard: Guard, subject: Subject): Promise<readonly Gap[]> {
+  return [
+    ...(await orDenied(async () => setupGaps(guard, subject))),
+    ...(await orDenied(async () => guard.gaps?.(subject) ?? [])),
+  ];
+}
+
+/** A missing permission makes the result unknown, unless what could be read shows a fault. */
+function resultOf(guard: Pick<Guard, 'check' | 'operations'>, all: readonly Gap[]): CheckResult {
+  const denied = all.find(({ isDenied }) => isDenied);
+  const gaps = all.filter(({ isDenied }) => !isDenied);
+  const verdict = worstOf(gaps.map((gap) => gap.verdict ?? 'findings'));
+  if (denied && verdict !== 'findings') return forbidden(guard.check, denied.cause);
   const isGuarded = gaps.every(({ stillGuards }) => stillGuards === true);
   const causes = new Set(gaps.map(({ cause }) => cause));
   const fix = stepsOf(gaps.flatMap((gap) => gap.fix ?? []));
   return {
     check: guard.check,
-    verdict: worstOf(gaps.map(({ verdict = 'findings' }) => verdict)),
+    verdict,
     isGuarded,
     message: [`${guard.operations} are ${isGuarded ? '' : 'not fully '}guarded.`, ...causes].join(' '),
     ...(fix !== '' && { fix }),

@@ -21,6 +21,11 @@ export function failed(check: string, message: string, fix: string): CheckResult
   return { check, verdict: 'findings', message, fix };
 }
 
+/** `message` names the missing permission. */
+export function forbidden(check: string, message: string): CheckResult {
+  return { check, verdict: 'unknown', message, fix: 'Run the check as a user who has it.' };
+}
+
 /** Runs a check. If a request is forbidden, its result is unknown and the other checks continue. */
 export async function unlessForbidden(
   check: string,
@@ -30,7 +35,7 @@ export async function unlessForbidden(
     return [await run()].flat();
   } catch (error) {
     if (!(error instanceof Forbidden)) throw error;
-    return [{ check, verdict: 'unknown', message: error.message, fix: 'Run the check as a user who has it.' }];
+    return [forbidden(check, error.message)];
   }
 }
 

@@ -4,13 +4,13 @@ import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { formatTime } from '../../ports/wall-time.ts';
+import { deletionGuardOf } from '../check/deletion-guard.ts';
 import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
-import { deletionGuardOf } from '../report/deletion-guard.ts';
 import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-cluster.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { reportText } from '../report/text.ts';
@@ -68,7 +68,7 @@ async function managedBy(
     const cluster = object && readRaftCluster(object);
     if (!cluster) return {};
     const operation = operationOf(cluster.name, cluster.spec, cluster.status);
-    return { operation, deletionGuard: await deletionGuardOf(api, cluster) };
+    return { operation, deletionGuard: await deletionGuardOf(api, namespace, cluster) };
   } catch (error) {
     if (error instanceof CommandError || error instanceof KubeError) return {};
     throw error;
@@ -88,7 +88,7 @@ async function fromRaftCluster({ api, namespace }: Session, name: string): Promi
   const sets = found.flatMap((set) => (set ? projectSet(set) : []));
   const [pods, deleting] = await Promise.all([listPods(api, namespace), listDeletingPvcs(api, namespace)]);
   const report = withDeletingPvcs(reportFromRaftCluster(cluster, snapshotOf(namespace, sets, pods)), deleting, pods);
-  return { ...report, deletionGuard: await deletionGuardOf(api, cluster) };
+  return { ...report, deletionGuard: await deletionGuardOf(api, namespace, cluster) };
 }
 
 /** Polls, because the report also depends on pods and StatefulSets. Runs until an error or a signal. */

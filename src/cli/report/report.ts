@@ -10,7 +10,6 @@ import type { Snapshot } from '../kube/snapshot.ts';
 import { domainReport, lossOf } from './failure-domains.ts';
 import type { DomainReport } from './failure-domains.ts';
 import type { MemberReport } from './members.ts';
-import type { DeletionGuard } from './deletion-guard.ts';
 import type { Operation } from './operation.ts';
 import type { Room } from './room.ts';
 
@@ -33,6 +32,13 @@ export interface Report extends Counts {
   readonly deletionGuard?: DeletionGuard;
   readonly removals?: NonNullable<RaftClusterStatus['removals']>;
   readonly preview?: Preview;
+}
+
+export interface DeletionGuard {
+  /** `unverified`: the user may not read all that it depends on. `inactive`: it is enabled, but `check` fails it. */
+  readonly state: 'off' | 'active' | 'unverified' | 'inactive';
+  /** What it protects, or why it does not and the remedy. */
+  readonly message?: string;
 }
 
 export interface Preview {
