@@ -35,7 +35,7 @@ import { CommandError, exitCodes, messageOf } from './io/outcome.ts';
 import type { Verdict } from './io/outcome.ts';
 import { clusterFlags } from './io/printed-commands.ts';
 import { addConnectionFlags, completeBooleanFlags } from './kube/connection-flags.ts';
-import { openSession } from './kube/session.ts';
+import { formatOf, openSession, outputs } from './kube/session.ts';
 import type { GlobalFlags, Host, Session } from './kube/session.ts';
 
 const epilogue = `
@@ -106,14 +106,14 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .command('explain')
     .description('Explain a reason of a condition, member or event')
     .argument('[reason]', 'Such as QuorumLost (default: list all)')
-    .action((reason: string | undefined) => explain(host.terminal, program.opts<GlobalFlags>().output, reason));
+    .action((reason: string | undefined) => explain(host.terminal, formatOf(program.opts()), reason));
 
   program
     .command('version')
     .description('Print the versions of the plugin and the operator')
     .option('--client', 'Only that of the plugin')
     .action(async ({ client }: { readonly client?: true }) => {
-      verdict = await version(host.terminal, program.opts<GlobalFlags>().output, client ? undefined : connect);
+      verdict = await version(host.terminal, formatOf(program.opts()), client ? undefined : connect);
     });
 
   program
@@ -184,7 +184,9 @@ function createProgram({ terminal }: Host): Command {
     )
     .option('--context <name>', 'Context of the kubeconfig')
     .option('--kubeconfig <path>', 'Path of the kubeconfig')
-    .option('-o, --output <format>', 'json or yaml', (text) => parseChoice(text, '--output', ['json', 'yaml']))
+    .option('-o, --output <format>', 'json, yaml, or wide for all details of a status', (text) =>
+      parseChoice(text, '--output', outputs),
+    )
     .version(manifest.version, '--version', 'Print the version')
     .helpOption('-h, --help', 'Print help')
     .helpCommand('help [command]', 'Print help for a command')

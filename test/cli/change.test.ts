@@ -139,7 +139,7 @@ test.each([
   ],
   [
     ['scan', '-o', ''],
-    ['json', 'yaml', ':4'],
+    ['json', 'yaml', 'wide', ':4'],
   ],
   [
     ['init', '--store=V'],

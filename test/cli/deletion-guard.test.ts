@@ -68,7 +68,7 @@ test.each<[string, Given]>([
   const cluster = { containers: [etcdContainer], pods: [etcd], objects, forbidden, hasPvcs: true };
   for (const kind of ['RaftCluster', 'StatefulSet'] as const) {
     const { session, written } = await fakeCluster(cluster);
-    await status(session, { kind, names: ['db'] }, {});
+    await status({ ...session, isWide: true }, { kind, names: ['db'] }, {});
     expect(written.out).toContain(`\nDeletion guard ${line}`);
   }
   const { session } = await fakeCluster(cluster);

@@ -78,7 +78,7 @@ async function statusOf(
 
 describe.each(['StatefulSet', 'RaftCluster'] as const)('the status of a %s', (kind) => {
   test.each([
-    [unscheduled, 'The pod is not scheduled (Unschedulable): 0/3 nodes are available: 3 Insufficient cpu. For details'],
+    [unscheduled, 'The pod is not scheduled (Unschedulable): 0/3 nodes are available: 3 Insufficient cpu.\n'],
     [withContainers(crashed), 'Container etcd is crash-looping: it exited with code 137 (OOMKilled).'],
     [withContainers({ ...crashed, state: { running: {} } }), 'Container etcd is crash-looping'],
     [
@@ -136,12 +136,43 @@ test('status and check name a live member whose streams are unhealthy', async ()
   );
 });
 
-test('a guard that blocks shows one command to lift it, alone on its line', async () => {
+describe('a guard that blocks', () => {
   const lift = `To lift the guard, run \`kubectl raft guard lift db -n demo\`. Without the plugin: ${liftCommand('db', 'demo')}`;
   const guard = { type: 'DisruptionGuarded', reason: 'EvictionsBlocked', message: `It refuses. ${lift}` };
-  expect((await statusOf('RaftCluster', {}, raftCluster({}, guard))).out).toMatch(
-    /\n\nEvictionsBlocked: It refuses\. To lift the guard, run:\n {4}kubectl raft guard lift db -n demo\n$/,
+  const blocked = raftCluster({ live: true }, guard);
+  const offer = /\n\nTo lift the guard, run:\n {4}kubectl raft guard lift db -n demo\n/;
+
+  async function screenOf(node: object, { forbidden = [] as string[], isWide = false, object = blocked } = {}) {
+    const objects = { raftclusters: [object], nodes: [{ metadata: { name: 'node-1' }, spec: node }] };
+    const { session, written } = await fakeCluster({ containers, pods, objects, forbidden, nodeName: 'node-1' });
+    expect(await status({ ...session, isWide }, { kind: 'RaftCluster', names: ['db'] }, {})).toBe('findings');
+    return written.out;
+  }
+
+  test.each([{ unschedulable: true }, { taints: [{ key: 'karpenter.sh/disrupted' }] }])(
+    'offers to lift it for a node with %j',
+    async (node) => {
+      const out = await screenOf(node);
+      expect(out).toContain('Node node-1 is cordoned, so a drain may be waiting. EvictionsBlocked: It refuses.');
+      expect(out).toMatch(offer);
+      expect(out).not.toContain('annotate');
+    },
   );
+
+  test('offers to lift it for an outdated pod that it holds', async () => {
+    const disruptionGuard = { podDisruptionBudget: 'raftcluster-db', minAvailable: 2, evictionsAllowed: 0 };
+    const holding = (heldPods: readonly string[]) => ({
+      object: { ...blocked, status: { ...blocked.status, disruptionGuard: { ...disruptionGuard, heldPods } } },
+    });
+    expect(await screenOf({}, holding(['db-0', 'db-1']))).toMatch(offer);
+    expect(await screenOf({}, holding(['db-0']))).not.toContain('lift');
+  });
+
+  test('keeps that command for -o wide while nothing is known to wait', async () => {
+    expect(await screenOf({})).toMatch(/^EvictionsBlocked: It refuses\.\n(?![^]*lift)[^]*add -o wide\.\n$/m);
+    expect(await screenOf({ unschedulable: true }, { forbidden: ['get nodes'] })).not.toContain('lift');
+    expect(await screenOf({}, { isWide: true })).toContain('\n    kubectl raft guard lift db -n demo\n');
+  });
 });
 
 test('a message that a condition and a member share is printed once', async () => {

@@ -21,6 +21,8 @@ interface Cluster {
   readonly pods: readonly Responder[];
   /** By ordinal, the statuses of the pods that are not simply running. */
   readonly podStatuses?: Readonly<Record<number, object>>;
+  /** The node of every pod. */
+  readonly nodeName?: string;
   readonly hasPvcs?: boolean;
   /** Merged into the StatefulSet. */
   readonly metadata?: object;
@@ -67,7 +69,7 @@ export async function fakeCluster(cluster: Cluster) {
         labels: { 'controller-revision-hash': ordinal === 0 ? 'new' : 'old' },
         ownerReferences: [{ kind: 'StatefulSet', name: 'db', uid: 'db', controller: true }],
       },
-      spec,
+      spec: { ...spec, nodeName: cluster.nodeName },
       status: cluster.podStatuses?.[ordinal] ?? { phase: 'Running', podIP: `127.0.0.${ordinal + 1}` },
     })),
     ...objects,

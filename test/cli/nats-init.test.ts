@@ -73,7 +73,7 @@ test.each([
 
 test.each([
   [{ version: '2.14.10' }, /NATS 2\.14\.10 cannot evacuate, so only servers without streams are removed/],
-  [{ version: '2.12.4' }, /^(?![^]*Automatic)[^]*both guards need no .* removes no member on NATS 2\.12\.4/],
+  [{ version: '2.12.4' }, /^(?![^]*Automatic)[^]*the guards need no .* removes no member on NATS 2\.12\.4/],
   [{ version: '2.16.0' }, /^(?![^]*Automatic)[^]*Removals are not supported on NATS 2\.16\.0/],
 ])('the limits of %j are named', async (varz, limit) =>
   expect(await initWith({ varz })).toMatchObject({ verdict: 'healthy', notes: expect.stringMatching(limit) }),

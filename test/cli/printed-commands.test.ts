@@ -84,7 +84,7 @@ test('the suggested restart has the store flags of the command line', async () =
   const objects = { secrets: [secret] };
   const { session, written } = await fakeCluster({ containers: [etcdContainer], pods: [etcd, etcd], objects });
   const flags = { passwordSecret: { flag: '--password-secret', name: 'root', key: 'pass' }, port: 2400 };
-  await status(session, { kind: 'StatefulSet', names: ['db'] }, flags);
+  await status({ ...session, isWide: true }, { kind: 'StatefulSet', names: ['db'] }, flags);
   expect(written.out).toContain(
     'kubectl raft restart sts/db --port=2400 --password-secret=root:pass -n demo --outdated\n',
   );
@@ -101,7 +101,7 @@ test('the suggested restart has the token and the CA of the RaftCluster', async 
     { metadata: metadataOf('db'), spec: vault({ tokenSecretRef: { name: 'operator', key: 't' } }) },
   ];
   const { session, written } = await fakeCluster({ containers: [], pods: [etcd, etcd], objects: { raftclusters } });
-  await status(session, { kind: 'RaftCluster', names: ['db'] }, {});
+  await status({ ...session, isWide: true }, { kind: 'RaftCluster', names: ['db'] }, {});
   expect(written.out).toContain(
     'kubectl raft restart sts/db --store=Vault --scheme=HTTPS --ca-secret=tls:ca.crt --token-secret=operator:t -n demo --outdated\n',
   );

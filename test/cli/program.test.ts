@@ -48,7 +48,7 @@ test.each([
   ['completion tcsh', 'one of bash, zsh'],
   ['status sts/a --replicas=-1', '--replicas takes a whole number'],
   ['status sts/a --store=consul', '--store takes one of Arc, '],
-  ['scan -o wide', '--output takes one of json, yaml'],
+  ['scan -o name', '--output takes one of json, yaml'],
   ['scan --token-secret=a', "unknown option '--token-secret"],
   ['scan', 'no file was found'],
   ['status sts/a --request-timeout=1d', '--request-timeout takes a duration'],

@@ -178,8 +178,8 @@ function screenOf(situation: Situation): string {
 test('the members show their nodes, and zones only if a pod has one', () => {
   const text = screenOf({ places: onNodes('aac') });
   expect(text).toContain('\nFault tolerance: 1 pod, 0 nodes\n');
-  expect(text).toMatch(/STATE +NODE +VERSION.*\ndb-0 +leader +Running +live +a\n[^]*\ndb-0, db-1 share node a\.\n/);
-  expect(screenOf({ places: onNodes('abc', ['east']) })).toMatch(/NODE +ZONE +VERSION.*\ndb-0 .* live +a +east\n/);
+  expect(text).toMatch(/STATE +NODE\ndb-0 +leader +Running +live +a\n[^]*\ndb-0, db-1 share node a\.\n/);
+  expect(screenOf({ places: onNodes('abc', ['east']) })).toMatch(/NODE +ZONE\ndb-0 .* live +a +east\n/);
 });
 
 test('long node names get a table of their own, within 80 columns', () => {
@@ -188,6 +188,6 @@ test('long node names get a table of their own, within 80 columns', () => {
     zone: 'eu-west-1a',
   }));
   const text = screenOf({ places });
-  expect(text).toMatch(/STATE +VERSION[^]*\nNODE +ZONE +MEMBERS\nip-10-0-123-41\S+ +eu-west-1a +db-0, db-1\n/);
+  expect(text).toMatch(/STATE\n[^]*\nNODE +ZONE +MEMBERS\nip-10-0-123-41\S+ +eu-west-1a +db-0, db-1\n/);
   expect(text.split('\n').filter((line) => /^(db|ip)-/.test(line) && line.length > 80)).toEqual([]);
 });

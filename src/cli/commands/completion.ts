@@ -9,6 +9,7 @@ import { pods, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import { namespaces } from '../check/resources.ts';
 import { clientTlsModes } from '../io/arguments.ts';
+import { outputs } from '../kube/session.ts';
 import type { Session } from '../kube/session.ts';
 
 /** kubectl completes a plugin's arguments with the executable `kubectl_complete-raft` on the PATH. */
@@ -63,7 +64,7 @@ const valueSources: Readonly<Record<string, Source>> = {
   '--user': { kubeconfig: 'users' },
   '--dry-run': ['client', 'server', 'none'],
   '--client-tls': clientTlsModes,
-  '--output': ['json', 'yaml'],
+  '--output': outputs,
   '--store': storeTypes,
   '--scheme': ['HTTP', 'HTTPS'],
   '--pod': { resource: pods },

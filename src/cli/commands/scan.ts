@@ -11,6 +11,7 @@ import { listPods } from '../kube/snapshot.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import type { Line } from '../io/terminal.ts';
 import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
+import { firstStepIn } from '../report/first-step.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { overviewOf } from '../report/overview.ts';
 import type { Report } from '../report/report.ts';
@@ -93,18 +94,30 @@ async function reportOn(
     return withDeletingPvcs(reportFromPods(inspection), deleting, pods);
   } catch (error) {
     const about = { namespace, name, store: type, statefulSets: group.map((each) => each.set.name) };
-    return { ...about, verdict: 'unknown', summary: 'Cannot query the pods.', members: [], notes: [messageOf(error)] };
+    const causes = [messageOf(error)];
+    return { ...about, verdict: 'unknown', summary: 'Cannot query the pods.', members: [], notes: causes, causes };
   }
 }
 
+/** Why each store is unknown or unsupported, with its next step, and the command that shows the first finding. */
 function footerOf(reports: readonly Report[]): readonly Line[] {
   const causes = reports
     .filter(({ verdict, unsupported }) => verdict === 'unknown' || unsupported !== undefined)
-    .map(({ namespace, name, notes, unsupported }) => `${namespace}/${name}: ${unsupported ?? notes.at(-1) ?? ''}`);
+    .map((report) => `${report.namespace}/${report.name}: ${report.unsupported ?? whyUnknown(report)}`);
   const finding = reports.find(({ verdict }) => verdict === 'findings');
   const footer = [
     ...causes,
     ...(finding ? [`Details: ${sh`kubectl raft status sts/${finding.name} -n ${finding.namespace}`}`] : []),
   ];
   return footer.length > 0 ? ['', ...footer] : [];
+}
+
+function whyUnknown({ causes }: Report): string {
+  const parts = causes.map(firstStepIn);
+  const last = parts.findIndex(({ step }) => step !== undefined);
+  return parts
+    .slice(0, last === -1 ? undefined : last + 1)
+    .flatMap(({ state, step = '' }) => [state, step])
+    .filter(Boolean)
+    .join(' ');
 }

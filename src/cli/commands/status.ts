@@ -18,6 +18,8 @@ import { reportFromPods } from '../report/from-pods.ts';
 import { operationOf } from '../report/operation.ts';
 import { previewOf } from '../report/preview.ts';
 import type { Report } from '../report/report.ts';
+import { screenText } from '../report/screen.ts';
+import { withWaiting } from '../report/waiting.ts';
 import type { Session } from '../kube/session.ts';
 
 export interface StatusFlags extends StoreFlags {
@@ -51,7 +53,7 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   const found = reportFromPods(inspection);
   const deleting = await listDeletingPvcs(session.api, session.namespace);
   const report = withDeletingPvcs(
-    { ...found, ...(await managedBy(session, found)) },
+    await withWaiting(session.api, { ...found, ...(await managedBy(session, found)) }),
     deleting,
     inspection.snapshot.pods,
   );
@@ -88,7 +90,7 @@ async function fromRaftCluster({ api, namespace }: Session, name: string): Promi
   const sets = found.flatMap((set) => (set ? projectSet(set) : []));
   const [pods, deleting] = await Promise.all([listPods(api, namespace), listDeletingPvcs(api, namespace)]);
   const report = withDeletingPvcs(reportFromRaftCluster(cluster, snapshotOf(namespace, sets, pods)), deleting, pods);
-  return { ...report, deletionGuard: await deletionGuardOf(api, namespace, cluster) };
+  return { ...(await withWaiting(api, report)), deletionGuard: await deletionGuardOf(api, namespace, cluster) };
 }
 
 /** Polls, because the report also depends on pods and StatefulSets. Runs until an error or a signal. */
@@ -110,7 +112,8 @@ async function watchRaftCluster(session: Session, name: string): Promise<never> 
   }
 }
 
-function print({ terminal, clock, output }: Session, report: Report): void {
+function print({ terminal, clock, output, isWide }: Session, report: Report): void {
+  const now = clock.now().wall;
   if (output) terminal.printData(report, output);
-  else terminal.print(reportText(report, clock.now().wall));
+  else terminal.print(isWide ? reportText(report, now) : screenText(report, now, (lines) => terminal.fits(lines)));
 }

@@ -62,6 +62,11 @@ export function splitAtCommands(message: string): readonly { readonly text: stri
   return [...parts, { text: message.slice(start), isCommand: false }].filter(({ text }) => text !== '');
 }
 
+/** Where the commands of a message are, with the punctuation around them. */
+export function commandsIn(message: string): readonly { readonly start: number; readonly end: number }[] {
+  return [...message.matchAll(delimited)].map(({ 0: whole, index }) => ({ start: index, end: index + whole.length }));
+}
+
 /** Adds `flags` to every kubectl command in `text`. `kubectl config` takes only the kubeconfig. */
 export function withClusterFlags(text: string, flags: readonly string[]): string {
   if (flags.length === 0) return text;

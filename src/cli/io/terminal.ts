@@ -19,8 +19,11 @@ interface Stream {
 
 const colours = { healthy: 'green', findings: 'red', unknown: 'yellow' } as const;
 const eraseLine = '\r\x1b[K';
+
+/** The smallest usual terminal. */
+export const screenSize = { columns: 80, rows: 24 };
 /** Columns of text without a terminal, and at most. */
-const widths = { usual: 80, widest: 100 };
+const widths = { usual: screenSize.columns, widest: 100 };
 
 /** All output is written and escaped here, so that no caller can print a control character. */
 export class Terminal {
@@ -31,6 +34,8 @@ export class Terminal {
   /** From the variable COLUMNS. */
   readonly #columns: number | undefined;
   #progress = '';
+  /** The rows that notes have taken since the last result. */
+  #noteRows = 0;
   #clusterFlags: readonly string[] = [];
 
   constructor(out: Stream, err: Stream, env: Environment) {
@@ -50,6 +55,12 @@ export class Terminal {
   print(lines: readonly Line[]): void {
     this.progress('');
     this.#write(this.#out, lines, this.#hasColour);
+    this.#noteRows = 0;
+  }
+
+  /** Whether these lines fit on one screen, between the notes before them and the shell's next prompt. */
+  fits(lines: readonly Line[]): boolean {
+    return this.#noteRows + this.#rowsOf(this.#out, lines) < screenSize.rows;
   }
 
   printData(data: unknown, format: Format): void {
@@ -79,6 +90,7 @@ export class Terminal {
     const progress = this.#progress;
     this.progress('');
     this.#write(this.#err, lines, false);
+    this.#noteRows += this.#rowsOf(this.#err, lines);
     this.progress(progress);
   }
 
@@ -99,17 +111,27 @@ export class Terminal {
     return escapeText(withClusterFlags(text, this.#clusterFlags));
   }
 
-  #write(stream: Stream, lines: readonly Line[], hasColour: boolean): void {
+  #layOut(stream: Stream, lines: readonly Line[]): readonly (readonly Span[])[] {
     const page = {
       width: this.#widthOf(stream),
       wrapsRows: stream.isTTY === true,
       printable: (text: string) => this.#printable(text),
     };
+    return lines.flatMap((line) => layOut(line, page));
+  }
+
+  /** A long command is one line, but the terminal folds it. */
+  #rowsOf(stream: Stream, lines: readonly Line[]): number {
+    const lengths = this.#layOut(stream, lines).map((spans) => spans.map(textOf).join('').trimEnd().length);
+    return lengths.reduce((sum, length) => sum + Math.max(1, Math.ceil(length / this.#widthOf(stream))), 0);
+  }
+
+  #write(stream: Stream, lines: readonly Line[], hasColour: boolean): void {
     const render = (span: Span) =>
       hasColour && typeof span !== 'string'
         ? styleText(colours[span.tone], span.text, { validateStream: false })
         : textOf(span);
-    const rows = lines.flatMap((line) => layOut(line, page));
+    const rows = this.#layOut(stream, lines);
     stream.write(rows.map((spans) => `${spans.map(render).join('').trimEnd()}\n`).join(''));
   }
 

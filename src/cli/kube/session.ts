@@ -24,7 +24,14 @@ export interface Host {
 
 export interface GlobalFlags extends ConnectionFlags {
   readonly namespace?: string;
-  readonly output?: Format;
+  readonly output?: (typeof outputs)[number];
+}
+
+export const outputs = ['json', 'yaml', 'wide'] as const;
+
+/** Undefined for text output. */
+export function formatOf({ output }: GlobalFlags): Format | undefined {
+  return output === 'wide' ? undefined : output;
 }
 
 /** One run of a command against one Kubernetes cluster. */
@@ -34,6 +41,8 @@ export interface Session extends Host {
   readonly namespace: string;
   /** Undefined for text output. */
   readonly output: Format | undefined;
+  /** The text may be longer than one screen. */
+  readonly isWide: boolean;
 }
 
 export async function openSession(flags: GlobalFlags, host: Host): Promise<Session> {
@@ -46,6 +55,7 @@ export async function openSession(flags: GlobalFlags, host: Host): Promise<Sessi
     api: new Api(connection, clock, timeout),
     forward: portForwarder(connection, clock, timeout),
     namespace: flags.namespace || connection.namespace || 'default',
-    output: flags.output,
+    output: formatOf(flags),
+    isWide: flags.output === 'wide',
   };
 }

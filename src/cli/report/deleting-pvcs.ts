@@ -33,11 +33,14 @@ export function withDeletingPvcs(report: Report, deleting: ReadonlySet<string>, 
   const names = report.usesRaft === false ? [] : pvcsInUse(deleting, report.statefulSets, pods);
   if (names.length === 0) return report;
   const warning = deletingPvcsWarning(names);
-  const isShown = [...report.notes, report.operation?.disruptionGuard.problem].some((text) => text?.includes(warning));
+  const hasWarning = (text: string | undefined) => text?.includes(warning) === true;
+  const isShown = [...report.notes, report.operation?.disruptionGuard.problem].some(hasWarning);
   return {
     ...report,
     verdict: 'findings',
     summary: `${counted(names.length, 'PVC')} being deleted. ${report.summary.replace(/^Healthy\. ?/, '')}`.trimEnd(),
     notes: isShown ? report.notes : [warning, ...report.notes],
+    // It comes before any advice to restart a pod.
+    causes: [warning, ...report.causes.filter((cause) => cause !== warning)],
   };
 }

@@ -3,8 +3,9 @@ import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { dataLossAdvice } from '../../membership/assess/quorum-advice.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
-import type { ReadResult } from '../../membership/model/evidence.ts';
+import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
 import { podName } from '../../membership/model/observation.ts';
+import type { Context } from '../../membership/state/context.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { replicasOf, unsupportedIn } from '../../membership/views/replicas.ts';
 import { profiles } from '../discover/stores.ts';
@@ -13,9 +14,9 @@ import { inTermsOfFlags } from '../io/arguments.ts';
 import { storeWords, withoutLogin, withStoreArguments } from '../io/printed-commands.ts';
 import type { StoreArguments } from '../io/printed-commands.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { byName, dataRisks, grouped, memberReport, outdatedNotes } from './members.ts';
+import { byName, dataRisks, grouped, memberReport, outdatedNotes, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
-import { describePodFailure, podFailures } from './pod-failure.ts';
+import { failureNotes, podFailures, withoutImplied } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { replicaNotes } from './replicas.ts';
 import { conclude, faultsIn, toleranceGainNotes } from './report.ts';
@@ -39,30 +40,42 @@ export function reportFromPods(inspection: Inspection): Report {
   const sealedPods = [...context.raft.newest].flatMap(([pod, { result }]) =>
     failureOf(result) === 'sealed' ? pod : [],
   );
-  const conclusion = conclude(status, members, snapshot, { sealedPods, downPods: [...down.keys()] });
+  const conclusion = conclude(status, members, snapshot, {
+    sealedPods,
+    downPods: [...down.keys()],
+    readFailure: readFailureOf(inspection),
+  });
   const dead = members.filter(({ state }) => state === 'dead');
-  const causes = podCauses(inspection, members, down);
-  const notes = [
-    ...outdatedNotes(snapshot).map((note) => withStoreArguments(note, inspection.given)),
+  const ofPods = podCauses(inspection, members, down);
+  const failures = failureNotes(withoutResponders(down, members));
+  const causes = [
+    ...failures.causes,
     ...faultsIn(status).map(({ message }) => message),
-    ...(causes.length === 0 || context.raft.newest.values().some(({ result }) => result.kind === 'view')
+    ...lossNotes(inspection),
+    ...(ofPods.length + failures.causes.length === 0 ||
+    context.raft.newest.values().some(({ result }) => result.kind === 'view')
       ? stateCause(inspection)
       : []),
-    ...causes,
-    ...lossNotes(inspection),
+    ...ofPods,
+    ...failures.look,
+    ...(problem !== undefined && context.raft.views.length === 0 ? [problem] : []),
     ...startAdvice(inspection),
     ...accessAdvice(inspection),
-    ...toleranceGainNotes(conclusion),
     ...dataRisks(dead, 'removalRisk', context),
     ...replicaNotes(inspection, members),
-    ...(problem !== undefined && context.raft.views.length === 0 ? [problem] : []),
+    ...uncertainLoss(inspection),
+  ].map(inTermsOfFlags);
+  const remarks = [
+    ...toleranceGainNotes(conclusion),
+    ...outdatedNotes(snapshot).map((note) => withStoreArguments(note, inspection.given)),
   ];
   const unsupported = unsupportedIn(context.raft);
   return {
     ...about,
     ...conclusion,
     ...(unsupported !== undefined && { unsupported }),
-    notes: notes.map(inTermsOfFlags),
+    notes: [...causes, ...remarks],
+    causes,
   };
 }
 
@@ -70,12 +83,13 @@ export function reportFromPods(inspection: Inspection): Report {
 function outOfScopeReport({
   context,
   discovered: { group },
-}: Inspection): Pick<Report, 'verdict' | 'summary' | 'members' | 'notes' | 'usesRaft'> | undefined {
+}: Inspection): Pick<Report, 'verdict' | 'summary' | 'members' | 'notes' | 'causes' | 'usesRaft'> | undefined {
   const results = [...context.raft.newest.values()].map(({ result }) => result);
   const foreign = results.find((result) => result.kind === 'failed' && result.hasForeignVoters);
   const first = foreign ?? results[0];
   if (first === undefined || first.kind === 'view') return undefined;
-  const details = { members: [], notes: [`${inTermsOfFlags(first.message)}.`] };
+  const causes = [`${inTermsOfFlags(first.message)}.`];
+  const details = { members: [], notes: causes, causes };
   const { summary = 'Does not use Raft storage.' } = profiles[group[0].type].withoutRaft ?? {};
   if (results.every((result) => result.kind === 'notClustered' && result.usesRaft === false))
     return { verdict: 'healthy', summary, usesRaft: false, ...details };
@@ -109,23 +123,44 @@ function stateCause({ context: { state, raft } }: Inspection): readonly string[]
   return isOfPod ? [] : [message];
 }
 
-/**
- * Notes on a possible quorum loss or a failed comparison. The conditions omit both, because the plugin has no history.
- */
-function lossNotes({ context: { state, facts, settings, raft }, unreached }: Inspection): readonly string[] {
+/** Data that is lost or was not compared. The conditions omit both, because the plugin has no history. */
+function lossNotes({ context }: Inspection): readonly string[] {
+  const { facts, settings, raft } = context;
   const { comparison } = facts;
   if (comparison?.kind === 'failed') return [`The data of the members was not compared: ${comparison.cause}.`];
-  if (state.problem?.reason !== 'AdminUnreachable' || raft.claims.highest) return [];
-  const loss = dataLossAdvice(facts, settings, raft);
-  if (loss !== undefined) return [loss];
-  // Sealed pods have their data, and only need to be unsealed.
-  if (raft.newest.values().every(({ result }) => failureOf(result) === 'sealed')) return [];
-  // If no pod was reached, the cause is more likely on the plugin's side.
-  if (raft.newest.keys().every((pod) => unreached.has(pod))) return [];
+  return isSilent(context) ? [dataLossAdvice(facts, settings, raft) ?? []].flat() : [];
+}
+
+/** The warning for a store whose silence may be a lost quorum. */
+function uncertainLoss(inspection: Inspection): readonly string[] {
+  const { context, unreached } = inspection;
+  if (!isSilent(context) || lossNotes(inspection).length > 0) return [];
+  // A sealed pod has its data. A pod that was not reached, or with which TLS fails, says nothing about quorum.
+  const isExplained = ({ pod, result }: Reading) =>
+    unreached.has(pod) || ['sealed', 'tls'].includes(failureOf(result) ?? '');
+  if (context.raft.newest.values().every(isExplained)) return [];
+  const pvcs = sh`kubectl get pvc -n ${context.settings.namespace}`;
   return [
-    'Cannot determine whether quorum is lost, or which voters still have their data. Before you scale up or restart a pod, ' +
-      `check that the PVCs predate the outage (${sh`kubectl get pvc -n ${settings.namespace}`}). See docs/runbooks/quorum-lost.md.`,
+    'Cannot determine whether quorum is lost, or which voters still have their data (docs/runbooks/quorum-lost.md). ' +
+      `Before you scale up or restart a pod, check that the PVCs predate the outage (${pvcs}).`,
   ];
+}
+
+/** No pod claims leadership, and too few respond to verify that there is no leader. */
+function isSilent({ state, raft }: Context): boolean {
+  return state.problem?.reason === 'AdminUnreachable' && !raft.claims.highest;
+}
+
+const readFailures: Readonly<Record<string, string>> = {
+  tls: 'TLS fails',
+  unauthorized: 'Authentication fails',
+  forbidden: 'Access is denied',
+};
+
+/** The headline for a store that runs, but lets no query in. */
+function readFailureOf({ context: { raft, state } }: Inspection): string | undefined {
+  const [failure] = raft.newest.values().flatMap(({ result }) => [readFailures[failureOf(result) ?? ''] ?? []].flat());
+  return failure && raft.views.length === 0 ? `${failure} (${state.problem?.reason}).` : undefined;
 }
 
 /** One line for each distinct reason why members are not live or pods returned no view. */
@@ -142,14 +177,16 @@ function podCauses(
     const message = result.message.replace(/^(GET|POST) https?:\S+: /, '');
     causes.set(pod, unreached.get(pod) ?? (/[.?!]$/.test(message) ? message : `${message}.`));
   }
-  for (const [pod, failure] of down) {
-    const { id, state } = members.find((member) => member.pod === pod) ?? {};
+  for (const pod of withoutResponders(down, members).keys()) {
+    const { id } = members.find((member) => member.pod === pod) ?? {};
     const advice = status.members?.find((row) => row.id === id && row.reason === 'MayHaveLostDisk')?.message;
-    if (state !== 'live') causes.set(pod, describePodFailure(failure, advice));
+    if (advice === undefined) causes.delete(pod);
+    else causes.set(pod, withoutImplied(advice, true));
   }
   for (const member of raft.configuration) {
     const { name, pod, state } = members.find(({ id }) => id === member.id) ?? {};
-    if (name === undefined || state === 'live' || state === 'dead' || causes.has(pod ?? name)) continue;
+    if (name === undefined || state === 'live' || state === 'dead' || causes.has(pod ?? name) || down.has(pod ?? ''))
+      continue;
     const why = pod === undefined ? 'belongs to none of these StatefulSets' : whyNotLive(member, context);
     if (why !== undefined) causes.set(name, `The member ${why}.`);
   }

@@ -9,12 +9,12 @@ import { podName } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { CommandError } from '../io/outcome.ts';
-import { storeArgumentsOf, withStoreArguments } from '../io/printed-commands.ts';
+import { storeArgumentsOf, storeWords, withStoreArguments } from '../io/printed-commands.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import { byName, grouped, memberReport, outdatedNotes } from './members.ts';
+import { byName, grouped, memberReport, outdatedNotes, responds, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
 import { operationOf } from './operation.ts';
-import { describePodFailure, podFailures } from './pod-failure.ts';
+import { failureNotes, podFailures, withoutImplied } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { conclude, conditionOf, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
@@ -50,17 +50,24 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     downPods: [...down.keys()],
     guard: problem && guardState,
   });
-  const isBehind = members.some(({ id, state }) => state !== 'live' && rows.some((row) => row.id === id && row.live));
+  const isBehind = members.some((member) => !responds(member) && rows.some((row) => row.id === member.id && row.live));
   const faults = [...faultsIn(status), ...(health?.status === 'Unknown' ? [health] : [])].map(({ message }) => message);
-  const notes = [
+  const store = storeArgumentsOf(spec);
+  const request = requestCommand(cluster, snapshot.namespace);
+  const query = sh`kubectl raft status ${storeWords(store)} -n ${snapshot.namespace}`;
+  const failures = failureNotes(withoutResponders(down, members));
+  const causes = [
+    ...failures.causes,
     ...new Set(faults),
     ...podNotes(status, members, down, faults),
+    ...failures.look,
     ...[describeReplicaProblems(members) ?? []].flat(),
+    ...(isBehind ? [`The status does not show the latest pod changes. Run \`${request}\`.`] : []),
+    ...(health?.reason === 'AdminUnreachable' ? [`To query the pods without the operator, run \`${query}\`.`] : []),
+  ];
+  const remarks = [
     ...toleranceGainNotes(conclusion),
-    ...outdatedNotes(snapshot).map((note) => withStoreArguments(note, storeArgumentsOf(spec))),
-    ...(isBehind
-      ? [`The status does not show the latest pod changes. Run \`${requestCommand(cluster, snapshot.namespace)}\`.`]
-      : []),
+    ...outdatedNotes(snapshot).map((note) => withStoreArguments(note, store)),
   ];
   const stale = staleness(cluster, snapshot.namespace);
   return {
@@ -70,7 +77,8 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     statefulSets: spec.members.map(({ statefulSet }) => statefulSet),
     ...conclusion,
     ...(stale !== undefined && { verdict: 'unknown', summary: stale }),
-    notes,
+    notes: [...causes, ...remarks],
+    causes,
     operation,
     removals: (status.removals ?? []).slice(-shownRemovals).toReversed(),
   };
@@ -85,16 +93,19 @@ function podNotes(
 ): readonly string[] {
   // Without a verified leader, the health message gives the cause for all pods.
   const hasLeader = conditionOf(status, 'QuorumHealthy')?.status === 'True';
-  const messages = new Map(hasLeader ? status.absentees?.map(({ pod, message }) => [pod, message]) : []);
-  const nameOf = (pod: string) => members.find((member) => member.pod === pod)?.name ?? pod;
-  for (const { id, name, state } of members) {
+  const absentees = hasLeader ? (status.absentees ?? []) : [];
+  const messages = new Map(
+    absentees.flatMap(({ pod, why, message }) =>
+      down.has(pod) && ['Unreachable', 'NotAsked'].includes(why) ? [] : [[pod, message]],
+    ),
+  );
+  for (const { id, name, pod = '', state } of members) {
     const row = status.members?.find((each) => each.id === id);
-    if (row && !row.live && (hasLeader || state === 'dead')) messages.set(name, row.message);
+    if (row && !row.live && (hasLeader || state === 'dead'))
+      messages.set(name, withoutImplied(row.message, down.has(pod)));
   }
-  for (const [name, message] of messages) if (faults.some((fault) => fault.includes(message))) messages.delete(name);
-  for (const [pod, failure] of down)
-    if (!members.some((member) => member.pod === pod && member.state === 'live'))
-      messages.set(nameOf(pod), describePodFailure(failure, messages.get(nameOf(pod))));
+  for (const [name, message] of messages)
+    if (message === '' || faults.some((fault) => fault.includes(message))) messages.delete(name);
   return grouped([...messages].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })));
 }
 
@@ -113,7 +124,7 @@ function staleness({ name, generation, spec, status }: StoredCluster, namespace:
   if (status.observedGeneration !== generation)
     return `The operator has not reconciled the current spec. If this persists, run \`${sh`kubectl raft check -n ${namespace}`}\`.`;
   return spec.suspend
-    ? `Suspended: the operator does not poll the store until you run \`${sh`kubectl raft resume ${name} -n ${namespace}`}\`.`
+    ? `Suspended: the operator does not poll the store. To resume, run \`${sh`kubectl raft resume ${name} -n ${namespace}`}\`.`
     : undefined;
 }
 

@@ -3,7 +3,7 @@ import type { Placement } from '../../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { sh } from '../../api/shell.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
-import { inRange, podName } from '../../membership/model/observation.ts';
+import { desiredPodsOf, inRange, podName } from '../../membership/model/observation.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { memberTarget } from '../../membership/state/target.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
@@ -20,10 +20,11 @@ export interface MemberReport extends Placement {
   /**
    * - `dead`: its pod was scaled away and is gone.
    * - `not live`: it responds without following the leader, or its desired pod does not exist or does not run.
+   * - `responding`: it responds, but the store has no leader, or more than one.
    * - `sealed`: it responds that it is sealed.
    * - `unknown`: its pod exists and was not reached, or it has no known pod.
    */
-  readonly state: 'live' | 'dead' | 'not live' | 'sealed' | 'unknown';
+  readonly state: 'live' | 'dead' | 'not live' | 'responding' | 'sealed' | 'unknown';
   /** Absent if the member did not report it. */
   readonly version?: string;
   /** Why streams on this live member may be unavailable: `NotCurrent` or `StorageFull`. */
@@ -57,7 +58,7 @@ export function memberReport(
   const { podStatus, state } = stateOf(row, status, snapshot, response);
   const isVoter = row.suffrage === 'Voter';
   const liveRole = [id, name].includes(status.leader ?? '') ? 'leader' : 'follower';
-  const voterRole = state === 'live' && status.leader !== undefined ? liveRole : 'voter';
+  const voterRole = state === 'live' ? liveRole : 'voter';
   const isOutdated = isPodOutdated(pod ?? '', snapshot);
   return {
     name,
@@ -72,6 +73,37 @@ export function memberReport(
     ...(isOutdated !== undefined && { isOutdated }),
     ...placementOf(snapshot.pods.get(pod ?? '')),
   };
+}
+
+/** A desired pod that runs no known member. */
+export type OtherPod = Pick<MemberReport, 'name' | 'podStatus' | 'isOutdated' | keyof Placement>;
+
+export function otherPodsOf(members: readonly MemberReport[], snapshot: Snapshot): readonly OtherPod[] {
+  const names = [...snapshot.sets.values()].flatMap(desiredPodsOf);
+  return names
+    .filter((name) => !members.some(({ pod }) => pod === name))
+    .map((name) => {
+      const [pod, isOutdated] = [snapshot.pods.get(name), isPodOutdated(name, snapshot)];
+      return {
+        name,
+        podStatus: pod?.phase ?? 'missing',
+        ...(isOutdated !== undefined && { isOutdated }),
+        ...placementOf(pod),
+      };
+    });
+}
+
+/** Leaves out the pods whose members have responded nevertheless. */
+export function withoutResponders<T>(
+  byPod: ReadonlyMap<string, T>,
+  members: readonly MemberReport[],
+): ReadonlyMap<string, T> {
+  return new Map([...byPod].filter(([pod]) => !members.some((member) => member.pod === pod && responds(member))));
+}
+
+/** Whether the member responds, with or without a leader. */
+export function responds({ state }: Pick<MemberReport, 'state'>): boolean {
+  return state === 'live' || state === 'responding';
 }
 
 /** Undefined without such a pod, and until the StatefulSet controller has seen the latest template. */
@@ -103,12 +135,14 @@ function stateOf(
   response: Response,
 ): Pick<MemberReport, 'podStatus' | 'state'> {
   const set = sets.get(statefulSet);
-  if (!set || ordinal === undefined) return { podStatus: '-', state: live ? 'live' : 'unknown' };
+  // Without a leader, `live` in a status only means that the member responds.
+  const ifLive = status.leader === undefined ? 'responding' : 'live';
+  if (!set || ordinal === undefined) return { podStatus: '-', state: live ? ifLive : 'unknown' };
   const pod = pods.get(podName(set.name, ordinal));
   if (pod) {
     if (!live && response === 'down') return { podStatus: pod.phase, state: 'not live' };
     const isAssessed = response === 'sealed' || (response === 'not live' && status.liveVoters !== undefined);
-    return { podStatus: pod.phase, state: live ? 'live' : isAssessed ? response : 'unknown' };
+    return { podStatus: pod.phase, state: live ? ifLive : isAssessed ? response : 'unknown' };
   }
   if (inRange(set, ordinal)) return { podStatus: 'missing', state: 'not live' };
   // A StatefulSet without pods cannot confirm its member IDs, and has no pod that could own this one either.

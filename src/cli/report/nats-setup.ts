@@ -9,7 +9,7 @@ export function automaticAdvice({ discovered, context }: Inspection, raftCluster
   const [{ set, hints }] = group;
   const views = context.raft.views.map(({ view }) => view);
   if (!clientPort || views.some(({ unsupported }) => unsupported !== undefined)) return [];
-  const noCredentials = 'Observe mode and both guards need no credentials.';
+  const noCredentials = 'Observe mode and the guards need no credentials.';
   const cannotRemove = cannotRemoveIn(context.raft);
   if (cannotRemove !== undefined) return [`${noCredentials} ${cannotRemove}`];
   const { name, versions } = context.settings.store;

@@ -4,6 +4,7 @@ import { isContainerCrashLooping } from '../../controller/cache/projections.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
+import { grouped } from './members.ts';
 
 export interface PodFailure {
   /** Does not name the pod, so that pods with the same cause can share a line. */
@@ -53,6 +54,22 @@ export function podFailure(pod: Pod | undefined, adminPort: number): PodFailure 
     : { cause: `${subject} ${how}.`, details: logs };
 }
 
+/** What a report says about pods that are down: one line for each cause, and the command for the first pod. */
+export function failureNotes(down: ReadonlyMap<string, PodFailure>) {
+  const causes = grouped([...down].map(([pod, { cause }]) => [pod, cause]));
+  const looks = [...down].flatMap(([pod, { details }]) =>
+    details ? `To see why ${pod} fails, run \`${details}\`.` : [],
+  );
+  return { causes, look: looks.slice(0, 1) };
+}
+
+/** A member's message without the reason why it is kept, and for a pod that is down without what its cause implies. */
+export function withoutImplied(message: string, isDown: boolean): string {
+  return message.replaceAll(isDown ? implied : kept, '').trim();
+}
+
+const kept = /^Pod is desired by StatefulSet \S+ \([^)]*\)\. /g;
+
 /** The sentences of a member's message that the cause makes redundant. */
 const implied =
   /(Pod is desired by StatefulSet \S+ \([^)]*\)|The member (is unreachable|does not respond|has a pod that has not started))\. ?/g;
@@ -60,7 +77,7 @@ const implied =
 /** The cause and the command, before the operator's message if there is one. That may have a command already. */
 export function describePodFailure({ cause, details }: PodFailure, message = ''): string {
   const isNeeded = details !== undefined && !message.includes('kubectl logs');
-  return [cause, isNeeded && `For details, run \`${details}\`.`, message.replaceAll(implied, '').trim()]
+  return [cause, isNeeded && `For details, run \`${details}\`.`, withoutImplied(message, true)]
     .filter(Boolean)
     .join(' ');
 }

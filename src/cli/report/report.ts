@@ -9,7 +9,8 @@ import type { Verdict } from '../io/outcome.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { domainReport, lossOf } from './failure-domains.ts';
 import type { DomainReport } from './failure-domains.ts';
-import type { MemberReport } from './members.ts';
+import { otherPodsOf } from './members.ts';
+import type { MemberReport, OtherPod } from './members.ts';
 import type { Operation } from './operation.ts';
 import type { Room } from './room.ts';
 
@@ -22,7 +23,11 @@ export interface Report extends Counts {
   readonly verdict: Verdict;
   readonly summary: string;
   readonly members: readonly MemberReport[];
+  /** The desired pods that run no known member. Absent if there are none, or the store is healthy. */
+  readonly otherPods?: readonly OtherPod[];
   readonly notes: readonly string[];
+  /** Those `notes` that explain the verdict, most important first. */
+  readonly causes: readonly string[];
   /** Only for a store that is configured without Raft. Nothing can be wrong with its members, so its verdict is healthy. */
   readonly usesRaft?: false;
   /** Why the operator removes no member of this version or configuration. */
@@ -74,7 +79,10 @@ interface OtherFindings {
   readonly sealedPods: readonly string[];
   /** Desired pods whose store does not run. */
   readonly downPods: readonly string[];
+  /** The state of a disruption guard that needs attention. */
   readonly guard?: string | undefined;
+  /** Why no pod could be read, if they all fail alike. */
+  readonly readFailure?: string | undefined;
 }
 
 /** The verdict on a status and its members, with the counts behind it. */
@@ -82,13 +90,14 @@ export function conclude(
   status: RaftClusterStatus,
   members: readonly MemberReport[],
   snapshot: Snapshot,
-  { sealedPods, downPods, guard }: OtherFindings,
-): Counts & Pick<Report, 'verdict' | 'summary' | 'members'> {
+  { sealedPods, downPods, guard, readFailure }: OtherFindings,
+): Counts & Pick<Report, 'verdict' | 'summary' | 'members' | 'otherPods'> {
   const counts = countsOf(status, members);
   const sealed = [
     ...new Set([...sealedPods, ...members.flatMap(({ state, pod = '' }) => (state === 'sealed' ? pod : []))]),
   ];
   const findings = [
+    ...clusterFindings(status),
     ...memberFindings(members),
     ...podFinding('sealed', sealed),
     ...podFinding(
@@ -100,8 +109,6 @@ export function conclude(
       downPods.filter((name) => !members.some(({ pod }) => pod === name)),
     ),
     ...podFinding('not joined', unjoinedPods(status, snapshot)),
-    ...clusterFindings(status),
-    ...(guard === undefined ? [] : [`Disruption guard: ${guard}.`]),
   ];
   const unknown = members.filter(({ state }) => state === 'unknown').length;
   // Such a pod may lead a second cluster.
@@ -112,14 +119,24 @@ export function conclude(
   const health = conditionOf(status, 'QuorumHealthy');
   const isKnown = health !== undefined && health.status !== 'Unknown';
   const unknowns = [
-    ...(isKnown ? [] : [`Cannot verify the leader${health ? ` (${health.reason})` : ''}.`]),
+    ...(isKnown ? [] : [readFailure ?? `Cannot verify the leader${health ? ` (${health.reason})` : ''}.`]),
     ...(isKnown && unknown > 0 ? [`${counted(unknown, 'member')} unknown.`] : []),
     ...(isKnown && unqueried.length > 0 ? [`Cannot query ${unqueried.map(({ pod }) => pod).join(', ')}.`] : []),
   ];
-  const verdict = findings.length > 0 ? 'findings' : unknowns.length > 0 ? 'unknown' : 'healthy';
+  // Blocked evictions follow from any other problem.
+  const isImplied = guard === 'EvictionsBlocked' && findings.length + unknowns.length > 0;
+  const ofGuard = guard === undefined || isImplied ? [] : [`Disruption guard: ${guard}.`];
+  const verdict = findings.length > 0 || guard !== undefined ? 'findings' : unknowns.length > 0 ? 'unknown' : 'healthy';
   const margin = health?.status === 'True' ? toleranceSummary(counts, members) : [];
-  const summary = [...(verdict === 'healthy' ? ['Healthy.'] : []), ...findings, ...unknowns, ...margin].join(' ');
-  return { verdict, summary, ...counts, members };
+  const summary = [
+    ...(verdict === 'healthy' ? ['Healthy.'] : []),
+    ...findings,
+    ...unknowns,
+    ...ofGuard,
+    ...margin,
+  ].join(' ');
+  const otherPods = verdict === 'healthy' ? [] : otherPodsOf(members, snapshot);
+  return { verdict, summary, ...counts, members, ...(otherPods.length > 0 && { otherPods }) };
 }
 
 /** What removing the dead voters would gain, if anything. */
@@ -174,7 +191,7 @@ const headlines: Readonly<Record<string, string>> = {
   SplitBrain: 'The pods form more than one cluster.',
   MemberMissing: 'A pod is not a member.',
   StoreUnsupported: 'Removals are not supported (StoreUnsupported).',
-  StoreAlarm: 'The store has raised an alarm.',
+  StoreAlarm: 'The store refuses writes.',
 };
 
 /** The conditions that report a fault, other than dead members. */

@@ -1,48 +1,41 @@
 import { describeTolerances } from '../../api/failure-domains.ts';
 import { formatDuration } from '../../page/time.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import { spreadingAdvice, withPlacement } from './failure-domains.ts';
-import type { MemberReport } from './members.ts';
+import { spreadingAdvice } from './failure-domains.ts';
+import { fullTable } from './member-table.ts';
 import type { Report } from './report.ts';
-import type { Verdict } from '../io/outcome.ts';
 import { table } from '../io/terminal.ts';
 import type { Line } from '../io/terminal.ts';
 
-const tones: Readonly<Record<MemberReport['state'], Verdict>> = {
-  live: 'healthy',
-  dead: 'findings',
-  'not live': 'findings',
-  sealed: 'findings',
-  unknown: 'unknown',
-};
-
-/** Renders a report as text, verdict first. `now` is wall time in milliseconds. */
+/** Renders a whole report as text, verdict first. `now` is wall time in milliseconds. */
 export function reportText(report: Report, now: number): readonly Line[] {
-  const { namespace, name, verdict, summary, members, notes, preview, removals = [] } = report;
-  const paragraphs: readonly (readonly Line[])[] = [
-    [
-      [`${namespace}/${name}: `, { text: summary, tone: verdict }],
-      ...countsOf(report),
-      ...operationLines(report),
-      ...deletionGuardLine(report),
-    ],
-    members.length > 0 ? memberTable(members) : [],
+  const { notes, preview } = report;
+  return paragraphs([
+    [headline(report), ...countLines(report), ...operationLines(report), ...deletionGuardLine(report)],
+    fullTable(report),
     notes,
     guardProblem(report),
     spreadingAdvice(report),
-    removals.length > 0 ? removalTable(removals, now) : [],
+    removalTable(report, now),
     preview ? [{ text: preview.summary, tone: preview.verdict }, ...preview.notes] : [],
-  ];
-  return paragraphs.filter((lines) => lines.length > 0).flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines));
+  ]);
 }
 
-function countsOf(report: Report): readonly Line[] {
-  const { voters, liveVoters, quorum } = report;
+/** Puts an empty line between those that are not empty. */
+export function paragraphs(all: readonly (readonly Line[])[]): readonly Line[] {
+  return all.filter((lines) => lines.length > 0).flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines));
+}
+
+export function headline({ namespace, name, summary, verdict }: Report): Line {
+  return [`${namespace}/${name}: `, { text: summary, tone: verdict }];
+}
+
+export function countLines(report: Report): readonly Line[] {
+  const { voters, liveVoters, quorum, members } = report;
   if (voters === undefined) return [];
-  return [
-    `Voters ${voters}, live ${liveVoters ?? 'unknown'}, quorum ${quorum}`,
-    describeTolerances(report) ?? [],
-  ].flat();
+  const responding = members.filter(({ isVoter, state }) => isVoter && state === 'responding').length;
+  const active = responding > 0 ? `responding ${responding}` : `live ${liveVoters ?? 'unknown'}`;
+  return [`Voters ${voters}, ${active}, quorum ${quorum}`, describeTolerances(report) ?? []].flat();
 }
 
 function operationLines({ operation }: Report): readonly Line[] {
@@ -58,8 +51,8 @@ function operationLines({ operation }: Report): readonly Line[] {
 }
 
 function guardProblem({ operation }: Report): readonly Line[] {
-  const { state = '', problem } = operation?.disruptionGuard ?? {};
-  return problem === undefined ? [] : [[{ text: state, tone: 'findings' }, `: ${problem}`]];
+  const { state = '', problem, waiting = [] } = operation?.disruptionGuard ?? {};
+  return problem === undefined ? [] : [...waiting, [{ text: state, tone: 'findings' }, `: ${problem}`]];
 }
 
 function deletionGuardLine({ deletionGuard }: Report): readonly Line[] {
@@ -69,23 +62,8 @@ function deletionGuardLine({ deletionGuard }: Report): readonly Line[] {
   return [['Deletion guard ', shown, message === undefined ? '' : `: ${message}`]];
 }
 
-function memberTable(members: readonly MemberReport[]): readonly Line[] {
-  const hasReasons = members.some(({ reason }) => reason !== undefined);
-  return withPlacement(members, [
-    ['MEMBER', 'ROLE', 'POD', 'STATE', 'VERSION', 'TEMPLATE', hasReasons ? 'REASON' : ''],
-    ...members.map(({ name, role, podStatus, state, version = '', isOutdated, reason = '' }) => [
-      name,
-      role,
-      podStatus,
-      { text: state, tone: tones[state] },
-      version,
-      isOutdated === undefined ? '' : isOutdated ? 'outdated' : 'current',
-      reason,
-    ]),
-  ]);
-}
-
-function removalTable(removals: NonNullable<Report['removals']>, now: number): readonly Line[] {
+export function removalTable({ removals = [] }: Report, now: number): readonly Line[] {
+  if (removals.length === 0) return [];
   return table([
     ['REMOVAL', 'RESULT', 'AGE'],
     ...removals.map(({ member, pod, result, finishedAt }) => [

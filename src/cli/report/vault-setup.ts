@@ -75,8 +75,8 @@ export function startAdvice(inspection: Inspection): readonly string[] {
   const address = `${discovered.isTls ? 'https' : 'http'}://${host}:${discovered.port}`;
   return [
     ...advice,
-    `Join each pod that is not initialized, unless it has retry_join: ${run(first, 'raft', 'join', address)}`,
-    `Then unseal it with the keys of ${unsealed}: ${run(first, 'unseal')}`,
+    `Join each pod that is not initialized, unless it has retry_join: \`${run(first, 'raft', 'join', address)}\`. ` +
+      `Then unseal it with the keys of ${unsealed}: \`${run(first, 'unseal')}\`.`,
   ];
 }
 

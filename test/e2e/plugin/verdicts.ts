@@ -106,6 +106,6 @@ export async function unreachable(user: User): Promise<void> {
   expect(gone.code).toBe(1);
 
   await site.bed.kube.scale(namespace, 'arc', 1);
-  const lost = await user.until('kubectl raft status sts/arc', '4 dead voters. Quorum is lost.');
+  const lost = await user.until('kubectl raft status sts/arc', 'Quorum is lost. 4 dead voters.');
   expect(lost).toMatchObject({ code: 1, stdout: expect.stringContaining('kubectl scale') });
 }

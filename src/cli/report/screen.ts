@@ -1,0 +1,74 @@
+/** What `status` prints for a store that needs attention: the cause, the members and one next step, on one screen. */
+import type { Line } from '../io/terminal.ts';
+import { adviceOf, lookAtMember } from './advice.ts';
+import { sentencesOf } from './first-step.ts';
+import { briefTable } from './member-table.ts';
+import type { Report } from './report.ts';
+import { countLines, headline, paragraphs, removalTable, reportText } from './text.ts';
+
+/** Whether these lines fit on what is left of the screen. */
+type Fits = (lines: readonly Line[]) => boolean;
+
+interface Screen {
+  readonly headline: Line;
+  readonly causes: readonly string[];
+  readonly counts: readonly Line[];
+  readonly members: readonly Line[];
+  readonly remarks: readonly string[];
+  readonly removals: readonly Line[];
+  readonly step: string | undefined;
+  readonly isComplete: boolean;
+}
+
+/** What is left out is in `reportText`. `now` is wall time in milliseconds. */
+export function screenText(report: Report, now: number, fits: Fits): readonly Line[] {
+  const hasProblem = report.verdict !== 'healthy' || report.operation?.disruptionGuard.problem !== undefined;
+  if (!hasProblem || report.preview) return reportText(report, now);
+  const advice = adviceOf(report);
+  const table = briefTable(report);
+  const [counts, ...tolerances] = countLines(report);
+  const essential: Screen = {
+    headline: headline({ ...report, summary: advice.summary }),
+    causes: advice.causes,
+    counts: counts === undefined ? [] : [counts],
+    members: table.lines,
+    remarks: [],
+    removals: [],
+    step: advice.step,
+    isComplete: false,
+  };
+  // What is cut off may be a condition for the step, so a harmless one takes its place.
+  if (!fits(linesOf(essential))) return linesOf(clipped({ ...essential, step: lookAtMember(report) }, fits));
+
+  let screen = essential;
+  // The settings of a RaftCluster are always left out.
+  let isComplete = advice.isComplete && table.isComplete && report.operation === undefined;
+  const addIfItFits = (more: Partial<Screen>): void => {
+    if (fits(linesOf({ ...screen, ...more }))) screen = { ...screen, ...more };
+    else isComplete = false;
+  };
+  for (const cause of advice.otherCauses) addIfItFits({ causes: [...screen.causes, cause] });
+  for (const remark of advice.remarks) addIfItFits({ remarks: [...screen.remarks, remark] });
+  addIfItFits({ counts: [...screen.counts, ...tolerances] });
+  addIfItFits({ removals: removalTable(report, now) });
+  return linesOf({ ...screen, isComplete });
+}
+
+function linesOf(screen: Screen): readonly Line[] {
+  const { causes, counts, members, remarks, removals, step, isComplete } = screen;
+  const top = causes.length > 0 ? [[screen.headline, ...causes], counts] : [[screen.headline, ...counts]];
+  const last = [...(step === undefined ? [] : [step]), ...(isComplete ? [] : ['For the full report, add -o wide.'])];
+  return paragraphs([...top, members, remarks, removals, last]);
+}
+
+/** Drops sentences from the end of the causes, until the rest fits. */
+function clipped(essential: Screen, fits: Fits): Screen {
+  let screen = essential;
+  while (!fits(linesOf(screen))) {
+    const earlier = screen.causes.slice(0, -1);
+    const kept = sentencesOf(screen.causes.at(-1) ?? '').slice(0, -1);
+    if (earlier.length + kept.length === 0) break;
+    screen = { ...screen, causes: kept.length > 0 ? [...earlier, kept.join(' ')] : earlier };
+  }
+  return screen;
+}

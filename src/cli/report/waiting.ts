@@ -1,0 +1,37 @@
+/** What waits for the disruption guard. A refused eviction leaves no trace, so a drain is recognized by its node. */
+import { someOf } from '../../api/text.ts';
+import type { Resource } from '../../kube/resource.ts';
+import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
+import type { Api } from '../kube/api.ts';
+import type { Report } from './report.ts';
+
+const nodes: Resource = { group: '', version: 'v1', plural: 'nodes', namespaced: false };
+
+/** Node autoscalers set these instead of cordoning. */
+const drainTaints: ReadonlySet<string> = new Set(['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted']);
+
+/** Sends no request unless the guard has a problem. Without the permission to get nodes, no drain is found. */
+export async function withWaiting(api: Api, report: Report): Promise<Report> {
+  const { operation, members } = report;
+  const guard = operation?.disruptionGuard;
+  if (!operation || guard?.problem === undefined) return report;
+  const names = [...new Set(members.flatMap(({ node }) => node ?? []))];
+  const drained = (await Promise.all(names.map(async (name) => ((await isDrained(api, name)) ? name : [])))).flat();
+  const held = members.flatMap(({ pod = '', isOutdated }) => (isOutdated && guard.heldPods?.includes(pod) ? pod : []));
+  const waiting = [
+    ...(drained.length > 0 ? [`Node ${someOf(drained)} is cordoned, so a drain may be waiting.`] : []),
+    ...(held.length > 0 && guard.state !== 'RolloutWaiting' ? [`An update of ${someOf(held)} is waiting.`] : []),
+  ];
+  return waiting.length > 0
+    ? { ...report, operation: { ...operation, disruptionGuard: { ...guard, waiting } } }
+    : report;
+}
+
+async function isDrained(api: Api, name: string): Promise<boolean> {
+  const node = await api.find(nodes, { name }).catch((error: unknown) => {
+    if (error instanceof Forbidden) return undefined;
+    throw error;
+  });
+  const isTainted = listAt(node, 'spec', 'taints').some((taint) => drainTaints.has(textAt(taint, 'key') ?? ''));
+  return isTainted || at(node, 'spec', 'unschedulable') === true;
+}

@@ -1,0 +1,186 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { firstStepIn } from '../../src/cli/report/first-step.ts';
+import type { Report } from '../../src/cli/report/report.ts';
+import { screenText } from '../../src/cli/report/screen.ts';
+import { reportText } from '../../src/cli/report/text.ts';
+import { BrokenStore } from './broken-store.ts';
+import type { Shape } from './broken-store.ts';
+import { screen } from './screen.ts';
+
+const three: Shape = { type: 'Etcd', sets: { etcd: 3 } };
+const shapes: readonly (readonly [string, Shape])[] = [
+  ['three members', three],
+  ['five members', { type: 'Etcd', sets: { 'milvus-production-etcd': 5 } }],
+  [
+    'Arc’s roles',
+    { type: 'Arc', sets: { 'arc-enterprise-writer': 3, 'arc-enterprise-reader': 2, 'arc-enterprise-compactor': 1 } },
+  ],
+];
+
+const time = '2027-01-31T11:59:00Z';
+const crashed = {
+  phase: 'Running',
+  podIP: '10.0.0.1',
+  containerStatuses: [
+    {
+      name: 'store',
+      ready: false,
+      restartCount: 5,
+      state: { waiting: { reason: 'CrashLoopBackOff' } },
+      lastState: { terminated: { exitCode: 137, reason: 'OOMKilled', startedAt: time, finishedAt: time } },
+    },
+  ],
+};
+const noNode =
+  '0/9 nodes are available: 3 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }, ' +
+  '6 node(s) had volume node affinity conflict.';
+const pending = {
+  phase: 'Pending',
+  conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: noNode }],
+};
+
+type Failure = (store: BrokenStore) => void;
+
+function withoutMajority(fail: (store: BrokenStore, pod: string) => unknown): Failure {
+  return (store) => {
+    store.world.leader(undefined);
+    for (const pod of store.pods.slice(0, Math.ceil(store.pods.length / 2))) fail(store, pod);
+  };
+}
+
+function everyPod(fail: (store: BrokenStore, pod: string) => unknown): Failure {
+  return (store) => store.pods.forEach((pod) => fail(store, pod));
+}
+
+const majorityCrashed = withoutMajority((store, pod) => store.stop(pod, crashed));
+const unknownCa = 'TLS failed: the server certificate is signed by an unknown CA';
+
+const failures: readonly (readonly [string, Failure, cause: RegExp, command: RegExp])[] = [
+  ['one pod crash-loops', (store) => store.stop(store.pods[0] ?? '', crashed), /OOMKilled/, /^kubectl logs /],
+  [
+    'one pod hangs',
+    (store) => store.fail(store.pods[0] ?? '', 'timeout', 'request timed out'),
+    /timed out|does not respond/,
+    /^kubectl logs /,
+  ],
+  ['a majority crash-loops', majorityCrashed, /OOMKilled/, /^kubectl (logs|get pvc) /],
+  [
+    'a majority is Pending',
+    withoutMajority((store, pod) => store.stop(pod, pending)),
+    /affinity conflict/,
+    /^kubectl (describe|get pvc) /,
+  ],
+  [
+    'every pod crash-loops',
+    everyPod((store, pod) => store.stop(pod, crashed)),
+    /OOMKilled/,
+    /^kubectl (logs|get pvc) /,
+  ],
+  [
+    'the CA has changed',
+    everyPod((store, pod) => store.fail(pod, 'tls', unknownCa)),
+    /unknown CA/,
+    /^kubectl (raft status|logs) /,
+  ],
+  [
+    'the password is wrong',
+    everyPod((store, pod) => store.fail(pod, 'unauthorized', 'invalid password')),
+    /invalid password/,
+    /^kubectl (raft status|raft reconcile) /,
+  ],
+];
+
+/** As a terminal of 80 columns shows it. */
+function shown(report: Report, ...notes: readonly string[]) {
+  const { terminal, written } = screen({ isTTY: true, env: { NO_COLOR: '1', TERM: 'dumb' } });
+  terminal.note(...notes);
+  terminal.print(screenText(report, 0, (lines) => terminal.fits(lines)));
+  const lines = (written.err + written.out).trimEnd().split('\n');
+  const commands = lines.filter((line) => line.startsWith('    ')).map((line) => line.trim());
+  const [above = ''] = written.out.split(/^MEMBER /m);
+  return {
+    text: written.out,
+    rows: lines.flatMap((line) => line.match(/.{1,80}/g) ?? ['']).length,
+    folded: lines.filter((line) => line.length > 80 && !commands.includes(line.trim())),
+    above: above.replaceAll('\n  ', ' '),
+    commands,
+  };
+}
+
+function reportOn(shape: Shape, failure: Failure, kind: 'RaftCluster' | 'StatefulSet' = 'RaftCluster'): Report {
+  const store = new BrokenStore(shape);
+  failure(store);
+  return store.reportOn(kind);
+}
+
+describe.each(shapes)('a store with %s', (_, shape) => {
+  describe.each(['RaftCluster', 'StatefulSet'] as const)('named as a %s', (kind) => {
+    test.each(failures)('fits on one screen if %s', (__, failure, cause, command) => {
+      const report = reportOn(shape, failure, kind);
+      const notes = kind === 'StatefulSet' ? ['db/etcd: using the CA in Secret etcd-tls, key ca.crt.'] : [];
+      const { text, rows, folded, above, commands } = shown(report, ...notes);
+      if (process.env['DUMP']) process.stdout.write(`######## ${_} ${kind} ${__} (${rows})\n${text}`);
+      expect(report.verdict).not.toBe('healthy');
+      expect(rows).toBeLessThan(24);
+      expect(folded).toEqual([]);
+      expect(above).toMatch(cause);
+      for (const [set, replicas] of Object.entries(shape.sets))
+        expect(text.match(new RegExp(`^${set}-\\d  `, 'gm'))).toHaveLength(replicas);
+      expect(commands).toEqual([expect.stringMatching(command)]);
+      expect(text.slice(text.indexOf(commands[0] ?? ''))).not.toMatch(/^MEMBER /m);
+    });
+  });
+});
+
+test.each(['RaftCluster', 'StatefulSet'] as const)('no member of a %s is live without a leader', (kind) => {
+  const report = reportOn(three, (store) => store.world.leader(undefined), kind);
+  expect(report).toMatchObject({ verdict: 'findings', liveVoters: 0, faultTolerance: -2 });
+  expect(report.members.map(({ state }) => state)).toEqual(['responding', 'responding', 'responding']);
+  expect(shown(report).text).not.toMatch(/\blive\b/);
+});
+
+test('a large store shows the members that need attention, and counts the others', () => {
+  const report = reportOn({ type: 'Etcd', sets: { etcd: 30 } }, (store) => store.stop('etcd-29', crashed));
+  const { text, rows } = shown(report);
+  expect(rows).toBeLessThan(24);
+  expect(text).toMatch(/^etcd-0 +leader [^]*^etcd-29 .* not live.*\n24 more members, 24 of them live\.$/m);
+});
+
+describe('a message that does not fit', () => {
+  const filler = 'This sentence takes up most of a line of the screen, as many do. '.repeat(20);
+  const scale = 'Run `kubectl scale sts/etcd --replicas=3`.';
+  const withCauses = (...causes: readonly string[]) => ({ ...reportOn(three, majorityCrashed), causes, notes: causes });
+
+  test.each([
+    ['before it', [`${filler}Check the volumes first. ${scale}`]],
+    ['after it', [`${scale} ${filler}That erases its data.`]],
+    ['in an earlier message', [`${filler}Do not scale up.`, scale]],
+  ])('only looks at a pod if the warning about a command is %s', (_, causes) => {
+    const { rows, commands, text } = shown(withCauses(...causes));
+    expect([rows < 24, commands]).toEqual([true, ['kubectl logs -n db etcd-1 --previous']]);
+    expect(text).toMatch(/add -o wide\.\n$/);
+  });
+
+  test('is whole in the full report', () => {
+    const { terminal, written } = screen({ env: { COLUMNS: '2000' } });
+    terminal.print(reportText(withCauses(`${filler}${scale}`), 0));
+    expect(written.out).toContain(`${filler}Run:\n    kubectl scale sts/etcd --replicas=3\n`);
+  });
+});
+
+test.each([
+  ['It is down.', { state: 'It is down.', hasMore: false }],
+  [
+    'Down. Run `kubectl get pods`. That is safe.',
+    { state: 'Down.', step: 'Run `kubectl get pods`. That is safe.', hasMore: false },
+  ],
+  [
+    'Down. Check (kubectl get pvc). If not, stop. Only if so, run: kubectl scale sts/a',
+    { state: 'Down.', step: 'Check (kubectl get pvc). If not, stop.', hasMore: true },
+  ],
+  [
+    'Join: `vault a`. Then unseal: `vault b`.',
+    { state: '', step: 'Join: `vault a`. Then unseal: `vault b`.', hasMore: false },
+  ],
+])('the first step of "%s"', (message, parts) => expect(firstStepIn(message)).toEqual(parts));
