@@ -13,6 +13,7 @@ import { describeDeletingPvcs } from '../../views/volumes.ts';
 import { joiningPods, strayedPods, unverifiedPods } from './budget/desired-budget.ts';
 import { evictionsAllowed, isReady, isVoter, runningPod, votingSets } from './budget/guard-context.ts';
 import type { GuardContext } from './budget/guard-context.ts';
+import { outdatedPods } from './budget/outdated-pods.ts';
 import { liftAdvice, plainLiftAdvice } from './guard-state.ts';
 import type { Enabled } from './guard-state.ts';
 import { describeBypass, describeOnDelete, describeOverrides, describeRollout } from './rollout/describe-rollout.ts';
@@ -159,17 +160,20 @@ function describeJoining(guarded: GuardContext): readonly Sentence[] {
   const { facts } = guarded.context;
   const members = new Set(guarded.assessments.map(({ target }) => target.pod));
   const joining = joiningPods(guarded);
-  const isStuck = (pod: string) => !members.has(pod) && !isReady(pod, facts) && !isStarting(pod, guarded.context);
+  const crashing = joining.filter((pod) => runningPod(pod, facts)?.crashLooping === true);
+  // A pod that crashes is what stops a rollout. Without it, the next pod is replaced and may crash too.
+  const stopsRollout = votingSets(guarded).some((set) => outdatedPods(set, facts).length > 0) ? crashing : [];
+  const isStuck = (pod: string): boolean => {
+    if (members.has(pod) || stopsRollout.includes(pod)) return false;
+    return !isReady(pod, facts) && !isStarting(pod, guarded.context);
+  };
   const commands = votingSets(guarded).flatMap((set) => {
     const replicas = desiredPodsOf(set).findLastIndex((pod) => !isStuck(pod)) + 1;
     return replicas < set.replicas ? scaleCommand(set, replicas, guarded.context) : [];
   });
   return [
     listed('Not voters yet, but counted toward the future quorum', joining),
-    listed(
-      'Crash-looping',
-      joining.filter((pod) => runningPod(pod, facts)?.crashLooping === true),
-    ),
+    listed('Crash-looping', crashing),
     commands.length > 0 && `If they cannot join, scale back (${commands.join(' && ')}).`,
   ];
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { limits } from '../../../../src/api/limits.ts';
 import { cluster } from '../../cluster.ts';
 import { withoutPvc } from '../../storage.ts';
-import { Guarded, guarded, lift, rolling } from './guarded.ts';
+import { Guarded, guarded, lift, rolling, stop } from './guarded.ts';
 import type { Change } from './guarded.ts';
 
 const refusal = (message = 'Refused.') => ({ refusedBudget: { message, until: Infinity } });
@@ -45,6 +45,17 @@ describe('a pod that is not a voter yet', () => {
     guard.world.scale('arc', 3).pod('arc-2', { ready: false, startedAt: guard.world.wall });
     expect(messageOf(guard)).toMatch(listed);
     expect(messageOf(guard, (world) => world.after(30_000))).toContain('scale back');
+  });
+
+  test.each([
+    ['it crashes, and nothing is rolled out', true, true, 'old'],
+    ['it is Pending during a rollout', true, false, 'new'],
+    ['it crashes during a rollout', false, true, 'new'],
+  ])('if %s, scaling back is advised: %s', (_, isAdvised, crashLooping, revision) => {
+    const guard = guarded(2);
+    guard.world.scale('arc', 3).set('arc', { revision });
+    stop(guard.world, 'arc-2', { revision, crashLooping });
+    expect(messageOf(guard)?.includes('scale back')).toBe(isAdvised);
   });
 
   test('is not to be scaled away once it is a learner', () => {

@@ -1,13 +1,13 @@
 import { firstFailure } from '../../../model/check.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
-import type { SetFacts } from '../../../model/observation.ts';
+import type { PodFacts, SetFacts } from '../../../model/observation.ts';
 import { lastKnownVoters } from '../../../views/no-leader.ts';
-import { isReady, runningPod, runningPods, votingSets } from '../budget/guard-context.ts';
+import { isReady, runningPods, votingSets } from '../budget/guard-context.ts';
 import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
-import { lacksPvc, lowerPods } from './controller-checks.ts';
+import { lacksPvc } from './controller-checks.ts';
 import { dataChecks, describeVolatile, keepsNoData } from './data-checks.ts';
-import { failedBesideQuorum } from './pod-health.ts';
+import { failedBesideQuorum, severity, severityOf } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
 import { seedRemains } from './stop-rule.ts';
 
@@ -28,18 +28,27 @@ export function outageRiskOf(steps: readonly RolloutStep[], rolling: RolloutCont
   if (state.problem?.reason === 'SplitBrain') return 'The pods form more than one cluster, so a restart may lose data.';
   if (votingSets(rolling).flatMap(desiredPodsOf).length < lastKnownVoters(facts, settings).quorum)
     return 'Too few pods are desired for a quorum, and a restarted pod may not respond until there is one.';
-  const risks = steps.map((step) => seedRemains(step, rolling)?.message ?? spreadsFailure(step, rolling));
-  return risks.find((risk) => risk !== undefined);
+  const missingSeed = steps.map((step) => seedRemains(step, rolling)).find((hold) => hold !== undefined);
+  return missingSeed?.message ?? describeFailedStart(rolling);
 }
 
-/** Up to Kubernetes 1.36, the controller stops only at a failed pod above the next one. The guard may have begun lower. */
-function spreadsFailure(step: RolloutStep, rolling: RolloutContext): string | undefined {
-  const failed = lowerPods(step)
-    .flatMap((name) => runningPod(name, rolling.context.facts) ?? [])
-    .find((pod) => !isOutdated(pod, step.set) && pod.ready !== true && failedBesideQuorum(pod, rolling));
+/**
+ * A new pod that does not start shows that the next one may not either. The cause may be a ConfigMap that all StatefulSets
+ * share. The controller ignores the other StatefulSets, and up to Kubernetes 1.36 also the pods below the next one.
+ */
+function describeFailedStart(rolling: RolloutContext): string | undefined {
+  const { facts } = rolling.context;
+  const failed = votingSets(rolling)
+    .flatMap((set) => runningPods(set, facts).filter((pod) => !isOutdated(pod, set)))
+    .find((pod) => hasFailedToStart(pod, rolling));
   return (
-    failed && `The template has failed on pod ${failed.name}, and Kubernetes may give it to pod ${step.pod.name} too.`
+    failed && `Pod ${failed.name} has the current template and is failing, so a pod that is replaced may not return.`
   );
+}
+
+function hasFailedToStart(pod: PodFacts, rolling: RolloutContext): boolean {
+  if (severityOf(pod.name, rolling) === severity.stopped) return true;
+  return pod.ready !== true && failedBesideQuorum(pod, rolling);
 }
 
 /** False if the controller of every Kubernetes version would wait too, so that a bypass cannot help. */

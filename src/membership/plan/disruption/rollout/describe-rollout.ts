@@ -6,7 +6,7 @@ import { firstFailure } from '../../../model/check.ts';
 import type { ReadFailure } from '../../../model/evidence.ts';
 import type { SetFacts } from '../../../model/observation.ts';
 import { bypassedPods } from '../budget/bypass.ts';
-import { runningPod, runningPods } from '../budget/guard-context.ts';
+import { knownSets, runningPod, runningPods } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
 import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
@@ -68,17 +68,25 @@ export function describeBypass({ context }: GuardContext): string | undefined {
 export function describeOnDelete(rolling: RolloutContext): string | undefined {
   const { facts, settings } = rolling.context;
   const sets = heldSets(rolling).filter(({ strategy }) => strategy === 'OnDelete');
-  if (sets.length === 0) return undefined;
+  if (sets.length === 0) return adviseUnheld(rolling);
   const names = sets.map(({ name }) => name).join(', ');
   const deletion = settings.deletionGuard?.pods ? 'is subject to spec.deletionGuard' : 'bypasses the guard';
   const state = `StatefulSet ${names} uses OnDelete, and deleting a pod ${deletion}.`;
   const outdated = sets.flatMap((set) => outdatedPods(set, facts));
   const next = nextStep(recreatableFirst(leaderLast(outdated, rolling)), rolling);
-  if (!next) return state;
+  if (!next) return [state, adviseUnheld(rolling) ?? []].flat().join(' ');
   const { step, hold = firstFailure(evictionChecks, step, rolling) } = next;
   const byHand = `To update the next pod without the plugin, evict it (${evictCommand(step.pod.name, settings.namespace)}).`;
   const advice = `${state} Run \`${restartCommand(step.set, rolling)}\`.`;
   return hold?.kind === 'budget' ? advice : `${advice} ${hold?.message ?? byHand}`;
+}
+
+/** A StatefulSet without voters is not held, but nothing else would say that its update has not happened. */
+function adviseUnheld(rolling: RolloutContext): string | undefined {
+  const set = knownSets(rolling.context)
+    .filter(({ strategy }) => strategy === 'OnDelete')
+    .find((each) => outdatedPods(each, rolling.context.facts).length > 0);
+  return set && `StatefulSet ${set.name} has outdated pods and uses OnDelete. Run \`${restartCommand(set, rolling)}\`.`;
 }
 
 function restartCommand({ name }: SetFacts, { context }: GuardContext): string {

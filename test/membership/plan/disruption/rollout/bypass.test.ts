@@ -134,7 +134,22 @@ describe('the command', () => {
   test.each<[string, Change, RegExp]>([
     ['the pod is the sole survivor', (world) => world.scale('arc', 1).leader(undefined), /Too few pods/],
     ['there is a second cluster', (world) => stray(world, 'arc-2').pod('arc-2', updated(2)), /more than one cluster/],
-    ['a higher pod would get a failed template', (world) => stop(world, 'arc-1', updated(1)), /arc-1.*arc-2 too/],
+    ['a higher pod would get a failed template', (world) => stop(world, 'arc-1', updated(1)), /arc-1 .* is failing/],
+    [
+      'an updated pod runs, and is neither Ready nor live',
+      (world) => world.pod('arc-1', { ...updated(1), ready: false }).hangs('arc-1'),
+      /arc-1 .* is failing/,
+    ],
+    [
+      'a pod of another StatefulSet does not start',
+      (world) => stop(world.set('b', { replicas: 1, revision: 'old' }).voters(1, 'b'), 'b-0'),
+      /b-0 .* is failing/,
+    ],
+    [
+      'an updated pod does not start, and there is no quorum',
+      (world) => stop(world.hangs(...all), 'arc-2', updated(2)),
+      /arc-2 .* is failing/,
+    ],
   ])('is not offered, and needs confirmation, if %s', (_, change, cause) => {
     const { condition, risk } = stalled(change, parallel);
     expect(condition).not.toContain('bypass');

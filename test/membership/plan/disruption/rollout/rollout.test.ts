@@ -127,6 +127,17 @@ describe('with OnDelete', () => {
     expect(guard.condition).toContain('| kubectl create --raw /api/v1/namespaces/db/pods/arc-1/eviction -f -).');
   });
 
+  test.each([
+    ['OnDelete', 'OnDelete', true],
+    ['RollingUpdate', 'OnDelete', true],
+    ['OnDelete', 'RollingUpdate', false],
+  ] as const)('beside voters with %s, an outdated non-voter with %s gets a command: %s', (voters, other, isAdvised) => {
+    const guard = rolling(3, { strategy: voters, revision: 'old' });
+    guard.world.set('read', { replicas: 1, revision: 'new', strategy: other }).member('read-0', 'Nonvoter');
+    guard.settle();
+    expect(guard.condition?.includes('`kubectl raft restart sts/read -n db --outdated`')).toBe(isAdvised);
+  });
+
   test('a pod that is not live is next', () => {
     const guard = rolling(3, { strategy: 'OnDelete' });
     guard.world.hangs('arc-1');
