@@ -43,6 +43,7 @@ Examples:
   kubectl raft scan -A
   kubectl raft status sts/etcd
   kubectl raft status sts/etcd --replicas=3
+  kubectl raft status sts/etcd --replace etcd-1
   kubectl raft init sts/etcd | kubectl apply -f -
   kubectl raft restart sts/etcd --outdated
 
@@ -73,6 +74,8 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .argument('[target...]', 'sts/NAME queries the pods, NAME reads a RaftCluster (default: list RaftClusters)')
     .option('-A, --all-namespaces', 'List the RaftClusters of all namespaces')
     .option('--replicas <n>', 'Preview a scale-down of the first StatefulSet', (text) => parseCount(text, '--replicas'))
+    .option('--replace <pod>', 'Preview giving this pod an empty volume, and print the commands', parsePod)
+    .option('--accept-data-loss', 'With --replace, accept the losses that it lists')
     .option('-w, --watch', 'Print a RaftCluster again whenever it changes');
   withStoreFlags(statusCommand)
     .option('--token-file <path>', 'File with a token')
@@ -132,7 +135,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .description('Evict the pods of a store one at a time, without breaking quorum')
     .argument('<target...>', 'sts/NAME')
     .option('--outdated', 'Only the pods with an old template, as for an OnDelete upgrade')
-    .option('--pod <name>', 'Only this pod', (text) => parseName(text.replace(/^pods?\//, ''), 'pod'))
+    .option('--pod <name>', 'Only this pod', parsePod)
     .option('--dry-run', 'Only print the plan')
     .option('-y, --yes', 'Do not prompt for confirmation')
     .option('--allow-prestop-hook', 'With --yes, accept a preStop hook that may remove its member')
@@ -167,6 +170,10 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     host.terminal.error(messageOf(error));
     return exitCodes.unknown;
   }
+}
+
+function parsePod(text: string): string {
+  return parseName(text.replace(/^pods?\//, ''), 'pod');
 }
 
 /** The flags that take no value. */

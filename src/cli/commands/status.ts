@@ -6,7 +6,7 @@ import { statefulSets } from '../../kube/resource.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import { deletionGuardOf } from '../check/deletion-guard.ts';
 import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
-import type { StoreFlags, Targets } from '../io/arguments.ts';
+import type { Targets } from '../io/arguments.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
@@ -21,8 +21,10 @@ import type { Report } from '../report/report.ts';
 import { screenText } from '../report/screen.ts';
 import { withWaiting } from '../report/waiting.ts';
 import type { Session } from '../kube/session.ts';
+import { statusReplace } from './status-replace.ts';
+import type { ReplaceFlags } from './status-replace.ts';
 
-export interface StatusFlags extends StoreFlags {
+export interface StatusFlags extends ReplaceFlags {
   readonly replicas?: number;
   readonly watch?: true;
 }
@@ -37,6 +39,10 @@ export async function status(session: Session, { kind, names }: Targets, flags: 
     throw new CommandError('--watch needs a RaftCluster: pass its name without sts/.');
   if (kind === 'RaftCluster' && names.length > 1)
     throw new CommandError('Name one RaftCluster, or StatefulSets as sts/NAME.');
+  if (flags.replace !== undefined && (watch || flags.replicas !== undefined))
+    throw new CommandError('--replace cannot be combined with --replicas or --watch.');
+  if (flags.replace !== undefined) return statusReplace(session, { kind, names }, flags.replace, flags);
+  if (flags.acceptDataLoss) throw new CommandError('--accept-data-loss needs --replace.');
   if (kind === 'RaftCluster' && Object.keys(others).length > 0)
     throw new CommandError(`--replicas and the connection flags need a StatefulSet, such as sts/${name}.`);
   if (watch) return watchRaftCluster(session, name);

@@ -25,7 +25,7 @@ async function loseVolume(scene: Scene, { store, raft }: Pick<Healthy, 'store' |
 export const lostDisk = scenario('lost disk: following the runbook', async (scene) => {
   const { store, raft } = await scene.healthy(3);
   const user = await loseVolume(scene, { store, raft });
-  await user.followPage(page, 'Resolution', { 'etcd-1': 'arc-1' });
+  await user.followPage(page, 'Remove the member of a lost disk', { 'etcd-1': 'arc-1' });
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
   expect(await store.leader()).toBe('arc-0');
   await user.expectNoLoss(3, 'lostDisk');

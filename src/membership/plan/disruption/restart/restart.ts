@@ -105,7 +105,8 @@ function stepsOf(rolling: RolloutContext, { selected }: Restart): readonly Rollo
   return recreatableFirst(leaderLast(steps, rolling));
 }
 
-function asRollout(cluster: ClusterAssessment, restart: Restart): RolloutContext {
+/** The store as the stop rule sees it. The preview of a replacement uses this too. */
+export function asRollout(cluster: ClusterAssessment, restart: Restart): RolloutContext {
   const { selected, nonMembers, acceptedLosses, operator, failingSince, now } = restart;
   const context = { ...cluster.context, memory: { ...cluster.context.memory, failingSince }, now };
   const guard = { rollouts: true, spareVoters: operator?.spareVoters ?? 0 };

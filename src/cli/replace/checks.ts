@@ -1,0 +1,139 @@
+/** What holds back a replacement in any store. A replacement is a restart without the data, so the stop rule applies. */
+import { sh } from '../../api/shell.ts';
+import { stores } from '../../api/stores.ts';
+import type { Store } from '../../api/stores.ts';
+import { labelOf, someOf } from '../../api/text.ts';
+import { dataPolicyOf } from '../../membership/data/policies.ts';
+import type { StopRisk } from '../../membership/data/data-policy.ts';
+import type { CheckTable } from '../../membership/model/check.ts';
+import type { PodStorage } from '../../membership/model/storage.ts';
+import { setInRollout } from '../../membership/plan/disruption/restart/refusals.ts';
+import { nonMemberPods } from '../../membership/plan/disruption/restart/request.ts';
+import { asRollout } from '../../membership/plan/disruption/restart/restart.ts';
+import { symptomOf } from '../../membership/plan/disruption/rollout/pod-health.ts';
+import type { RolloutContext } from '../../membership/plan/disruption/rollout/pod-health.ts';
+import { stopRule } from '../../membership/plan/disruption/rollout/stop-rule.ts';
+import { signOfLife } from '../../membership/state/heartbeats.ts';
+import { holdingsOf, unsupportedIn } from '../../membership/views/replicas.ts';
+import { conditionOf } from '../report/report.ts';
+import { unsafe, unverified } from './procedure.ts';
+import type { Objection } from './procedure.ts';
+import type { Subject } from './subject.ts';
+
+export const replacementChecks: CheckTable<Subject, RolloutContext, Objection> = [
+  ['quorumVerified', quorumVerified],
+  ['operatorAgrees', operatorAgrees],
+  ['storeSupported', storeSupported],
+  ['memberKnown', memberKnown],
+  ['volumesKnown', volumesKnown],
+  ['nothingElseChanges', nothingElseChanges],
+  ['oldProcessStops', oldProcessStops],
+  ['podMayStop', podMayStop],
+];
+
+/** The store as the stop rule sees it, with only this pod still to be restarted. */
+export function rolloutOf({ cluster, pod, inspection, operator }: Subject): RolloutContext {
+  const restart = { scope: [pod.name], selected: new Set([pod.uid]), nonMembers: nonMemberPods(cluster) };
+  return asRollout(cluster, { ...restart, ...inspection, operator, failingSince: undefined, now: cluster.context.now });
+}
+
+function quorumVerified(
+  { pod }: Subject,
+  { context: { state }, desiredBudget }: RolloutContext,
+): Objection | undefined {
+  if (desiredBudget !== undefined) return undefined;
+  const cause = (state.problem ?? state.disagreement)?.message ?? 'Another voter is impaired, or in another cluster.';
+  const message = `No quorum is verified, so ${pod.name} may hold data that the others lack. Keep its volume. ${cause}`;
+  return state.quorumHealthy === 'False' ? unsafe(message) : unverified(message);
+}
+
+/** Only the operator knows the cluster's history. Empty pods that formed a new cluster look healthy in a single query. */
+function operatorAgrees({ raftCluster }: Subject): Objection | undefined {
+  const health = raftCluster && conditionOf(raftCluster.status, 'QuorumHealthy');
+  if (!raftCluster || health?.status === 'True') return undefined;
+  const message = `RaftCluster ${raftCluster.name} does not confirm the quorum. ${health?.message ?? 'It has no status yet.'}`;
+  return health?.status === 'False' ? unsafe(message) : unverified(message);
+}
+
+function storeSupported(_: Subject, { context }: RolloutContext): Objection | undefined {
+  const cause = unsupportedIn(context.raft);
+  return cause === undefined ? undefined : unverified(cause);
+}
+
+function memberKnown({ pod, members }: Subject, { assessments, context }: RolloutContext): Objection | undefined {
+  if (members.length > 1)
+    return unsafe(
+      `Pod ${pod.name} has several members: ${someOf(members.map(labelOf))}. Remove the left-over one first.`,
+    );
+  const own = [...context.raft.views, ...context.raft.misnamed].find((each) => each.pod === pod.name)?.view.memberId;
+  const other = assessments.find(({ target }) =>
+    target.id === own ? target.pod !== pod.name : members.length === 0 && target.pod === undefined,
+  );
+  if (!other) return undefined;
+  return unverified(
+    `Pod ${pod.name} may run member ${labelOf(other.target)}, whose name does not map to it. Correct that name or ` +
+      'spec.members[].memberId, or remove that member.',
+  );
+}
+
+function volumesKnown({ volumes: { problem } }: Subject): Objection | undefined {
+  return problem === undefined ? undefined : unverified(problem);
+}
+
+/** A pod without a vote is exempt from the operator's changes, which may be waiting for it. */
+function nothingElseChanges({ operator, members, isLive }: Subject, rolling: RolloutContext): Objection | undefined {
+  if (operator?.isChanging === true && members.some(({ suffrage }) => suffrage === 'Voter'))
+    return unsafe(
+      operator.stall ?? `The operator is changing the members of RaftCluster ${operator.name}. Wait for that.`,
+    );
+  const set = isLive ? setInRollout(rolling) : undefined;
+  if (!set) return undefined;
+  const status = sh`kubectl rollout status sts/${set.name} -n ${rolling.context.settings.namespace}`;
+  return unsafe(`StatefulSet ${set.name} is in a rollout. Wait for it with \`${status}\`.`);
+}
+
+/** A forced deletion does not stop a process, which would then share its identity with the new pod. */
+function oldProcessStops(subject: Subject, { context }: RolloutContext): Objection | undefined {
+  const { pod, members, isStranded, isHeld, isLive } = subject;
+  if (!isStranded)
+    return pod.terminating && !isHeld
+      ? unsafe(`Pod ${pod.name} is terminating. Wait until it is recreated.`)
+      : undefined;
+  const { leader } = context.state;
+  const isHeard = members.some(
+    ({ id }) =>
+      leader && signOfLife(id, leader, undefined, -Infinity, context.traits.heartbeatInterval).kind === 'seen',
+  );
+  if (!isLive && !isHeard) return undefined;
+  return unsafe(`Kubernetes cannot stop pod ${pod.name}, and the store still hears from it. Power its node off first.`);
+}
+
+/** `dataRisks` replaces the checks of a restart's data, and a user who names a failing pod need not wait for it to recover. */
+const notApplicable: ReadonlySet<string> = new Set(['storageKnown', 'pvcStays', 'noOnlyCopy', 'failureLasts']);
+
+function podMayStop({ workload: { set }, pod }: Subject, rolling: RolloutContext): Objection | undefined {
+  const holds = stopRule.flatMap(([name, check]) =>
+    notApplicable.has(name) ? [] : (check({ set, pod }, rolling) ?? []),
+  );
+  const [hold] = holds;
+  if (hold?.failingPod === undefined) return hold && unsafe(hold.message);
+  return unsafe(`Pod ${hold.failingPod} ${symptomOf(hold.failingPod, rolling)}. Repair or replace that pod first.`);
+}
+
+/** What may exist only on the pod's volume. */
+export function dataRisks({ cluster: { context }, pod, workload, members }: Subject): readonly StopRisk[] {
+  const { withoutData }: Store = stores[workload.type];
+  const keepsNoData =
+    withoutData !== undefined && workload.container.variable(withoutData.variable) === withoutData.value;
+  const storage: PodStorage = { kind: 'volatile', cause: 'it is replaced', ...(keepsNoData && { keepsNoData }) };
+  const facts = { ...context.facts, storage: new Map([[pod.uid, storage]]) };
+  const risks = dataPolicyOf(context).stopRisks(pod, true, { ...context, facts });
+  if (facts.replicaPlacement?.kind !== 'known') return risks;
+  // The policy only says that a stopped pod has not listed its groups. A user who decides on a loss needs their names.
+  const holdings = holdingsOf(members[0]?.id ?? '', facts);
+  const hidden =
+    holdings.kind === 'unknown'
+      ? [`What only ${pod.name} holds is unknown: ${holdings.cause}.`]
+      : holdings.hidden.slice(0, 1).map(() => `No running pod has a copy of ${someOf(holdings.hidden)}.`);
+  return [...risks, ...hidden.map((message) => ({ message, isLasting: true }))];
+}

@@ -1,0 +1,146 @@
+/** An etcd member's ID belongs to its volume, so the old member is removed before the pod starts on an empty one. */
+import { sh } from '../../api/shell.ts';
+import { stores } from '../../api/stores.ts';
+import { labelOf } from '../../api/text.ts';
+import { memberNameOf, templateProblem } from '../../membership/assess/rejoin-advice.ts';
+import { peerUrlOf } from '../../membership/model/peer-address.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
+import { peerOf, retried, unsafe, unverified } from './procedure.ts';
+import type { Objection, Procedure } from './procedure.ts';
+import type { Subject } from './subject.ts';
+
+export function etcdProcedure(subject: Subject): Procedure | Objection {
+  const objection = startupObjection(subject) ?? alarmObjection(subject);
+  if (objection) return objection;
+  const { pod, members, workload, cluster } = subject;
+  const peer = peerOf(subject);
+  const etcdctl = (args: string, of = peer.id) => etcdctlCommand(subject, peer.pod, of, args);
+  // A member that was added and never started is the pod's next one.
+  const old = members.find(({ neverRan }) => neverRan !== true);
+  const isLeader = old !== undefined && cluster.context.state.leader?.pod === pod.name;
+  const preparation = isLeader ? [etcdctl(sh`move-leader ${peer.id}`, old.id)] : [];
+  // etcd refuses to remove a live member while another has been connected for less than 5 s.
+  const remove = (id: string) =>
+    subject.isLive ? retried(etcdctl(sh`member remove ${id}`), 3) : etcdctl(sh`member remove ${id}`);
+  const removal = [
+    ...(old ? [remove(old.id)] : []),
+    ...(alarmOf(subject) === undefined ? [] : [etcdctl('alarm disarm')]),
+  ];
+  if (workload.set.startup?.kind === 'joinsFixedPeers') {
+    const joining = fixedPeerJoining(subject, etcdctl);
+    return 'verdict' in joining
+      ? joining
+      : { ...joining, preparation, removal: [...removal, ...(joining.removal ?? [])] };
+  }
+  const down = downVoter(subject);
+  const when = down ? `, once ${labelOf(down)} is live or replaced too` : '';
+  const notes = [`The start script adds the empty pod as a new member${when}.`];
+  // Such a script would discard the old data and join again on the old volume, just before that is deleted.
+  const stopsFirst = workload.set.startup?.kind === 'repairsItself';
+  if (!stopsFirst) return { notes, preparation, removal };
+  return { notes, preparation: isLeader ? preparation : [etcdctl('member list')], stopsFirst, removal };
+}
+
+function startupObjection({ workload: { set }, ordinal, pod, cluster }: Subject): Objection | undefined {
+  const problem = templateProblem(set, ordinal, cluster.context);
+  if (problem !== undefined) return unsafe(problem);
+  if (set.startup === undefined || set.startup.kind === 'bootstraps')
+    return unverified(
+      'The pod template does not show that an empty pod joins the cluster instead of starting a second one. ' +
+        'Check that yourself, and follow docs/guides/replace-member.md#unknown-start-scripts.',
+    );
+  // Without a `rollingUpdate` block, Kubernetes recreates pods from the old template until the rollout reaches them.
+  const keepsTemplate =
+    set.strategy !== 'OnDelete' && (ordinal < set.start + set.partition || set.isUnpartitioned === true);
+  if (!keepsTemplate || pod.revision === set.revision) return undefined;
+  return unverified(
+    `Pod ${pod.name} would be recreated from an older template, which may start a second cluster. ` +
+      `First set updateStrategy OnDelete on StatefulSet ${set.name}.`,
+  );
+}
+
+function alarmOf({ cluster }: Subject): string | undefined {
+  return cluster.context.state.leader?.view.alarm;
+}
+
+/** A new member would copy the fault of another one, so the only alarm that is allowed is this member's own corruption. */
+function alarmObjection(subject: Subject): Objection | undefined {
+  const alarm = alarmOf(subject);
+  if (alarm === undefined) return undefined;
+  const raised = Array.from(
+    alarm.matchAll(/raised the (\w+) alarm(?: on member (\w+(?:, \w+)*))?/g),
+    ([, name, on]) => ({ name, on }),
+  );
+  const [first, another] = raised;
+  const isOwn = first?.name === 'CORRUPT' && !another && subject.members.some(({ id }) => id === first.on);
+  return isOwn ? undefined : unsafe(`Replacing ${subject.pod.name} does not clear this alarm. ${alarm}`);
+}
+
+/** etcd adds no member while another voter is down. */
+function downVoter({ cluster: { context }, members }: Subject) {
+  const { configuration, live } = context.raft;
+  return configuration.find((each) => each.suffrage === 'Voter' && !live.has(each.id) && !members.includes(each));
+}
+
+/** Without a start script, the member is added as a learner, which does not count towards quorum while its pod starts. */
+function fixedPeerJoining(subject: Subject, etcdctl: (args: string) => string): Procedure | Objection {
+  const { workload, pod, ordinal, members, cluster } = subject;
+  const { raft, settings } = cluster.context;
+  const down = downVoter(subject);
+  if (down)
+    return unsafe(
+      `etcd adds no member while ${labelOf(down)} is down. Restore that voter first. If its data is lost too, see ` +
+        'docs/guides/replace-member.md#several-broken-members.',
+    );
+  if (isAddedByOperator(subject)) return { notes: ['The operator adds the empty pod as a learner, and promotes it.'] };
+  const notes = ['The last command waits up to 10 minutes for the new learner to catch up, and promotes it.'];
+  const promotion = (id: string) => [retried(etcdctl(`member promote ${id}`), 120)];
+  const added = members.find(({ neverRan }) => neverRan === true);
+  if (added?.suffrage === 'Voter') return { notes: ['The empty pod starts as the member that was added for it.'] };
+  if (added) return { notes, completion: promotion(sh`${added.id}`) };
+  const peerUrl = members[0]?.peerUrl ?? peerUrlOf(pod.name, workload.set.name, raft.configuration, settings);
+  if (peerUrl === undefined) return unverified(`The peer URL of ${pod.name} cannot be derived from the members.`);
+  const name = memberNameOf(workload.set, ordinal, cluster.context);
+  const add = etcdctl(sh`member add ${name} --learner --peer-urls=${peerUrl}`);
+  // A pipeline has the exit status of its last command.
+  const addition = `learner=$(${add} | awk '$1 == "Member" { print $2; added = 1 } END { exit !added }')`;
+  return { notes, removal: [addition], completion: promotion('"$learner"') };
+}
+
+function isAddedByOperator({ raftCluster, workload: { set } }: Subject): boolean {
+  if (!raftCluster) return false;
+  const { size, automatic, suspend } = settingsOf(set.namespace, raftCluster.spec);
+  return size?.set === set.name && size.addsMembers === true && automatic && !suspend;
+}
+
+/** Runs etcdctl in `pod`, against one member only: an endpoint of the pod template may lead to the member that is removed. */
+function etcdctlCommand(subject: Subject, pod: string, memberId: string, args: string): string {
+  const { workload, cluster, inspection } = subject;
+  const { container, hints, set } = workload;
+  const { isTls, credentials } = inspection.discovered;
+  const address = cluster.context.raft.configuration.find(({ id }) => id === memberId)?.address ?? '';
+  const endpoint = `${isTls ? 'https' : 'http'}://${address.replace(/:\d+$/, '')}:${hints.port ?? stores.Etcd.port}`;
+  const isSet = (option: string) => container.variable(`ETCDCTL_${option.toUpperCase()}`) !== undefined;
+  const serverFile = (name: string) =>
+    container.flag(name) ?? container.variable(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`);
+  const files = Object.entries(isTls ? tlsFiles : {}).flatMap(([option, name]) => {
+    const path = serverFile(name);
+    return path === undefined || isSet(option) ? [] : `--${option}=${path}`;
+  });
+  // etcdctl refuses an option that is given both as a flag and as a variable.
+  const program = isSet('endpoints')
+    ? sh`env ${`ETCDCTL_ENDPOINTS=${endpoint}`} etcdctl ${files}`
+    : sh`etcdctl --endpoints=${endpoint} ${files}`;
+  const target = sh`${pod} -n ${set.namespace} -c ${container.name}`;
+  const secret = credentials.password?.source;
+  if (secret?.kind !== 'Secret' || isSet('user')) return `kubectl exec ${target} -- ${program} ${args}`;
+  // Through standard input, the password reaches no process list and no audit log.
+  const template = `{{index .data ${JSON.stringify(secret.key)} | base64decode}}`;
+  const login = 'ETCDCTL_USER="$0:$(cat)" exec "$@"';
+  const user = credentials.username?.value ?? stores.Etcd.auth.username;
+  const read = sh`kubectl get secret ${secret.name} -n ${set.namespace} -o go-template=${template}`;
+  return `${read} | kubectl exec -i ${target} -- ${sh`sh -c ${login} ${user}`} ${program} ${args}`;
+}
+
+/** The options of etcdctl, and the server's settings whose files it can use for them. */
+const tlsFiles = { cacert: 'trusted-ca-file', cert: 'cert-file', key: 'key-file' };

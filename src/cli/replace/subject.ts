@@ -1,0 +1,150 @@
+/** Reads everything on which the replacement of one pod's member depends. */
+import { someOf } from '../../api/text.ts';
+import { podNameLabel } from '../../controller/cache/labels.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
+import { pods } from '../../kube/resource.ts';
+import type { Resource } from '../../kube/resource.ts';
+import { assess } from '../../membership/assess/assess.ts';
+import type { ClusterAssessment } from '../../membership/assess/assess.ts';
+import type { Member, ReplicaPlacement } from '../../membership/model/evidence.ts';
+import { podOfMember } from '../../membership/model/identity.ts';
+import { desiredPodsOf } from '../../membership/model/observation.ts';
+import type { OperatorFacts } from '../../membership/plan/disruption/restart/request.ts';
+import { ordinalIn } from '../../membership/views/responses.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import { drivers } from '../../stores/drivers.ts';
+import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
+import type { Workload } from '../discover/workloads.ts';
+import type { Inspection } from '../inspect/inspect.ts';
+import { withNodes } from '../inspect/observe.ts';
+import { Tunnels } from '../inspect/tunnels.ts';
+import { CommandError } from '../io/outcome.ts';
+import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
+import type { Api } from '../kube/api.ts';
+import type { Session } from '../kube/session.ts';
+import type { Pod } from '../kube/snapshot.ts';
+import { readRaftCluster } from '../report/from-raft-cluster.ts';
+import type { StoredCluster } from '../report/from-raft-cluster.ts';
+import { readOperator } from '../restart/operator-facts.ts';
+import { readVolumes } from './volumes.ts';
+import type { Volumes } from './volumes.ts';
+
+/** Keeps a deleted pod Terminating, so that neither its container nor its successor starts before its member is removed. */
+export const holdFinalizer = 'raftcluster.dev/replacement';
+
+/** The pod to replace, in its store. */
+export interface Subject {
+  readonly inspection: Inspection;
+  /** With the placement of replica groups, if the store has any. */
+  readonly cluster: ClusterAssessment;
+  readonly workload: Workload;
+  readonly pod: Pod;
+  readonly ordinal: number;
+  /** Those whose name maps to the pod. Normally one. */
+  readonly members: readonly Member[];
+  readonly isLive: boolean;
+  readonly volumes: Volumes;
+  /** Its node is not Ready, or has not confirmed the pod's deletion in time. */
+  readonly isStranded: boolean;
+  /** It has `holdFinalizer` from an earlier attempt. */
+  readonly isHeld: boolean;
+  readonly raftCluster: StoredCluster | undefined;
+  readonly operator: OperatorFacts | undefined;
+}
+
+/** Throws `CommandError` if the store has no such pod. */
+export async function readSubject(session: Session, inspection: Inspection, name: string): Promise<Subject> {
+  const { api, namespace, clock } = session;
+  const { snapshot, context } = inspection;
+  const { workload, ordinal, pod } = locate(name, inspection);
+  const sets = [...snapshot.sets.keys()];
+  const [listed, volumes, isNodeDown, raftClusters, operator, replicaPlacement] = await Promise.all([
+    api.list(pods, { namespace, labelSelector: `${podNameLabel}=${name}` }),
+    readVolumes(api, workload, name),
+    readNodeDown(api, textAt(pod.spec, 'nodeName')),
+    raftClustersNear(api, namespace, sets),
+    readOperator(api, snapshot),
+    readPlacement(session, inspection),
+  ]);
+  const object = listed.find(({ metadata }) => metadata.uid === pod.uid);
+  if (!object) throw new CommandError(`Pod ${name} was deleted during the preview. Run it again.`);
+  const members = context.raft.configuration.filter((member) => podOfMember(member.name, context.settings) === name);
+  const raftCluster = raftClusters.find((each) => managesAny(each, sets));
+  return {
+    inspection,
+    cluster: assess({ ...context, facts: { ...context.facts, replicaPlacement } }),
+    workload,
+    pod,
+    ordinal,
+    members,
+    isLive: members.some(({ id }) => context.raft.live.has(id)),
+    volumes,
+    isStranded: isNodeDown || isOverdue(object, clock.now().wall),
+    isHeld: listAt(object, 'metadata', 'finalizers').includes(holdFinalizer),
+    raftCluster: raftCluster && readRaftCluster(raftCluster),
+    operator,
+  };
+}
+
+function locate(name: string, { discovered: { group }, snapshot }: Inspection) {
+  const desired = group.flatMap(({ set }) => desiredPodsOf(set));
+  const choices = desired.length > 0 ? `Its pods are ${someOf(desired)}.` : 'It has no pods.';
+  const workload = group.find(({ set }) => ordinalIn(set.name, name) !== undefined);
+  const ordinal = workload && ordinalIn(workload.set.name, name);
+  const pod = snapshot.pods.get(name);
+  if (!workload || ordinal === undefined) {
+    const cause = pod?.ownerName ? `belongs to StatefulSet ${pod.ownerName}, not to` : 'is not a pod of';
+    throw new CommandError(`${name} ${cause} this store. ${choices}`);
+  }
+  const { set } = workload;
+  if (!desired.includes(name))
+    throw new CommandError(
+      `${name} is outside the replicas of StatefulSet ${set.name}, so it gets no new volume. ${choices}`,
+    );
+  if (pod?.ownerUid !== set.uid)
+    throw new CommandError(
+      `StatefulSet ${set.name} has no pod ${name} now. If this lasts, see \`kubectl describe statefulset ${set.name} -n ${set.namespace}\`.`,
+    );
+  return { workload, ordinal, pod };
+}
+
+/** Milliseconds for the kubelet's report, and for a clock that differs from the API server's. */
+const confirmationMargin = 30_000;
+
+/** `deletionTimestamp` includes the grace period, which becomes 0 once the kubelet has stopped the pod. */
+function isOverdue(pod: KubeObject, now: number): boolean {
+  const deadline = parseTime(pod.metadata.deletionTimestamp ?? '') ?? Infinity;
+  return now > deadline + confirmationMargin && at(pod, 'metadata', 'deletionGracePeriodSeconds') !== 0;
+}
+
+const nodes: Resource = { group: '', version: 'v1', plural: 'nodes', namespaced: false };
+
+/** False without the permission to read nodes. The pod is then forced only once its deletion is overdue. */
+async function readNodeDown(api: Api, name: string | undefined): Promise<boolean> {
+  if (name === undefined) return false;
+  try {
+    const conditions = listAt(await api.find(nodes, { name }), 'status', 'conditions');
+    return !conditions.some((each) => at(each, 'type') === 'Ready' && at(each, 'status') === 'True');
+  } catch (error) {
+    if (error instanceof Forbidden) return false;
+    throw error;
+  }
+}
+
+/** With consumers, and with the groups that only stopped members hold. */
+async function readPlacement(
+  { forward, clock }: Session,
+  inspection: Inspection,
+): Promise<ReplicaPlacement | undefined> {
+  const { access, context, snapshot, discovered } = inspection;
+  const { readReplicas } = drivers[access.spec.store.type];
+  if (!readReplicas) return undefined;
+  const responding = context.raft.views.flatMap(({ pod }) => snapshot.pods.get(pod) ?? []);
+  const tunnels = new Tunnels(forward);
+  try {
+    await tunnels.prepare(responding, discovered.port);
+    return await withNodes({ ...access, tunnels, clock }, responding, async (found) => readReplicas(found, true));
+  } finally {
+    tunnels.close();
+  }
+}

@@ -1,0 +1,57 @@
+/**
+ * Runs the commands of `kubectl raft status --replace` under every guard, while a client writes. SHOW=1 prints them.
+ * NATS=2.15 and VAULT=2.0.1 add those stores. `kubectl exec` needs Kubernetes 1.36 on the test bed.
+ */
+import { afterAll, beforeAll, test } from '@jest/globals';
+
+import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
+import { Scene } from './harness/scene.ts';
+import { isSelected } from './harness/store-versions.ts';
+import { Suite } from './harness/suite.ts';
+import * as emulated from './replace/emulated.ts';
+import * as etcd from './replace/etcd.ts';
+import * as nats from './replace/nats.ts';
+import * as vault from './replace/vault.ts';
+
+/** Milliseconds. The first run on a machine builds the test bed's binaries, and every wait has its own deadline. */
+const timeout = 1_500_000;
+
+const cases = [
+  ['etcd', 'a damaged first pod', etcd.damagedFirstPod],
+  ['etcd', 'every pod moves to another storage class', etcd.everyPodMoves],
+  ['etcd', 'a fixed peer list, and a pod that is stuck Terminating', etcd.fixedPeersOnDeadNode],
+  ['etcd', 'a fixed peer list, and an operator that adds members', etcd.fixedPeersWithOperator],
+  ['etcd', 'a script that repairs itself, and an interruption', etcd.selfRepairingLeader],
+  ['etcd', 'two of five, one of them Pending', etcd.twoOfFive],
+  ['etcd', 'a CORRUPT alarm under OrderedReady', etcd.corruptAlarm],
+  ['etcd', 'a script that the pod template does not show', etcd.unknownScript],
+  ['etcd', 'TLS, a password and a PVC that is being deleted', etcd.securedWithDeletedPvc],
+  ['nats', 'the leader moves to another storage class', nats.natsLeaderMoves],
+  ['nats', 'a damaged volume', nats.natsDamaged],
+  ['nats', 'the only copy of a stream on a dead node', nats.natsOnlyCopyOnDeadNode],
+  ['vault', 'a damaged first pod', vault.vaultDamagedFirstPod],
+  ['vault', 'the active node moves to another storage class', vault.vaultLeaderMoves],
+  ['vault', 'a pod that is stuck Terminating', vault.vaultOnDeadNode],
+  ['arc', 'a damaged first writer', emulated.arcFirstWriter],
+  ['arc', 'the leader moves to another storage class', emulated.arcLeader],
+  ['arc', 'a reader', emulated.arcReader],
+  ['rqlite', 'a Pending pod', emulated.rqliteOnDeadNode],
+  ['rqlite', 'the leader moves to another storage class', emulated.rqliteLeaderMoves],
+  ['openbao', 'the active node', emulated.openBaoLeader],
+  ['openbao', 'a pod that is stuck Terminating', emulated.openBaoOnDeadNode],
+] as const;
+
+let suite: Suite;
+const limiter = new ConcurrencyLimiter();
+
+beforeAll(async () => {
+  suite = await Suite.start();
+}, timeout);
+afterAll(async () => suite.stop());
+
+for (const [index, [store, name, run]] of cases.entries()) {
+  if (!isSelected(store)) continue;
+  const title = `replace on ${store}: ${name}`;
+  const scenario = { title, store, run, generation: store === 'arc' ? 'B' : 'A', skipsSnapshots: true } as const;
+  test.concurrent(title, async () => limiter.take(async () => Scene.run(suite, `replace-${index}`, scenario)), timeout);
+}

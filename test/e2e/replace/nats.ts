@@ -1,0 +1,47 @@
+/** A scene on NATS ends by reading every message and consumer position back. Its R1 streams are on the first pod. */
+import { expect } from '@jest/globals';
+
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { asNats } from '../harness/nats-store.ts';
+import type { Scene } from '../harness/scene.ts';
+import { Site } from './site.ts';
+
+/** A read through a client could be served by another replica, so this compares the pod's own copies. */
+async function expectRefilled(site: Site, pod: string): Promise<void> {
+  const store = asNats(site.store);
+  await site.expectWhole(pod);
+  await store.data.stopWriting();
+  await waitUntil(`every replica on ${pod}`, { timeout: 60_000, interval: 500 }, async () => {
+    for (const name of ['ORDERS', 'INVOICES', 'KV_carts', 'KV_rates'])
+      expect(await store.messagesOn(pod, name)).toBeGreaterThanOrEqual(store.data.stream(name).acknowledged);
+    return true;
+  });
+}
+
+export async function natsLeaderMoves(scene: Scene): Promise<void> {
+  const site = await Site.start(scene);
+  await site.changeStorageClass();
+  await site.expectRefused('arc-0', /may not get back.*RECEIPTS.*AUDIT/);
+  await site.store.leadBy('arc-1');
+  await site.replace('arc-1');
+  expect(await site.storageClassOf('arc-1')).toBe('fast');
+  await expectRefilled(site, 'arc-1');
+}
+
+export async function natsDamaged(scene: Scene): Promise<void> {
+  const site = await Site.start(scene);
+  await site.damage('arc-2', true);
+  await site.expectRefused('arc-2', /cannot list its consumers.*--accept-data-loss/);
+  await site.replace('arc-2', `${await site.previewOf('arc-2')} --accept-data-loss`);
+  await expectRefilled(site, 'arc-2');
+}
+
+export async function natsOnlyCopyOnDeadNode(scene: Scene): Promise<void> {
+  const site = await Site.start(scene);
+  const { data } = asNats(site.store);
+  await site.loseNode('arc-0', 'Terminating');
+  await site.expectRefused('arc-0', /No running pod has a copy of BILLING.RECEIPTS, ORDERS.AUDIT\./);
+  for (const name of ['AUDIT', 'RECEIPTS']) data.forget(data.stream(name));
+  await site.replace('arc-0', `${await site.previewOf('arc-0')} --accept-data-loss`);
+  await expectRefilled(site, 'arc-0');
+}
