@@ -155,27 +155,31 @@ function whyClosed(guarded: GuardContext): Sentence {
   );
 }
 
-/** Pods that are not members can be scaled away without changing the quorum, if they have the highest ordinals. */
 function describeJoining(guarded: GuardContext): readonly Sentence[] {
-  const { facts } = guarded.context;
-  const members = new Set(guarded.assessments.map(({ target }) => target.pod));
   const joining = joiningPods(guarded);
-  const crashing = joining.filter((pod) => runningPod(pod, facts)?.crashLooping === true);
-  // A pod that crashes is what stops a rollout. Without it, the next pod is replaced and may crash too.
-  const stopsRollout = votingSets(guarded).some((set) => outdatedPods(set, facts).length > 0) ? crashing : [];
-  const isStuck = (pod: string): boolean => {
-    if (members.has(pod) || stopsRollout.includes(pod)) return false;
-    return !isReady(pod, facts) && !isStarting(pod, guarded.context);
-  };
-  const commands = votingSets(guarded).flatMap((set) => {
-    const replicas = desiredPodsOf(set).findLastIndex((pod) => !isStuck(pod)) + 1;
-    return replicas < set.replicas ? scaleCommand(set, replicas, guarded.context) : [];
-  });
+  const crashing = joining.filter((pod) => runningPod(pod, guarded.context.facts)?.crashLooping === true);
   return [
     listed('Not voters yet, but counted toward the future quorum', joining),
     listed('Crash-looping', crashing),
-    commands.length > 0 && `If they cannot join, scale back (${commands.join(' && ')}).`,
+    adviseScaleBack(guarded),
   ];
+}
+
+/**
+ * Pods that are not members can be scaled away without changing the quorum, if they have the highest ordinals. During a rollout
+ * such a pod may just have been replaced, and its failure is what keeps the template from the next one.
+ */
+function adviseScaleBack(guarded: GuardContext): Sentence {
+  const { facts } = guarded.context;
+  const sets = votingSets(guarded);
+  if (sets.some((set) => outdatedPods(set, facts).length > 0)) return undefined;
+  const members = new Set(guarded.assessments.map(({ target }) => target.pod));
+  const isStuck = (pod: string) => !members.has(pod) && !isReady(pod, facts) && !isStarting(pod, guarded.context);
+  const commands = sets.flatMap((set) => {
+    const replicas = desiredPodsOf(set).findLastIndex((pod) => !isStuck(pod)) + 1;
+    return replicas < set.replicas ? scaleCommand(set, replicas, guarded.context) : [];
+  });
+  return commands.length > 0 && `If they cannot join, scale back (${commands.join(' && ')}).`;
 }
 
 export function listed(what: string, names: readonly string[]): string | undefined {

@@ -47,15 +47,12 @@ describe('a pod that is not a voter yet', () => {
     expect(messageOf(guard, (world) => world.after(30_000))).toContain('scale back');
   });
 
-  test.each([
-    ['it crashes, and nothing is rolled out', true, true, 'old'],
-    ['it is Pending during a rollout', true, false, 'new'],
-    ['it crashes during a rollout', false, true, 'new'],
-  ])('if %s, scaling back is advised: %s', (_, isAdvised, crashLooping, revision) => {
+  test('is not to be scaled away during a rollout, which would then continue', () => {
     const guard = guarded(2);
-    guard.world.scale('arc', 3).set('arc', { revision });
-    stop(guard.world, 'arc-2', { revision, crashLooping });
-    expect(messageOf(guard)?.includes('scale back')).toBe(isAdvised);
+    stop(guard.world.scale('arc', 3), 'arc-2', { crashLooping: true });
+    expect(messageOf(guard)).toContain('scale back');
+    stop(guard.world.set('arc', { revision: 'new' }), 'arc-2', { revision: 'new', crashLooping: true });
+    expect(messageOf(guard)).toMatch(/Crash-looping: arc-2\.$/);
   });
 
   test('is not to be scaled away once it is a learner', () => {

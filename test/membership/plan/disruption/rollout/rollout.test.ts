@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
+import type { SetFacts } from '../../../../../src/membership/model/observation.ts';
 import { guardedOutdatedPods } from '../../../../../src/membership/plan/disruption/budget/outdated-pods.ts';
 import { cluster, scaledDown } from '../../../cluster.ts';
 import { failure, Guarded, guarded, rolling, updated } from '../guarded.ts';
@@ -127,13 +128,15 @@ describe('with OnDelete', () => {
     expect(guard.condition).toContain('| kubectl create --raw /api/v1/namespaces/db/pods/arc-1/eviction -f -).');
   });
 
-  test.each([
-    ['OnDelete', 'OnDelete', true],
-    ['RollingUpdate', 'OnDelete', true],
-    ['OnDelete', 'RollingUpdate', false],
-  ] as const)('beside voters with %s, an outdated non-voter with %s gets a command: %s', (voters, other, isAdvised) => {
-    const guard = rolling(3, { strategy: voters, revision: 'old' });
-    guard.world.set('read', { replicas: 1, revision: 'new', strategy: other }).member('read-0', 'Nonvoter');
+  const onDelete = { strategy: 'OnDelete' } as const;
+
+  test.each<[string, Partial<SetFacts>, Partial<SetFacts>, boolean]>([
+    ['all use OnDelete', onDelete, onDelete, true],
+    ['only it uses OnDelete', {}, onDelete, true],
+    ['only the voters use OnDelete', onDelete, {}, false],
+  ])('an outdated non-voter is named only if Kubernetes does not update it: %s', (_, voters, other, isAdvised) => {
+    const guard = rolling(3, { ...voters, revision: 'old' });
+    guard.world.set('read', { replicas: 1, revision: 'new', ...other }).member('read-0', 'Nonvoter');
     guard.settle();
     expect(guard.condition?.includes('`kubectl raft restart sts/read -n db --outdated`')).toBe(isAdvised);
   });
