@@ -1,7 +1,9 @@
 /** The reasons about the operator's access to the admin API. Part of the list in `reasons.ts`. */
 export const accessReasons = {
   AdminUnreachable: {
-    meaning: 'Too few admin endpoints respond to determine the state of the cluster.',
+    meaning:
+      'Too few admin endpoints respond to determine the state of the cluster. Ready is False instead of Unknown if ' +
+      'a certificate has expired.',
     remedy:
       'Check the pod in the message, spec.admin.port, spec.admin.scheme, NetworkPolicies, and that the TLS ' +
       'certificates of the pods are trusted.',
@@ -10,6 +12,14 @@ export const accessReasons = {
     meaning:
       'Event: the static Vault or OpenBao token has reached its maximum TTL, and expires at the time in the message.',
     remedy: 'Put a periodic token into the Secret of spec.admin.tokenSecretRef, or use spec.admin.kubernetesAuth.',
+  },
+  CertificateExpiring: {
+    meaning: 'Event: a TLS certificate is in the last twelfth of its lifetime, and expires within 28 days.',
+    remedy: 'Renew the certificate that the message names. See docs/runbooks/certificate-expiring.md.',
+  },
+  CertificateExpired: {
+    meaning: 'Event: a TLS certificate has expired. The pods that depend on it count as not live.',
+    remedy: 'Renew the certificate that the message names. See docs/runbooks/certificate-expired.md.',
   },
   AdminUnauthorized: {
     meaning: 'The credentials are missing or were rejected.',

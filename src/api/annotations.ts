@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { clipped } from './limits.ts';
 import { disruptionGuardKey, liftedValue } from './disruption-guard.ts';
 import { sh } from './shell.ts';
+import { printable } from './text.ts';
 
 /** Changing this annotation requests an immediate reconcile. The value itself has no meaning. */
 export const requestAnnotation = 'raftcluster.dev/requestedAt';
@@ -25,10 +26,13 @@ export const requestAnnotations = z
 
 export type RequestAnnotations = z.output<typeof requestAnnotations>;
 
-/** The value for `status.lastHandledReconcileAt`. The operator's own annotation takes precedence over Flux's. */
+/**
+ * The value for `status.lastHandledReconcileAt`, as it will be stored. Compare that field with this, not with the raw
+ * annotation. The operator's own annotation takes precedence over Flux's.
+ */
 export function requestedAt(annotations: RequestAnnotations): string | undefined {
   const value = annotations?.[requestAnnotation] ?? annotations?.[fluxAnnotation];
-  return value === undefined ? undefined : clipped(value);
+  return value === undefined ? undefined : clipped(printable(value));
 }
 
 export function isGuardLifted(annotations: RequestAnnotations): boolean {

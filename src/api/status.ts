@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { certificates } from './certificates.ts';
 import { limits } from './limits.ts';
 import { deletionGuard, disruptionGuard } from './status-guards.ts';
 import { absentees, dataCheck, disks, members, statefulSets } from './status-members.ts';
@@ -80,7 +81,9 @@ export const raftClusterStatus = z
       description: 'The metadata.generation that this status reflects, or -1 before the first reconcile.',
     }),
     lastHandledReconcileAt: message.optional().meta({
-      description: 'The last value of the raftcluster.dev/requestedAt annotation that the operator handled.',
+      description:
+        'The last value of the raftcluster.dev/requestedAt annotation that the operator handled, with any control ' +
+        'characters replaced.',
     }),
     leader: memberId.optional().meta({
       description: 'Name or ID of the verified leader. Absent while no leader is verified.',
@@ -118,6 +121,7 @@ export const raftClusterStatus = z
       description:
         'NATS in Automatic mode only. Why the operator cannot verify, on the client port, that it may remove members.',
     }),
+    certificates: certificates.optional(),
     replicas: count.optional().meta({
       description:
         'Number of pods in the StatefulSet that spec.replicas applies to. Only present if spec.replicas is set.',

@@ -3,6 +3,14 @@ export function labelOf({ id, name = id }: { readonly id: string; readonly name?
   return name === '' || name === id ? id : `${name} (${id})`;
 }
 
+/**
+ * Text from elsewhere, without line breaks and without the control and format characters that can change what a terminal or a
+ * browser shows. The length stays the same or shrinks, and a second call changes nothing.
+ */
+export function printable(text: string): string {
+  return text.replaceAll(/[\p{Cc}\p{Cf}\p{Cs}]/gu, (character) => (/[\t\n\r]/.test(character) ? ' ' : '\uFFFD'));
+}
+
 /** `1 pod`, `3 pods`. */
 export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;

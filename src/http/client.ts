@@ -50,6 +50,7 @@ class UndiciClient implements HttpClient {
       return await this.#run(new Exchange(request, this.#bodies), connection, deadline - clock.now().monotonic);
     } finally {
       connection.release();
+      if (connection.handshake) request.onHandshake?.(connection.handshake);
     }
   }
 

@@ -3,11 +3,13 @@ import type { Socket } from 'node:net';
 import { Client, errors } from 'undici';
 import type { buildConnector, Dispatcher } from 'undici';
 
+import { endOf } from '../ports/certificates.ts';
 import { createClock } from '../ports/clock.ts';
 import type { Clock, Timer } from '../ports/clock.ts';
-import type { HttpRequest } from '../ports/http.ts';
+import type { Handshake, HttpRequest } from '../ports/http.ts';
 import { BodyBudget } from './body-buffer.ts';
 import type { Connector } from './connector.ts';
+import { handshakeOf } from './handshakes.ts';
 import { MemoryBudget } from './memory-budget.ts';
 
 /**
@@ -35,11 +37,14 @@ export class ConnectionPool {
     return known?.matches(connector, request) === true ? known : undefined;
   }
 
-  /** Replaces a connection to the same address that was made for another pod, server name, CA or client certificate. */
+  /**
+   * Replaces a connection to the same address that was made for another pod, server name, CA or client certificate, or
+   * with a certificate that has expired since.
+   */
   connectionFor(connector: Connector, request: HttpRequest): Connection {
     const connections = this.#byOrigin(connector);
     const known = connections.get(request.origin);
-    if (known?.matches(connector, request) === true) return known;
+    if (request.needsHandshake !== true && known?.matches(connector, request) === true) return known;
     known?.retire();
     const connection = new Connection(connector, request, this);
     connections.set(request.origin, connection);
@@ -100,6 +105,9 @@ export class Connection {
   #client: Client | undefined;
   #socket: Socket | undefined;
   #session: Buffer | undefined;
+  #handshake: Handshake | undefined;
+  /** When the first certificate of that handshake expires, on either side, in wall milliseconds. */
+  #validUntil = Infinity;
   #requests = 0;
   /** Whether the socket is charged to the budget. */
   #isKept = false;
@@ -119,13 +127,19 @@ export class Connection {
     return this.#socket?.destroyed === false ? this.#socket : undefined;
   }
 
+  /** The last full handshake. A resumed session rests on the one that began it. */
+  get handshake(): Handshake | undefined {
+    return this.#handshake;
+  }
+
   get isIdle(): boolean {
     return this.#requests === 0;
   }
 
-  /** Whether it was made for this pod and server name, and with this CA and client certificate. */
+  /** Whether it was made for this pod and server name, with this CA and client certificate, and all are still valid. */
   matches(connector: Connector, { peer, headers }: HttpRequest): boolean {
-    return connector === this.connector && peer === this.#peer && headers?.['host'] === this.#host;
+    const isValid = this.#validUntil === Infinity || this.#pool.clock.now().wall < this.#validUntil;
+    return isValid && connector === this.connector && peer === this.#peer && headers?.['host'] === this.#host;
   }
 
   /** Call before `dispatch`, and `release` when the request has ended. */
@@ -187,6 +201,7 @@ export class Connection {
       const [error, socket] = result;
       // The session may be why the handshake failed. After a timeout it stays: full handshakes would add to the overload.
       if (error && !(error instanceof errors.ConnectTimeoutError)) this.#keepSession(undefined);
+      if (client === this.#client) this.#recordHandshake(handshakeOf(error ?? socket));
       if (socket && client === this.#client) {
         this.#socket = socket;
         // Actions never resume a session, so each verifies the server's current certificate.
@@ -195,6 +210,15 @@ export class Connection {
       callback(...result);
     };
     this.connector.connect(to, onConnect, this.#session);
+  }
+
+  #recordHandshake(handshake: Handshake | undefined): void {
+    if (!handshake) return;
+    this.#handshake = handshake;
+    const now = this.#pool.clock.now().wall;
+    // A certificate that has expired already was not needed, or not checked. Reconnecting would change nothing.
+    const ends = [...handshake.chain, ...this.connector.ownCertificates].map(endOf).filter((end) => end > now);
+    this.#validUntil = Math.min(...ends);
   }
 
   #collectSessions(socket: Socket): void {

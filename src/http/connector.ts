@@ -1,7 +1,15 @@
 import { isIP, type Socket } from 'node:net';
-import { checkServerIdentity, createSecureContext, type PeerCertificate, type SecureContext } from 'node:tls';
+import {
+  checkServerIdentity,
+  createSecureContext,
+  TLSSocket,
+  type PeerCertificate,
+  type SecureContext,
+} from 'node:tls';
 import { buildConnector, type ProxyAgent } from 'undici';
+import { certificatesIn, type Certificate } from '../ports/certificates.ts';
 import type { HttpClientOptions, TlsOptions } from '../ports/http.ts';
+import { noteHandshake } from './handshakes.ts';
 import { tunnelThrough } from './proxy-tunnel.ts';
 
 /** Milliseconds of silence before TCP keep-alive probes begin. Ten lost probes, 1 s apart, close the socket. */
@@ -15,9 +23,15 @@ const defaultTls: TlsOptions = {};
 export class Connector {
   readonly options: HttpClientOptions;
   #plain: buildConnector.connector | undefined;
+  #ownCertificates: readonly Certificate[] | undefined;
 
   constructor(options: HttpClientOptions) {
     this.options = options;
+  }
+
+  /** The client certificate and its chain. */
+  get ownCertificates(): readonly Certificate[] {
+    return (this.#ownCertificates ??= certificatesIn(this.options.tls?.cert));
   }
 
   /** Resumes `session` if the server agrees. A resumed session skips certificate checks: pass only this server's own. */
@@ -54,7 +68,8 @@ export class Connector {
   #connectDirectly(to: buildConnector.Options, callback: buildConnector.Callback, session?: Buffer): void {
     if (to.protocol !== 'https:') return (this.#plain ??= buildConnector(this.#socketOptions()))(to, callback);
     const { serverName, insecureSkipVerify } = this.options.tls ?? {};
-    const connect = buildConnector({
+    // undici returns the socket before its handshake, although its types do not say so.
+    const connect: (...call: Parameters<buildConnector.connector>) => unknown = buildConnector({
       ...this.#socketOptions(),
       ...identity(serverName),
       ...defined({ session }),
@@ -64,10 +79,11 @@ export class Connector {
       maxCachedSessions: 0,
     });
     // undici would take the server name from `host`.
-    connect(isIP(serverName ?? '') === 0 ? to : { ...to, host: '' }, (...result) => {
+    const socket = connect(isIP(serverName ?? '') === 0 ? to : { ...to, host: '' }, (...result) => {
       result[1]?.on('error', closeOnAlert);
       callback(...result);
     });
+    if (socket instanceof TLSSocket) noteHandshake(socket);
   }
 
   /** As in Go, the CA also verifies the proxy. The client certificate is for the server alone. */

@@ -49,6 +49,7 @@ class Connection implements MessagingConnection {
 
   async open(openStream: OpenStream): Promise<void> {
     if (this.#target.signal.aborted) throw this.#cancel();
+    if (this.#target.onlyHandshake) return this.#shakeHands(openStream);
     await this.#inTime(async () => {
       await this.#socket.open(openStream);
       const client = await this.#logIn();
@@ -84,6 +85,12 @@ class Connection implements MessagingConnection {
 
   close(): void {
     this.#cancel();
+  }
+
+  async #shakeHands(openStream: OpenStream): Promise<void> {
+    await this.#inTime(() => this.#socket.open(openStream));
+    // It ends with the close of the socket, which counts as an error.
+    await this.#inTime(() => this.#socket.end()).catch(() => {});
   }
 
   #cancel(): MessagingError {

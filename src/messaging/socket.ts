@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import { checkServerIdentity, connect as connectTls } from 'node:tls';
 
 import { diagnoseTls } from '../http/errors.ts';
+import { handshakeOf, noteHandshake } from '../http/handshakes.ts';
 import { MessagingError } from '../ports/messaging.ts';
 import type { MessagingErrorCode, MessagingTarget } from '../ports/messaging.ts';
 import type { TlsProblem } from '../ports/http.ts';
@@ -81,6 +82,12 @@ export class MessagingSocket {
     if (!this.#error) this.#streams.at(-1)?.write(frame);
   }
 
+  /** Closes the socket in order, so that the server sees its handshake complete and logs no error. */
+  async end(): Promise<void> {
+    this.#streams.at(-1)?.resume().end();
+    await this.closed;
+  }
+
   /** Settles like `promise`, or rejects as soon as the socket closes. */
   unlessClosed<T>(promise: Promise<T>): Promise<T> {
     return Promise.race([promise, this.#failure.promise]);
@@ -132,12 +139,20 @@ export class MessagingSocket {
         checkServerIdentity: (_, peer) => checkServerIdentity(serverName, peer),
         rejectUnauthorized: tls.insecureSkipVerify !== true,
       });
+      noteHandshake(secure);
+      secure.once('error', (error) => this.#report(error));
       this.#add(secure);
       await this.unlessClosed(new Promise((resolve) => secure.once('secureConnect', resolve)));
+      this.#report(secure);
       return secure;
     } catch (error) {
       throw this.#failWith(error);
     }
+  }
+
+  #report(socketOrError: object): void {
+    const handshake = handshakeOf(socketOrError);
+    if (handshake) this.#target.onlyHandshake?.(handshake);
   }
 
   /** Drops anything after the first line: before TLS, it could have been injected. */

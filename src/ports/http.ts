@@ -1,3 +1,5 @@
+import type { Certificate } from './certificates.ts';
+
 /**
  * An HTTP/1.1 client for one TLS configuration. It opens at most `connections` connections per origin (1 for admin
  * APIs), follows no redirects, and retries only polls.
@@ -37,6 +39,21 @@ export interface HttpRequest {
   /** A larger body fails with code `tooLarge`. */
   readonly maxBytes: number;
   readonly signal?: AbortSignal;
+  /** Drops the open connection and the TLS session first, so that the server's current certificate is verified. */
+  readonly needsHandshake?: boolean;
+  /**
+   * Called when the request ends, with the full handshake that its connection rests on. That is the same object until
+   * there is another. Only for `send`, on a client with one direct connection per origin.
+   */
+  readonly onHandshake?: (handshake: Handshake) => void;
+}
+
+/** What a server presented in a full TLS handshake. */
+export interface Handshake {
+  /** Its own certificate, then each issuer. */
+  readonly chain: readonly Certificate[];
+  /** Why it was not accepted. */
+  readonly rejection?: TlsProblem | 'other';
 }
 
 export interface HttpResponse {

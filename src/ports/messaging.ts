@@ -1,4 +1,4 @@
-import type { TlsOptions, TlsProblem } from './http.ts';
+import type { Handshake, TlsOptions, TlsProblem } from './http.ts';
 
 /**
  * Connects to one server, logs in, subscribes to responses and waits until the server has processed all of that. It never
@@ -14,6 +14,8 @@ export interface MessagingTarget {
   readonly peer: string;
   /** If set, nothing is sent without TLS. With `isFirst`, the handshake precedes the server's greeting. */
   readonly tls?: TlsOptions & { readonly isFirst: boolean };
+  /** Makes the connection end after its TLS handshake, without a login. It gets what the server presented, if anything. */
+  readonly onlyHandshake?: (handshake: Handshake) => void;
   /** Undefined for an anonymous connection. */
   readonly user: MessagingUser | undefined;
   /** Milliseconds for connecting, and for each request. */

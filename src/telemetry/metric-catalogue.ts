@@ -99,6 +99,14 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
     [...cluster, 'operation'],
     '1 while the disruption guard blocks the operation (eviction or rollout), else 0.',
   ),
+  raftcluster_certificate_expiration_timestamp_seconds: gauge(
+    [...cluster, 'certificate'],
+    'When the most urgent `server`, `ca` or `client` certificate expires, in seconds since the Unix epoch.',
+  ),
+  raftcluster_certificate_expiring: gauge(
+    [...cluster, 'certificate'],
+    '1 if that certificate has expired, or has under a twelfth of its lifetime and under 28 days left, else 0.',
+  ),
   raftcluster_removals_total: sampledCounter(
     [...cluster, 'result'],
     'Removals completed by this process, by verified result.',

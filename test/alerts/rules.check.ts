@@ -10,6 +10,7 @@ import { prometheusPrograms } from '../testbed/build/prometheus.ts';
 import { alertRules, ruleGroups } from './alert-rules.ts';
 import { mutationsOf } from './mutations.ts';
 import { checkRules, testRules } from './promtool.ts';
+import { certificateScenarios } from './scenarios/certificates.ts';
 import { disruptionScenarios } from './scenarios/disruptions.ts';
 import { operatorScenarios } from './scenarios/operator.ts';
 import { quorumScenarios } from './scenarios/quorum.ts';
@@ -21,6 +22,7 @@ const only = process.env['ONLY'] ?? '';
 const isSelected = ({ alert }: { readonly alert: string }): boolean => only === '' || alert === only;
 const scenarios = [
   ...quorumScenarios,
+  ...certificateScenarios,
   ...voterScenarios,
   ...removalScenarios,
   ...unknownStateScenarios,

@@ -54,13 +54,13 @@ test('a server that is not current is a finding', async () => {
 });
 
 test.each([
-  [{ version: '2.16.0' }, 'findings', 'not supported on NATS 2.16.0'],
-  [{ trusted_operators_jwt: ['jwt'] }, 'findings', 'not supported with JWT accounts'],
-  [{ gateway: { name: 'db' } }, 'unknown', 'superclusters are not supported'],
-])('scan names the unsupported setup %j', async (varz, verdict, cause) => {
+  [{ version: '2.16.0' }, 'healthy', 'Healthy', 'not supported on NATS 2.16.0'],
+  [{ trusted_operators_jwt: ['jwt'] }, 'healthy', 'Healthy', 'not supported with JWT accounts'],
+  [{ gateway: { name: 'db' } }, 'unknown', 'StoreUnsupported', 'superclusters are not supported'],
+])('scan names the unsupported setup %j', async (varz, verdict, summary, cause) => {
   const { session, written } = await fakeNats({ varz });
   expect(await scan(session, {})).toBe(verdict);
-  expect(written.out).toMatch(new RegExp(String.raw`^db +NATS .*\(StoreUnsupported\)\..*\n\ndemo/db: .*${cause}`, 'm'));
+  expect(written.out).toMatch(new RegExp(String.raw`^db +NATS .*${summary}.*\n\ndemo/db: .*${cause}`, 'm'));
 });
 
 test('a disabled monitor port is named', async () => {

@@ -191,3 +191,22 @@ test('long node names get a table of their own, within 80 columns', () => {
   expect(text).toMatch(/STATE\n[^]*\nNODE +ZONE +MEMBERS\nip-10-0-123-41\S+ +eu-west-1a +db-0, db-1\n/);
   expect(text.split('\n').filter((line) => /^(db|ip)-/.test(line) && line.length > 80)).toEqual([]);
 });
+
+test.each([
+  ['Valid', 'healthy', /^Healthy\. Tolerates 1 failure\.$/, []],
+  [
+    'Expiring',
+    'healthy',
+    /^Healthy\..* A certificate expires on 2027-01-31\.$/,
+    [`"db" of pod db-1 expires at ${time}`],
+  ],
+  ['Expired', 'findings', /^A certificate has expired\./, [`"db" of pod db-1 expired at ${time}`]],
+])('a certificate that is %s gives the verdict %s', (state, verdict, summary, notes) => {
+  const certificates = [{ role: 'Server', subject: 'db', pod: 'db-1', notAfter: time, state }];
+  expect(reportOf({ status: { certificates } })).toMatchObject({
+    verdict,
+    summary: expect.stringMatching(summary),
+    certificates,
+    notes: notes.map((note) => expect.stringContaining(note)),
+  });
+});

@@ -28,6 +28,14 @@ test('no value can open or close an element or attribute', async () => {
   );
 });
 
+test('no value adds a control or format character', async () => {
+  const unit = fc.oneof(
+    fc.constantFrom('\x1B', '\x9B', '\u202E', '\u2066'),
+    fc.string({ unit: 'binary', maxLength: 1 }),
+  );
+  await fc.assert(fc.property(fc.string({ unit }), (value) => !/[\p{Cc}\p{Cf}]/u.test(html`${[value]}`.text)));
+});
+
 test.each([
   ['U+202E, which reverses the text after it', '\u202E'],
   ['a zero-width space', '\u200B'],

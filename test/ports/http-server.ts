@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, Server as TlsServer, type ServerOptions } from 'node:https';
 import type { Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
 
 export interface Received {
   readonly method: string;
@@ -16,6 +17,8 @@ export class HttpServer {
   readonly received: Received[] = [];
   readonly sockets = new Set<Socket>();
   connections = 0;
+  /** The TLS connections that resumed no session. */
+  fullHandshakes = 0;
   handler: Handler = (_, response) => response.end('{}');
   readonly #server: Server;
   readonly #scheme: string;
@@ -27,6 +30,7 @@ export class HttpServer {
     this.#server.keepAliveTimeout = 60_000;
     this.#server.on(tls === undefined ? 'connection' : 'secureConnection', (socket: Socket) => {
       this.connections += 1;
+      if (socket instanceof TLSSocket && !socket.isSessionReused()) this.fullHandshakes += 1;
       this.sockets.add(socket);
       socket.on('error', () => {}).once('close', () => this.sockets.delete(socket));
     });
@@ -48,6 +52,13 @@ export class HttpServer {
   renew(tls: { key: string; cert: string }): void {
     if (this.#server instanceof TlsServer) this.#server.setSecureContext(tls);
     for (const socket of this.sockets) socket.destroy();
+  }
+
+  /** Switches to another certificate as a store does: open connections stay, and so do the keys of session tickets. */
+  reload(tls: { key: string; cert: string }): void {
+    if (!(this.#server instanceof TlsServer)) return;
+    const ticketKeys = this.#server.getTicketKeys();
+    this.#server.setSecureContext({ ...tls, ticketKeys });
   }
 
   async stop(): Promise<void> {

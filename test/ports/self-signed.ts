@@ -1,4 +1,4 @@
-import { generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
+import { createPublicKey, generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
 
 export interface CertificateOptions {
   /** The DNS name. Without one, the certificate is for 127.0.0.1. */
@@ -9,6 +9,10 @@ export interface CertificateOptions {
   readonly until?: string;
   /** The last valid second, instead of a day. */
   readonly notAfter?: Date;
+  /** Defaults to the start of 2020. */
+  readonly notBefore?: Date;
+  /** The certificate whose key this one keeps, as when a CA is only extended. */
+  readonly keyOf?: Certificate;
   /** Defaults to `test`. With `''`, the subject has no common name. */
   readonly commonName?: string;
   /** Extended key usages. By default any usage is allowed. */
@@ -34,15 +38,23 @@ let serial = 0;
 
 /** Creates a CA certificate, with just enough DER (RFC 5280) for a TLS handshake. */
 export function certificate(options: CertificateOptions = {}): Certificate {
-  const { until = '491231', notAfter, commonName = 'test', issuer } = options;
-  const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const {
+    until = '491231',
+    notBefore = new Date('2020-01-01'),
+    notAfter,
+    keyOf,
+    commonName = 'test',
+    issuer,
+  } = options;
+  const privateKey = keyOf?.signer.key ?? generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey;
+  const publicKey = createPublicKey(privateKey);
   const algorithm = sequence(oid('2a8648ce3d040302'));
   // Without a common name, the subject has an organization.
   const [kind, value] = commonName === '' ? ['55040a', 'test'] : ['550403', commonName];
   const subject = sequence(tlv(0x31, sequence(oid(kind), tlv(0x0c, Buffer.from(value)))));
   const signer = issuer?.signer ?? { key: privateKey, subject };
-  const end = notAfter?.toISOString().replaceAll(/\D/g, '').slice(2, 14) ?? `${until}235959`;
-  const validity = sequence(tlv(0x17, Buffer.from('200101000000Z')), tlv(0x17, Buffer.from(`${end}Z`)));
+  const end = notAfter ? digitsOf(notAfter) : `${until}235959`;
+  const validity = sequence(tlv(0x17, Buffer.from(`${digitsOf(notBefore)}Z`)), tlv(0x17, Buffer.from(`${end}Z`)));
   const body = sequence(
     tlv(0xa0, tlv(0x02, Buffer.from([2]))),
     tlv(0x02, Buffer.from([1 + (serial++ % 127)])),
@@ -62,6 +74,10 @@ export function certificate(options: CertificateOptions = {}): Certificate {
     cert: `-----BEGIN CERTIFICATE-----\n${pem}\n-----END CERTIFICATE-----\n`,
     signer: { key: privateKey, subject },
   };
+}
+
+function digitsOf(time: Date): string {
+  return time.toISOString().replaceAll(/\D/g, '').slice(2, 14);
 }
 
 function extensions({ name, address = '127.0.0.1', usages: allowed = [] }: CertificateOptions): readonly Buffer[] {

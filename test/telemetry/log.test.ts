@@ -11,6 +11,7 @@ async function lines(statements: string): Promise<readonly Record<string, unknow
     ${statements}
   `;
   const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', code]);
+  expect(stdout.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u);
   return stdout
     .trim()
     .split('\n')
@@ -22,6 +23,12 @@ test('prints one JSON object per line with the level name, time, fields and mess
   const [line, ...others] = await lines("createLog('info').info({ raftCluster: 'store/arc' }, 'Leading');");
   expect(line).toEqual({ level: 'info', time: expect.stringMatching(/Z$/), raftCluster: 'store/arc', msg: 'Leading' });
   expect(others).toEqual([]);
+});
+
+test('escapes control and format characters, without losing them', async () => {
+  const text = '\x1B[2J \x7F \x9B \u202E \u{E0041} é';
+  const [line] = await lines(`createLog('info').info({ text: ${JSON.stringify(text)} }, ${JSON.stringify(text)});`);
+  expect(line).toMatchObject({ text, msg: text });
 });
 
 test('prints nothing below its level', async () => {

@@ -52,6 +52,37 @@ spec:
               each cluster.
             runbook: docs/runbooks/split-brain.md
 
+        # A timestamp alone may be that of a certificate which was renewed since the last poll.
+        - alert: RaftClusterCertificateExpired
+          expr: |
+            max by (namespace, name, certificate) (raftcluster_certificate_expiration_timestamp_seconds) < time()
+            and on (namespace, name, certificate) raftcluster_certificate_expiring == 1
+          for: 1m
+          keep_firing_for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: The {{ "{{" }} $labels.certificate {{ "}}" }} certificate of RaftCluster {{ "{{" }} $labels.namespace {{ "}}" }}/{{ "{{" }} $labels.name {{ "}}" }} has expired.
+            description: >-
+              New connections that depend on the certificate fail, although open ones may still work. Run `kubectl raft status
+              {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see the certificate, and renew it.
+            runbook: docs/runbooks/certificate-expired.md
+
+        - alert: RaftClusterCertificateExpiring
+          expr: |
+            max by (namespace, name, certificate) (raftcluster_certificate_expiration_timestamp_seconds) >= time()
+            and on (namespace, name, certificate) raftcluster_certificate_expiring == 1
+          for: 5m
+          keep_firing_for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The {{ "{{" }} $labels.certificate {{ "}}" }} certificate of RaftCluster {{ "{{" }} $labels.namespace {{ "}}" }}/{{ "{{" }} $labels.name {{ "}}" }} expires soon.
+            description: >-
+              The certificate expires at {{ "{{" }} $value | humanizeTimestamp {{ "}}" }}, and was not renewed in time. Run `kubectl raft status
+              {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see the certificate, and renew it.
+            runbook: docs/runbooks/certificate-expiring.md
+
         # Hibernation is intentional, and a stalled cluster has its own alert.
         - alert: RaftClusterStateUnknown
           expr: |

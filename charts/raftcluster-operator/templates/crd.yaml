@@ -835,7 +835,9 @@ spec:
                   type: integer
                   format: int64
                 lastHandledReconcileAt:
-                  description: The last value of the raftcluster.dev/requestedAt annotation that the operator handled.
+                  description:
+                    The last value of the raftcluster.dev/requestedAt annotation that the operator handled, with any control
+                    characters replaced.
                   type: string
                   maxLength: 1024
                 leader:
@@ -1143,6 +1145,45 @@ spec:
                     members.
                   type: string
                   maxLength: 1024
+                certificates:
+                  description: For each role, the TLS certificate that needs renewal first. Absent if none is known.
+                  type: array
+                  maxItems: 3
+                  items:
+                    type: object
+                    required:
+                      - role
+                      - notAfter
+                      - state
+                    properties:
+                      role:
+                        description:
+                          "Server: a pod's own certificate. CA: an intermediate or root CA that it depends on. Client: the
+                          certificate in spec.admin.clientCertificateSecretRef, or its chain."
+                        type: string
+                        enum:
+                          - Server
+                          - CA
+                          - Client
+                      subject:
+                        description: The common name, if it is known.
+                        type: string
+                        maxLength: 64
+                      pod:
+                        description: A pod that serves it. Only for Server.
+                        type: string
+                        maxLength: 253
+                      notAfter:
+                        description: When it expires.
+                        type: string
+                        format: date-time
+                      state:
+                        description: Valid, Expiring (in the last twelfth of its lifetime, and at most 28 days) or Expired.
+                        type: string
+                        enum:
+                          - Valid
+                          - Expiring
+                          - Expired
                 replicas:
                   description: Number of pods in the StatefulSet that spec.replicas applies to. Only present if spec.replicas is set.
                   type: integer

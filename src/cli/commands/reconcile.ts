@@ -1,4 +1,4 @@
-import { requestAnnotation } from '../../api/annotations.ts';
+import { requestedAt, requestAnnotation } from '../../api/annotations.ts';
 import { sh } from '../../api/shell.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
@@ -17,7 +17,7 @@ export async function reconcile(session: Session, clusters: readonly Selected[],
     await session.api.patch(raftClusters, key, { metadata: { annotations } });
     return (current) => {
       // A later request by another client replaces this one.
-      const latest = current.metadata.annotations?.[requestAnnotation];
+      const latest = requestedAt(current.metadata.annotations);
       const isHandled = latest !== undefined && textAt(current, 'status', 'lastHandledReconcileAt') === latest;
       return isHandled && isReconciled(current) ? conditionResult(current, 'Ready', 'Reconciled.') : undefined;
     };

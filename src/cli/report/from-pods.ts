@@ -14,6 +14,7 @@ import { inTermsOfFlags } from '../io/arguments.ts';
 import { storeWords, withoutLogin, withStoreArguments } from '../io/printed-commands.ts';
 import type { StoreArguments } from '../io/printed-commands.ts';
 import type { Inspection } from '../inspect/inspect.ts';
+import { certificateNotes } from './certificates.ts';
 import { byName, dataRisks, grouped, memberReport, outdatedNotes, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
 import { failureNotes, podFailures, withoutImplied } from './pod-failure.ts';
@@ -65,11 +66,13 @@ export function reportFromPods(inspection: Inspection): Report {
     ...replicaNotes(inspection, members),
     ...uncertainLoss(inspection),
   ].map(inTermsOfFlags);
+  const unsupported = unsupportedIn(context.raft);
   const remarks = [
+    ...certificateNotes(status, causes),
+    ...(unsupported === undefined || causes.includes(unsupported) ? [] : [unsupported]),
     ...toleranceGainNotes(conclusion),
     ...outdatedNotes(snapshot).map((note) => withStoreArguments(note, inspection.given)),
   ];
-  const unsupported = unsupportedIn(context.raft);
   return {
     ...about,
     ...conclusion,

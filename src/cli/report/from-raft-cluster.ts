@@ -11,6 +11,7 @@ import type { MemberRow } from '../../membership/status/status.ts';
 import { CommandError } from '../io/outcome.ts';
 import { storeArgumentsOf, storeWords, withStoreArguments } from '../io/printed-commands.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { certificateNotes, hasExpiredCertificate } from './certificates.ts';
 import { byName, grouped, memberReport, outdatedNotes, responds, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
 import { operationOf } from './operation.ts';
@@ -63,9 +64,12 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     ...failures.look,
     ...[describeReplicaProblems(members) ?? []].flat(),
     ...(isBehind ? [`The status does not show the latest pod changes. Run \`${request}\`.`] : []),
-    ...(health?.reason === 'AdminUnreachable' ? [`To query the pods without the operator, run \`${query}\`.`] : []),
+    ...(health?.reason === 'AdminUnreachable' && !hasExpiredCertificate(status)
+      ? [`To query the pods without the operator, run \`${query}\`.`]
+      : []),
   ];
   const remarks = [
+    ...certificateNotes(status, causes),
     ...toleranceGainNotes(conclusion),
     ...outdatedNotes(snapshot).map((note) => withStoreArguments(note, store)),
   ];

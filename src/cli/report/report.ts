@@ -7,6 +7,7 @@ import { ordinalIn } from '../../membership/views/responses.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
 import type { Verdict } from '../io/outcome.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { expiryWarning, hasExpiredCertificate } from './certificates.ts';
 import { domainReport, lossOf } from './failure-domains.ts';
 import type { DomainReport } from './failure-domains.ts';
 import { otherPodsOf } from './members.ts';
@@ -32,6 +33,8 @@ export interface Report extends Counts {
   readonly usesRaft?: false;
   /** Why the operator removes no member of this version or configuration. */
   readonly unsupported?: string;
+  /** The most urgent server, CA and client certificate. Absent if none is known. */
+  readonly certificates?: NonNullable<RaftClusterStatus['certificates']>;
   /** Absent if no RaftCluster was found. */
   readonly operation?: Operation;
   readonly deletionGuard?: DeletionGuard;
@@ -91,12 +94,13 @@ export function conclude(
   members: readonly MemberReport[],
   snapshot: Snapshot,
   { sealedPods, downPods, guard, readFailure }: OtherFindings,
-): Counts & Pick<Report, 'verdict' | 'summary' | 'members' | 'otherPods'> {
+): Counts & Pick<Report, 'verdict' | 'summary' | 'certificates' | 'members' | 'otherPods'> {
   const counts = countsOf(status, members);
   const sealed = [
     ...new Set([...sealedPods, ...members.flatMap(({ state, pod = '' }) => (state === 'sealed' ? pod : []))]),
   ];
   const findings = [
+    ...(hasExpiredCertificate(status) ? ['A certificate has expired.'] : []),
     ...clusterFindings(status),
     ...memberFindings(members),
     ...podFinding('sealed', sealed),
@@ -134,9 +138,18 @@ export function conclude(
     ...unknowns,
     ...ofGuard,
     ...margin,
+    ...expiryWarning(status),
   ].join(' ');
   const otherPods = verdict === 'healthy' ? [] : otherPodsOf(members, snapshot);
-  return { verdict, summary, ...counts, members, ...(otherPods.length > 0 && { otherPods }) };
+  const { certificates } = status;
+  return {
+    verdict,
+    summary,
+    ...counts,
+    ...(certificates && { certificates }),
+    members,
+    ...(otherPods.length > 0 && { otherPods }),
+  };
 }
 
 /** What removing the dead voters would gain, if anything. */

@@ -1,18 +1,23 @@
+import { isDeepStrictEqual } from 'node:util';
+
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { requestedAt } from '../../api/annotations.ts';
+import { clientPortTls } from '../../api/spec-admin.ts';
 import { placeholderType, stores } from '../../api/stores.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
+import { KubeError } from '../../kube/kube-error.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { StoreTraits } from '../../membership/model/observation.ts';
 import { longestLockout } from '../../membership/model/settings.ts';
-import { certificateExpiry } from '../../ports/certificate-expiry.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { ConnectMessaging } from '../../ports/messaging.ts';
 import type { Drivers } from '../../stores/drivers.ts';
 import type { CachedCluster, ReadableCluster } from '../cache/projections.ts';
 import { AdminAccess, isPerPodName } from './admin-access.ts';
+import { reviewInterval } from './certificate-watch.ts';
+import type { CertificateWatch } from './certificate-watch.ts';
 import { readCredentials } from './credentials.ts';
 import type { Credentials } from './credentials.ts';
 import { KubernetesLogin } from './kubernetes-login.ts';
@@ -24,14 +29,14 @@ interface Entry {
   readonly uid: string;
   readonly generation: number;
   readonly requested: string | undefined;
+  readonly admin: RaftClusterSpec['admin'];
+  readonly credentials: Credentials;
   readonly access: AdminAccess;
   readonly login: Login | undefined;
   /** Monotonic milliseconds. */
   readonly readAt: number;
   /** When suspect Secrets may be read again, in monotonic milliseconds. */
   readonly retryAt: number;
-  /** When the Secrets are reread because a client certificate is about to expire, in monotonic milliseconds. */
-  readonly renewAt: number;
   /** The store rejected the credentials, or a Secret is missing. */
   isSuspect: boolean;
   /** Consecutive reads that did not yield working credentials. */
@@ -46,15 +51,13 @@ interface Login {
 
 /** Milliseconds until suspect Secrets are read again. Doubles up to `longestLockout`. */
 const shortestPause = 2000;
-/** Milliseconds until the Secret of an expiring client certificate is read again. */
-const shortestRenewal = 60_000;
 /** Milliseconds until the Secret of a token that is about to expire is read again. */
 const expiringTokenPause = 300_000;
 
 /**
  * Caches the admin credentials of every RaftCluster, in memory only. Secrets are never watched. They are reread when
- * the spec changes, when a reconcile is requested, after a rejection, while they are missing, and before a client
- * certificate or token expires.
+ * the spec changes, when a reconcile is requested, after a rejection, while they are missing, before a token or
+ * certificate expires, and regularly with TLS.
  */
 export class AdminAccessCache {
   readonly #client: Pick<KubeClient, 'get'>;
@@ -85,33 +88,48 @@ export class AdminAccessCache {
 
   /** Throws `KubeError` if the API server fails to return the Secrets. */
   async of(key: string, cluster: ReadableCluster, signal: AbortSignal): Promise<AdminAccess> {
-    const { namespace, uid, metadata, spec } = cluster;
+    const { uid, metadata, spec } = cluster;
     const { generation } = metadata;
     const requested = requestedAt(metadata.annotations);
     const known = this.#entries.get(key);
     const isSame = known?.uid === uid && known.generation === generation && known.requested === requested;
     const same = isSame ? known : undefined;
     const now = this.#clock.now().monotonic;
-    if (same && now < (same.isSuspect ? same.retryAt : dueAt(same))) return same.access;
-    const credentials = await readCredentials(this.#client, namespace, spec.admin, signal);
+    if (same && now < Math.min(same.isSuspect ? same.retryAt : dueAt(same), this.#certificateDeadline(same)))
+      return same.access;
+    const working = same?.isSuspect === false ? same : undefined;
+    const credentials = await this.#read(cluster, working, signal);
+    if (working && isDeepStrictEqual(credentials, working.credentials)) {
+      // Another access would end the rest, and repeat the permission probe.
+      working.access.certificates.review(credentials);
+      this.#entries.set(key, { ...working, readAt: now });
+      return working.access;
+    }
     const reads = (same?.reads ?? 0) + 1;
     const longest = longestLockout({ pollInterval: parseDuration(spec.admin.pollInterval) });
     const pause = Math.min(shortestPause * 2 ** (reads - 1), longest);
     const before = known?.uid === uid ? known : undefined;
     const login = this.#loginOf(cluster, before?.login);
     if (!same) login?.session.resetBackoff();
-    const access = this.#accessOf(key, spec, credentials, login?.session, before?.access);
+    const certificates = isDeepStrictEqual(before?.admin, spec.admin) ? before?.access.certificates : undefined;
+    if (!same) certificates?.recheckAll();
+    const access = this.#accessOf(key, spec, credentials, {
+      login: login?.session,
+      before: before?.access,
+      certificates,
+    });
     const isSuspect = credentials.kind === 'missing';
     this.#entries.set(key, {
       uid,
       generation,
       requested,
+      admin: spec.admin,
+      credentials,
       access,
       login,
       isSuspect,
       readAt: now,
       retryAt: now + pause,
-      renewAt: this.#renewalOf(credentials),
       reads,
     });
     return access;
@@ -129,10 +147,12 @@ export class AdminAccessCache {
     else if (readings.some(({ result }) => result.kind === 'view')) this.#resetBackoff(key);
   }
 
-  /** When suspect Secrets are due to be read again, in monotonic milliseconds. Infinity if they work. */
+  /** When suspect Secrets or a certificate need the next reconcile, in monotonic milliseconds. Infinity if never. */
   retryAt(key: string): number {
     const entry = this.#entries.get(key);
-    return entry?.isSuspect === true ? Math.max(entry.retryAt, this.#clock.now().monotonic + shortestPause) : Infinity;
+    if (!entry) return Infinity;
+    const at = Math.min(entry.isSuspect ? entry.retryAt : Infinity, this.#certificateDeadline(entry));
+    return Math.max(at, this.#clock.now().monotonic + shortestPause);
   }
 
   markSuspect(key: string): void {
@@ -150,15 +170,24 @@ export class AdminAccessCache {
     if (entry && !entry.isSuspect) entry.reads = 0;
   }
 
-  /**
-   * Rereads after half of the client certificate's remaining lifetime, repeatedly, because it is renewed some time
-   * before it expires (by cert-manager after two thirds of its lifetime).
-   */
-  #renewalOf(credentials: Credentials): number {
+  /** A routine read may fail, because the Secrets that it would have replaced still work. */
+  async #read(
+    { namespace, spec }: ReadableCluster,
+    working: Entry | undefined,
+    signal: AbortSignal,
+  ): Promise<Credentials> {
+    try {
+      return await readCredentials(this.#client, namespace, spec.admin, signal);
+    } catch (error) {
+      if (!working || !(error instanceof KubeError)) throw error;
+      return working.credentials;
+    }
+  }
+
+  /** When a certificate becomes overdue or expires, in monotonic milliseconds. */
+  #certificateDeadline({ access }: Entry): number {
     const { monotonic, wall } = this.#clock.now();
-    const end =
-      credentials.kind === 'read' && credentials.client ? certificateExpiry(credentials.client.cert) : undefined;
-    return end === undefined ? Infinity : monotonic + Math.max((end - wall) / 2, shortestRenewal);
+    return monotonic + (access.certificates.nextDeadline - wall);
   }
 
   /** The token survives unrelated spec changes, such as `replicas`, because replacing it needs quorum. */
@@ -184,8 +213,11 @@ export class AdminAccessCache {
     key: string,
     { admin, store }: RaftClusterSpec,
     credentials: Credentials,
-    login: KubernetesLogin | undefined,
-    before: AdminAccess | undefined,
+    kept: {
+      login: KubernetesLogin | undefined;
+      before: AdminAccess | undefined;
+      certificates: CertificateWatch | undefined;
+    },
   ): AdminAccess {
     const { scheme, serverName } = admin;
     const { ca, client } = credentials.kind === 'read' ? credentials : {};
@@ -204,15 +236,16 @@ export class AdminAccessCache {
       clients,
       clock: this.#clock,
       connectMessaging: this.#connectMessaging,
-      login,
-      before,
+      ...kept,
     });
   }
 }
 
 /** When Secrets that work are read again, in monotonic milliseconds. */
-function dueAt({ access, readAt, renewAt }: Entry): number {
-  return access.tokenExpiresAt === undefined ? renewAt : Math.min(renewAt, readAt + expiringTokenPause);
+function dueAt({ admin, access, readAt }: Entry): number {
+  const usesTls = admin.scheme === 'HTTPS' || clientPortTls(admin) !== 'Disabled';
+  const forToken = access.tokenExpiresAt === undefined ? Infinity : expiringTokenPause;
+  return readAt + Math.min(usesTls ? reviewInterval : Infinity, forToken);
 }
 
 /** Failures that an updated token or CA could fix. */

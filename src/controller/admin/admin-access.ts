@@ -6,17 +6,20 @@ import type { Reading } from '../../membership/model/evidence.ts';
 import type { Facts } from '../../membership/model/observation.ts';
 import { operatorShortOfCpu } from '../../membership/views/short-of-cpu.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { HttpClient, HttpRequest } from '../../ports/http.ts';
+import type { Handshake } from '../../ports/http.ts';
 import type { ConnectMessaging } from '../../ports/messaging.ts';
 import type { AdminNode, StoreDriver } from '../../stores/common/driver.ts';
 import type { CachedPod } from '../cache/projections.ts';
+import { CertificateWatch } from './certificate-watch.ts';
 import { explainedMessaging, explainingTimeouts } from './cpu-shortage.ts';
 import type { ExplainTimeout } from './cpu-shortage.ts';
 import type { Credentials } from './credentials.ts';
 import type { KubernetesLogin } from './kubernetes-login.ts';
-import { messagingEndpoint } from './messaging-endpoint.ts';
+import { messagingAddress, messagingEndpoint } from './messaging-endpoint.ts';
+import { podClient, watching } from './pod-client.ts';
 import { Sessions } from './sessions.ts';
 import type { AdminClients } from './tls-clients.ts';
+import { TokenExpiry } from './token-expiry.ts';
 
 export type AddressedPod = CachedPod & { readonly ip: string };
 
@@ -32,6 +35,9 @@ export function isPerPodName(serverName: string): boolean {
 /** Milliseconds until an inconclusive permission probe is repeated. Otherwise every reconcile would wait for it. */
 const pauseAfterUnknown = 60_000;
 
+/** Milliseconds for a handshake on a messaging port. The poll waits for it. */
+const handshakeTimeout = 1000;
+
 interface AdminAccessOptions {
   readonly store: Store;
   readonly driver: StoreDriver;
@@ -42,6 +48,8 @@ interface AdminAccessOptions {
   /** Without it, the pods' messaging ports cannot be used. */
   readonly connectMessaging?: ConnectMessaging | undefined;
   readonly login?: KubernetesLogin | undefined;
+  /** What is known about the certificates so far. */
+  readonly certificates?: CertificateWatch | undefined;
   /** The access that this one replaces. Its sessions are kept if the user and password are unchanged. */
   readonly before?: AdminAccess | undefined;
   /** For a route that is slower than the pod network. Multiplies the time limits of a poll, but not request timeouts. */
@@ -61,6 +69,7 @@ interface Transport {
 /** Builds the endpoints of one RaftCluster's pods, and tracks whether its credentials may remove members. */
 export class AdminAccess {
   readonly driver: StoreDriver;
+  readonly certificates: CertificateWatch;
   readonly latencyFactor: number;
   readonly #skipsProbe: boolean;
   readonly hasMessagingPort: boolean;
@@ -87,12 +96,15 @@ export class AdminAccess {
     clock,
     connectMessaging,
     login,
+    certificates = new CertificateWatch(clock),
     before,
     latencyFactor = 1,
     skipsProbe = false,
     shortOfCpu = operatorShortOfCpu,
   }: AdminAccessOptions) {
     this.driver = driver;
+    this.certificates = certificates;
+    certificates.review(credentials);
     this.latencyFactor = latencyFactor;
     this.#skipsProbe = skipsProbe;
     this.#admin = { ...admin, port: admin.port ?? store.port };
@@ -172,6 +184,25 @@ export class AdminAccess {
     return this.#login.around(run, endpoints, signal);
   }
 
+  /**
+   * Call before a poll of `pods`. Polls do not use a messaging port, so its certificate needs a handshake of its own when
+   * one is due. Undefined if there is nothing to wait for.
+   */
+  checkCertificates(pods: readonly AddressedPod[], signal: AbortSignal): Promise<unknown> | undefined {
+    const { certificates } = this;
+    certificates.keepOnly(pods);
+    const connect = this.#connectMessaging;
+    if (!connect || this.missing !== undefined) return undefined;
+    const handshakes = pods.flatMap((pod) => {
+      const address = messagingAddress(pod, this.#admin, this.#credentials);
+      // The port opens late, when the server has recovered its data.
+      if (!address.tls || !pod.ready || !certificates.takeHandshake(pod, address.port)) return [];
+      const onlyHandshake = (handshake: Handshake) => certificates.recordHandshake(pod, address.port, handshake);
+      return connect({ ...address, onlyHandshake, user: undefined, timeout: handshakeTimeout, signal });
+    });
+    return handshakes.length === 0 ? undefined : Promise.allSettled(handshakes);
+  }
+
   /** The endpoint of a pod for reads. */
   readNode(pod: AddressedPod, signal: AbortSignal): AdminNode {
     return this.#node(pod, { http: this.#clients.reads, timeout: this.#admin.requestTimeout, signal });
@@ -202,6 +233,7 @@ export class AdminAccess {
       ...(this.#expiry && { token: this.#expiry.token, onRenewal: this.#expiry.renewed }),
       ...this.#login?.credentials,
       ...(this.#sessions && { session: this.#sessions.of(pod) }),
+      ...(this.hasMessagingPort && { onCertificates: (reported) => this.certificates.recordReported(pod, reported) }),
       ...(connect && { messaging: messagingEndpoint(connect, pod, this.#admin, this.#credentials, signal) }),
     };
   }
@@ -210,8 +242,16 @@ export class AdminAccess {
     const { ip } = pod;
     const { scheme } = this.#admin;
     const host = nameOf(pod, this.#admin, port);
+    // Actions never resume a session, and keep no connection for long.
+    const isWatched = scheme === 'HTTPS' && http === this.#clients.reads;
     return {
-      http: podClient(http, pod.uid, host, this.#explain),
+      http: podClient(
+        http,
+        pod.uid,
+        host,
+        this.#explain,
+        isWatched ? watching(this.certificates, pod, port) : undefined,
+      ),
       origin: `${scheme.toLowerCase()}://${ip.includes(':') ? `[${ip}]` : ip}:${port}`,
       pod: pod.name,
       timeout: parseDuration(timeout),
@@ -228,52 +268,4 @@ function nameOf(pod: AddressedPod, { scheme, serverName = '' }: RaftClusterSpec[
   const { name, subdomain, namespace } = pod;
   if (scheme === 'HTTPS') return isPerPodName(serverName) ? serverName.replaceAll('{pod}', name) : undefined;
   return subdomain === null ? undefined : `${name}.${subdomain}.${namespace}.svc:${port}`;
-}
-
-/**
- * `client` for the pod with this UID: a connection or TLS session is never reused for another pod at the same address.
- * `host` is sent as the Host header. With TLS, the server certificate must contain it.
- */
-function podClient(client: HttpClient, uid: string, host: string | undefined, explain: ExplainTimeout): HttpClient {
-  const addressed = (request: HttpRequest): HttpRequest => ({
-    ...request,
-    peer: uid,
-    ...(host !== undefined && { headers: { ...request.headers, host } }),
-  });
-  return {
-    ...client,
-    send: (request) => explain(() => client.send(addressed(request))),
-    sendNow: async (request, mayStillSend) => explain(() => client.sendNow(addressed(request), mayStillSend)),
-    stream: async (request) => explain(() => client.stream(addressed(request))),
-    close: async () => client.close(),
-  };
-}
-
-/** Milliseconds by which two renewals may disagree on the same expiry: leases are whole seconds, and responses take time. */
-const tolerance = 5000;
-
-/** Notices that a static token has reached its maximum TTL: renewals no longer move its expiry. */
-class TokenExpiry {
-  readonly token: string;
-  readonly #clock: Clock;
-  /** The first renewal that gave the current expiry. `at` and `expiry` are monotonic. */
-  #first: { readonly at: number; readonly expiry: number; readonly wallExpiry: number } | undefined;
-  #isFinal = false;
-
-  constructor(token: string, clock: Clock) {
-    this.token = token;
-    this.#clock = clock;
-  }
-
-  /** Wall time in milliseconds. Undefined while renewals extend the token. */
-  get expiresAt(): number | undefined {
-    return this.#isFinal ? this.#first?.wallExpiry : undefined;
-  }
-
-  readonly renewed = (ttl: number): void => {
-    const { monotonic, wall } = this.#clock.now();
-    if (!this.#first || Math.abs(monotonic + ttl - this.#first.expiry) > tolerance)
-      this.#first = { at: monotonic, expiry: monotonic + ttl, wallExpiry: wall + ttl };
-    this.#isFinal = monotonic - this.#first.at > 2 * tolerance;
-  };
 }

@@ -123,6 +123,7 @@ export class Observer {
       ...(replicaPlacement && { replicaPlacement }),
       ...history,
       tokenExpiresAt: access.tokenExpiresAt,
+      certificates: access.certificates.status,
       probeFailure: access.probeFailure,
       freshness: 'cached',
     } as const;
@@ -171,6 +172,7 @@ export class Observer {
       ...(replicaPlacement && { replicaPlacement }),
       ...history,
       tokenExpiresAt: access.tokenExpiresAt,
+      certificates: access.certificates.status,
       probeFailure: access.probeFailure,
       freshness: 'fresh',
       firstReadAt,

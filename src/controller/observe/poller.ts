@@ -109,7 +109,9 @@ export class StorePoller {
   #round(request: PollRequest, mode: PollMode): Promise<Round> {
     const { cluster, access, signal } = request;
     if ('invalid' in usableSettings(this.#caches, cluster)) return Promise.resolve({ readings: [], claim: undefined });
-    return access.withLogin(this.podsToQuery(cluster), signal, () => this.#read(request, mode));
+    const pods = this.podsToQuery(cluster);
+    const poll = () => access.withLogin(pods, signal, () => this.#read(request, mode));
+    return access.checkCertificates(pods, signal)?.then(poll) ?? poll();
   }
 
   async #read(request: PollRequest, { isSteady, withLiveness }: PollMode): Promise<Round> {
@@ -132,7 +134,7 @@ export class StorePoller {
         access.missing === undefined
           ? access.driver
               .read(access.readNode(pod, abandoned), withLiveness, firstReads.delete(pod.name))
-              .then((read) => matchByAddress(read, pod.name, settings))
+              .then((read) => access.certificates.vet(pod, matchByAddress(read, pod.name, settings)))
           : Promise.resolve({ kind: 'failed', failure: 'unauthorized', message: access.missing }),
       needs: (responses) => {
         const needs = this.#evaluate(request, responses, isSteady);

@@ -95,7 +95,11 @@ export class Rechecker {
   /** Whether Kubernetes and every member show what the last full poll found. If not, the rest ends. */
   async isUnchanged(key: string, inputs: RestInputs, signal: AbortSignal): Promise<boolean> {
     const rest = this.#rests.get(key);
-    const isUnchanged = rest && this.#hasSameInputs(rest, inputs) && (await this.#query(rest, inputs, signal));
+    const isUnchanged =
+      rest &&
+      this.#hasSameInputs(rest, inputs) &&
+      (await this.#query(rest, inputs, signal)) &&
+      hasSameCertificates(inputs);
     if (isUnchanged !== true) this.forget(key);
     return isUnchanged === true;
   }
@@ -138,6 +142,11 @@ export class Rechecker {
     deadline.abort();
     return false;
   }
+}
+
+/** The recheck may have reconnected to a pod. A certificate also changes its state with time alone. */
+function hasSameCertificates({ cluster, access }: RestInputs): boolean {
+  return isDeepStrictEqual(access.certificates.status, cluster.status.certificates);
 }
 
 function snapshotOf({ cluster, access, memory }: RestInputs, facts: Facts): Pick<Rest, 'objects' | 'derived'> {

@@ -3,6 +3,7 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { idKey, ordinalKey } from '../../membership/state/absence-timers.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type { Sample, Sampled } from '../../ports/metrics.ts';
+import { parseTime } from '../../ports/wall-time.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 import { keyOf } from '../cache/resource.ts';
 
@@ -72,6 +73,15 @@ const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
   ),
   evictions_allowed: unlessSuspended(({ disruptionGuard }) => ifKnown(disruptionGuard?.evictionsAllowed)),
   disruption_blocked: unlessSuspended(blockedDisruptions),
+  certificate_expiration_timestamp_seconds: unlessSuspended(({ certificates = [] }) =>
+    certificates.map(({ role, notAfter }) => [
+      (parseTime(notAfter) ?? NaN) / 1000,
+      { certificate: role.toLowerCase() },
+    ]),
+  ),
+  certificate_expiring: unlessSuspended(({ certificates = [] }) =>
+    certificates.map(({ role, state }) => [+(state !== 'Valid'), { certificate: role.toLowerCase() }]),
+  ),
   removals_total: ({ status }, { removals }) =>
     'invalid' in status ? [] : Object.entries(removals).map(([result, count]) => [count, { result }]),
 };

@@ -1,3 +1,5 @@
+import { describeCertificate, dueCertificates } from '../../api/certificates.ts';
+import type { CertificateStatus } from '../../api/certificates.ts';
 import { counted, labelOf, tokenExpiryNoteIn } from '../../api/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
@@ -30,6 +32,7 @@ export function statusEventsBetween(before: RaftClusterStatus, after: RaftCluste
     ...guardFailed(before, after),
     ...toleranceLost(before, after),
     ...tokenExpiring(before, after),
+    ...certificatesDue(before, after),
     ...scalingEventsBetween(before, after),
   ];
   // Two conditions may change for the same reason.
@@ -190,6 +193,20 @@ function tokenExpiring(before: RaftClusterStatus, after: RaftClusterStatus): rea
   return note === undefined || note === was
     ? []
     : [{ type: 'Warning', reason: 'TokenExpiring', action: 'Observe', note }];
+}
+
+/** Reports a certificate once when it is expiring, and once when it has expired, whichever pod serves it. */
+function certificatesDue(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
+  const keyOf = ({ role, notAfter, state }: CertificateStatus): string => `${role} ${notAfter} ${state}`;
+  const known = new Set(before.certificates?.map(keyOf));
+  return dueCertificates(after.certificates)
+    .filter((certificate) => !known.has(keyOf(certificate)))
+    .map((certificate) => ({
+      type: 'Warning',
+      reason: certificate.state === 'Expired' ? 'CertificateExpired' : 'CertificateExpiring',
+      action: 'Observe',
+      note: describeCertificate(certificate),
+    }));
 }
 
 /** Dead voters leave no fault tolerance. This is reported at once, without waiting for the removal delay. */

@@ -3,7 +3,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { group, kind, version } from '../../api/raftcluster.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
+import { printable } from '../../api/text.ts';
 import { isSameRequest } from '../../api/annotations.ts';
+import type { EventNote } from '../../kube/event-object.ts';
 import type { EventRecorder } from '../../kube/event-recorder.ts';
 import type { CallOptions, KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
@@ -16,6 +18,7 @@ import type { CachedCluster, ReportableCluster } from '../cache/projections.ts';
 import { keyOf, raftClusters } from '../cache/resource.ts';
 import type { RemovalCounts } from './cluster-metrics.ts';
 import { LastingRisk } from './lasting-risk.ts';
+import { printableStatus } from './printable-status.ts';
 import { PrunedFields } from './pruned-fields.ts';
 import type { ReconcileLogs } from './reconcile-logs.ts';
 import { removalsFinishedBetween, statusEventsBetween } from './status-events.ts';
@@ -57,11 +60,17 @@ export class StatusStore {
   }
 
   /** Returns the RaftCluster after the write. Throws `KubeError`, with code `conflict` if it changed meanwhile. */
-  async write(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<ReportableCluster> {
+  async write(
+    cluster: ReportableCluster,
+    decided: RaftClusterStatus,
+    options: CallOptions,
+  ): Promise<ReportableCluster> {
     this.#emitLateEvents(cluster);
     const key = keyOf(cluster);
-    const risk = this.#risk.review(key, status);
+    const risk = this.#risk.review(key, decided);
     if (risk !== undefined) this.#warn(cluster, 'VoterNotLive', risk);
+    if (isDeepStrictEqual(cluster.status, decided)) return cluster;
+    const status = printableStatus(decided);
     if (isDeepStrictEqual(cluster.status, status) || this.#pruned.explain(key, status, cluster.status)) return cluster;
     this.#inFlight.set(key, status);
     const written = await this.#replace(cluster, status, options)
@@ -91,7 +100,8 @@ export class StatusStore {
   }
 
   /** Writes a status that changes no removal, even during a reconcile, whose unconfirmed write stays tracked. */
-  async amend(cluster: ReportableCluster, status: RaftClusterStatus, options: CallOptions): Promise<void> {
+  async amend(cluster: ReportableCluster, decided: RaftClusterStatus, options: CallOptions): Promise<void> {
+    const status = printableStatus(decided);
     this.#options.remember(await this.#replace(cluster, status, options));
     this.#emitEvents(cluster, cluster.status, status, this.#options.logs.ofAmendment(keyOf(cluster)));
   }
@@ -130,10 +140,15 @@ export class StatusStore {
     this.#warn(cluster, 'CRDOutdated', note);
   }
 
-  #warn({ namespace, name, uid }: CachedCluster, reason: Reason, note: string): void {
+  #warn(cluster: CachedCluster, reason: Reason, note: string): void {
+    this.#record(cluster, { type: 'Warning', reason, action: 'Observe', note });
+    this.#options.logs.of(keyOf(cluster)).warn({ reason }, note);
+  }
+
+  /** Every event is recorded here. A note may quote a status that an older version wrote. */
+  #record({ namespace, name, uid }: CachedCluster, event: Omit<EventNote, 'regarding'>): void {
     const regarding = { apiVersion, kind, namespace, name, uid };
-    this.#options.recorder.record({ type: 'Warning', reason, action: 'Observe', note, regarding });
-    this.#options.logs.of(keyOf({ namespace, name })).warn({ reason }, note);
+    this.#options.recorder.record({ ...event, note: printable(event.note), regarding });
   }
 
   /** Reports a finished removal exactly once, even if the response to its write was lost. */
@@ -151,11 +166,9 @@ export class StatusStore {
     after: RaftClusterStatus,
     log = this.#options.logs.of(keyOf(cluster)),
   ): void {
-    const { namespace, name, uid } = cluster;
-    const regarding = { apiVersion, kind, namespace, name, uid };
     for (const { result } of removalsFinishedBetween(before, after)) this.#options.counts.count(cluster, result);
     for (const { about, ...event } of statusEventsBetween(before, after)) {
-      this.#options.recorder.record({ ...event, regarding });
+      this.#record(cluster, event);
       const fields = { reason: event.reason, ...about, cluster: summaryOf(after) };
       if (event.type === 'Warning') log.warn(fields, event.note);
       else log.info(fields, event.note);

@@ -59,6 +59,8 @@ export interface Facts {
   readonly budgets?: BudgetFacts | undefined;
   /** When a static token expires that renewals no longer extend, in wall milliseconds. Only for messages. */
   readonly tokenExpiresAt?: number | undefined;
+  /** Only for the status. A pod that depends on an expired one has a failed reading. */
+  readonly certificates?: RaftClusterStatus['certificates'];
   /** Why `mayRemove` could not be checked. Only for messages. */
   readonly probeFailure?: string | undefined;
   /** Whether the credentials may remove members, if that has been checked. */

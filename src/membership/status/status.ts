@@ -51,6 +51,7 @@ export function renderStatus(
       .slice(0, limits.absentees)
       .map(({ pod, why, message }) => ({ pod, why, ...selfReportOf(pod, context.raft), message: clipped(message) })),
     ...(accessError !== undefined && { removalAccessError: clipped(accessError) }),
+    ...(context.facts.certificates && { certificates: context.facts.certificates }),
     decommissioned: decommissionedAfter(context),
     ...sizeAfter(context, scaling),
     ...(guard.status && { disruptionGuard: guard.status }),

@@ -64,10 +64,17 @@ export function cannotRemoveIn({ views }: Pick<RaftState, 'views'>): string | un
 }
 
 /** Why no member may be removed or evacuated, according to any pod that responded. */
-export function unsupportedIn({ views, newest }: Pick<RaftState, 'views' | 'newest'>): string | undefined {
-  const reported = views.map(({ view }) => view.unsupported).find((cause) => cause !== undefined);
-  if (reported !== undefined || !views.some(({ view }) => view.replicas)) return reported;
-  // A pod that cannot even be read may still take part in replica groups.
+export function unsupportedIn(raft: Pick<RaftState, 'views' | 'newest'>): string | undefined {
+  return reportedUnsupportedIn(raft) ?? unreadableIn(raft);
+}
+
+export function reportedUnsupportedIn({ views }: Pick<RaftState, 'views'>): string | undefined {
+  return views.map(({ view }) => view.unsupported).find((cause) => cause !== undefined);
+}
+
+/** A pod whose version or configuration cannot even be read may still take part in replica groups. */
+export function unreadableIn({ views, newest }: Pick<RaftState, 'views' | 'newest'>): string | undefined {
+  if (!views.some(({ view }) => view.replicas)) return undefined;
   for (const { pod, result } of newest.values())
     if (result.kind === 'failed' && result.failure === 'unsupported') return `Pod ${pod}: ${result.message}.`;
   return undefined;

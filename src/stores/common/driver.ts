@@ -118,6 +118,8 @@ export interface AdminNode {
   readonly token?: string;
   /** Called with the new TTL, in milliseconds, when a read has renewed `token`. */
   readonly onRenewal?: (ttl: number) => void;
+  /** Called by a read with the certificates that the store reports for its other ports. */
+  readonly onCertificates?: (certificates: readonly ReportedCertificate[]) => void;
   /** For a store that authenticates with a username and password. Takes precedence over `token`. */
   readonly session?: Session;
   /** For a store that takes changes on a messaging port. */
@@ -167,6 +169,12 @@ export interface LoginRequest {
 }
 
 export type Failure = Extract<ReadResult, { kind: 'failed' }>;
+
+/** When a server loaded a certificate, and when that expires, in wall milliseconds. */
+export interface ReportedCertificate {
+  readonly loadedAt: number;
+  readonly notAfter: number;
+}
 
 /** `ttl` is in milliseconds. */
 export type LoginResult = { readonly kind: 'loggedIn'; readonly token: string; readonly ttl: number } | Failure;

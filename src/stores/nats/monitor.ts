@@ -40,7 +40,15 @@ const serverSchema = z.object({
   version: versionSchema,
   start: z.string().optional(),
   now: z.string().optional(),
-  cluster: z.object({ name: printableText.default(''), cluster_port: z.number().optional() }).prefault({}),
+  config_load_time: z.string().optional(),
+  tls_cert_not_after: z.string().optional(),
+  cluster: z
+    .object({
+      name: printableText.default(''),
+      cluster_port: z.number().optional(),
+      tls_cert_not_after: z.string().optional(),
+    })
+    .prefault({}),
   gateway: z.object({ name: z.string().optional() }).prefault({}),
   leaf: z
     .object({

@@ -7,6 +7,7 @@ import { parseLastContact } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
 import { describeStatus, failed, StatusError } from '../common/errors.ts';
 import { bodyText } from '../common/request.ts';
+import { certificatesOf } from './certificates.ts';
 import { readHealth } from './health.ts';
 import { decodeMetaGroup, get, getJson, memberIdsOf, metaGroupPath, readServer } from './monitor.ts';
 import type { MetaGroup, Server } from './monitor.ts';
@@ -37,6 +38,7 @@ interface Responses {
 export async function read(node: AdminNode): Promise<ReadResult> {
   try {
     const server = await readServer(node);
+    node.onCertificates?.(certificatesOf(server));
     const usage = await getJson(node, '/jsz', usageSchema);
     const health = await readHealth(node, server);
     const leafNames = await readLeafNames(node, server);

@@ -8,10 +8,8 @@ import { TlsClients } from '../../../src/controller/admin/tls-clients.ts';
 import { isReadable, projectCluster, projectPod } from '../../../src/controller/cache/projections.ts';
 import type { ReadableCluster } from '../../../src/controller/cache/projections.ts';
 import type { ReadFailure, Reading } from '../../../src/membership/model/evidence.ts';
-import { formatTime } from '../../../src/ports/wall-time.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
 import { testLog } from '../../kube/test-log.ts';
-import { selfSigned } from '../../ports/self-signed.ts';
 import { httpResponse, ScriptedHttp } from '../../stores/scripted-http.ts';
 import { FakeKube } from '../fakes/fake-kube.ts';
 import { FakeHttp, FakeStore } from '../fakes/fake-store.ts';
@@ -145,33 +143,6 @@ describe('the Secrets', () => {
     const access = await accesses.of(key, cluster(withToken), signal);
     expect(access.missing).toBeUndefined();
     expect(access.readNode(addressed('10.0.0.1'), signal).token).toBe('late');
-  });
-
-  test('are reread well before a client certificate expires, and the new one is used', async () => {
-    const { accesses, kube, clock, reads, http } = setUp();
-    const day = 86_400_000;
-    const renew = (days: number) => {
-      const until = formatTime(clock.now().wall + days * day)
-        .slice(2, 10)
-        .replaceAll('-', '');
-      const { cert, key: ownKey } = selfSigned({ until });
-      kube.put(secret('client', { 'tls.crt': cert, 'tls.key': ownKey }));
-      return cert;
-    };
-    const admin = { scheme: 'HTTPS', clientCertificateSecretRef: { name: 'client' } };
-    const shown = () => http.made.at(-1)?.options.tls?.cert;
-    const first = renew(30);
-    await accesses.of(key, cluster(admin), signal);
-    await clock.advance(14 * day);
-    await accesses.of(key, cluster(admin), signal);
-    expect(reads()).toBe(1);
-    await clock.advance(2 * day);
-    await accesses.of(key, cluster(admin), signal);
-    expect([reads(), shown()]).toEqual([2, first.trim()]);
-    const second = renew(30);
-    await clock.advance(8 * day);
-    await accesses.of(key, cluster(admin), signal);
-    expect([reads(), shown()]).toEqual([3, second.trim()]);
   });
 
   test('are forgotten with the RaftCluster, and its connections closed', async () => {

@@ -93,7 +93,8 @@ export class FakeStore implements StoreDriver {
 
   /** Registers pod `id` at `ip`. */
   node(id: string, ip: string): void {
-    this.#nodes.set(`http://${ip.includes(':') ? `[${ip}]` : ip}:8000`, id);
+    for (const scheme of ['http', 'https'])
+      this.#nodes.set(`${scheme}://${ip.includes(':') ? `[${ip}]` : ip}:8000`, id);
   }
 
   voters(...ids: readonly string[]): void {

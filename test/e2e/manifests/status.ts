@@ -66,6 +66,7 @@ const statefulSet = {
 export const fullStatus: Change = {
   observedGeneration: 1,
   lastHandledReconcileAt: '1795374000',
+  certificates: [{ role: 'Server', subject: 'arc', pod: 'arc-writer-0', notAfter: now, state: 'Expiring' }],
   removalAccessError: 'the server requires TLS',
   leader: 'arc-writer-0',
   term: '12',

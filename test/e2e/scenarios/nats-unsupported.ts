@@ -22,6 +22,7 @@ export const natsWithoutClustering = unsupported('clustering is off', () => ({ c
 export const natsWithJwt = unsupported('JWT accounts', () => ({ accounts: 'none', extraConfig: jwtSettings() }), {
   reason: 'StoreUnsupported',
   message: /JWT accounts/,
+  isReadable: true,
 });
 
 export const natsWithGateway = unsupported('a gateway', () => ({ extraConfig: 'gateway: { name: arc, port: 7222 }' }), {
@@ -49,7 +50,10 @@ export const natsExtendedHub = scenario('unsupported: the hub of a domain that l
 function unsupported(
   title: string,
   options: () => StoreOptions['nats'],
-  finding: { readonly reason: string; readonly message: RegExp },
+  {
+    isReadable = false,
+    ...finding
+  }: { readonly reason: string; readonly message: RegExp; readonly isReadable?: boolean },
 ): Scenario {
   return scenario(`unsupported: ${title}`, async (scene) => {
     const store = asNats(await scene.store(3, { nats: { ...options(), dataOn: 0 } }));
@@ -57,6 +61,12 @@ function unsupported(
     const raft = await scene.raftCluster();
     await scene.operator();
     await raft.conditionIs('Ready', finding);
+    if (isReadable) {
+      await raft.apply({ removal: { mode: 'Observe' } });
+      await raft.conditionIs('Ready', { status: 'True', reason: 'Healthy', message: finding.message });
+      await raft.apply({ removal: { mode: 'Automatic' } });
+      await raft.conditionIs('Ready', finding);
+    }
 
     await store.scaleTo(2);
     await store.allReady(2);

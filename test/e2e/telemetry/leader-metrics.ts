@@ -60,6 +60,8 @@ export function leaderMetrics(onScrape: (text: string) => void) {
           'raftcluster_disruption_guarded',
           'raftcluster_evictions_allowed',
           'raftcluster_disruption_blocked',
+          'raftcluster_certificate_expiration_timestamp_seconds',
+          'raftcluster_certificate_expiring',
         ]);
 
         const standbyText = await standby.metrics();

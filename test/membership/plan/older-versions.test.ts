@@ -70,3 +70,30 @@ test('one pod that reports voters of another cluster makes the state unknown, an
   const unknown = 'Unknown StoreUnsupported: arc-1: Leaf nodes vote.';
   expect(conditions(world, 'Ready', 'MembersInSync')).toEqual([unknown, unknown]);
 });
+
+describe('a store whose setup allows no removal', () => {
+  const unsupported = 'Removals are not supported with JWT accounts.';
+  const inMode = (mode: 'Observe' | 'Automatic', replicas = 5) =>
+    natsCluster(replicas).responds('arc-1', { unsupported }).spec({ removal: { mode } });
+
+  test('is Ready in Observe mode, and says so', () =>
+    expect(conditions(inMode('Observe'), 'Ready', 'Stalled')).toEqual([
+      expect.stringMatching(/^True Healthy: .* JWT accounts\.$/),
+      undefined,
+    ]));
+
+  test('is Ready in Observe mode if it has no endpoint for removals', () => {
+    const world = natsCluster(5)
+      .facts({ mayRemove: 'unsupported' })
+      .spec({ removal: { mode: 'Observe' } });
+    expect(conditions(world, 'Ready', 'Stalled')).toEqual([expect.stringMatching(/^True Healthy/), undefined]);
+  });
+
+  test('is stalled in Automatic mode', () =>
+    expect(conditions(inMode('Automatic'), 'Ready')).toEqual([`False StoreUnsupported: ${unsupported}`]));
+
+  test('keeps a dead member in Observe mode, and needs a user then', () =>
+    expect(conditions(listing(inMode('Observe', 4), []).settled(), 'Stalled')).toEqual([
+      `True StoreUnsupported: ${unsupported}`,
+    ]));
+});

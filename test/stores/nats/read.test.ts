@@ -254,3 +254,14 @@ test.each<[string, string | undefined, (replay: Replay) => Replay]>([
 ])('a server that %s has the problem %s', async (_, problem, change) =>
   expect((await viewOf(change(new Replay('leader')))).replicas?.problem).toBe(problem),
 );
+
+test.each([
+  ['2030-01-01T00:00:00Z', [{ loadedAt: expect.any(Number), notAfter: Date.UTC(2030, 0, 1) }]],
+  ['0001-01-01T00:00:00Z', []],
+  [undefined, []],
+])('a read passes on the expiry %s of the certificate', async (notAfter, expected) => {
+  const reports: unknown[] = [];
+  const node = new Replay('leader').set('/varz', 'tls_cert_not_after', notAfter).node();
+  await driver.read({ ...node, onCertificates: (certificates) => void reports.push(certificates) });
+  expect(reports).toEqual([expected]);
+});

@@ -1,3 +1,4 @@
+import { describeCertificate, dueCertificates } from '../../../api/certificates.ts';
 import { labelOf, tokenExpiryNote } from '../../../api/text.ts';
 import type { Reason } from '../../../api/reasons.ts';
 import { describeReplicaProblems } from '../../../api/replica-problems.ts';
@@ -14,7 +15,7 @@ import { isBeingRemoved } from '../../state/removal-progress.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
 import type { Findings } from './findings.ts';
-import { rejoining } from './progress.ts';
+import { rejoining, whyRemovalsAreUnsupported } from './progress.ts';
 
 interface Parts {
   readonly health: Finding;
@@ -28,15 +29,30 @@ interface Parts {
  * in progress. A stalled cluster is not Ready. The message always names the voters that are expected back.
  */
 export function readiness(findings: Findings, parts: Parts): Finding {
-  const finding = summary(findings, parts);
+  const finding = withCertificates(summary(findings, parts), findings);
   const notes = [
     replicaProblems(findings),
     describeDeletingPvcs(findings.context.facts),
     untestedVersions(findings),
+    unsupportedRemovals(findings, finding),
     expiringToken(findings),
     unverifiedAccess(findings),
   ].filter((note) => note !== undefined);
   return notes.length === 0 ? finding : { ...finding, message: [finding.message, ...notes].join(' ') };
+}
+
+/** An expired certificate is the cause of unreachable pods, and no new client can connect to them either. */
+function withCertificates(finding: Finding, { context: { facts } }: Findings): Finding {
+  const due = dueCertificates(facts.certificates);
+  const notes = due.map(describeCertificate);
+  if (finding.reason === 'AdminUnreachable' && due.some(({ state }) => state === 'Expired'))
+    return { ...finding, status: 'False', message: notes.join(' ') };
+  return { ...finding, message: [finding.message, ...notes].join(' ') };
+}
+
+/** In Automatic mode this stalls the operator instead. */
+function unsupportedRemovals({ context }: Findings, { status }: Finding): string | undefined {
+  return status === 'True' ? whyRemovalsAreUnsupported(context) : undefined;
 }
 
 function replicaProblems({ context, assessments }: Findings): string | undefined {

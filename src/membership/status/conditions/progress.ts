@@ -5,7 +5,7 @@ import type { StalledReason } from '../../../api/stalled-reasons.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { cannotRemoveMessages } from '../../checks/store-checks.ts';
 import { ordinalIn } from '../../views/responses.ts';
-import { unsupportedIn } from '../../views/replicas.ts';
+import { reportedUnsupportedIn, unreadableIn } from '../../views/replicas.ts';
 import type { Findings } from './findings.ts';
 import { isDesired } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
@@ -43,11 +43,10 @@ export function stall(context: Context): Finding | undefined {
   if (conflict !== undefined) return stalled('TargetConflict', conflict);
   const alarm = context.state.leader?.view.alarm;
   if (alarm !== undefined) return stalled('StoreAlarm', alarm);
-  const unsupported = unsupportedIn(context.raft);
-  if (unsupported !== undefined) return stalled('StoreUnsupported', unsupported);
-  if (facts.mayRemove === 'unsupported') {
-    return stalled('StoreUnsupported', cannotRemoveMessages.unsupported(traits));
-  }
+  // Observe mode removes nothing anyway, so only a pod that cannot be read needs a user.
+  const unsupported = settings.automatic ? whyRemovalsAreUnsupported(context) : undefined;
+  const cause = unsupported ?? unreadableIn(context.raft);
+  if (cause !== undefined) return stalled('StoreUnsupported', cause);
   if (facts.mayRemove === 'forbidden') {
     return stalled(
       'AdminForbidden',
@@ -64,6 +63,12 @@ export function stall(context: Context): Finding | undefined {
     `The removal of ${labelIn(context.raft.configuration, id)} was attempted ${count} times and never took ` +
       'effect. Check the logs of the leader.',
   );
+}
+
+/** Why the version or configuration of a store that can be read allows no removal. */
+export function whyRemovalsAreUnsupported({ raft, facts, traits }: Context): string | undefined {
+  const reported = reportedUnsupportedIn(raft);
+  return reported ?? (facts.mayRemove === 'unsupported' ? cannotRemoveMessages.unsupported(traits) : undefined);
 }
 
 /** Reports a wrong template: pods of the StatefulSet respond, but none with the expected ID. */
