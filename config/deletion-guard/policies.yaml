@@ -27,13 +27,25 @@ spec:
         (!(request.userInfo.username in ['system:serviceaccount:kube-system:generic-garbage-collector']) || !oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'Pod')) &&
         !has(params.metadata.deletionTimestamp) &&
         !has(oldObject.metadata.deletionTimestamp)
+  variables:
+    - name: dash
+      expression: oldObject.metadata.name.lastIndexOf('-')
+    - name: sets
+      expression: params.spec.members.map(m, string(m.statefulSet)).filter(set, oldObject.metadata.name.substring(0, variables.dash).endsWith('-' + set))
+    - name: pod
+      expression: |-
+        size(variables.sets) == 0 ? 'POD' :
+          variables.sets.filter(set, variables.sets.all(other, size(other) <= size(set)))[0] + oldObject.metadata.name.substring(variables.dash)
   validations:
     - expression: oldObject.metadata.?annotations[?'raftcluster.dev/allow-deletion'].orValue('') == 'true'
       message: This PVC holds the data of a member of a RaftCluster. To allow the deletion, annotate it with raftcluster.dev/allow-deletion=true.
       messageExpression: |-
         'PVC ' +
         oldObject.metadata.name + ' holds the data of a member of RaftCluster ' +
-        params.metadata.name + ', and its deletion cannot be undone. Delete it once its pod is scaled away and its member is removed. To allow the deletion anyway, run `kubectl annotate pvc ' +
+        params.metadata.name + ', and its deletion cannot be undone. To replace the volume, run `kubectl raft status ' +
+        params.metadata.name + ' -n ' +
+        request.namespace + ' --replace ' +
+        variables.pod + '` for the steps. After a scale-down, wait until the member is removed. To allow the deletion anyway, run `kubectl annotate pvc ' +
         oldObject.metadata.name + ' -n ' +
         request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
       reason: Forbidden

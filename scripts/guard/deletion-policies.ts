@@ -58,11 +58,27 @@ const pvcs: DeletionPolicy = {
     // A StatefulSet can still own a PVC after `whenDeleted` was changed to `Retain`.
     `(${notBy(garbageCollector)} || !oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'Pod'))`,
   ],
+  variables: [
+    { name: 'dash', expression: `${name}.lastIndexOf('-')` },
+    // A PVC is named TEMPLATE-STATEFULSET-ORDINAL, and the name of one StatefulSet may end with that of another.
+    {
+      name: 'sets',
+      expression: `params.spec.members.map(m, string(m.statefulSet)).filter(set, ${name}.substring(0, variables.dash).endsWith('-' + set))`,
+    },
+    {
+      name: 'pod',
+      expression: [
+        "size(variables.sets) == 0 ? 'POD' :",
+        `  variables.sets.filter(set, variables.sets.all(other, size(other) <= size(set)))[0] + ${name}.substring(variables.dash)`,
+      ].join('\n'),
+    },
+  ],
   isAllowed: isAnnotated,
   message: `This PVC holds the data of a member of a RaftCluster. ${annotateIt}`,
   refusal: interpolated(
     `PVC {${name}} holds the data of a member of RaftCluster ${raftCluster}, and its deletion cannot be undone. ` +
-      `Delete it once its pod is scaled away and its member is removed. ${override(`pvc {${name}} -n ${namespace}`)}`,
+      `To replace the volume, run \`kubectl raft status ${raftCluster} -n ${namespace} --replace {variables.pod}\` for the steps. ` +
+      `After a scale-down, wait until the member is removed. ${override(`pvc {${name}} -n ${namespace}`)}`,
   ),
 };
 
