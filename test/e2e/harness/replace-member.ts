@@ -19,7 +19,7 @@ export async function replaceMember(preview: string, env: Variables): Promise<st
 
 /** Repeats the preview until it exits with `code` and its output matches. Returns that output. */
 export async function previewUntil(preview: string, env: Variables, code: number, expected = /./): Promise<string> {
-  return waitUntil(`exit status ${code} from \`${preview}\``, { timeout: 150_000, interval: 2000 }, async () => {
+  return waitUntil(`exit status ${code} from \`${preview}\``, { timeout: 150_000, interval: 5000 }, async () => {
     const result = await runShell(preview, env);
     if (result.code === code && expected.test(result.stdout + result.stderr)) return result.stdout || result.stderr;
     throw new Error(`exit status ${result.code}:\n${result.stdout}${result.stderr}`);

@@ -29,8 +29,10 @@ export async function damagedFirstPod(scene: Scene): Promise<void> {
     await site.store.leadBy('arc-0');
     await site.damage('arc-0');
     await site.expectRefused('arc-1', /Pod arc-0 is not Ready\. Repair or replace that pod first\./);
-    await site.replace('arc-0');
+    const screen = await site.replace('arc-0');
     await site.expectWhole('arc-0');
+    const again = await runShell(commandsOn(screen), site.env);
+    expect(again).toMatchObject({ code: 1, stdout: 'The state has changed. Run the preview again.\n' });
   });
 }
 

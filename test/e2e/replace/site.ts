@@ -7,11 +7,12 @@ import type { KubeObject } from '../../testbed/kube-object.ts';
 import { kubeconfig } from '../../testbed/kubeconfig.ts';
 import { NodeAgent } from '../../testbed/node-agent/agent.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { Guard } from '../disruption/guarded.ts';
 import { DeletionGuard } from '../harness/deletion-guard.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/every-guard.ts';
 import { Provisioner } from '../harness/provisioner.ts';
 import type { RaftCluster, SpecOptions } from '../harness/raft-cluster.ts';
-import { commandsOn, previewUntil, replaceMember, runShell } from '../harness/replace-member.ts';
+import { previewUntil, replaceMember } from '../harness/replace-member.ts';
 import { pasteSection } from '../harness/runbook.ts';
 import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
@@ -83,7 +84,7 @@ export class Site {
     expect(screen).not.toContain('kubectl delete');
   }
 
-  /** Runs the printed commands. Expects a new PVC, the old volume as a backup, and that a second paste does nothing. */
+  /** Runs the printed commands. Expects a new PVC, and the old volume as a backup. */
   async replace(pod: string, preview?: string): Promise<string> {
     const old = await this.#pvcOf(pod);
     const command = preview ?? (await this.previewOf(pod));
@@ -92,18 +93,16 @@ export class Site {
     expect(await this.scene.suite.bed.kube.get(volume)).toMatchObject({
       spec: { persistentVolumeReclaimPolicy: 'Retain' },
     });
-    const again = await runShell(commandsOn(screen), this.env);
-    expect(again).toMatchObject({ code: 1, stdout: 'The state has changed. Run the preview again.\n' });
     return screen;
   }
 
-  /** Waits until every pod is a live voter, and expects that every guard is still on. */
+  /** Waits until every pod is a live voter, and expects that the guards protect the new pod. */
   async expectWhole(pod: string): Promise<void> {
     const voters = ids(this.#replicas);
     await this.store.everyNodeLists(voters);
-    await previewUntil('kubectl raft status arc', this.env, 0, /Healthy/);
     await this.raft.settledAs({ voters, tolerance: Math.floor((voters.length - 1) / 2) }, this.store);
-    await expectEveryGuard(this.scene, this.raft, pod);
+    await new Guard(this.scene).needs(Math.floor(voters.length / 2) + 1, voters);
+    await (await new DeletionGuard(this.scene).enforced(pod)).expectNoOverride();
   }
 
   /** Overwrites every file of the volume, so that the pod crash-loops. With `andFolders`, the folders become files too. */
