@@ -48,11 +48,17 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     { ...suite('dashboard: valid PromQL', 'test/dashboard/expressions.check.ts'), ...needsPrometheus },
     { ...script('GitHub workflows', 'scripts/actionlint.ts'), shown: /^(building|downloading) / },
     ...endToEndFiles
-      .filter((file) => !admissionFiles.includes(file) && file !== 'nats-search' && file !== 'sequences')
+      .filter((file) => !admissionFiles.includes(file) && !['nats-search', 'replace', 'sequences'].includes(file))
       .map((file) => endToEnd(`end-to-end tests: ${file}`, file)),
     endToEnd('end-to-end tests: accidents', 'sequences', {
       select: {
         titles: ['^accident: kubectl delete ', '^accident: Flux ', '^accident: helm ', '^accident: hibernation '],
+      },
+    }),
+    endToEnd('end-to-end tests: replacing a member', 'replace', {
+      env: { NATS: '2.15' },
+      select: {
+        titles: ['^replace on etcd: a damaged ', '^replace on nats: the leader ', '^replace on openbao: the active '],
       },
     }),
     natsSearch('2.15', laneSeeds.extended),
