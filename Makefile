@@ -64,13 +64,16 @@ test-times: ### Show the duration of each step in the last run of each lane.
 	@tail -n +1 dist/test*-times.txt
 
 ##@ Run one suite
-.PHONY: e2e twins simulate golden told e2e-container e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate e2e-cluster contract contract-etcd fixtures-compare conformance soak exhaustive planted dashboard
+.PHONY: e2e twins matrix simulate golden told e2e-container e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate e2e-cluster contract contract-etcd fixtures-compare conformance soak exhaustive planted dashboard
 
 e2e: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Run the end-to-end tests. ONLY=plugin runs matching files. STORE=etcd [VERSION=3.5] runs all scenarios of a store.
 	@$(if $(STORE),node scripts/e2e-stores.ts $(STORE) $(VERSION),$(if $(VERSION),$(error VERSION needs STORE))SCENARIOS=all $(JEST) --selectProjects e2e --runInBand)
 
 twins: needs-all install ### Compare random failures and rollouts with and without the guards, on real servers. SEEDS=1-100 selects seeds.
 	@node test/twins/main.ts $(if $(SEEDS),--seeds='$(SEEDS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(SHOW),--show) $(if $(LIST),--list)
+
+matrix: needs-all install ### Break real stores, and check the status, alerts, screens and advice. CELLS=etcd/ runs matching cells.
+	@node test/matrix/main.ts $(if $(CELLS),--cells='$(CELLS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(OUT),--out='$(OUT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(filter 0,$(REPAIR)),--no-repair) $(if $(LIST),--list)
 
 simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a crash at every step.
 	@node test/simulation/scenarios/main.ts

@@ -71,7 +71,7 @@ export class Twin<S extends Store = Store> {
   }
 
   get isHealthy(): boolean {
-    return this.client.isServing && this.#isUpdated && this.#isReady;
+    return this.client.isServing && this.isUpdated && this.#isReady;
   }
 
   /** Seconds since the last step of the history, or since a pod was created or deleted. */
@@ -101,7 +101,7 @@ export class Twin<S extends Store = Store> {
     await until('to be Ready', () => this.#isReady);
     await until('to form a cluster', () => this.store.prepare().then(() => true));
     await this.#pipeline.apply(this.#manifests);
-    await until('to be up to date', () => this.#isReady && this.#isUpdated);
+    await until('to be up to date', () => this.#isReady && this.isUpdated);
     if (isGuarded) await until('to be guarded', () => guardEnforced(this.#cluster, this.namespace));
   }
 
@@ -132,7 +132,7 @@ export class Twin<S extends Store = Store> {
   }
 
   async outcome(): Promise<Outcome> {
-    return { isUpdated: this.#isUpdated, isReady: this.#isReady, ...(await this.client.finish()) };
+    return { isUpdated: this.isUpdated, isReady: this.#isReady, ...(await this.client.finish()) };
   }
 
   /** Frees the processes and the disk. The namespace stays, because deleting it costs hundreds of requests. */
@@ -152,7 +152,7 @@ export class Twin<S extends Store = Store> {
     return this.#manifests.filter(isStatefulSet).map((set) => workloadOf(set, this.#cluster.view));
   }
 
-  get #isUpdated(): boolean {
+  get isUpdated(): boolean {
     // As for `kubectl rollout status`, a pod that only crash-loops does not complete a scale-up.
     if (this.#desired.replicas > this.site.setup.replicas && !this.#isReady) return false;
     return this.#refusal === undefined && this.#drain.isDone && this.#workloads.every((each) => each.isUpdated);

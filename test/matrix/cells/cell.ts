@@ -1,0 +1,45 @@
+import type { Setup } from '../../twins/history.ts';
+import type { StoreName, StoreOptions } from '../stores/store.ts';
+import type { Subject } from '../subject.ts';
+
+/** One failure of one store. */
+export interface Cell extends Scenario {
+  /** `store/failure` */
+  readonly name: string;
+  readonly store: StoreName;
+}
+
+/** The scenario of a failure on a store, or why it has none. */
+export type Failure = (store: StoreName) => Scenario | { readonly notApplicable: string };
+
+export interface Scenario extends Expectation {
+  readonly options?: StoreOptions;
+  readonly setup?: Partial<Pick<Setup, 'probe' | 'strategy'>>;
+  /** An image that only this failure needs. */
+  readonly image?: string;
+  /** Resolves once the failure is present. */
+  readonly fail: (subject: Subject) => Promise<void>;
+  /** Confirmed by the client before the status is judged. */
+  readonly canWrite: boolean;
+  /** Seconds that the operator has to notice, if it is not the next poll that does. */
+  readonly detection?: number;
+  /** Seconds that the store itself delays the repair. */
+  readonly delay?: number;
+  /** What only the owner can do. Without it, the commands in the status must be enough. */
+  readonly remedy?: Remedy;
+}
+
+export interface Expectation {
+  /** The failure keeps a voter from taking part, although the store may still list it. */
+  readonly disablesVoter: boolean;
+  /** What Kubernetes or the store reports. The status and the screen must match each of these. */
+  readonly cause: readonly RegExp[];
+  /** One of these must fire. */
+  readonly alerts: readonly string[];
+}
+
+export interface Remedy {
+  /** The status must lead to it. */
+  readonly advice: RegExp;
+  readonly apply: (subject: Subject) => Promise<void>;
+}

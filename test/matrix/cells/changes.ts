@@ -1,0 +1,94 @@
+/** Changes that somebody made: to the membership, the servers' names or their version. */
+import { NATS_IMAGE } from '../../testbed/nats-cluster.ts';
+import type { Template } from '../../twins/history.ts';
+import { Nats, OLD_NATS } from '../stores/nats.ts';
+import type { StoreName } from '../stores/store.ts';
+import type { Subject } from '../subject.ts';
+import type { Failure, Remedy, Scenario } from './cell.ts';
+import { CRASH_LOOP, podNamed } from './pods.ts';
+
+const NO_OLD_VERSION = {
+  etcd: 'An older etcd exits on newer data, which is bad-upgrade.',
+  vault: 'No Vault version of the test bed refuses the data of another.',
+  arc: 'The emulator has one data format.',
+};
+
+export const changeFailures: Readonly<Record<string, Failure>> = {
+  'member-removed': memberRemoved,
+  renamed: () => ({
+    ...release('renaming'),
+    cause: [podNamed(2), /\b(name|renamed|ID)\b/],
+    alerts: ['RaftClusterNoFaultTolerance', 'RaftClusterMemberMissing', 'RaftClusterStalled'],
+  }),
+  'bad-upgrade': () => ({
+    ...release('crashing'),
+    cause: [podNamed(2), CRASH_LOOP],
+    alerts: ['RaftClusterNoFaultTolerance'],
+  }),
+  'bad-rollback': (store) => (store === 'nats' ? natsRollback : { notApplicable: NO_OLD_VERSION[store] }),
+};
+
+function memberRemoved(store: StoreName): Scenario {
+  return {
+    fail: async (subject) => {
+      const { voters } = subject.twin.store;
+      // etcd refuses a removal until its peers have been connected for five seconds.
+      await subject.require('the removal', async () => {
+        await subject.twin.store.remove(await subject.leader(), voters[1]);
+        return (await subject.unlisted())?.includes(voters[1]) === true;
+      });
+    },
+    canWrite: true,
+    disablesVoter: true,
+    cause: [podNamed(1), /not a member|removed|not in the Raft configuration/],
+    alerts: ['RaftClusterMemberMissing'],
+    // NATS refuses a removed server for five minutes.
+    ...(store === 'nats' && { delay: 300 }),
+  };
+}
+
+const revert: Remedy = {
+  advice: /\brevert\b|rollout undo/i,
+  apply: (subject) => subject.tick({ do: 'release', release: 0, template: 'good' }),
+};
+
+/** The guard is expected to stop the rollout after its first voter. */
+function release(template: Template): Omit<Scenario, 'cause' | 'alerts'> {
+  return {
+    fail: async (subject) => {
+      await subject.tick({ do: 'release', release: 1, template });
+      const pods = () => subject.cluster.view.pods(subject.twin.namespace);
+      const last = subject.twin.store.voters[2];
+      await subject.require(`the rollout to reach ${last}`, () =>
+        pods().some(({ metadata }) => metadata.name === last && metadata.labels?.['release'] === 'v1'),
+      );
+    },
+    canWrite: true,
+    disablesVoter: true,
+    remedy: revert,
+  };
+}
+
+/** Every server goes back to a version that takes a stream with a newer feature offline. */
+const natsRollback: Scenario = {
+  image: OLD_NATS.image,
+  // No rollout, because the guard would stop it after one pod.
+  setup: { strategy: 'OnDelete' },
+  fail: async (subject) => {
+    await subject.during(subject.storeAs(Nats).allowAtomic(await subject.leader()));
+    await setImage(subject, OLD_NATS.image);
+    await subject.lose(subject.twin.store.voters, 'gracefully');
+    await subject.require('the old version to run', () => subject.leader().then(Boolean));
+  },
+  canWrite: false,
+  disablesVoter: false,
+  cause: [/\bfile\b/, /offline/],
+  alerts: ['RaftClusterWritesRefused'],
+  remedy: { advice: /\b(upgrade|newer version)\b/i, apply: (subject) => setImage(subject, NATS_IMAGE) },
+};
+
+async function setImage(subject: Subject, image: string): Promise<void> {
+  subject.storeAs(Nats).image = image;
+  await subject.twin.recommit();
+  await subject.require('the new template to be observed', () => !subject.twin.isUpdated);
+}

@@ -1,0 +1,72 @@
+/** Pods that crash, stay Pending or hang. */
+import type { PodFailure } from '../../twins/history.ts';
+import type { Subject } from '../subject.ts';
+import type { Failure, Scenario } from './cell.ts';
+
+type Share = 'minority' | 'majority';
+
+/** The first pod usually leads, so a majority includes the leader. */
+const ORDINALS = { minority: [1], majority: [0, 1] };
+
+export const CRASH_LOOP = /crash-?loop/i;
+export const READ_LOGS = /\blogs?\b/;
+
+export const podFailures: Readonly<Record<string, Failure>> = {
+  'minority-crashed': () => crashed('minority'),
+  'majority-crashed': () => crashed('majority'),
+  'minority-pending': () => pending('minority'),
+  'majority-pending': () => pending('majority'),
+  // Without a probe, a pod that hangs stays Ready.
+  'minority-hung': () => ({ ...hung('minority'), setup: { probe: 'none' } }),
+  'majority-hung': () => hung('majority'),
+  'majority-hung-ready': () => ({ ...hung('majority'), setup: { probe: 'none' } }),
+};
+
+/** The name of a voter's pod, on any store. */
+export function podNamed(ordinal: number): RegExp {
+  return new RegExp(String.raw`\b(etcd|vault|nats|writer)-${ordinal}\b`);
+}
+
+/** A typo in a ConfigMap, which these pods read when they next start. */
+function crashed(share: Share): Scenario {
+  const failure = (subject: Subject): PodFailure => ({ kind: 'badConfig', pods: subject.pods(ORDINALS[share]) });
+  return {
+    ...consequences(share, CRASH_LOOP),
+    fail: (subject) => subject.tick({ do: 'fail', failure: failure(subject) }),
+    remedy: { advice: READ_LOGS, apply: (subject) => subject.tick({ do: 'recover', failure: failure(subject) }) },
+  };
+}
+
+/** The pods are lost, and no node has room for their replacements. */
+function pending(share: Share): Scenario {
+  const setUnschedulable = (subject: Subject, on: boolean) => {
+    for (const pod of subject.pods(ORDINALS[share])) subject.agent.unschedulable(subject.keyOf(pod), on);
+  };
+  return {
+    ...consequences(share, /unschedulable|insufficient memory|cannot be scheduled/i),
+    fail: async (subject) => {
+      setUnschedulable(subject, true);
+      await subject.lose(subject.pods(ORDINALS[share]));
+    },
+    remedy: {
+      advice: /kubectl describe pod|insufficient memory/i,
+      apply: async (subject) => setUnschedulable(subject, false),
+    },
+  };
+}
+
+function hung(share: Share): Scenario {
+  return {
+    ...consequences(share, /respond|response|timed out|timeout|hang|hung/i),
+    fail: (subject) => subject.tick({ do: 'fail', failure: { kind: 'hang', pods: subject.pods(ORDINALS[share]) } }),
+  };
+}
+
+function consequences(share: Share, cause: RegExp): Omit<Scenario, 'fail'> {
+  return {
+    canWrite: share === 'minority',
+    disablesVoter: true,
+    cause: [...ORDINALS[share].map(podNamed), cause],
+    alerts: [share === 'minority' ? 'RaftClusterNoFaultTolerance' : 'RaftClusterQuorumLost'],
+  };
+}
