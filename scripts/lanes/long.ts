@@ -54,6 +54,11 @@ const bedParts: readonly Part[] = [
     steps: [twinRuns('1-100')],
   },
   {
+    name: 'matrix',
+    description: 'Failures of real etcd, Vault and NATS, and of Arc: the status, alerts, screens and repairs',
+    steps: [failureMatrix('.')],
+  },
+  {
     name: 'kubernetes',
     description: 'Every supported Kubernetes version, and Helm 3',
     steps: [...supportedVersions.map(onKubernetes), ...accidents, onHelm3],
@@ -158,6 +163,11 @@ function replacements(name: StoreName): Step {
 
 export function twinRuns(seeds: string): Step {
   return real({ ...suite('twin runs', 'test/twins/main.ts', `--seeds=${seeds}`), shown: /^Twins: / });
+}
+
+/** `cells` is a regular expression for their names. */
+export function failureMatrix(cells: string): Step {
+  return real({ ...suite('failure matrix', 'test/matrix/main.ts', `--cells=${cells}`), shown: /^Matrix: |is skipped/ });
 }
 
 function withSmokeTest(name: string, program: readonly string[], smallCase: string): LongStep {
