@@ -8,6 +8,7 @@ import { parse, stringify } from 'yaml';
 import { ObservedOperator } from '../e2e/harness/observed-operator.ts';
 import type { Managed } from '../testbed/processes.ts';
 import type { RunFolder } from '../testbed/run-folder.ts';
+import { waitUntil } from '../testbed/wait-until.ts';
 import type { Alert } from './judge.ts';
 
 /** Minutes. Longer than the `for` of every failure's alert, and shorter than that of RaftClusterSharedNode. */
@@ -22,6 +23,7 @@ export class Alerts extends ObservedOperator {
   readonly #promtool: string;
   readonly #run: RunFolder;
   readonly #rules: string;
+  #output: string | undefined;
 
   constructor(operator: Managed, promtool: string, run: RunFolder, product: string) {
     super();
@@ -34,13 +36,15 @@ export class Alerts extends ObservedOperator {
     this.#rules = run.file('rules.yaml', stringify(spec));
   }
 
+  /** Only its start is needed, for the port. */
   get output(): string {
-    return readFileSync(this.#operator.log, 'utf8');
+    return (this.#output ??= readFileSync(this.#operator.log, 'utf8').slice(0, 10_000));
   }
 
   /** Timestamps become relative to now, because promtool's clock starts at 0. */
   async scrape(namespace: string): Promise<Scrape> {
-    const lines = (await this.metrics()).split('\n').filter((line) => line.includes(`namespace="${namespace}"`));
+    const text = await waitUntil('the metrics', { timeout: 30_000, interval: 1000 }, () => this.metrics());
+    const lines = text.split('\n').filter((line) => line.includes(`namespace="${namespace}"`));
     return new Map(
       lines.map((line) => {
         const [series, value] = [line.slice(0, line.lastIndexOf(' ')), Number(line.slice(line.lastIndexOf(' ')))];

@@ -24,7 +24,7 @@ const { values: options } = parseArgs({
     cells: { type: 'string', default: '' },
     product: { type: 'string', default: ROOT },
     out: { type: 'string', default: resolve(ROOT, 'dist/matrix') },
-    jobs: { type: 'string', default: String(Math.min(15 * availableParallelism(), 40)) },
+    jobs: { type: 'string', default: String(Math.min(11 * availableParallelism(), 40)) },
     repair: { type: 'boolean', default: true },
     list: { type: 'boolean', default: false },
   },

@@ -1,3 +1,4 @@
+import { commandsOn } from '../e2e/harness/replace-member.ts';
 import { firstCommand, REPLACE } from './advice.ts';
 import type { Cell } from './cells/cell.ts';
 import type { Evidence, Finding } from './judge.ts';
@@ -9,6 +10,7 @@ const PATIENCE = 25;
 const GIVE_UP = 75;
 /** Seconds after which a repair that keeps replacing pods has failed. */
 const LIMIT = 240;
+const ACCEPT = '--accept-data-loss';
 
 export interface Repair {
   /** What the user did. */
@@ -68,9 +70,8 @@ async function follow(subject: Subject, command: string): Promise<boolean> {
   // The user confirms the plan of a restart.
   if (!REPLACE.test(command))
     return (await subject.run(command.replace('kubectl raft restart', '$& --yes'))).code === 0;
-  const { stdout, code } = await subject.run(`${command} -o json`);
-  if (code !== 0) return false;
-  const { replacement } = JSON.parse(stdout) as { replacement: { commands: readonly string[] } };
-  await subject.run(replacement.commands.join(' && '));
-  return true;
+  let preview = await subject.run(command);
+  // The preview cannot see what only this member has. The client has written nothing of that kind, as the judge checks.
+  if (preview.code === 1 && preview.stdout.includes(ACCEPT)) preview = await subject.run(`${command} ${ACCEPT}`);
+  return preview.code === 0 && (await subject.run(commandsOn(preview.stdout))).code === 0;
 }

@@ -4,7 +4,8 @@ set -eu
 printf %s "$VAULT_CONFIG" > config.json
 echo 'hosts: files' > nsswitch.conf
 : > hosts
-setpriv --pdeathsig KILL -- "$@" &
+# The sidecar starts with every restart of every pod, so they share their compiled code.
+NODE_COMPILE_CACHE="$POD_HOSTS.compiled" setpriv --pdeathsig KILL -- "$@" &
 exec unshare --map-root-user --mount --uts sh -ec '
   mount --bind hosts /etc/hosts
   mount --bind nsswitch.conf /etc/nsswitch.conf
