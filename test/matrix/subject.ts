@@ -56,7 +56,8 @@ export class Subject {
 
   /** According to the client, Kubernetes and the operator. */
   get isHealthy(): boolean {
-    return this.twin.isHealthy && this.condition('Ready')?.reason === 'Healthy';
+    const isEvictable = this.condition('DisruptionGuarded')?.reason === 'EvictionsAllowed';
+    return this.twin.isHealthy && this.condition('Ready')?.reason === 'Healthy' && isEvictable;
   }
 
   condition(type: string): Condition | undefined {

@@ -44,6 +44,8 @@ export interface NatsSet {
   readonly maxFileStore?: number | string;
   /** The same. Default: 16 MiB. */
   readonly maxMemoryStore?: number | string;
+  /** Repeats the addresses that `nats/main.go` binds, without which a server refuses to reload. */
+  readonly isReloadable?: boolean;
   /** Adds the chart's PodDisruptionBudget. */
   readonly budget?: boolean;
 }
@@ -135,6 +137,7 @@ function podSpec(set: NatsSet): unknown {
           field('POD_NAMESPACE', 'metadata.namespace'),
           { name: 'SERVER_NAME', value: `${serverNamePrefix}$(POD_NAME)` },
           ...Object.entries(PATHS).map(([variable, path]) => ({ name: variable, value: `"${path}"` })),
+          ...(set.isReloadable ? [{ name: 'ROUTE_ADDRESS', value: `"0.0.0.0:${NATS_PORTS.cluster}"` }] : []),
           ...accountSettings(accounts).env,
         ],
         ports: portsOf(set).map(([port, containerPort]) => ({ name: port, containerPort })),
@@ -163,7 +166,9 @@ function podSpec(set: NatsSet): unknown {
 function configOf(set: NatsSet): string {
   const { name, replicas, routes = replicas, accounts = 'named', jetStream = true, clustered = true } = set;
   const route = (ordinal: number) => `nats://${name}-${ordinal}.${name}-headless:${NATS_PORTS.cluster}`;
+  const bound = { host: '<< $POD_ADDRESS >>' };
   const cluster = {
+    ...(set.isReloadable && { ...bound, advertise: '<< $ROUTE_ADDRESS >>' }),
     name,
     port: NATS_PORTS.cluster,
     no_advertise: true,
@@ -183,6 +188,7 @@ function configOf(set: NatsSet): string {
     lame_duck_grace_period: '500ms',
     // The minimum. A server closes at least one client per second, so it exits long before.
     lame_duck_duration: '30s',
+    ...(set.isReloadable && { ...bound, leafnodes: bound, websocket: bound, mqtt: bound }),
     port: NATS_PORTS.nats,
     [set.tls === 'both' ? 'https_port' : 'http_port']: NATS_PORTS.monitor,
     ...(set.tls !== undefined && { tls }),

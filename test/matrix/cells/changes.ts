@@ -14,7 +14,9 @@ const NO_OLD_VERSION = {
 };
 
 export const changeFailures: Readonly<Record<string, Failure>> = {
-  'member-removed': memberRemoved,
+  'member-removed': (store) => removed(store, 1),
+  'leader-removed': (store) =>
+    store === 'arc' ? { notApplicable: 'It refuses to remove its leader.' } : removed(store, 0),
   renamed: () => ({
     ...release('renaming'),
     cause: [podNamed(2), /\b(name|renamed|ID)\b/],
@@ -28,19 +30,20 @@ export const changeFailures: Readonly<Record<string, Failure>> = {
   'bad-rollback': (store) => (store === 'nats' ? natsRollback : { notApplicable: NO_OLD_VERSION[store] }),
 };
 
-function memberRemoved(store: StoreName): Scenario {
+function removed(store: StoreName, ordinal: 0 | 1): Scenario {
   return {
     fail: async (subject) => {
-      const { voters } = subject.twin.store;
+      const member = subject.twin.store.voters[ordinal];
       // etcd refuses a removal until its peers have been connected for five seconds.
       await subject.require('the removal', async () => {
-        await subject.twin.store.remove(await subject.leader(), voters[1]);
-        return (await subject.unlisted())?.includes(voters[1]) === true;
+        if ((await subject.unlisted())?.includes(member)) return true;
+        await subject.twin.store.remove(await subject.leader(), member);
+        return false;
       });
     },
     canWrite: true,
     disablesVoter: true,
-    cause: [podNamed(1), /not a member|removed|not in the Raft configuration/],
+    cause: [podNamed(ordinal), /not a member|not list it as a member|removed/],
     alerts: ['RaftClusterMemberMissing'],
     // NATS refuses a removed server for five minutes.
     ...(store === 'nats' && { delay: 300 }),

@@ -5,7 +5,7 @@ import type { Failure, Scenario } from './cell.ts';
 
 type Share = 'minority' | 'majority';
 
-/** The first pod usually leads, so a majority includes the leader. */
+/** The first pod leads, so a majority includes the leader. */
 const ORDINALS = { minority: [1], majority: [0, 1] };
 
 export const CRASH_LOOP = /crash-?loop/i;

@@ -22,7 +22,7 @@ export const storageFailures: Readonly<Record<string, Failure>> = {
 const SYMPTOMS_OF_FULL_DISK: Readonly<Record<StoreName, RegExp>> = {
   etcd: CRASH_LOOP,
   vault: /behind|caught up|catch up/,
-  nats: /storage|behind|not current/,
+  nats: /storage|not current/i,
   arc: /behind|caught up|catch up/,
 };
 

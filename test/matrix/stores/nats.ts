@@ -40,11 +40,20 @@ export class Nats extends NatsStore implements MatrixStore {
     const { tls } = this.#options;
     const variables = [{ name: 'MAX_FILE_STORE', value: this.maxFileStore }];
     const own = super
-      .manifests({ maxFileStore: '<< $MAX_FILE_STORE >>', ...(tls && { tls: 'client' }) })
+      .manifests({ maxFileStore: '<< $MAX_FILE_STORE >>', ...(tls && { tls: 'client', isReloadable: true }) })
       .map((each) =>
         withContainer(each, (container) => ({ ...withVariables(container, variables), image: this.image })),
       );
     return tls ? this.certificates.addTo(own, this.#site.namespace) : own;
+  }
+
+  /** The first pod leads, as on the other stores. */
+  override async prepare(): Promise<void> {
+    await super.prepare();
+    const [pod] = this.#site.running();
+    if (!pod || (await this.nodeOf(pod).leader()) === this.voters[0]) return;
+    await this.nodeOf(pod).transferLeadershipTo(this.voters[0]);
+    throw new Error(`${this.voters[0]} does not lead yet`);
   }
 
   nodeOf({ address }: RunningPod): NatsNode {
