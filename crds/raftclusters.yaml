@@ -946,6 +946,9 @@ spec:
                       live:
                         description: Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.
                         type: boolean
+                      dead:
+                        description: True once the pod of the member has been scaled away for spec.removal.delay. No removal depends on it.
+                        type: boolean
                       version:
                         description: Store version that the member reports. Absent while it does not respond.
                         type: string
@@ -960,8 +963,8 @@ spec:
                         maxLength: 64
                       replicaProblem:
                         description:
-                          'NATS only. Why streams on this live member may be unavailable: NotCurrent or StorageFull. Set once the
-                          problem has lasted 30 s.'
+                          'NATS only. Why streams on this live member may be unavailable: StorageFull, StreamOffline, or NotCurrent
+                          once that has lasted 30 s.'
                         type: string
                         minLength: 1
                         maxLength: 64

@@ -143,9 +143,10 @@ const texts = {
       'they can reach each other on the Raft port.',
   },
   QuorumLost: {
-    meaning: 'Too few voters are live for quorum, so the store cannot elect a leader.',
+    meaning:
+      'Too few voters are live for quorum, so the store cannot elect a leader. With the status Unknown, the voters that do not respond are Ready, and may only be cut off.',
     remedy:
-      'Follow the message, which says whether enough voters still have their data. Do not start pods on empty volumes. Removing members cannot help: without quorum, no membership change commits.',
+      'Follow the message, which names the pods to get running, or says whether enough voters still have their data. Do not start pods on empty volumes. Removing members cannot help: without quorum, no membership change commits.',
   },
   SplitBrain: {
     meaning: 'Several nodes claim to be the leader, or the nodes belong to different clusters or hold different data.',
@@ -167,8 +168,9 @@ const texts = {
       'clustering settings and the licence. NATS: enable JetStream and clustering.',
   },
   StoreAlarm: {
-    meaning: 'The store has raised an alarm and rejects requests, for example because it has run out of space.',
-    remedy: 'Fix the cause that the message names, then disarm the alarm in the store.',
+    meaning:
+      'The store rejects requests, for example because it has run out of space, found corrupt data or cannot load a stream.',
+    remedy: 'Fix the cause that the message names. On etcd, then disarm the alarm (docs/runbooks/writes-refused.md).',
   },
   StoreAnswerInvalid: {
     meaning: 'The response of a node cannot be parsed.',
@@ -196,7 +198,7 @@ const texts = {
   },
   MemberMissing: {
     meaning:
-      'A desired pod is not in the Raft configuration, and is running with clustering enabled or is crash-looping.',
+      'A desired pod is not in the Raft configuration, although it should be a member by now, or it cannot start.',
     remedy:
       'Check the logs of the pod in the message. Pods must join on their own, unless spec.scaling.addMembers lets ' +
       'the operator add them (etcd only).',
@@ -224,7 +226,8 @@ const texts = {
       'removed for volume loss.',
   },
   VoterNotLive: {
-    meaning: 'A voter whose pod is desired is not live. Quorum holds, but losing one more voter will break it.',
+    meaning:
+      'A voter whose pod is desired is not live. Quorum holds, and status.faultTolerance says how many more can fail.',
     remedy: 'Fix the pod in the message, which also gives the cause. Do not stop any other pod until it is back.',
   },
   Healthy: { meaning: 'The cluster has a verified leader and a quorum of live voters.', remedy: '' },

@@ -1,7 +1,7 @@
 import { someOf } from './text.ts';
 
 /** The values of `status.members[].replicaProblem` that this version writes. */
-export type ReplicaProblem = 'NotCurrent' | 'StorageFull';
+export type ReplicaProblem = 'NotCurrent' | 'StorageFull' | 'StreamOffline';
 
 interface Member {
   readonly id: string;
@@ -9,22 +9,30 @@ interface Member {
   readonly replicaProblem?: string | undefined;
 }
 
+const texts: Readonly<Record<ReplicaProblem, readonly [state: string, action: string]>> = {
+  StorageFull: ['Over a storage limit', 'Raise max_file_store or max_memory_store, or free some space.'],
+  StreamOffline: [
+    'Too old for the settings of a stream, which stays offline',
+    'Return to the newer version. Their logs name the stream after "Detected unsupported".',
+  ],
+  NotCurrent: ['Not current in all their streams', 'Their /healthz and their logs give the cause.'],
+};
+
+/** Whether a member with this problem is known to refuse writes. Such a problem does not pass by itself. */
+export function refusesWrites(problem: string | undefined): problem is 'StorageFull' | 'StreamOffline' {
+  return problem === 'StorageFull' || problem === 'StreamOffline';
+}
+
 /** Names the members whose streams may be down although the meta group is healthy. Undefined if there are none. */
 export function describeReplicaProblems(members: readonly Member[]): string | undefined {
   const affected = members.filter(({ replicaProblem }) => replicaProblem !== undefined);
   if (affected.length === 0) return undefined;
-  const isFull = ({ replicaProblem }: Member) => replicaProblem === ('StorageFull' satisfies ReplicaProblem);
-  const sentence = (group: readonly Member[], state: string, action: string) =>
-    group.length > 0 ? `${state}: ${someOf(group.map(({ id, name = id }) => name))}. ${action}` : [];
-  return [
-    'Streams may be unavailable.',
-    sentence(affected.filter(isFull), 'Over a storage limit', 'Raise the limit, or free some space.'),
-    sentence(
-      affected.filter((member) => !isFull(member)),
-      'Not current in all their streams',
-      'Their /healthz and their logs give the cause.',
-    ),
-  ]
-    .flat()
-    .join(' ');
+  // A newer operator may have written a value that this version does not know.
+  const kindOf = ({ replicaProblem }: Member) => (refusesWrites(replicaProblem) ? replicaProblem : 'NotCurrent');
+  const sentences = Object.entries(texts).flatMap(([problem, [state, action]]) => {
+    const names = affected.filter((member) => kindOf(member) === problem).map(({ id, name = id }) => name);
+    return names.length > 0 ? `${state}: ${someOf(names)}. ${action}` : [];
+  });
+  const isRefusing = affected.some(({ replicaProblem }) => refusesWrites(replicaProblem));
+  return [isRefusing ? 'Streams refuse writes.' : 'Streams may be unavailable.', ...sentences].join(' ');
 }

@@ -45,13 +45,17 @@ const member = z.object({
   live: z.boolean().meta({
     description: 'Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.',
   }),
+  dead: z.boolean().optional().meta({
+    description:
+      'True once the pod of the member has been scaled away for spec.removal.delay. No removal depends on it.',
+  }),
   version: z.string().min(1).max(64).overwrite(intern).optional().meta({
     description: 'Store version that the member reports. Absent while it does not respond.',
   }),
   selfReport,
   replicaProblem: z.string().min(1).max(64).overwrite(intern).optional().meta({
     description:
-      'NATS only. Why streams on this live member may be unavailable: NotCurrent or StorageFull. Set once the problem has lasted 30 s.',
+      'NATS only. Why streams on this live member may be unavailable: StorageFull, StreamOffline, or NotCurrent once that has lasted 30 s.',
   }),
   verdict: z.enum(verdicts).meta({
     description:

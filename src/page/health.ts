@@ -56,7 +56,7 @@ export function healthOf({ spec, status }: DecodedRaftCluster): Health {
   return {
     ...causeOf(ready),
     kind: working === undefined ? 'ready' : 'working',
-    isFragile: status.faultTolerance === 0 || status.nodeFaultTolerance === 0,
+    isFragile: ready.reason === 'VoterNotLive' || status.faultTolerance === 0 || status.nodeFaultTolerance === 0,
   };
 }
 

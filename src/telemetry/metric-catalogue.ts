@@ -86,6 +86,10 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
     [...cluster, 'reason'],
     '1 while the Stalled condition is True and manual action is needed, otherwise absent.',
   ),
+  raftcluster_writes_refused: gauge(
+    cluster,
+    '1 while the store refuses writes for another cause than lost quorum (StoreAlarm), otherwise 0. Absent if unknown.',
+  ),
   raftcluster_suspended: gauge(
     cluster,
     '1 while suspended, otherwise 0. A suspended RaftCluster only exports this, its removal delay and its removals.',

@@ -17,12 +17,14 @@ import { quorumScenarios } from './scenarios/quorum.ts';
 import { removalScenarios } from './scenarios/removals.ts';
 import { unknownStateScenarios } from './scenarios/unknown-state.ts';
 import { voterScenarios } from './scenarios/voters.ts';
+import { writeScenarios } from './scenarios/writes.ts';
 
 const only = process.env['ONLY'] ?? '';
 const isSelected = ({ alert }: { readonly alert: string }): boolean => only === '' || alert === only;
 const scenarios = [
   ...quorumScenarios,
   ...certificateScenarios,
+  ...writeScenarios,
   ...voterScenarios,
   ...removalScenarios,
   ...unknownStateScenarios,

@@ -128,7 +128,7 @@ test.each([
 test('status and check name a live member whose streams are unhealthy', async () => {
   const cluster = raftCluster({ live: true, replicaProblem: 'StorageFull' });
   const { api, out } = await statusOf('RaftCluster', {}, cluster);
-  const cause = 'Streams may be unavailable. Over a storage limit: db-2.';
+  const cause = 'Streams refuse writes. Over a storage limit: db-2.';
   expect(out).toContain(cause);
   expect(out).not.toContain('Healthy');
   expect(await checkRaftCluster(api, cluster, [])).toContainEqual(

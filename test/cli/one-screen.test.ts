@@ -57,12 +57,17 @@ const majorityCrashed = withoutMajority((store, pod) => store.stop(pod, crashed)
 const unknownCa = 'TLS failed: the server certificate is signed by an unknown CA';
 
 const failures: readonly (readonly [string, Failure, cause: RegExp, command: RegExp])[] = [
-  ['one pod crash-loops', (store) => store.stop(store.pods[0] ?? '', crashed), /OOMKilled/, /^kubectl logs /],
+  [
+    'one pod crash-loops',
+    (store) => store.stop(store.pods[0] ?? '', crashed),
+    /OOMKilled/,
+    /^kubectl raft status .* --replace /,
+  ],
   [
     'one pod hangs',
     (store) => store.fail(store.pods[0] ?? '', 'timeout', 'request timed out'),
     /timed out|does not respond/,
-    /^kubectl logs /,
+    /^kubectl (logs|raft restart) /,
   ],
   ['a majority crash-loops', majorityCrashed, /OOMKilled/, /^kubectl (logs|get pvc) /],
   [

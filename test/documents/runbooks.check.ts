@@ -27,6 +27,7 @@ const OBSERVING = [
   'docs/runbooks/operator-failing.md',
   'docs/runbooks/removal-unconfirmed.md',
   'docs/runbooks/stalled.md',
+  'docs/runbooks/writes-refused.md',
   'docs/runbooks/state-unknown.md',
   'docs/runbooks/voter-not-live.md',
 ];

@@ -33,7 +33,7 @@ export const commitsByItself: Script = {
     const survivors = ['arc-1', 'arc-2'];
     await appendRemoval(run, survivors, 3);
     await Promise.all(survivors.map((pod) => run.stayDown(pod)));
-    await run.condition('QuorumHealthy', { status: 'False', reason: 'QuorumLost', message: /arc-1, arc-2/ });
+    await run.condition('QuorumHealthy', { status: 'False', reason: 'QuorumLost', message: /arc-1.*, arc-2/ });
     await run.verdict('arc-4', 'Removing', 'RemovalUnconfirmed');
     await run.manyPolls(4);
     run.expectDeletes({ member: 'arc-4', node: 'arc-0', status: 500 });

@@ -29,13 +29,26 @@ spec:
           annotations:
             summary: RaftCluster {{ "{{" }} $labels.namespace {{ "}}" }}/{{ "{{" }} $labels.name {{ "}}" }} has no leader and cannot accept writes.
             description: >-
-              {{ "{{" }} with printf "max(raftcluster_live_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query {{ "}}" }}{{ "{{" }} . | first | value {{ "}}" }}{{ "{{" }} end {{ "}}" }}
+              {{ "{{" }} with printf "max(raftcluster_live_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query {{ "}}" }}{{ "{{" }} . | first | value {{ "}}" }}
               of
-              {{ "{{" }} with printf "max(raftcluster_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query {{ "}}" }}{{ "{{" }} . | first | value {{ "}}" }}{{ "{{" }} end {{ "}}" }}
+              {{ "{{" }} with printf "max(raftcluster_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query {{ "}}" }}{{ "{{" }} . | first | value {{ "}}" }}{{ "{{" }} end {{ "}}" }}{{ "{{" }} else {{ "}}" }}Too few{{ "{{" }} end {{ "}}" }}
               voters respond, and none of them is the leader. Run `kubectl get raft {{ "{{" }} $labels.name {{ "}}" }} -n
-              {{ "{{" }} $labels.namespace {{ "}}" }} -o wide` to see the missing voters and, if scaling up restores them, the command
-              to run.
+              {{ "{{" }} $labels.namespace {{ "}}" }} -o wide` to see the missing voters, why they are missing, and the command to run.
             runbook: docs/runbooks/quorum-lost.md
+
+        - alert: RaftClusterWritesRefused
+          expr: |
+            max by (namespace, name) (raftcluster_writes_refused) == 1
+          for: 1m
+          keep_firing_for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: The store of RaftCluster {{ "{{" }} $labels.namespace {{ "}}" }}/{{ "{{" }} $labels.name {{ "}}" }} refuses writes.
+            description: >-
+              Its pods run, but the store is out of space, has found corrupt data, or cannot serve some streams. Run
+              `kubectl get raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }} -o wide` to see the cause and the remedy.
+            runbook: docs/runbooks/writes-refused.md
 
         - alert: RaftClusterSplitBrain
           expr: |
@@ -83,12 +96,12 @@ spec:
               {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see the certificate, and renew it.
             runbook: docs/runbooks/certificate-expiring.md
 
-        # Hibernation is intentional, and a stalled cluster has its own alert.
+        # Hibernation is intentional. A lost quorum and a stalled cluster have their own alerts.
         - alert: RaftClusterStateUnknown
           expr: |
             max by (namespace, name) (raftcluster_suspended) == 0
             unless on (namespace, name) raftcluster_fault_tolerance
-            unless on (namespace, name) raftcluster_ready{reason="Hibernating"}
+            unless on (namespace, name) raftcluster_ready{reason=~"Hibernating|QuorumLost"}
             unless on (namespace, name) raftcluster_stalled
           for: 10m
           keep_firing_for: 5m

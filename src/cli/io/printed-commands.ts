@@ -128,6 +128,14 @@ export function withStoreArguments(text: string, { named, flags }: StoreArgument
   );
 }
 
+/** Points the commands in a message of `decide` at the StatefulSets. It names a RaftCluster, which a direct query makes up. */
+export function withoutRaftCluster(message: string, store: StoreArguments): string {
+  return withStoreArguments(message, store).replaceAll(
+    /\bkubectl raft status [-a-z0-9.]+(?= -n \S+ --replace )/g,
+    () => sh`kubectl raft status ${storeWords(store)}`,
+  );
+}
+
 /** An operator's message without its alternatives for users who lack the plugin, and with the store's flags. */
 export function forPluginUsers(message: string, spec: RaftClusterSpec): string {
   const lift = / Without the plugin: kubectl .*? --ignore-not-found/;

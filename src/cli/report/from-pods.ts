@@ -11,7 +11,7 @@ import { replicasOf, unsupportedIn } from '../../membership/views/replicas.ts';
 import { profiles } from '../discover/stores.ts';
 import { describeSource } from '../discover/values.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
-import { storeWords, withoutLogin, withStoreArguments } from '../io/printed-commands.ts';
+import { storeWords, withoutLogin, withoutRaftCluster, withStoreArguments } from '../io/printed-commands.ts';
 import type { StoreArguments } from '../io/printed-commands.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { certificateNotes } from './certificates.ts';
@@ -65,7 +65,7 @@ export function reportFromPods(inspection: Inspection): Report {
     ...dataRisks(dead, 'removalRisk', context),
     ...replicaNotes(inspection, members),
     ...uncertainLoss(inspection),
-  ].map(inTermsOfFlags);
+  ].map((cause) => withoutRaftCluster(inTermsOfFlags(cause), inspection.given));
   const unsupported = unsupportedIn(context.raft);
   const remarks = [
     ...certificateNotes(status, causes),

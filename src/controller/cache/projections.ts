@@ -10,6 +10,7 @@ import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.
 import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { packLabels, selectorText } from './labels.ts';
+import { problemIn } from './pod-problem.ts';
 import { listIn, seedsIn, startupIn } from './pod-template.ts';
 
 // The caches keep only the fields of a watched object that decisions need.
@@ -114,6 +115,7 @@ export function projectPod(object: KubeObject): CachedPod {
   // A pod that has ended keeps its IP in the status, while the address may already belong to another pod.
   const ip = hasEnded(field(object, 'status')) ? null : field(field(object, 'status'), 'podIP');
   const stopped = stoppedContainers(object);
+  const problem = problemIn(field(object, 'status'));
   const startedAt = latestStart(field(object, 'status'));
   const subdomain = field(field(object, 'spec'), 'subdomain');
   return {
@@ -134,6 +136,7 @@ export function projectPod(object: KubeObject): CachedPod {
     ready: isReady(field(field(object, 'status'), 'conditions')),
     ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),
+    ...(problem !== undefined && { problem }),
     ...(startedAt > 0 && { startedAt }),
   };
 }

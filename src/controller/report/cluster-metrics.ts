@@ -68,6 +68,7 @@ const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
   ),
   removal_blocked: unlessSuspended((status) => whileTrue(status, 'RemovalBlocked')),
   stalled: unlessSuspended((status) => whileTrue(status, 'Stalled')),
+  writes_refused: unlessSuspended(writesRefused),
   disruption_guarded: unlessSuspended((status) =>
     guardIn(status).map(({ status: is, reason }) => [+(is === 'True'), { reason }]),
   ),
@@ -102,6 +103,12 @@ function whileTrue(
   return conditions
     .filter(({ type, status }) => type === conditionType && status === 'True')
     .map(({ reason }) => [1, { reason }]);
+}
+
+/** Without a leader or an alarm, the value is unknown. */
+function writesRefused({ conditions = [], leader }: RaftClusterStatus): readonly Value[] {
+  if (conditions.some(({ type, reason }) => type === 'Stalled' && reason === 'StoreAlarm')) return [1];
+  return leader === undefined ? [] : [0];
 }
 
 function guardIn({ conditions = [] }: RaftClusterStatus) {

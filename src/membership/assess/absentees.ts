@@ -8,9 +8,13 @@ import type { Settings } from '../model/settings.ts';
 import type { Context } from '../state/context.ts';
 import { leavingPod } from '../state/planned-removal.ts';
 import { isInOwnConfiguration } from '../views/leadership.ts';
+import { detailsCommand, whyNotRunning } from '../views/not-running.ts';
+import { selfReportOf } from '../views/self-report.ts';
 import { keepsVolumes } from '../views/volumes.ts';
 import { overrideFor } from './deletion-guard.ts';
+import { isStarting } from './non-members.ts';
 import { rejoinAdvice } from './rejoin-advice.ts';
+import { replaceAdvice } from './repair-advice.ts';
 import { describeMissingSeed } from './seeds.ts';
 
 /** A pod that exists but is not known to run its expected member, and why. */
@@ -30,6 +34,8 @@ export interface Absentee {
     | 'RejoinDelay';
   readonly message: string;
   readonly inRange: boolean;
+  /** The pod is desired and should be a member by now. */
+  readonly isMissing: boolean;
 }
 
 /** `members` holds the names in the configuration, or the last known ones if no configuration was read. */
@@ -44,20 +50,30 @@ export function absenteesIn(context: Context, members: ReadonlySet<string>): rea
     if (isMember && found.why !== 'OtherId') return;
     const podOrdinal = ordinalOfPod(pod, settings);
     const inRange = isDesired(podOrdinal, facts);
-    absentees.push({
-      pod,
-      ...(podOrdinal && inRange && !isMember
+    const cause =
+      podOrdinal && inRange && !isMember
         ? (afterRemoval(pod, context) ??
           withoutSeed(found, podOrdinal, context) ??
           withAdvice(found, podOrdinal, context))
-        : found),
-      inRange,
-    });
+        : found;
+    absentees.push({ pod, ...cause, inRange, isMissing: inRange && isMissing(pod, cause, context) });
   });
   return absentees.toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
 }
 
 type Found = Pick<Absentee, 'why' | 'message'>;
+
+/** The causes for which a desired pod is still joining, or cannot join without help. */
+const strayCauses: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldData', 'CrashLooping', 'Removed']);
+
+function isMissing(pod: string, { why }: Found, context: Context): boolean {
+  if (strayCauses.has(why)) return true;
+  if (why === 'Leaving' || why === 'RejoinDelay') return false;
+  const notRunning = whyNotRunning(pod, context);
+  if (notRunning) return notRunning.isStuck;
+  // Stores that readmit members also have pods that are meant to stay outside, such as Arc's compactor.
+  return !context.traits.rejoins && why !== 'NotAsked' && !isStarting(pod, context);
+}
 
 const leaving: Found = {
   why: 'Leaving',
@@ -118,10 +134,28 @@ function withAdvice(found: Found, podOrdinal: PodOrdinal, context: Context): Fou
   if (advice?.cause === 'Joining' && isSealed(context.raft.newest.get(pod)))
     return { why: 'Joining', message: `The pod is sealed, and joins once it is unsealed. ${advice.message}` };
   if (advice && advice.cause !== 'Unverified') return { why: advice.cause, message: advice.message };
-  if (!isSilent || !isCrashLooping(pod, context.facts)) return found;
+  if (!isSilent) return found;
+  if (advice && selfReportOf(pod, context.raft).selfReport === 'Removed') {
+    const rejoin = replaceAdvice('To let the pod join again', pod, context);
+    return { why: 'Removed', message: `Its member was removed, and cannot restart on the old data. ${rejoin}` };
+  }
+  if (!isCrashLooping(pod, context.facts)) return withPodProblem(found, pod, context);
   const log = sh`kubectl logs -n ${context.settings.namespace} ${pod} --previous`;
-  const message = `The pod is crash-looping and is not a member. Check \`${log}\`.`;
-  return { why: 'CrashLooping', message: advice ? `${message} ${advice.message}` : message };
+  const state = 'The pod is crash-looping and is not a member.';
+  if (!advice) return { why: 'CrashLooping', message: `${state} Check \`${log}\`.` };
+  const replace = replaceAdvice('If its log says that it was removed', pod, context);
+  return { why: 'CrashLooping', message: `${state} ${replace} Check \`${log}\`. ${advice.message}` };
+}
+
+/** The error of the query would blame the address or the network. */
+function withPodProblem(found: Found, pod: string, context: Context): Found {
+  const notRunning = whyNotRunning(pod, context);
+  if (notRunning?.isStuck !== true) return found;
+  const command = detailsCommand(notRunning, context.settings);
+  return {
+    ...found,
+    message: `The pod is not running (${notRunning.reason}) and is not a member. Check \`${command}\`.`,
+  };
 }
 
 function isSealed(reading: Reading | undefined): boolean {

@@ -6,6 +6,7 @@ import type { Assessment } from './assessment.ts';
 import { overrideFor } from './deletion-guard.ts';
 import { isExpectedBack } from './member-liveness.ts';
 import { promotionAdvice, rejoinAdvice, templateProblem, unknownStartup } from './rejoin-advice.ts';
+import { damagedData, repairAdvice, replaceAdvice, revertAdvice } from './repair-advice.ts';
 
 /** What a user can do for a member that is kept but is not a live voter. */
 export function memberAdvice({ target, suffrage, refusal, live }: Assessment, context: Context): string | undefined {
@@ -17,8 +18,8 @@ export function memberAdvice({ target, suffrage, refusal, live }: Assessment, co
   if (live) return suffrage === 'Voter' ? undefined : promotionAdvice(id, podOrdinal, context);
   const neverRan = context.raft.configuration.some((member) => member.id === id && member.neverRan === true);
   const isCrashing = isCrashLooping(String(pod), context.facts);
-  if (!neverRan)
-    return isCrashing && suffrage !== 'Voter' ? `Pod ${pod} has restarted repeatedly. Check its log.` : undefined;
+  if (!neverRan && suffrage === 'Voter') return context.state.leader && repairAdvice(String(pod), context);
+  if (!neverRan) return isCrashing ? `Pod ${pod} has restarted repeatedly. Check its log.` : undefined;
   const advice = rejoinAdvice(podOrdinal, context);
   return advice?.cause !== 'Unverified' || isCrashing ? advice?.message : undefined;
 }
@@ -44,7 +45,8 @@ function lostDiskAdvice({ id, pod: name, podOrdinal }: Target, context: Context)
   const pod = String(name);
   const { facts, settings, traits } = context;
   const logs = sh`kubectl logs -n ${settings.namespace} ${pod} --previous`;
-  const check = `Pod ${pod} is crash-looping and may have lost its volume. Check \`${logs}\` (${runbook}).`;
+  const replace = [revertAdvice({ pod }, context), replaceAdvice(damagedData, pod, context)].filter(Boolean).join(' ');
+  const check = `Pod ${pod} is crash-looping and may have lost its volume. ${replace} Check \`${logs}\` (${runbook}).`;
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
   // Only its listed member keeps an empty pod from starting a second cluster.
   const problem =
@@ -57,7 +59,7 @@ function lostDiskAdvice({ id, pod: name, podOrdinal }: Target, context: Context)
   const first = [check, typeof set === 'object' && unknownStartup(set, context)].filter(Boolean).join(' ');
   return (
     `${first} If the volume is lost, do not wait: run \`${traits.removeCommand(id)} && ${deletion}\`. ` +
-    'If not, keep the member and the volume, which may hold the only good copy.'
+    'Never delete a volume that may hold the only good copy.'
   );
 }
 

@@ -5,6 +5,7 @@ import type { Context } from '../state/context.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import { notLiveMessages } from '../views/liveness.ts';
+import { whyNotRunning } from '../views/not-running.ts';
 import type { Assessment } from './assessment.ts';
 
 /**
@@ -56,6 +57,8 @@ export function whyNotLive(member: Member, context: Pick<Context, 'facts' | 'set
     return 'has no pod that the operator can query';
   const known = facts.pods.get(pod);
   if (known === 'absent') return 'has no pod';
+  const notRunning = whyNotRunning(pod, context);
+  if (notRunning?.isStuck === true) return `has a pod that is not running (${notRunning.reason})`;
   const result = raft.newest.get(pod)?.result;
   switch (result?.kind) {
     // A pod without an IP was not queried. Any other did not respond before the poll ended.

@@ -1,5 +1,6 @@
 import { requestCommand } from '../../api/annotations.ts';
 import { sh } from '../../api/shell.ts';
+import { someOf } from '../../api/text.ts';
 import { longestLockout, longestLoginPause } from '../model/settings.ts';
 import type { Settings } from '../model/settings.ts';
 import { labelIn, nameOf, podOrdinalOf } from '../model/identity.ts';
@@ -8,10 +9,16 @@ import type { Facts, PodOrdinal } from '../model/observation.ts';
 import { outageStart } from '../model/stored-conditions.ts';
 import { leaderlessVoters } from '../views/no-leader.ts';
 import type { LeaderlessVoters } from '../views/no-leader.ts';
+import { detailsCommand, stuckPods } from '../views/not-running.ts';
+import type { NotRunning, PodEvidence } from '../views/not-running.ts';
+import { presumedVoters, startBlocker } from '../views/presumed-voters.ts';
+import type { Blocker } from '../views/presumed-voters.ts';
 import type { RaftState } from '../views/raft-state.ts';
 import { volumeOf } from '../views/volumes.ts';
+import { revertAdvice } from './repair-advice.ts';
 
 const runbook = 'docs/runbooks/quorum-lost.md';
+const parallelGuide = `${runbook}#if-no-pod-is-created`;
 
 /** Says when the operator notices corrected credentials, and how to make it retry at once. */
 export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
@@ -29,7 +36,7 @@ interface Voter {
   /** The StatefulSet and the replica count that would restore its pod. */
   readonly step: { readonly set: string; readonly replicas: number } | undefined;
   /** The earlier pod that must be Ready before the StatefulSet creates this voter's pod. */
-  readonly blocker: { readonly set: string; readonly pod: string } | undefined;
+  readonly blocker: Blocker | undefined;
 }
 
 /**
@@ -38,11 +45,14 @@ interface Voter {
  */
 export function quorumLostAdvice(facts: Facts, settings: Settings, raft: RaftState): string {
   const present = leaderlessVoters(facts, settings, raft);
+  if (present.voters.length === 0) return presumedLossAdvice({ facts, settings, raft });
   const voters = votersOf(present, facts, settings);
   const lost = dataLoss(voters, present.quorum);
   if (lost !== undefined) return lost;
   const needed = present.quorum - (voters.length - present.missing.length);
-  const must = `At least ${needed} of them must come back.${orderedReadyAdvice(voters, needed)}`;
+  const down = downAdvice(present, needed, { facts, settings, raft });
+  const must = `At least ${needed} of them must come back.${down ?? ''}${orderedReadyAdvice(voters, needed)}`;
+  if (down !== undefined) return must;
   const kept = voters.filter(({ data }) => data === 'kept');
   if (kept.length >= present.quorum) {
     const action =
@@ -54,6 +64,48 @@ export function quorumLostAdvice(facts: Facts, settings: Settings, raft: RaftSta
     `${must} Cannot determine whether enough voters still have their data. Check that the volumes of ${labels(unknown)} ` +
     `predate the loss (${sh`kubectl get pvc -n ${settings.namespace}`}). If not, do not start their pods, and follow ${runbook}. ` +
     `Only if they do, ${restart([...kept, ...unknown], voters, needed, settings)}`
+  );
+}
+
+/** Pods that exist have their volumes, so nothing more than getting them to run is advised if that restores quorum. */
+function downAdvice(present: LeaderlessVoters, needed: number, evidence: PodEvidence): string | undefined {
+  const { notRunning, silent, sealed, missing } = present;
+  const stuck = [...notRunning.values()].filter(({ isStuck }) => isStuck).toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
+  // A pod that crashed before may only be between two crashes.
+  const hung = missing.flatMap((id) => silent.get(id) ?? []).filter(({ crashLooping }) => crashLooping !== true);
+  if (notRunning.size + hung.length + sealed.length < needed || sealed.length >= needed) return undefined;
+  const [firstStuck] = stuck;
+  if (firstStuck) return ` ${startAdvice(firstStuck, evidence)}`;
+  const names = hung.map(({ name }) => name).toSorted();
+  const [firstHung] = names;
+  if (firstHung === undefined) return undefined;
+  const logs = sh`kubectl logs -n ${evidence.settings.namespace} ${firstHung}`;
+  return ` Pods that run but do not respond may hang or be cut off: ${someOf(names)}. Keep their PVCs, and check their nodes, the network and \`${logs}\`.`;
+}
+
+function startAdvice(pod: NotRunning, evidence: PodEvidence): string {
+  const revert = revertAdvice(pod, evidence);
+  return (
+    `Get the pods running again. To see why they fail, run \`${detailsCommand(pod, evidence.settings)}\`. ` +
+    (revert === undefined ? '' : `${revert} `) +
+    `Keep their PVCs: pods on empty volumes can form a second cluster (${runbook}).`
+  );
+}
+
+function presumedLossAdvice(evidence: PodEvidence): string {
+  const unseal = presumedVoters(evidence).sealed.length > 0 ? 'Unseal the sealed pods.' : undefined;
+  return [unseal, podAdvice(evidence)].filter(Boolean).join(' ');
+}
+
+/** What to do about pods that Kubernetes does not run or create, whether or not the voters are known. */
+export function podAdvice(evidence: PodEvidence): string | undefined {
+  const [stuck] = stuckPods(evidence);
+  if (stuck) return startAdvice(stuck, evidence);
+  const blocker = startBlocker(evidence);
+  return (
+    blocker &&
+    `${describeBlocker(blocker)} If the readiness probe needs quorum, the store never starts: recreate the StatefulSet ` +
+      `as Parallel (${parallelGuide}).`
   );
 }
 
@@ -82,10 +134,11 @@ function orderedReadyAdvice(voters: readonly Voter[], needed: number): string {
   const blockers = missing.flatMap(({ blocker }) => blocker ?? []);
   const [first] = blockers;
   if (first === undefined || missing.length - blockers.length >= needed) return '';
-  return (
-    ` StatefulSet ${first.set} creates no pod while ${first.pod} is not Ready (podManagementPolicy: OrderedReady). To start ` +
-    `the missing pods, you must also recreate it as Parallel (${runbook}#if-no-pod-is-created).`
-  );
+  return ` ${describeBlocker(first)} To start the missing pods, you must also recreate it as Parallel (${parallelGuide}).`;
+}
+
+function describeBlocker({ set, pod }: Blocker): string {
+  return `StatefulSet ${set} creates no pod while ${pod} is not Ready (podManagementPolicy: OrderedReady).`;
 }
 
 /** How to bring back the missing voters among `usable`, as the end of a sentence. */

@@ -53,10 +53,14 @@ export const removalChecks = [
  * reported as dead until then.
  */
 export function isDead(target: Target, context: Context): boolean {
-  const isGone = [outOfRange, specObserved, podGone, notHibernating, delayElapsed].every(
-    (check) => check(target, context) === undefined,
+  if ([outOfRange, specObserved, podGone, notHibernating].some((check) => check(target, context))) return false;
+  // A new operator process waits for the whole delay again before it acts, but does not withdraw what the status shows.
+  const row = context.facts.cluster.status.members?.find(({ id }) => id === target.id);
+  if (row?.dead === true || row?.reason === 'ObserveOnly') return true;
+  return (
+    !delayElapsed(target, context) &&
+    !(isPlannedDeletion(target, context) && noHeartbeat(target, context)?.reason === 'Settling')
   );
-  return isGone && !(isPlannedDeletion(target, context) && noHeartbeat(target, context)?.reason === 'Settling');
 }
 
 /** An invalid spec never reaches the checks: see `invalidSpecStatus`. */

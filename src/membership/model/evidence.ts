@@ -36,6 +36,8 @@ export interface View {
   readonly version?: string;
   /** An alarm that keeps the store from serving clients: its state, cause and remedy, as sentences. */
   readonly alarm?: string;
+  /** IDs of the members whose data the alarm reports as corrupt. */
+  readonly damaged?: readonly string[];
   readonly role: RaftRole;
   /** The leader that it follows, its own ID if it leads, or `null` if it knows no leader. */
   readonly leaderId: string | null;
@@ -256,6 +258,8 @@ export type ReadResult =
       readonly clusterName?: string;
       /** The Raft group includes servers of another cluster, which the other pods may not notice. */
       readonly hasForeignVoters?: true;
+      /** The node runs, and fails the requests of its clients in the same way. */
+      readonly failsClients?: true;
     };
 
 /** One request to one pod during a poll. Times are monotonic milliseconds. */

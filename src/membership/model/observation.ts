@@ -189,6 +189,8 @@ export interface PodFacts extends Placement {
   readonly crashLooping?: boolean;
   /** The kubelet reports that no container runs, or not those that declare these ports. No removal depends on it. */
   readonly stopped?: 'all' | readonly number[];
+  /** Why Kubernetes cannot run the pod or one of its containers, in its own word, such as `Unschedulable`. No action depends on it. */
+  readonly problem?: string;
   /** When its newest running container started, in wall milliseconds of the node. No removal depends on it. */
   readonly startedAt?: number;
 }

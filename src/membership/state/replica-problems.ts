@@ -1,3 +1,4 @@
+import { refusesWrites } from '../../api/replica-problems.ts';
 import { replicasOf } from '../views/replicas.ts';
 import type { Context } from './context.ts';
 import type { Memory } from './memory.ts';
@@ -24,8 +25,10 @@ export function replicaProblemsIn(
   return entries.length > 0 ? new Map(entries) : undefined;
 }
 
-/** The member's problem, once it has lasted long enough for the status. */
+/** The member's problem, once it is known not to be a brief one. */
 export function lastingProblemOf(id: string, { memory, now }: Pick<Context, 'memory' | 'now'>): string | undefined {
   const found = memory.replicaProblems?.get(id);
-  return found && now.monotonic - found.since >= reportAfter ? found.problem : undefined;
+  return found && (refusesWrites(found.problem) || now.monotonic - found.since >= reportAfter)
+    ? found.problem
+    : undefined;
 }

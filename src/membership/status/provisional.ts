@@ -6,7 +6,7 @@ import { formatTime } from '../../ports/wall-time.ts';
 import { knownSet, marginOf, minSafeReplicas, sizeOf, withRetention } from '../assess/min-safe-replicas.ts';
 import type { MemberNames } from '../assess/min-safe-replicas.ts';
 import { sizeWithoutNonMembers } from '../assess/non-members.ts';
-import { podName } from '../model/observation.ts';
+import { isDesired, podName } from '../model/observation.ts';
 import type { Facts, Moment } from '../model/observation.ts';
 import type { Finding } from '../model/records.ts';
 import type { Settings } from '../model/settings.ts';
@@ -122,15 +122,16 @@ export function withoutUnavailable(facts: Facts, unverifiedPods: ReadonlySet<str
     faultTolerance: faultTolerance(voters, live),
     ...domainTolerances(remaining, quorum),
   };
-  const isReady = status.conditions?.some(({ type, reason }) => type === 'Ready' && reason === 'Healthy') === true;
-  const types: readonly ConditionType[] = isReady ? ['Ready', 'QuorumHealthy'] : ['QuorumHealthy'];
-  return withNotLive(
-    { ...status, ...counts, members },
-    unavailable,
-    types,
-    { status: 'True', reason: 'Healthy', message },
-    { facts, now },
-  );
+  const health = { status: 'True', reason: 'Healthy', message } as const;
+  const after = withNotLive({ ...status, ...counts, members }, unavailable, ['QuorumHealthy'], health, { facts, now });
+  const { conditions = [] } = after;
+  if (!conditions.some(({ type, reason }) => type === 'Ready' && reason === 'Healthy')) return after;
+  const reason = unavailable.some((member) => isDesiredVoter(member, facts)) ? 'VoterNotLive' : 'Healthy';
+  return { ...after, conditions: withCondition(conditions, 'Ready', { ...health, reason }, { facts, now }) };
+}
+
+function isDesiredVoter({ suffrage, statefulSet, ordinal }: MemberRow, facts: Facts): boolean {
+  return suffrage === 'Voter' && isDesired({ set: String(statefulSet), ordinal: Number(ordinal) }, facts);
 }
 
 function isGone({ statefulSet, ordinal }: MemberRow, { pods }: Facts, unverifiedPods: ReadonlySet<string>): boolean {

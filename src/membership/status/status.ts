@@ -183,7 +183,7 @@ function decommissionedAfter({ facts, settings, raft, state, removalProgress }: 
 export type MemberRow = NonNullable<RaftClusterStatus['members']>[number];
 
 function rowOf(assessment: Assessment, context: Context): MemberRow {
-  const { target, suffrage, refusal, live, since, removableAt } = assessment;
+  const { target, suffrage, refusal, live, isDead, since, removableAt } = assessment;
   const departure = dataPolicyOf(context).departureId(target, context);
   const replicaProblem = lastingProblemOf(target.id, context);
   const version = context.raft.views.find(({ view }) => view.memberId === target.id)?.view.version;
@@ -194,6 +194,7 @@ function rowOf(assessment: Assessment, context: Context): MemberRow {
     ...(target.podOrdinal && { statefulSet: target.podOrdinal.set, ordinal: target.podOrdinal.ordinal }),
     ...placementOf(context.facts.pods.get(target.pod ?? '')),
     live,
+    ...(isDead && { dead: true }),
     ...(version !== undefined && { version }),
     ...selfReportOf(target.pod, context.raft),
     ...(replicaProblem !== undefined && { replicaProblem }),

@@ -1,10 +1,13 @@
-import { labelOf } from '../../api/text.ts';
+import { labelOf, someOf } from '../../api/text.ts';
 import type { Reason } from '../../api/reasons.ts';
 import type { ReadFailure } from '../model/evidence.ts';
 import { knownMembers, labelIn, nameOf, namingAdvice, podOfMember, podOrdinalOf } from '../model/identity.ts';
 import type { Named } from '../model/identity.ts';
-import type { Facts } from '../model/observation.ts';
+import type { Facts, PodFacts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
+import { describeNotRunning, isSilent, stuckPods, whyNotRunning } from './not-running.ts';
+import type { NotRunning, PodEvidence } from './not-running.ts';
+import { presumedVoters } from './presumed-voters.ts';
 import type { RaftState } from './raft-state.ts';
 import { quorumOf } from './quorum.ts';
 
@@ -18,30 +21,35 @@ export function problem(reason: Reason, message: string): Problem {
   return { reason, message };
 }
 
+type Diagnosis = Problem & { readonly quorumHealthy: 'False' | 'Unknown' };
+
 /**
- * Diagnoses a cluster in which no node claims leadership. The loss is verified only if so many voters are deleted,
- * sealed or without a leader that no quorum can exist elsewhere.
+ * Diagnoses a cluster in which no node claims leadership. The loss is verified only if so many voters are deleted, not
+ * running, sealed or without a leader that no quorum can exist elsewhere.
  */
-export function leaderless(
-  facts: Facts,
-  settings: Settings,
-  raft: RaftState,
-): Problem & { readonly quorumHealthy: 'False' | 'Unknown' } {
+export function leaderless(facts: Facts, settings: Settings, raft: RaftState): Diagnosis {
   const present = leaderlessVoters(facts, settings, raft);
-  const { voters, quorum, absentVoters, sealed, removed, withoutLeader, isShown } = present;
-  const unknown = whyUnknown(facts, settings, raft);
-  const lost = new Set([...absentVoters, ...sealed, ...removed, ...withoutLeader]).size;
-  const isVerified = voters.length > 0 && voters.length - lost < quorum;
-  // The last known voters may be outdated, so any more specific cause comes first.
-  return isVerified && (isShown || unknown.reason === 'AdminUnreachable')
-    ? { ...verifiedProblem(present), quorumHealthy: 'False' }
-    : { ...unknown, quorumHealthy: 'Unknown' };
+  const { voters, quorum, absentVoters, notRunning, silent, sealed, removed, withoutLeader, isShown } = present;
+  const unknown = { ...whyUnknown(facts, settings, raft), quorumHealthy: 'Unknown' } as const;
+  if (voters.length === 0)
+    return (unknown.reason === 'AdminUnreachable' && presumedLoss({ facts, settings, raft })) || unknown;
+  // The last known voters may be outdated, so a more specific cause comes first. Credentials do not stop pods.
+  const isCredentials = unknown.reason === 'AdminUnauthorized' || unknown.reason === 'AdminForbidden';
+  if (!isShown && unknown.reason !== 'AdminUnreachable' && !(isCredentials && notRunning.size > 0)) return unknown;
+  const lost = [...absentVoters, ...notRunning.keys(), ...sealed, ...removed, ...withoutLeader];
+  const leavesNoQuorum = (more: readonly string[]) => voters.length - new Set([...lost, ...more]).size < quorum;
+  // Silence counts only beside a voter that finds no leader either. Otherwise the operator may be what is cut off.
+  const hung = withoutLeader.length > 0 ? [...silent.keys()] : [];
+  if (leavesNoQuorum(hung.filter((id) => silent.get(id)?.ready === false)))
+    return { ...verifiedProblem(present), quorumHealthy: 'False' };
+  return leavesNoQuorum(hung) ? { ...probableLoss(present), quorumHealthy: 'Unknown' } : unknown;
 }
 
 function verifiedProblem(present: LeaderlessVoters): Problem {
-  const { voters, quorum, absentVoters, responding, withoutLeader, missing, isShown } = present;
+  const { voters, quorum, absentVoters, notRunning, responding, withoutLeader, missing, isShown } = present;
   const counts = `${responding.length} of ${voters.length} voters respond`;
-  if (responding.length >= quorum) return problem('NoLeader', `${counts}, but they have no leader.`);
+  if (responding.length >= quorum)
+    return problem('NoLeader', `${counts}, but they have no leader.${describeNotRunning([...notRunning.values()])}`);
   if (isShown || withoutLeader.length > 0)
     return problem('QuorumLost', `Quorum is lost: ${counts} (quorum: ${quorum}).${describeMissing(present)}`);
   const left = `${voters.length - missing.length} of the ${voters.length} last known voters`;
@@ -49,16 +57,45 @@ function verifiedProblem(present: LeaderlessVoters): Problem {
   return problem('QuorumLost', `Only ${left} ${able}, and quorum requires ${quorum}.${describeMissing(present)}`);
 }
 
-/** ` Missing: a, b. Sealed: c.`, without the empty groups. */
-function describeMissing({ configuration, missing, sealed, removed }: LeaderlessVoters): string {
-  const others = missing.filter((id) => !sealed.includes(id) && !removed.includes(id));
-  return Object.entries({ Missing: others, Sealed: sealed, 'Marked as removed': removed })
-    .filter(([, ids]) => ids.length > 0)
-    .map(([title, ids]) => {
-      const labels = ids.map((id) => labelIn(configuration, id));
-      return ` ${title}: ${labels.toSorted().join(', ')}.`;
+/** The silent pods are Ready, so they may have a quorum that neither the operator nor the other voters reach. */
+function probableLoss(present: LeaderlessVoters): Problem {
+  const { voters, quorum, responding } = present;
+  const counts = `${responding.length} of ${voters.length} voters respond (quorum: ${quorum}), with no leader`;
+  return problem('QuorumLost', `Quorum is probably lost: ${counts}.${describeMissing(present)}`);
+}
+
+/** ` Not running: a (Unschedulable). Missing: b. Sealed: c.`, without the empty groups. */
+function describeMissing({ configuration, missing, notRunning, sealed, removed }: LeaderlessVoters): string {
+  const stuck = new Map([...notRunning].filter(([, { isStuck }]) => isStuck));
+  const explained = new Set([...stuck.keys(), ...sealed, ...removed]);
+  const labels = (ids: readonly string[]) => ids.map((id) => labelIn(configuration, id));
+  return (
+    describeNotRunning([...stuck.values()]) +
+    describeGroups({
+      Missing: labels(missing.filter((id) => !explained.has(id))),
+      Sealed: labels(sealed),
+      'Marked as removed': labels(removed),
     })
+  );
+}
+
+function describeGroups(groups: Readonly<Record<string, readonly string[]>>): string {
+  return Object.entries(groups)
+    .filter(([, names]) => names.length > 0)
+    .map(([title, names]) => ` ${title}: ${names.toSorted().join(', ')}.`)
     .join('');
+}
+
+/** The verdict without known voters, as for a new RaftCluster or in the plugin. */
+function presumedLoss(evidence: PodEvidence): Diagnosis | undefined {
+  const { count, notRunning, uncreated, sealed, lacksQuorum } = presumedVoters(evidence);
+  if (!lacksQuorum) return undefined;
+  const left = count - notRunning.length - uncreated.length - sealed.length;
+  const pods =
+    describeNotRunning(notRunning) +
+    describeGroups({ 'Not created': [someOf(uncreated)].filter(Boolean), Sealed: sealed });
+  const message = `There is no quorum: at most ${left} of ${count} pods can vote.${pods}`;
+  return { ...problem('QuorumLost', message), quorumHealthy: 'False' };
 }
 
 /** Why the cluster's state is unknown, which never counts as dead. Returns the cause to check first. */
@@ -81,7 +118,9 @@ export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): P
       `The leader ${labelOf(unmanaged)} does not belong to any StatefulSet in spec.members. Add its StatefulSet.`,
     );
   }
-  return firstReadFailure(raft) ?? noResponse(facts, raft);
+  const stuck = stuckPods({ facts, settings, raft });
+  const { reason, message } = firstReadFailure(raft, stuck) ?? noResponse(facts, raft);
+  return problem(reason, message + describeNotRunning(stuck));
 }
 
 /** A missing StatefulSet is reported before one that is being deleted, because that state lasts. */
@@ -132,9 +171,10 @@ const reasons = [
   ['timeout', 'AdminUnreachable'],
 ] as const;
 
-function firstReadFailure({ newest }: RaftState): Problem | undefined {
+/** The error from a pod that is not running would blame the address or the network. */
+function firstReadFailure({ newest }: RaftState, stuck: readonly NotRunning[]): Problem | undefined {
   const failures = [...newest].flatMap(([pod, { result }]) =>
-    result.kind === 'view'
+    result.kind === 'view' || stuck.some((each) => each.pod === pod)
       ? []
       : [
           result.kind === 'failed'
@@ -177,6 +217,9 @@ function noResponse(facts: Facts, { views, leader }: RaftState): Problem {
 export interface LeaderlessVoters extends Pick<RaftState, 'configuration' | 'voters' | 'quorum' | 'absentVoters'> {
   /** A member shows the configuration. Otherwise the voters are the last known ones. */
   readonly isShown: boolean;
+  readonly notRunning: ReadonlyMap<string, NotRunning>;
+  /** The pods that run according to Kubernetes, but do not respond. */
+  readonly silent: ReadonlyMap<string, PodFacts>;
   readonly sealed: readonly string[];
   readonly removed: readonly string[];
   readonly responding: readonly string[];
@@ -201,12 +244,24 @@ export function leaderlessVoters(facts: Facts, settings: Settings, raft: RaftSta
   const responding = [...views.map(({ memberId }) => memberId), ...cutOff];
   const noLeader = isShown ? views.filter(({ leaderId }) => leaderId === null).map(({ memberId }) => memberId) : [];
   const withoutLeader = [...noLeader, ...cutOff];
+  const pods = configuration.flatMap(({ id, name }) => {
+    const pod = facts.pods.get(podOfMember(name, settings) ?? '');
+    return voters.includes(id) && typeof pod === 'object' ? [[id, pod] as const] : [];
+  });
+  const notRunning = new Map(
+    pods.flatMap(([id, { name }]) => {
+      const why = whyNotRunning(name, { facts, settings, raft });
+      return why ? [[id, why] as const] : [];
+    }),
+  );
+  const silent = new Map(pods.filter(([id, { name }]) => !notRunning.has(id) && isSilent(name, raft)));
   // If no node reports on the cluster, silence may only mean that the operator cannot reach the pods.
   const missing =
     isShown || cutOff.length > 0
       ? voters.filter((id) => !responding.includes(id))
-      : [...absentVoters, ...sealed, ...removed];
-  return { configuration, voters, quorum, absentVoters, isShown, sealed, removed, responding, withoutLeader, missing };
+      : [...absentVoters, ...notRunning.keys(), ...sealed, ...removed];
+  const known = { configuration, voters, quorum, absentVoters, isShown };
+  return { ...known, notRunning, silent, sealed, removed, responding, withoutLeader, missing };
 }
 
 /**

@@ -258,11 +258,11 @@ const consequences: Readonly<Record<string, string>> = {
   NOSPACE:
     ' and rejects writes. Compact and defragment, or raise --quota-backend-bytes (if the pods are not Ready, with a ' +
     `readiness probe on /health?exclude=NOSPACE in the same change), ${disarm}`,
-  CORRUPT: ` and rejects reads and writes. Replace the corrupt member or restore a snapshot, ${disarm}`,
+  CORRUPT: ' and rejects reads and writes. Replace the corrupt member or restore a snapshot, then disarm the alarm.',
 };
 
 /** The alarms among the errors of a status response. They are replicated, so every member reports the same ones. */
-export function describeAlarms(errors: readonly string[]): Pick<View, 'alarm'> {
+export function describeAlarms(errors: readonly string[]): Pick<View, 'alarm' | 'damaged'> {
   const alarms = errors.flatMap((error) => {
     const [, member, name] = /^(?:memberID:\s*(\d{1,20})\s+)?alarm:\s*([A-Z\d_]{1,32})\s*$/.exec(error) ?? [];
     return name === undefined ? [] : [{ name, members: member === undefined ? [] : [BigInt(member).toString(16)] }];
@@ -272,5 +272,6 @@ export function describeAlarms(errors: readonly string[]): Pick<View, 'alarm'> {
     const where = members.length > 0 ? ` on member ${members.join(', ')}` : '';
     return `etcd raised the ${name} alarm${where}${consequences[name] ?? `. Fix its cause, ${disarm}`}`;
   });
-  return sentences.length > 0 ? { alarm: sentences.toSorted().join(' ') } : {};
+  const damaged = alarms.flatMap(({ name, members }) => (name === 'CORRUPT' ? members : []));
+  return sentences.length > 0 ? { alarm: sentences.toSorted().join(' '), ...(damaged.length > 0 && { damaged }) } : {};
 }

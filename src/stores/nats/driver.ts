@@ -2,11 +2,13 @@ import { createDriver } from '../common/driver.ts';
 import type { StoreDriver } from '../common/driver.ts';
 import { retention } from '../common/retention.ts';
 import { evacuate, mayRemove, remove } from './changes.ts';
+import { OfflineStreams } from './offline.ts';
 import { read } from './read.ts';
 import { readReplicas } from './replicas.ts';
 
 /** Supports the meta group of NATS JetStream. Reads use the monitor port, and changes the client port. */
 export function createNatsDriver(): StoreDriver {
+  const offline = new OfflineStreams();
   return createDriver('Nats', {
     traits: {
       // The sign of life is a duration of silence, not a timestamp.
@@ -21,7 +23,7 @@ export function createNatsDriver(): StoreDriver {
       // `peerRemoveTimeout` in the server's raft.go.
       rejoinDelay: 300_000,
     },
-    read: (node) => retention.during((keep) => read({ ...node, keep })),
+    read: (node) => retention.during((keep) => read({ ...node, keep }, offline)),
     readReplicas: (nodes, withConsumers) =>
       retention.forPlacement((keep) =>
         readReplicas(

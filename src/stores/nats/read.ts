@@ -11,6 +11,7 @@ import { certificatesOf } from './certificates.ts';
 import { readHealth } from './health.ts';
 import { decodeMetaGroup, get, getJson, memberIdsOf, metaGroupPath, readServer } from './monitor.ts';
 import type { MetaGroup, Server } from './monitor.ts';
+import type { OfflineStreams } from './offline.ts';
 import { recoverNames } from './peer-id.ts';
 import { canEvacuate, cannotRemoveBecause, productName, unsupportedBecause, versionRemedy } from './support.ts';
 import { readLeafNames, unsupportedTopology } from './topology.ts';
@@ -35,19 +36,20 @@ interface Responses {
 }
 
 /** Reads the meta group last, so that its leader contact and log position are as recent as possible. */
-export async function read(node: AdminNode): Promise<ReadResult> {
+export async function read(node: AdminNode, offline: OfflineStreams): Promise<ReadResult> {
   try {
     const server = await readServer(node);
     node.onCertificates?.(certificatesOf(server));
     const usage = await getJson(node, '/jsz', usageSchema);
     const health = await readHealth(node, server);
+    const hasOffline = await offline.existOn(node, server, health === 200 && !usage.disabled);
     const leafNames = await readLeafNames(node, server);
     const raft = await get(node, metaGroupPath);
     const meta = decodeMetaGroup(raft);
     if (!meta) return withoutMetaGroup({ server, usage, health }, raft);
     const topology = unsupportedTopology({ server, leafNames, isListening: health !== notListening }, meta);
     if (topology !== undefined) return { ...failed('unsupported', topology), hasForeignVoters: true };
-    return withMetaGroup({ server, usage, health }, meta);
+    return withMetaGroup({ server, usage, health }, meta, hasOffline);
   } catch (error) {
     if (error instanceof StatusError) return classifyStatus(error.response);
     throw error;
@@ -85,7 +87,7 @@ function notClustered(state: string, chartValue: string): ReadResult {
   return { kind: 'notClustered', usesRaft: false, message };
 }
 
-function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup): ReadResult {
+function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup, hasOffline: boolean): ReadResult {
   const ids = memberIdsOf(meta);
   if (ids === undefined)
     return failed('leaderless', `the meta group is still forming, and expects ${meta.size} servers`);
@@ -112,7 +114,7 @@ function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup): R
     confirmed: false,
     forwarded: false,
     records: isLeader ? recordsOf(server, meta) : new Map(),
-    replicas: heldReplicas({ server, usage, health }),
+    replicas: heldReplicas({ server, usage, health }, hasOffline),
     ...(unsupported !== undefined && { unsupported }),
     ...(cannotRemove !== undefined && { cannotRemove }),
   };
@@ -120,10 +122,11 @@ function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup): R
 }
 
 /** A server over its limit refuses writes, although its health check may pass. */
-function heldReplicas({ server, usage, health }: Responses): HeldReplicas {
+function heldReplicas({ server, usage, health }: Responses, hasOffline: boolean): HeldReplicas {
   const isFull = usage.storage > usage.config.max_storage || usage.memory > usage.config.max_memory;
   const isCurrent = health === 200 && !usage.disabled;
-  const problem = isFull ? 'StorageFull' : isCurrent || health === undefined ? undefined : 'NotCurrent';
+  const isBehind = !isCurrent && health !== undefined;
+  const problem = isFull ? 'StorageFull' : hasOffline ? 'StreamOffline' : isBehind ? 'NotCurrent' : undefined;
   return { count: usage.streams, isCurrent, canEvacuate: canEvacuate(server), ...(problem && { problem }) };
 }
 

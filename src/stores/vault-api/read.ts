@@ -47,7 +47,8 @@ export function classifyReadFailure(response: HttpResponse, node: AdminNode, sto
       );
     case 500:
       if (isRenewalDenied(response)) return failed('unauthorized', message);
-      if (apiErrorOf(response) === 'internal error') return failed('unreachable', `${message}. ${auditAdvice}`);
+      if (apiErrorOf(response) === 'internal error')
+        return { ...failed('unreachable', `${message}. ${auditAdvice}`), failsClients: true };
       return failed(isApiError ? 'unreachable' : 'invalid', message);
     case 501:
       return { kind: 'notClustered', message: `${store} is not initialized` };

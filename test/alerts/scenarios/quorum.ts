@@ -17,7 +17,17 @@ export const quorumScenarios = [
     annotations: {
       summary: 'RaftCluster db/arc has no leader and cannot accept writes.',
       description:
-        '1 of 3 voters respond, and none of them is the leader. Run `kubectl get raft arc -n db -o wide` to see the missing voters and, if scaling up restores them, the command to run.',
+        '1 of 3 voters respond, and none of them is the leader. Run `kubectl get raft arc -n db -o wide` to see the missing voters, why they are missing, and the command to run.',
+      runbook: 'docs/runbooks/quorum-lost.md',
+    },
+  }),
+  lost('fires when no voter can be counted', {
+    series: [reports('ready', '0x60', { reason: 'QuorumLost' })],
+    firesAt: ['1m'],
+    annotations: {
+      summary: 'RaftCluster db/arc has no leader and cannot accept writes.',
+      description:
+        'Too few voters respond, and none of them is the leader. Run `kubectl get raft arc -n db -o wide` to see the missing voters, why they are missing, and the command to run.',
       runbook: 'docs/runbooks/quorum-lost.md',
     },
   }),

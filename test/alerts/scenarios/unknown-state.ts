@@ -37,6 +37,10 @@ export const unknownStateScenarios = [
     series: [reports('suspended', '0x60'), reports('ready', '0x60', { reason: 'Hibernating' })],
     silentAt: ['10m', '25m'],
   }),
+  unknown('leaves a lost quorum to its own alert, even without counts', {
+    series: [reports('suspended', '0x60'), reports('ready', '0x60', { reason: 'QuorumLost' })],
+    silentAt: ['10m', '25m'],
+  }),
   unknown('leaves a stalled RaftCluster to its own alert', {
     series: [reports('suspended', '0x60'), reports('stalled', '1x60', { reason: 'InvalidSpec' })],
     silentAt: ['10m', '25m'],

@@ -48,10 +48,14 @@ describe('after a rollback, the first version accepts', () => {
     }
     expect(seen.some(({ removal }) => removal !== undefined)).toBe(true);
     expect(seen.at(-1)?.removals).toHaveLength(2);
-    // The first version reads neither field.
-    const unread = new Set(['status.leaderPodUid: is dropped', 'status.removal.receiverUid: is dropped']);
+    // The first version reads none of these fields.
+    const unread = new Set([
+      'status.leaderPodUid: is dropped',
+      'status.removal.receiverUid: is dropped',
+      'status.members[].dead: is dropped',
+    ]);
     const found = seen.flatMap((status) => misfits(schema.status, status, 'status'));
-    expect(found.filter((misfit) => !unread.has(misfit))).toEqual([]);
+    expect(found.filter((misfit) => !unread.has(misfit.replace(/\[\d+\]/, '[]')))).toEqual([]);
   });
 });
 

@@ -32,6 +32,7 @@ test('a healthy cluster reports its status and nothing else', async () => {
     'removals_total Removed: 0',
     'suspended: 0',
     'voters: 5',
+    'writes_refused: 0',
   ]);
 });
 
@@ -129,6 +130,19 @@ test('reports why the operator is stalled', async () => {
   const samples = await samplesOf(world);
   expect(samples).toEqual(expect.arrayContaining(['stalled InvalidSpec: 1', 'ready InvalidSpec: 0', 'suspended: 0']));
   expect(samples.filter((text) => /^(live|dead|fault|removal_delay)/.test(text))).toEqual([]);
+});
+
+test('reports whether the store refuses writes, if that is known', async () => {
+  const world = World.healthy();
+  const refused = async () => {
+    await world.reconcile();
+    return (await samplesOf(world)).filter((text) => text.startsWith('writes_refused'));
+  };
+  expect(await refused()).toEqual(['writes_refused: 0']);
+  world.store.reading = () => ({ kind: 'failed', failure: 'unreachable', message: 'HTTP 500', failsClients: true });
+  expect(await refused()).toEqual(['writes_refused: 1']);
+  world.store.reading = () => ({ kind: 'failed', failure: 'unreachable', message: 'down' });
+  expect(await refused()).toEqual([]);
 });
 
 test('live voters are not reported without a verified leader', async () => {

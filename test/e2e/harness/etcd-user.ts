@@ -170,5 +170,7 @@ export function messagesIn({ absentees = [], members = [], conditions = [] }: Ra
 }
 
 function commandsIn(message: string): readonly string[] {
-  return [...message.matchAll(/`((?:kubectl (?!logs)|etcdctl )[^`]+)`/g)].map(([, command = '']) => command);
+  return [...message.matchAll(/`((?:kubectl (?!logs|describe|raft |rollout undo)|etcdctl )[^`]+)`/g)].map(
+    ([, command = '']) => command,
+  );
 }

@@ -18,6 +18,7 @@ const memberStatus = {
   since: now,
   removableAt: now,
   departure: 'arc-reader-3:0123456789abcdef',
+  dead: true,
   selfReport: 'Sealed',
   replicaProblem: 'NotCurrent',
   message: 'Pod arc-reader-3 is permanently gone. Removing its member.',

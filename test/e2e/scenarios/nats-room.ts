@@ -34,8 +34,8 @@ export const fullServers = onNats('2.15', 'room: the status names servers that a
       (error: unknown) => /insufficient resources/.test(String(error)),
     ),
   );
-  const message = /Streams may be unavailable\. Over a storage limit: arc-2\./;
-  await raft.conditionIs('Ready', { status: 'True', message });
+  const message = /Streams refuse writes\. Over a storage limit: arc-2\./;
+  await raft.conditionIs('Ready', { status: 'False', reason: 'StoreAlarm', message });
   const problems = () => raft.status.members?.map(({ replicaProblem }) => replicaProblem);
   expect(problems()).toEqual([undefined, undefined, 'StorageFull']);
 

@@ -128,9 +128,9 @@ describe('conditions', () => {
       withoutLeader('Unknown', 'AdminUnreachable'),
     ],
     [
-      'unknown: the only response says nothing about the others',
+      'unknown: the only voter that responds has no leader, and the others are Ready',
       () => healthyCluster().leader(undefined).hangs('arc-1', 'arc-2'),
-      withoutLeader('Unknown', 'AdminUnreachable'),
+      withoutLeader('Unknown', 'QuorumLost'),
     ],
     [
       'without quorum: just enough voters are deleted or leaderless to rule out a quorum elsewhere',
@@ -140,7 +140,7 @@ describe('conditions', () => {
     [
       'unknown: one voter fewer is deleted or leaderless',
       () => cluster().set('arc', { replicas: 4 }).voters(5).leader(undefined).hangs('arc-1', 'arc-2', 'arc-3'),
-      { ...withoutLeader('Unknown', 'AdminUnreachable'), Reconciling: 'True Settling' },
+      { ...withoutLeader('Unknown', 'QuorumLost'), Reconciling: 'True Settling' },
     ],
     ['unknown: no such StatefulSet', () => cluster().missing('arc'), withoutLeader('Unknown', 'TargetMissing')],
     [

@@ -38,7 +38,7 @@ test.each(causes)('a desired member that is not live is named with the cause: it
   );
   expect(status.members?.find(({ id }) => id === 'arc-3')).toMatchObject({
     live: false,
-    message: `Pod is desired by StatefulSet arc (ordinals 0 to 3). The member ${why}.`,
+    message: expect.stringContaining(`Pod is desired by StatefulSet arc (ordinals 0 to 3). The member ${why}.`),
   });
 });
 

@@ -179,7 +179,8 @@ describe('a desired pod whose member something else removed', () => {
       .voters(3)
       .hangs('etcd-3');
   const crashLooping =
-    'CrashLooping: The pod is crash-looping and is not a member. Check `kubectl logs -n db etcd-3 --previous`.';
+    'CrashLooping: The pod is crash-looping and is not a member. If its log says that it was removed, get the steps that ' +
+    'replace its member from `kubectl raft status arc -n db --replace etcd-3`. Check `kubectl logs -n db etcd-3 --previous`.';
 
   test('may only be starting', () => {
     const world = verifiedBy('quorumRead', removedByOthers);

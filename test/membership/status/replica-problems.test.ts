@@ -17,15 +17,35 @@ function lasting(): Cluster {
 
 describe('a live member with a problem in its streams', () => {
   test('is named after 30 s, while every condition keeps its status and reason', () => {
-    const world = reports(reports(natsCluster(5), 1, behind), 3, { problem: 'StorageFull' });
+    const world = reports(reports(natsCluster(5), 1, behind), 3, behind);
     const states = () => world.reconcile().status.conditions?.map(({ status, reason }) => `${status} ${reason}`);
     const before = states();
     expect(problems(world.after(29_999))).toEqual([]);
-    expect(problems(world.after(1))).toEqual(['NotCurrent', 'StorageFull']);
+    expect(problems(world.after(1))).toEqual(['NotCurrent', 'NotCurrent']);
     expect(states()).toEqual(before);
     expect(conditionOf(world, 'Ready')).toMatch(
-      /^True Healthy: .* Streams may be unavailable\. Over a storage limit: arc-3\. .* Not current in all their streams: arc-1\./,
+      /^True Healthy: .* Streams may be unavailable\. Not current in all their streams: arc-1, arc-3\./,
     );
+  });
+
+  test.each([
+    ['StorageFull', 'Over a storage limit'],
+    ['StreamOffline', 'Too old for the settings of a stream, which stays offline'],
+  ] as const)('%s makes the cluster not Ready at once, until it is fixed', (problem, state) => {
+    const world = reports(natsCluster(5), 3, { problem });
+    expect(problems(world)).toEqual([problem]);
+    expect(conditionOf(world, 'Ready')).toMatch(`False StoreAlarm: Streams refuse writes. ${state}: arc-3.`);
+    expect(conditionOf(world, 'Ready')?.match(/Streams/g)).toHaveLength(1);
+    expect(problems(reports(world, 3, {}))).toEqual([]);
+    expect(conditionOf(world, 'Ready')).toMatch(/^True Healthy/);
+  });
+
+  test('three that stay behind, as in a stream without a leader, make the cluster not Ready', () => {
+    const world = reports(reports(lasting(), 2, behind), 3, behind);
+    world.reconcile();
+    expect(conditionOf(world, 'Ready')).toMatch(/^True /);
+    world.after(30_000).reconcile();
+    expect(conditionOf(world, 'Ready')).toMatch(/^False StoreAlarm: Streams may be unavailable/);
   });
 
   test('is polled again before the poll interval, also without the disruption guard', () => {

@@ -43,3 +43,26 @@ test('an alarm of the store makes the cluster Stalled and not Ready, until it is
   world.responds('arc-0', {}).reconcile();
   expect(conditionOf(world, 'Ready')).toMatchObject({ status: 'True', reason: 'Healthy' });
 });
+
+test('an alarm comes before a missing member, and names the replacement of a corrupt one', () => {
+  const world = cluster().set('arc', { replicas: 4 }).voters(3).responds('arc-3', {});
+  world.responds('arc-0', { alarm: 'Corrupt.', damaged: ['elsewhere', world.id('arc-1')] }).reconcile();
+  expect(conditionOf(world, 'MembersInSync')?.reason).toBe('MemberMissing');
+  expect(conditionOf(world, 'Ready')).toMatchObject({
+    reason: 'StoreAlarm',
+    message: expect.stringMatching(/^Corrupt\. .*`kubectl raft status arc -n db --replace arc-1`/),
+  });
+});
+
+test('a node that fails its clients is an alarm, unless another node leads', () => {
+  const failing = { kind: 'failed', failure: 'unreachable', message: 'HTTP 500', failsClients: true } as const;
+  const world = cluster().set('arc').voters(3);
+  world.responds('arc-1', failing).reconcile();
+  expect(conditionOf(world, 'Ready')?.reason).toBe('VoterNotLive');
+  world.hangs('arc-0').responds('arc-2', failing).reconcile();
+  expect(conditionOf(world, 'Ready')).toMatchObject({
+    status: 'False',
+    reason: 'StoreAlarm',
+    message: 'arc-1 fails every request: HTTP 500.',
+  });
+});

@@ -34,7 +34,7 @@ describe('when no member shows a configuration', () => {
     [
       ['leaderless', 'timeout', 'removed'],
       'QuorumLost',
-      /Missing: arc-1\. Marked as removed: arc-2\. .* bring back the pods of arc-1, arc-2\.$/,
+      /Missing: arc-1\. Marked as removed: arc-2\. .* may hang or be cut off: arc-1\./,
     ],
     [['unreachable', 'leaderless', 'leaderless'], 'NoLeader', /^2 of 3 voters respond, but they have no leader\.$/],
   ] as const)('%j is %s', (failures, reason, message) =>
@@ -45,10 +45,13 @@ describe('when no member shows a configuration', () => {
     }),
   );
 
-  test.each(['sealed', 'leaderless'] as const)('one %s voter proves nothing about two that do not respond', (failure) =>
+  test.each([
+    ['sealed', /^arc-1: It is sealed\.$/],
+    ['leaderless', /^Quorum is probably lost/],
+  ] as const)('one %s voter proves nothing about two that do not respond', (failure, message) =>
     expect(health(reporting('timeout', failure, 'timeout'))).toMatchObject({
       status: 'Unknown',
-      message: `arc-1: It is ${failure}.`,
+      message: expect.stringMatching(message),
     }),
   );
 
@@ -58,7 +61,10 @@ describe('when no member shows a configuration', () => {
   test('a new RaftCluster knows no voters, and names every sealed pod', () => {
     const world = reporting('sealed', 'sealed', 'sealed');
     world.status = {};
-    expect(health(world)).toMatchObject({ status: 'Unknown', message: 'arc-0, arc-1, arc-2: It is sealed.' });
+    expect(health(world)).toMatchObject({
+      status: 'False',
+      message: expect.stringMatching(/Sealed: arc-0, arc-1, arc-2\. Unseal the sealed pods\.$/),
+    });
   });
 
   test.each([

@@ -18,3 +18,6 @@ test('other errors are not alarms, whatever their text', async () => {
     { numRuns: 200, seed: 1 },
   );
 });
+
+test('only a CORRUPT alarm marks its member as damaged', () =>
+  expect(describeAlarms(['memberID:1 alarm:NOSPACE', 'memberID:255 alarm:CORRUPT']).damaged).toEqual(['ff']));

@@ -42,6 +42,7 @@ describe.each(['Vault', 'OpenBao'] as const)('%s', (store) => {
     ).toMatchObject({
       failure: 'unreachable',
       message: expect.stringContaining('audit device'),
+      failsClients: true,
     }));
 });
 

@@ -7,7 +7,7 @@ import { formatTime } from '../../../ports/wall-time.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { describeVerdict } from '../../assess/member-assessment.ts';
 import { isExpectedBack, notLive } from '../../assess/member-liveness.ts';
-import { dataLossAdvice, lockoutAdvice, quorumLostAdvice } from '../../assess/quorum-advice.ts';
+import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../../assess/quorum-advice.ts';
 import { viewLabel } from '../../model/identity.ts';
 import type { Finding } from '../../model/records.ts';
 import type { Context } from '../../state/context.ts';
@@ -31,7 +31,7 @@ interface Parts {
 export function readiness(findings: Findings, parts: Parts): Finding {
   const finding = withCertificates(summary(findings, parts), findings);
   const notes = [
-    replicaProblems(findings),
+    finding.reason === 'StoreAlarm' ? undefined : replicaProblems(findings),
     describeDeletingPvcs(findings.context.facts),
     untestedVersions(findings),
     unsupportedRemovals(findings, finding),
@@ -87,12 +87,15 @@ function untestedVersions({ context: { raft, settings } }: Findings): string | u
 
 function summary(findings: Findings, { health, sync, stalled, reconciling }: Parts): Finding {
   const missing = missingVoters(findings);
-  const unhealthy = [health, sync].find(({ status }) => status !== 'True');
-  const finding = unhealthy ?? (stalled && ({ ...stalled, status: 'False' } as const)) ?? reconciling;
+  const failing = stalled && ({ ...stalled, status: 'False' } as const);
+  // Only a verified loss of quorum matters more to clients than an alarm.
+  const alarm = failing?.reason === 'StoreAlarm' && health.status !== 'False' ? failing : undefined;
+  const finding = alarm ?? [health, sync].find(({ status }) => status !== 'True') ?? failing ?? reconciling;
   if (finding) return { ...finding, message: finding.message + notLive(missing, findings.context) };
   const { liveVoters, quorum } = findings.context.raft;
-  if (missing.length === 0 || liveVoters.length > quorum) return health;
-  return { ...health, reason: 'VoterNotLive', message: `${health.message} Losing one more voter will break quorum.` };
+  if (missing.length === 0) return health;
+  const risk = liveVoters.length > quorum ? '' : ' Losing one more voter will break quorum.';
+  return { ...health, reason: 'VoterNotLive', message: health.message + risk };
 }
 
 /** Voters with desired pods that are not live, although there is a leader. */
@@ -124,13 +127,11 @@ function adviceOn(reason: Reason, { facts, settings, raft }: Context): string {
   if (reason === 'QuorumLost') return ` ${quorumLostAdvice(facts, settings, raft)}`;
   if (reason === 'AdminUnauthorized' || reason === 'AdminForbidden') return ` ${lockoutAdvice(facts, settings)}`;
   const loss = raft.claims.highest ? undefined : dataLossAdvice(facts, settings, raft);
-  return loss === undefined ? '' : ` ${loss}`;
+  const advice = loss ?? (reason === 'AdminUnreachable' ? podAdvice({ facts, settings, raft }) : undefined);
+  return advice === undefined ? '' : ` ${advice}`;
 }
 
-/** The causes for which a desired pod is still joining, or cannot join without help. */
-const strayReasons: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldData', 'CrashLooping', 'Removed']);
-
-/** True if no member is dead, and every desired pod that reports being clustered is a member. */
+/** True if no member is dead, and no desired pod that should be a member is outside the configuration. */
 export function membersSync({ context, assessments, absentees }: Findings): Finding {
   const { state, removalProgress } = context;
   if (!state.leader) return { status: 'Unknown', ...state.problem };
@@ -142,7 +143,7 @@ export function membersSync({ context, assessments, absentees }: Findings): Find
     const names = dead.map(({ target }) => labelOf(target)).join(', ');
     return { status: 'False', reason, message: `Dead members not yet removed: ${names}. ${nextStep(dead)}` };
   }
-  const strays = absentees.filter(({ inRange, why }) => inRange && strayReasons.has(why));
+  const strays = absentees.filter(({ isMissing }) => isMissing);
   const causes = [...Map.groupBy(strays, ({ message }) => message)].map(
     ([message, alike]) => `${alike.map(({ pod }) => pod).join(', ')}: ${message}`,
   );

@@ -7,6 +7,7 @@ import { cannotRemoveMessages } from '../../checks/store-checks.ts';
 import { ordinalIn } from '../../views/responses.ts';
 import { reportedUnsupportedIn, unreadableIn } from '../../views/replicas.ts';
 import type { Findings } from './findings.ts';
+import { storeAlarm } from './store-alarm.ts';
 import { isDesired } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
 import { isVerified } from '../../state/removal-progress.ts';
@@ -41,7 +42,7 @@ export function stall(context: Context): Finding | undefined {
   const { facts, settings, memory, now, traits } = context;
   const conflict = conflictIn(facts, settings);
   if (conflict !== undefined) return stalled('TargetConflict', conflict);
-  const alarm = context.state.leader?.view.alarm;
+  const alarm = storeAlarm(context);
   if (alarm !== undefined) return stalled('StoreAlarm', alarm);
   // Observe mode removes nothing anyway, so only a pod that cannot be read needs a user.
   const unsupported = settings.automatic ? whyRemovalsAreUnsupported(context) : undefined;

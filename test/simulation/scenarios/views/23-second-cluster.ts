@@ -29,7 +29,7 @@ export const secondCluster = scenario(
     stage.expectDeletes([]);
 
     stage.pods.stayDown('arc-0');
-    await stage.settled({ voters: real });
+    await settledWithoutPod(stage, real);
     stage.expectDeletes([{ member: 'arc-4', node: 'arc-2', status: 200 }]);
     stage.expectRemovals('arc-4 Removed');
     stage.expectEvents('SplitBrain');
@@ -55,7 +55,7 @@ export const onlySecondCluster = scenario(
     stage.store.faults({}, ...real);
     await stage.condition('QuorumHealthy', { status: 'False', reason: 'SplitBrain', message: bothLeaders });
     stage.pods.stayDown('arc-0');
-    await stage.settled({ voters: real });
+    await settledWithoutPod(stage, real);
     stage.expectDeletes([
       { member: 'arc-4', node: 'arc-2', fault: 'hang' },
       { member: 'arc-4', node: 'arc-2', status: 200 },
@@ -117,7 +117,7 @@ export const newHistory = scenario(
     for (const pod of ['arc-0', 'arc-1']) stage.pods.stayDown(pod);
     stage.store.faults({}, 'arc-2');
     stage.store.reconnect('arc-2');
-    await stage.settled({ voters: ['arc-2'] });
+    await settledWithoutPod(stage, ['arc-2']);
     stage.expectDeletes([]);
   },
 );
@@ -161,4 +161,13 @@ async function withoutFirst(stage: Stage, ...first: readonly string[]): Promise<
     const { uid } = stage.pods.find(pod)?.metadata ?? {};
     await stage.until(`the next pod ${pod}`, () => (stage.pods.find(pod)?.metadata.uid ?? uid) !== uid);
   }
+}
+
+/** The pods of the second cluster stay down. They are desired, so the cluster is not Ready. */
+async function settledWithoutPod(stage: Stage, voters: readonly string[]): Promise<void> {
+  await stage.shows(
+    `${voters.join()} as the only members, all live`,
+    ({ members = [], removal }) => !removal && members.map(({ id, live }) => live && id).join() === voters.join(),
+  );
+  await stage.condition('Ready', { status: 'False', reason: 'MemberMissing' });
 }

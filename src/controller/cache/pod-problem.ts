@@ -1,0 +1,50 @@
+import { field } from '../../kube/kube-object.ts';
+import { crashLoop, nodeLost, unschedulable } from '../../membership/model/pod-problem.ts';
+import { listIn } from './pod-template.ts';
+
+/** See `PodFacts.problem`. */
+export function problemIn(podStatus: unknown): string | undefined {
+  const phase = field(podStatus, 'phase');
+  if (phase === 'Failed' || phase === 'Succeeded') return reasonIn(podStatus) ?? phase;
+  const scheduled = conditionIn(podStatus, 'PodScheduled');
+  if (field(scheduled, 'status') === 'False') return reasonIn(scheduled) ?? unschedulable;
+  if (isOnLostNode(podStatus)) return nodeLost;
+  return ['initContainerStatuses', 'containerStatuses']
+    .flatMap((name) => listIn(field(podStatus, name)))
+    .map(containerProblem)
+    .find((problem) => problem !== undefined);
+}
+
+/**
+ * The node controller marks the pods of a node that is not Ready by their Ready condition alone. The kubelet leaves
+ * ContainersReady True only for a readiness gate, and says so.
+ */
+function isOnLostNode(podStatus: unknown): boolean {
+  if (reasonIn(podStatus) === nodeLost) return true;
+  const ready = conditionIn(podStatus, 'Ready');
+  return (
+    field(ready, 'status') === 'False' &&
+    reasonIn(ready) !== 'ReadinessGatesNotReady' &&
+    field(conditionIn(podStatus, 'ContainersReady'), 'status') === 'True'
+  );
+}
+
+/** The kubelet alternates between the reasons for one problem. A single name keeps the status from changing with it. */
+function containerProblem(container: unknown): string | undefined {
+  const state = field(container, 'state');
+  const exit = field(state, 'terminated');
+  if (exit !== undefined && field(exit, 'exitCode') !== 0) return crashLoop;
+  const reason = reasonIn(field(state, 'waiting'));
+  if (reason === 'ContainerCreating' || reason === 'PodInitializing') return undefined;
+  return reason === 'ErrImagePull' ? 'ImagePullBackOff' : reason;
+}
+
+function conditionIn(podStatus: unknown, type: string): unknown {
+  return listIn(field(podStatus, 'conditions')).find((condition) => field(condition, 'type') === type);
+}
+
+/** Only a single word enters messages. */
+function reasonIn(state: unknown): string | undefined {
+  const reason = field(state, 'reason');
+  return typeof reason === 'string' && /^[A-Za-z]{1,64}$/.test(reason) ? reason : undefined;
+}
