@@ -14,7 +14,7 @@ const shapes: readonly (readonly [string, Shape])[] = [
   ['five members', { type: 'Etcd', sets: { 'milvus-production-etcd': 5 } }],
   [
     'Arc’s roles',
-    { type: 'Arc', sets: { 'arc-enterprise-writer': 3, 'arc-enterprise-reader': 2, 'arc-enterprise-compactor': 1 } },
+    { type: 'Arc', sets: { 'arc-enterprise-writer': 3, 'arc-enterprise-compactor': 1, 'arc-enterprise-reader': 2 } },
   ],
 ];
 
@@ -67,21 +67,16 @@ const failures: readonly (readonly [string, Failure, cause: RegExp, command: Reg
     'one pod hangs',
     (store) => store.fail(store.pods[0] ?? '', 'timeout', 'request timed out'),
     /timed out|does not respond/,
-    /^kubectl (logs|raft restart) /,
+    /^kubectl raft restart .* --pod=/,
   ],
-  ['a majority crash-loops', majorityCrashed, /OOMKilled/, /^kubectl (logs|get pvc) /],
+  ['a majority crash-loops', majorityCrashed, /OOMKilled/, /^kubectl logs /],
   [
     'a majority is Pending',
     withoutMajority((store, pod) => store.stop(pod, pending)),
     /affinity conflict/,
-    /^kubectl (describe|get pvc) /,
+    /^kubectl describe pod /,
   ],
-  [
-    'every pod crash-loops',
-    everyPod((store, pod) => store.stop(pod, crashed)),
-    /OOMKilled/,
-    /^kubectl (logs|get pvc) /,
-  ],
+  ['every pod crash-loops', everyPod((store, pod) => store.stop(pod, crashed)), /OOMKilled/, /^kubectl logs /],
   [
     'the CA has changed',
     everyPod((store, pod) => store.fail(pod, 'tls', unknownCa)),
@@ -125,7 +120,6 @@ describe.each(shapes)('a store with %s', (_, shape) => {
       const report = reportOn(shape, failure, kind);
       const notes = kind === 'StatefulSet' ? ['db/etcd: using the CA in Secret etcd-tls, key ca.crt.'] : [];
       const { text, rows, folded, above, commands } = shown(report, ...notes);
-      if (process.env['DUMP']) process.stdout.write(`######## ${_} ${kind} ${__} (${rows})\n${text}`);
       expect(report.verdict).not.toBe('healthy');
       expect(rows).toBeLessThan(24);
       expect(folded).toEqual([]);
@@ -143,6 +137,54 @@ test.each(['RaftCluster', 'StatefulSet'] as const)('no member of a %s is live wi
   expect(report).toMatchObject({ verdict: 'findings', liveVoters: 0, faultTolerance: -2 });
   expect(report.members.map(({ state }) => state)).toEqual(['responding', 'responding', 'responding']);
   expect(shown(report).text).not.toMatch(/\blive\b/);
+});
+
+describe.each(['RaftCluster', 'StatefulSet'] as const)('the verdicts of the operator on a %s', (kind) => {
+  test('a majority that does not run has lost quorum', () => {
+    const report = reportOn(three, majorityCrashed, kind);
+    expect([report.verdict, report.summary]).toEqual(['findings', 'Quorum is lost. 2 members not live.']);
+    expect(shown(report).text).not.toMatch(/Check the address|Cannot determine|Not running:/);
+  });
+
+  test('a pod on a lost node is not live, and its node is named', () => {
+    const conditions = [
+      { type: 'Ready', status: 'False' },
+      { type: 'ContainersReady', status: 'True' },
+    ];
+    const report = reportOn(three, (store) => store.stop('etcd-2', { phase: 'Running', conditions }), kind);
+    expect(report.members[2]?.state).toBe('not live');
+    expect(shown(report).above).toMatch(/^etcd-2: Node ip-\S+ is not Ready\.$/m);
+  });
+
+  test('a store that fails every request is a finding even without a verified leader', () => {
+    const response = {
+      kind: 'failed',
+      failure: 'unreachable',
+      message: 'no audit device',
+      failsClients: true,
+    } as const;
+    const report = reportOn(
+      three,
+      everyPod((store, pod) => store.world.responds(pod, response)),
+      kind,
+    );
+    expect([report.verdict, report.summary]).toEqual([
+      'findings',
+      expect.stringMatching(/^The store refuses writes\./),
+    ]);
+  });
+
+  test('a first pod that waits for quorum under OrderedReady is named as the cause', () => {
+    const report = reportOn(
+      three,
+      ({ world }) =>
+        world.leader(undefined).pod('etcd-0', { ready: false }).pod('etcd-1', 'absent').pod('etcd-2', 'absent'),
+      kind,
+    );
+    const { above, rows } = shown(report);
+    expect([report.verdict, rows < 24]).toEqual(['findings', true]);
+    expect(above).toContain('creates no pod while etcd-0 is not Ready (podManagementPolicy: OrderedReady)');
+  });
 });
 
 test('a large store shows the members that need attention, and counts the others', () => {

@@ -6,6 +6,7 @@ import { Restarter } from '../../src/cli/restart/restarter.ts';
 import type { RestarterOptions } from '../../src/cli/restart/restarter.ts';
 import type { Poll } from '../../src/cli/restart/store.ts';
 import type { CachedSet } from '../../src/controller/cache/projections.ts';
+import { projectPod } from '../../src/controller/cache/projections.ts';
 import { KubeError } from '../../src/kube/kube-error.ts';
 import { assess } from '../../src/membership/assess/assess.ts';
 import { cluster } from '../membership/cluster.ts';
@@ -232,9 +233,14 @@ async function logOfRestart(downtime: number, pod: object, harness = new Harness
   return lines;
 }
 
-const waitingFor = (reason: string) => ({
-  status: { containerStatuses: [{ name: 'arc', state: { waiting: { reason } } }] },
-});
+function waitingFor(reason: string) {
+  const given = { status: { containerStatuses: [{ name: 'arc', state: { waiting: { reason } } }] } };
+  const { stopped, problem } = projectPod({
+    metadata: { name: 'arc-2', uid: 'arc-2', resourceVersion: '1' },
+    ...given,
+  });
+  return { ...given, stopped, problem };
+}
 
 test('a normal restart counts its steps, and gives no advice', async () => {
   expect(await logOfRestart(10_000, waitingFor('ContainerCreating'))).toEqual([

@@ -7,6 +7,7 @@ import type { Session } from '../../src/cli/kube/session.ts';
 import { raftClusters } from '../../src/controller/cache/resource.ts';
 import { statefulSets } from '../../src/kube/resource.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
+import { etcd, etcdContainer, fakeCluster } from './fake-cluster.ts';
 import { screen } from './screen.ts';
 
 const stores = 30;
@@ -62,4 +63,20 @@ test('a store that hangs blocks no other store, and keeps its row', async () => 
   const { items } = JSON.parse(written.out) as { readonly items: readonly object[] };
   expect(items).toHaveLength(stores);
   expect(items[0]).toMatchObject({ namespace: 'team-0', notes: ['no response'] });
+});
+
+test('a TLS failure is named, and raises no doubt about quorum', async () => {
+  // The pods serve plain HTTP.
+  const container = { name: 'etcd', image: 'etcd', args: ['--listen-client-urls=https://0.0.0.0:2379'] };
+  const { session, written } = await fakeCluster({ containers: [container], pods: [etcd, etcd] });
+  expect(await scan(session, {})).toBe('unknown');
+  expect(written.out).toMatch(/^db .* TLS fails \(AdminUnreachable\)\.\n\ndemo\/db: db-0, db-1: TLS failed: /m);
+  expect(written.out).not.toContain('quorum');
+});
+
+test('refused credentials are named', async () => {
+  const refusing = () => [401, { code: 16, message: 'etcdserver: invalid auth token' }] as const;
+  const { session, written } = await fakeCluster({ containers: [etcdContainer], pods: [refusing, refusing] });
+  expect(await scan(session, {})).toBe('unknown');
+  expect(written.out).toMatch(/^db .* Authentication fails \(AdminUnauthorized\)\.\n[^]*--password-secret=NAME/m);
 });

@@ -31,7 +31,7 @@ export async function checkMembers(
   return unlessForbidden(check, async () => {
     const pods = await listPods(api, namespace);
     const causes = rows.map(({ id, name = id, statefulSet = '', ordinal = -1, message }) => {
-      const failure = podFailure(pods.get(podName(statefulSet, ordinal)), settingsOf(namespace, spec).adminPort);
+      const failure = podFailure(pods.get(podName(statefulSet, ordinal)), settingsOf(namespace, spec));
       return [name, `Not live. ${failure ? describePodFailure(failure, message) : message}`] as const;
     });
     return [...grouped(causes).map((message) => ({ check, verdict: 'findings', message }) as const), ...unhealthy];

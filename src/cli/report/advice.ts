@@ -18,6 +18,9 @@ interface Advice {
   readonly isComplete: boolean;
 }
 
+/** The first causes and the table name these pods already. */
+const notRunning = / Not running: \S+ \(\w+\)(, \S+ \(\w+\))*( and \d+ more)?\./;
+
 /** The step is the first command of the most important message that has one. Each message starts with its safest. */
 export function adviceOf(report: Report): Advice {
   const { causes: ofStore, notes, operation, deletionGuard } = report;
@@ -26,7 +29,7 @@ export function adviceOf(report: Report): Advice {
   const isImplied = guard?.state === 'EvictionsBlocked' && ofStore.length > 0 && guard.waiting === undefined;
   const ofGuard = guard && !isImplied ? guardMessage(guard) : undefined;
   const summary = firstStepIn(report.summary);
-  const causes = [...ofStore, ofGuard ?? []].flat().map(firstStepIn);
+  const causes = [...ofStore.map((cause) => cause.replace(notRunning, '')), ofGuard ?? []].flat().map(firstStepIn);
   const remarks = [
     ...(deletionGuard?.state === 'inactive' ? [`Deletion guard inactive: ${deletionGuard.message}`] : []),
     ...notes.filter((note) => !ofStore.includes(note)),

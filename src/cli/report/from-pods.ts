@@ -1,6 +1,8 @@
 import { sh } from '../../api/shell.ts';
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
+import { assess } from '../../membership/assess/assess.ts';
+import { memberAdvice } from '../../membership/assess/member-advice.ts';
 import { dataLossAdvice } from '../../membership/assess/quorum-advice.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
@@ -15,9 +17,9 @@ import { storeWords, withoutLogin, withoutRaftCluster, withStoreArguments } from
 import type { StoreArguments } from '../io/printed-commands.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { certificateNotes } from './certificates.ts';
-import { byName, dataRisks, grouped, memberReport, outdatedNotes, withoutResponders } from './members.ts';
+import { byName, dataRisks, distinct, grouped, memberReport, outdatedNotes, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
-import { failureNotes, podFailures, withoutImplied } from './pod-failure.ts';
+import { failureNotes, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { replicaNotes } from './replicas.ts';
 import { conclude, faultsIn, toleranceGainNotes } from './report.ts';
@@ -32,7 +34,7 @@ export function reportFromPods(inspection: Inspection): Report {
   const about = { namespace: set.namespace, name: set.name, store: type, statefulSets: [...snapshot.sets.keys()] };
   const outOfScope = outOfScopeReport(inspection);
   if (outOfScope) return { ...about, ...outOfScope };
-  const down = podFailures(snapshot, discovered.port);
+  const down = podFailures(snapshot, context.settings);
   const members = (status.members ?? [])
     // One query cannot tell how long a problem has lasted.
     .map((row) => ({ ...row, replicaProblem: replicasOf(row.id, context.raft)?.problem }))
@@ -49,7 +51,7 @@ export function reportFromPods(inspection: Inspection): Report {
   const dead = members.filter(({ state }) => state === 'dead');
   const ofPods = podCauses(inspection, members, down);
   const failures = failureNotes(withoutResponders(down, members));
-  const causes = [
+  const messages = [
     ...failures.causes,
     ...faultsIn(status).map(({ message }) => message),
     ...lossNotes(inspection),
@@ -58,6 +60,7 @@ export function reportFromPods(inspection: Inspection): Report {
       ? stateCause(inspection)
       : []),
     ...ofPods,
+    ...repairNotes(inspection, down),
     ...failures.look,
     ...(problem !== undefined && context.raft.views.length === 0 ? [problem] : []),
     ...startAdvice(inspection),
@@ -65,7 +68,8 @@ export function reportFromPods(inspection: Inspection): Report {
     ...dataRisks(dead, 'removalRisk', context),
     ...replicaNotes(inspection, members),
     ...uncertainLoss(inspection),
-  ].map((cause) => withoutRaftCluster(inTermsOfFlags(cause), inspection.given));
+  ];
+  const causes = distinct(messages).map((cause) => withoutRaftCluster(inTermsOfFlags(cause), inspection.given));
   const unsupported = unsupportedIn(context.raft);
   const remarks = [
     ...certificateNotes(status, causes),
@@ -168,7 +172,7 @@ function readFailureOf({ context: { raft, state } }: Inspection): string | undef
 
 /** One line for each distinct reason why members are not live or pods returned no view. */
 function podCauses(
-  { context, status, unreached }: Inspection,
+  { context, unreached }: Inspection,
   members: readonly MemberReport[],
   down: ReadonlyMap<string, PodFailure>,
 ): readonly string[] {
@@ -180,12 +184,8 @@ function podCauses(
     const message = result.message.replace(/^(GET|POST) https?:\S+: /, '');
     causes.set(pod, unreached.get(pod) ?? (/[.?!]$/.test(message) ? message : `${message}.`));
   }
-  for (const pod of withoutResponders(down, members).keys()) {
-    const { id } = members.find((member) => member.pod === pod) ?? {};
-    const advice = status.members?.find((row) => row.id === id && row.reason === 'MayHaveLostDisk')?.message;
-    if (advice === undefined) causes.delete(pod);
-    else causes.set(pod, withoutImplied(advice, true));
-  }
+  // What Kubernetes reports is a better cause than the error of the query.
+  for (const pod of down.keys()) causes.delete(pod);
   for (const member of raft.configuration) {
     const { name, pod, state } = members.find(({ id }) => id === member.id) ?? {};
     if (name === undefined || state === 'live' || state === 'dead' || causes.has(pod ?? name) || down.has(pod ?? ''))
@@ -194,6 +194,17 @@ function podCauses(
     if (why !== undefined) causes.set(name, `The member ${why}.`);
   }
   return grouped(causes);
+}
+
+/** What the operator would advise for each member that is not live. A tunnel that failed says nothing about its member. */
+function repairNotes({ context, unreached }: Inspection, down: ReadonlyMap<string, PodFailure>): readonly string[] {
+  const entries = assess(context).assessments.flatMap((assessment) => {
+    const { pod, name } = assessment.target;
+    const isAssessed = !assessment.live && (down.has(pod ?? '') || !unreached.has(pod ?? ''));
+    const advice = isAssessed ? memberAdvice(assessment, context) : undefined;
+    return advice === undefined ? [] : [[pod ?? name, advice] as const];
+  });
+  return grouped(entries.toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })));
 }
 
 function accessAdvice({ context, readErrors, discovered, given }: Inspection): readonly string[] {

@@ -12,7 +12,7 @@ import { CommandError } from '../io/outcome.ts';
 import { storeArgumentsOf, storeWords, withStoreArguments } from '../io/printed-commands.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { certificateNotes, hasExpiredCertificate } from './certificates.ts';
-import { byName, grouped, memberReport, outdatedNotes, responds, withoutResponders } from './members.ts';
+import { byName, distinct, grouped, memberReport, outdatedNotes, responds, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
 import { operationOf } from './operation.ts';
 import { failureNotes, podFailures, withoutImplied } from './pod-failure.ts';
@@ -36,7 +36,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
   const { name, spec, status } = cluster;
   const rows = status.members ?? [];
   const sealedPods = (status.absentees ?? []).filter(({ selfReport }) => selfReport === sealed).map(({ pod }) => pod);
-  const down = podFailures(snapshot, settingsOf(snapshot.namespace, spec).adminPort);
+  const down = podFailures(snapshot, settingsOf(snapshot.namespace, spec));
   const members = rows
     .map((row) => ({
       ...memberReport(row, status, snapshot, responseIn(row, down)),
@@ -57,9 +57,9 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
   const request = requestCommand(cluster, snapshot.namespace);
   const query = sh`kubectl raft status ${storeWords(store)} -n ${snapshot.namespace}`;
   const failures = failureNotes(withoutResponders(down, members));
-  const causes = [
+  const messages = [
     ...failures.causes,
-    ...new Set(faults),
+    ...faults,
     ...podNotes(status, members, down, faults),
     ...failures.look,
     ...[describeReplicaProblems(members) ?? []].flat(),
@@ -68,6 +68,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
       ? [`To query the pods without the operator, run \`${query}\`.`]
       : []),
   ];
+  const causes = distinct(messages).map((message) => withStoreArguments(message, store));
   const remarks = [
     ...certificateNotes(status, causes),
     ...toleranceGainNotes(conclusion),

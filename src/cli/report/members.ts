@@ -167,9 +167,15 @@ export function dataRisks(
 
 /** One line for each distinct text, which names everything that it applies to. A command is shown for the first only. */
 export function grouped(entries: Iterable<readonly [name: string, text: string]>): readonly string[] {
-  return [...Map.groupBy(entries, ([, text]) => text.replace(/For details, run `.*?`/, '')).values()].map(
-    (alike) => `${alike.map(([name]) => name).join(', ')}: ${alike[0]?.[1]}`,
-  );
+  return [...Map.groupBy(entries, ([, text]) => text.replace(/For details, run `.*?`/, '')).values()].map((alike) => {
+    const [names, text = ''] = [alike.map(([name]) => name).join(', '), alike[0]?.[1]];
+    return text.startsWith(`Pod ${names} `) ? text : `${names}: ${text}`;
+  });
+}
+
+/** Leaves out each message that an earlier one contains. */
+export function distinct(messages: readonly string[]): readonly string[] {
+  return messages.filter((message, index) => !messages.slice(0, index).some((earlier) => earlier.includes(message)));
 }
 
 export function byName(a: MemberReport, b: MemberReport): number {

@@ -2,6 +2,9 @@
 import { sh } from '../../api/shell.ts';
 import { isContainerCrashLooping } from '../../controller/cache/projections.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
+import { nodeLost } from '../../membership/model/pod-problem.ts';
+import type { Settings } from '../../membership/model/settings.ts';
+import { whyNotRunning } from '../../membership/views/not-running.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
 import { grouped } from './members.ts';
@@ -14,22 +17,24 @@ export interface PodFailure {
 }
 
 /** By name, the desired pods of a store that are down. */
-export function podFailures({ sets, pods }: Snapshot, adminPort: number): ReadonlyMap<string, PodFailure> {
+export function podFailures(snapshot: Snapshot, settings: Settings): ReadonlyMap<string, PodFailure> {
   return new Map(
-    [...sets.values()].flatMap(desiredPodsOf).flatMap((name) => {
-      const failure = podFailure(pods.get(name), adminPort);
+    [...snapshot.sets.values()].flatMap(desiredPodsOf).flatMap((name) => {
+      const failure = podFailure(snapshot.pods.get(name), settings);
       return failure ? [[name, failure] as const] : [];
     }),
   );
 }
 
-/** Undefined unless Kubernetes shows that the container with the admin port is down. A failing sidecar is not enough. */
-export function podFailure(pod: Pod | undefined, adminPort: number): PodFailure | undefined {
+/** The operator's rule decides whether the pod is down. This adds what its cache leaves out, such as exit codes. */
+export function podFailure(pod: Pod | undefined, settings: Settings): PodFailure | undefined {
   if (!pod) return undefined;
-  const { name, namespace, status, terminating } = pod;
+  const { name, namespace, status, terminating, node } = pod;
+  const facts = { sets: new Map(), pods: new Map([[name, pod]]) };
+  const notRunning = whyNotRunning(name, { facts, settings, raft: { newest: new Map() } });
+  if (!notRunning) return undefined;
   const describe = sh`kubectl describe pod ${name} -n ${namespace}`;
-  const servers = serverStatuses(pod, adminPort);
-  if (servers.length === 0 ? pod.stopped !== 'all' : !servers.every(isDown)) return undefined;
+  if (notRunning.reason === nodeLost) return { cause: `Node ${node} is not Ready.`, details: describe };
   if (terminating) return { cause: 'The pod is terminating.' };
   if (at(status, 'phase') === 'Failed') return { cause: `The pod has failed${reasonIn(status)}`, details: describe };
   const scheduled = listAt(status, 'conditions').find((each) => at(each, 'type') === 'PodScheduled');
@@ -39,8 +44,9 @@ export function podFailure(pod: Pod | undefined, adminPort: number): PodFailure 
   const unfinished = listAt(status, 'initContainerStatuses').filter(
     (each) => at(each, 'state', 'terminated', 'exitCode') !== 0,
   );
-  const container = [...unfinished, ...servers].find(hasFailed);
-  if (container === undefined) return { cause: 'The pod has not started yet.' };
+  const container = [...unfinished, ...serverStatuses(pod, settings.adminPort)].find(hasFailed);
+  // Otherwise only a sidecar fails.
+  if (container === undefined) return notRunning.isStuck ? undefined : { cause: 'The pod has not started yet.' };
   const subject = `Container ${textAt(container, 'name')}`;
   const waiting = at(container, 'state', 'waiting');
   const exit = at(container, 'state', 'terminated') ?? at(container, 'lastState', 'terminated');
@@ -72,11 +78,11 @@ const kept = /^Pod is desired by StatefulSet \S+ \([^)]*\)\. /g;
 
 /** The sentences of a member's message that the cause makes redundant. */
 const implied =
-  /(Pod is desired by StatefulSet \S+ \([^)]*\)|The member (is unreachable|does not respond|has a pod that has not started))\. ?/g;
+  /(Pod is desired by StatefulSet \S+ \([^)]*\)|The member (is unreachable|does not respond|has a pod that (has not started|is not running \(\w+\))))\. ?/g;
 
 /** The cause and the command, before the operator's message if there is one. That may have a command already. */
 export function describePodFailure({ cause, details }: PodFailure, message = ''): string {
-  const isNeeded = details !== undefined && !message.includes('kubectl logs');
+  const isNeeded = details !== undefined && !/kubectl (logs|describe)/.test(message);
   return [cause, isNeeded && `For details, run \`${details}\`.`, withoutImplied(message, true)]
     .filter(Boolean)
     .join(' ');
@@ -90,16 +96,11 @@ function serverStatuses({ spec, status }: Pod, adminPort: number): readonly unkn
   return listAt(status, 'containerStatuses').filter((each) => !server || at(each, 'name') === at(server, 'name'));
 }
 
-/** A crash-looping container also runs for moments. */
-function isDown(container: unknown): boolean {
-  const isStopped = ['waiting', 'terminated'].some((state) => at(container, 'state', state) !== undefined);
-  return isStopped || (at(container, 'ready') !== true && isContainerCrashLooping(container));
-}
-
-/** A container that waits for its turn has not failed. */
+/** A container that waits for its turn has not failed. One that crash-loops also runs for moments. */
 function hasFailed(container: unknown): boolean {
-  const reason = textAt(container, 'state', 'waiting', 'reason') ?? '';
-  return isDown(container) && !['ContainerCreating', 'PodInitializing'].includes(reason);
+  const waiting = textAt(container, 'state', 'waiting', 'reason');
+  if (waiting !== undefined) return !['ContainerCreating', 'PodInitializing'].includes(waiting);
+  return at(container, 'state', 'terminated') !== undefined || isContainerCrashLooping(container);
 }
 
 /** ` (Unschedulable): 0/3 nodes are available.` */

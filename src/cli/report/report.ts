@@ -212,11 +212,13 @@ export function faultsIn(status: RaftClusterStatus): readonly Condition[] {
   const [health, sync, stalled] = (['QuorumHealthy', 'MembersInSync', 'Stalled'] as const).map((type) =>
     conditionOf(status, type),
   );
+  const isAlarm = stalled?.reason === 'StoreAlarm';
   return [
     health?.status === 'False' && health,
+    isAlarm && stalled,
     sync?.reason === 'MemberMissing' && sync,
-    // Without a healthy quorum, Stalled only repeats why the state is unknown.
-    health?.status === 'True' && stalled?.status === 'True' && stalled,
+    // Without a healthy quorum, any other reason only repeats why the state is unknown.
+    !isAlarm && health?.status === 'True' && stalled?.status === 'True' && stalled,
   ].filter((condition) => condition !== false);
 }
 

@@ -10,7 +10,7 @@ import type { Poll } from './store.ts';
 export function whyAwaited(name: string, { snapshot, cluster }: Poll, isOverdue: boolean): string | undefined {
   const { context, assessments } = cluster;
   const pod = snapshot.pods.get(name);
-  const failure = podFailure(pod, context.settings.adminPort);
+  const failure = podFailure(pod, context.settings);
   const sets = [...snapshot.sets.values()];
   const isUpdate = snapshot.pods
     .values()
