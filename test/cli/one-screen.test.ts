@@ -187,6 +187,12 @@ describe.each(['RaftCluster', 'StatefulSet'] as const)('the verdicts of the oper
   });
 });
 
+test.each(['RaftCluster', 'StatefulSet'] as const)('a %s that refuses writes boasts of no tolerance', (kind) => {
+  const report = reportOn(three, ({ world }) => world.responds('etcd-0', { alarm: 'The quota is reached.' }), kind);
+  expect([report.verdict, report.summary]).toEqual(['findings', 'The store refuses writes.']);
+  expect(shown(report).above).toContain('The quota is reached.');
+});
+
 test('a large store shows the members that need attention, and counts the others', () => {
   const report = reportOn({ type: 'Etcd', sets: { etcd: 30 } }, (store) => store.stop('etcd-29', crashed));
   const { text, rows } = shown(report);
@@ -217,6 +223,10 @@ describe('a message that does not fit', () => {
 });
 
 test.each([
+  [
+    'a-0: Down. Check `kubectl logs a-0`. Keep it. a-1: Down. Check `kubectl logs a-1`.',
+    { state: 'a-0: Down.', step: 'Check `kubectl logs a-0`. Keep it.', hasMore: true },
+  ],
   ['It is down.', { state: 'It is down.', hasMore: false }],
   [
     'Down. Run `kubectl get pods`. That is safe.',

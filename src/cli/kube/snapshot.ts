@@ -4,7 +4,7 @@ import { hasNeverRun } from '../../controller/observe/pod-storage.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { pods } from '../../kube/resource.ts';
-import { listAt, textAt } from './api.ts';
+import { at, listAt, textAt } from './api.ts';
 import type { Api } from './api.ts';
 
 export interface Pod extends CachedPod {
@@ -45,6 +45,12 @@ export function snapshotOf(namespace: string, sets: readonly CachedSet[], all: S
 
 function phaseOf(pod: KubeObject): string {
   if (pod.metadata.deletionTimestamp !== undefined) return 'Terminating';
-  const waiting = listAt(pod, 'status', 'containerStatuses').map((each) => textAt(each, 'state', 'waiting', 'reason'));
-  return waiting.find(Boolean) ?? textAt(pod, 'status', 'reason') ?? textAt(pod, 'status', 'phase') ?? 'Unknown';
+  const reasons = listAt(pod, 'status', 'containerStatuses').map((each) => {
+    const hasFailed = at(each, 'state', 'terminated', 'exitCode') !== 0;
+    return (
+      textAt(each, 'state', 'waiting', 'reason') ??
+      (hasFailed ? textAt(each, 'state', 'terminated', 'reason') : undefined)
+    );
+  });
+  return reasons.find(Boolean) ?? textAt(pod, 'status', 'reason') ?? textAt(pod, 'status', 'phase') ?? 'Unknown';
 }

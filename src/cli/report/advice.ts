@@ -14,12 +14,15 @@ interface Advice {
   readonly otherCauses: readonly string[];
   readonly remarks: readonly string[];
   readonly step: string | undefined;
-  /** No part of a message was left out. */
+  /** Nothing but the members is missing. */
   readonly isComplete: boolean;
 }
 
 /** The first causes and the table name these pods already. */
 const notRunning = / Not running: \S+ \(\w+\)(, \S+ \(\w+\))*( and \d+ more)?\./;
+
+/** The end of the message on a waiting rollout, which repeats the state of the members. */
+const budget = /(?<=\.) PodDisruptionBudget \S+ (refuses|selects|allows) .*/;
 
 /** The step is the first command of the most important message that has one. Each message starts with its safest. */
 export function adviceOf(report: Report): Advice {
@@ -33,7 +36,7 @@ export function adviceOf(report: Report): Advice {
   const remarks = [
     ...(deletionGuard?.state === 'inactive' ? [`Deletion guard inactive: ${deletionGuard.message}`] : []),
     ...notes.filter((note) => !ofStore.includes(note)),
-    ...spreadingAdvice(report),
+    ...(ofStore.length === 0 ? spreadingAdvice(report) : []),
   ].map(firstStepIn);
 
   const source = causes.findIndex(({ step }) => step !== undefined);
@@ -43,11 +46,13 @@ export function adviceOf(report: Report): Advice {
   return {
     summary: summary.state,
     causes: statesOf(causes.slice(0, required)),
-    otherCauses: statesOf(causes.slice(required)),
+    otherCauses: statesOf(causes.slice(required)).map((state) => state.replace(budget, '')),
     remarks: statesOf(remarks),
     step,
     isComplete:
-      (guard?.problem === undefined || ofGuard?.includes(guard.problem) === true) &&
+      // The settings of a RaftCluster are always left out.
+      operation === undefined &&
+      (ofStore.length === 0 || report.criticalDomain === undefined) &&
       [...causes, ...remarks].every((each) => !each.hasMore && (each.step === undefined || each.step === step)),
   };
 }

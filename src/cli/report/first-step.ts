@@ -21,8 +21,16 @@ export function firstStepIn(message: string): Parts {
   const [first, ...later] = starts;
   if (first === undefined) return { state: message, hasMore: false };
   const end = later.find((start) => !message.startsWith('Then ', start));
-  return { state: message.slice(0, first).trim(), step: message.slice(first, end).trim(), hasMore: end !== undefined };
+  const step = message.slice(first, end);
+  return {
+    state: message.slice(0, first).trim(),
+    step: (end === undefined ? step : step.replace(nextPod, '')).trim(),
+    hasMore: end !== undefined,
+  };
 }
+
+/** In a message about several pods, the part on the next one. */
+const nextPod = /(?<=\.) [-a-z0-9.]+-\d+[:,] .*/;
 
 const sentenceEnd = /(?<=[.?]) (?=\S)/;
 

@@ -113,8 +113,8 @@ function responseOf(
   const failure = failureOf(raft.newest.get(pod)?.result) ?? '';
   if (failure === 'sealed') return 'sealed';
   if (down.has(pod)) return 'down';
-  const hasView = raft.views.some(({ view }) => view.memberId === id);
-  return hasView || ['removed', 'leaderless', 'notClustered'].includes(failure) ? 'not live' : 'none';
+  if (raft.views.some(({ view }) => view.memberId === id)) return 'view';
+  return ['removed', 'leaderless', 'notClustered'].includes(failure) ? 'not live' : 'none';
 }
 
 function failureOf(result: ReadResult | undefined) {

@@ -121,7 +121,8 @@ function responseIn(
 ): Response {
   if (down.has(podName(statefulSet, ordinal))) return 'down';
   if (selfReport === sealed) return 'sealed';
-  return version === undefined && selfReport === undefined ? 'none' : 'not live';
+  if (selfReport !== undefined) return 'not live';
+  return version === undefined ? 'none' : 'view';
 }
 
 /** Why the status is stale, or undefined if it is current. */

@@ -20,7 +20,7 @@ export interface MemberReport extends Placement {
   /**
    * - `dead`: its pod was scaled away and is gone.
    * - `not live`: it responds without following the leader, or its desired pod does not exist or does not run.
-   * - `responding`: it responds, but the store has no leader, or more than one.
+   * - `responding`: it responds, but no single leader is verified.
    * - `sealed`: it responds that it is sealed.
    * - `unknown`: its pod exists and was not reached, or it has no known pod.
    */
@@ -35,8 +35,11 @@ export interface MemberReport extends Placement {
   readonly reason?: string;
 }
 
-/** What the pod of a member that is not live says about itself. `down` is what Kubernetes says about that pod. */
-export type Response = 'sealed' | 'not live' | 'down' | 'none';
+/**
+ * What the pod of a member that is not live says about itself. With `view` it reports its Raft state, and with `not live` why it
+ * has none. `down` is what Kubernetes says about that pod.
+ */
+export type Response = 'view' | 'sealed' | 'not live' | 'down' | 'none';
 
 /** With these reasons, an absent pod does not show that the member is dead. */
 const inconclusiveReasons: ReadonlySet<string> = new Set([
@@ -141,6 +144,8 @@ function stateOf(
   const pod = pods.get(podName(set.name, ordinal));
   if (pod) {
     if (!live && response === 'down') return { podStatus: pod.phase, state: 'not live' };
+    if (!live && response === 'view')
+      return { podStatus: pod.phase, state: status.leader === undefined ? 'responding' : 'not live' };
     const isAssessed = response === 'sealed' || (response === 'not live' && status.liveVoters !== undefined);
     return { podStatus: pod.phase, state: live ? ifLive : isAssessed ? response : 'unknown' };
   }

@@ -131,7 +131,9 @@ export function conclude(
   const isImplied = guard === 'EvictionsBlocked' && findings.length + unknowns.length > 0;
   const ofGuard = guard === undefined || isImplied ? [] : [`Disruption guard: ${guard}.`];
   const verdict = findings.length > 0 || guard !== undefined ? 'findings' : unknowns.length > 0 ? 'unknown' : 'healthy';
-  const margin = health?.status === 'True' ? toleranceSummary(counts, members) : [];
+  // Spare voters are no comfort while writes fail.
+  const hasMargin = health?.status === 'True' && conditionOf(status, 'Stalled')?.reason !== 'StoreAlarm';
+  const margin = hasMargin ? toleranceSummary(counts, members) : [];
   const summary = [
     ...(verdict === 'healthy' ? ['Healthy.'] : []),
     ...findings,

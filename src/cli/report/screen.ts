@@ -41,16 +41,18 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
   if (!fits(linesOf(essential))) return linesOf(clipped({ ...essential, step: lookAtMember(report) }, fits));
 
   let screen = essential;
-  // The settings of a RaftCluster are always left out.
-  let isComplete = advice.isComplete && table.isComplete && report.operation === undefined;
-  const addIfItFits = (more: Partial<Screen>): void => {
-    if (fits(linesOf({ ...screen, ...more }))) screen = { ...screen, ...more };
-    else isComplete = false;
+  let isComplete = advice.isComplete && table.isComplete;
+  /** Adds the first of these forms that fits. */
+  const add = (...forms: readonly Partial<Screen>[]): void => {
+    const form = forms.find((each) => fits(linesOf({ ...screen, ...each })));
+    screen = { ...screen, ...form };
+    isComplete &&= form === forms[0];
   };
-  for (const cause of advice.otherCauses) addIfItFits({ causes: [...screen.causes, cause] });
-  for (const remark of advice.remarks) addIfItFits({ remarks: [...screen.remarks, remark] });
-  addIfItFits({ counts: [...screen.counts, ...tolerances] });
-  addIfItFits({ removals: removalTable(report, now) });
+  for (const cause of advice.otherCauses)
+    add(...beginningsOf(cause).map((text) => ({ causes: [...screen.causes, text] })));
+  for (const remark of advice.remarks) add({ remarks: [...screen.remarks, remark] });
+  add({ counts: [...screen.counts, ...tolerances] });
+  add({ removals: removalTable(report, now) });
   return linesOf({ ...screen, isComplete });
 }
 
@@ -62,13 +64,17 @@ function linesOf(screen: Screen): readonly Line[] {
 }
 
 /** Drops sentences from the end of the causes, until the rest fits. */
-function clipped(essential: Screen, fits: Fits): Screen {
-  let screen = essential;
-  while (!fits(linesOf(screen))) {
-    const earlier = screen.causes.slice(0, -1);
-    const kept = sentencesOf(screen.causes.at(-1) ?? '').slice(0, -1);
-    if (earlier.length + kept.length === 0) break;
-    screen = { ...screen, causes: kept.length > 0 ? [...earlier, kept.join(' ')] : earlier };
-  }
-  return screen;
+function clipped(screen: Screen, fits: Fits): Screen {
+  const { causes } = screen;
+  const forms = causes
+    .map((cause, index) => beginningsOf(cause).map((text) => causes.slice(0, index).concat(text)))
+    .toReversed()
+    .flat();
+  return { ...screen, causes: forms.find((form) => fits(linesOf({ ...screen, causes: form }))) ?? [] };
+}
+
+/** The text, and then the text with ever fewer sentences. */
+function beginningsOf(text: string): readonly string[] {
+  const sentences = sentencesOf(text);
+  return sentences.map((_, dropped) => sentences.slice(0, sentences.length - dropped).join(' '));
 }
