@@ -146,6 +146,16 @@ describe.each(['RaftCluster', 'StatefulSet'] as const)('the verdicts of the oper
     expect(shown(report).text).not.toMatch(/Check the address|Cannot determine|Not running:/);
   });
 
+  test('a majority that hangs has probably lost quorum', () => {
+    const report = reportOn(
+      three,
+      withoutMajority((store, pod) => store.fail(pod, 'timeout', 'request timed out')),
+      kind,
+    );
+    expect([report.verdict, report.summary]).toEqual(['findings', 'Quorum is probably lost.']);
+    expect(report.members.map(({ state }) => state)).toEqual(['responding', 'unknown', 'unknown']);
+  });
+
   test('a pod on a lost node is not live, and its node is named', () => {
     const conditions = [
       { type: 'Ready', status: 'False' },

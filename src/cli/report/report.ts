@@ -123,7 +123,9 @@ export function conclude(
   const health = conditionOf(status, 'QuorumHealthy');
   const isKnown = health !== undefined && health.status !== 'Unknown';
   const unknowns = [
-    ...(isKnown ? [] : [readFailure ?? `Cannot verify the leader${health ? ` (${health.reason})` : ''}.`]),
+    ...(isKnown || health?.reason === 'QuorumLost'
+      ? []
+      : [readFailure ?? `Cannot verify the leader${health ? ` (${health.reason})` : ''}.`]),
     ...(isKnown && unknown > 0 ? [`${counted(unknown, 'member')} unknown.`] : []),
     ...(isKnown && unqueried.length > 0 ? [`Cannot query ${unqueried.map(({ pod }) => pod).join(', ')}.`] : []),
   ];
@@ -216,7 +218,7 @@ export function faultsIn(status: RaftClusterStatus): readonly Condition[] {
   );
   const isAlarm = stalled?.reason === 'StoreAlarm';
   return [
-    health?.status === 'False' && health,
+    (health?.status === 'False' || health?.reason === 'QuorumLost') && health,
     isAlarm && stalled,
     sync?.reason === 'MemberMissing' && sync,
     // Without a healthy quorum, any other reason only repeats why the state is unknown.
@@ -225,7 +227,9 @@ export function faultsIn(status: RaftClusterStatus): readonly Condition[] {
 }
 
 function clusterFindings(status: RaftClusterStatus): readonly string[] {
-  return faultsIn(status).map(({ type, reason }) => headlines[reason] ?? `${type}: ${reason}.`);
+  return faultsIn(status).map(({ type, reason, status: state }) =>
+    state === 'Unknown' ? 'Quorum is probably lost.' : (headlines[reason] ?? `${type}: ${reason}.`),
+  );
 }
 
 function toleranceSummary(
