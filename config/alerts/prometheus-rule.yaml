@@ -160,6 +160,21 @@ spec:
               Run `kubectl describe raft {{ $labels.name }} -n {{ $labels.namespace }}` to see the cause.
             runbook: docs/runbooks/voter-not-live.md
 
+        # Copying a large stream after a restart takes minutes.
+        - alert: RaftClusterReplicasBehind
+          expr: |
+            max by (namespace, name) (raftcluster_members_behind)
+          for: 10m
+          keep_firing_for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: RaftCluster {{ $labels.namespace }}/{{ $labels.name }} has members whose streams do not catch up.
+            description: >-
+              For 10 minutes, {{ $value }} of its live members have not been current in their streams. Run `kubectl raft
+              status {{ $labels.name }} -n {{ $labels.namespace }}` to see them.
+            runbook: docs/runbooks/replicas-behind.md
+
         # The pod has already restarted several times. A leader change can put acknowledged writes at risk.
         - alert: RaftClusterMayHaveLostDisk
           expr: |

@@ -227,7 +227,7 @@ const texts = {
   },
   VoterNotLive: {
     meaning:
-      'A voter whose pod is desired is not live. Quorum holds, and status.faultTolerance says how many more can fail.',
+      'A voter whose pod is desired is not live, or on NATS stays behind in its streams. Quorum holds, and status.faultTolerance says how many more can fail.',
     remedy: 'Fix the pod in the message, which also gives the cause. Do not stop any other pod until it is back.',
   },
   Healthy: { meaning: 'The cluster has a verified leader and a quorum of live voters.', remedy: '' },

@@ -10,7 +10,10 @@ interface Member {
 }
 
 const texts: Readonly<Record<ReplicaProblem, readonly [state: string, action: string]>> = {
-  StorageFull: ['Over a storage limit', 'Raise max_file_store or max_memory_store, or free some space.'],
+  StorageFull: [
+    'Over a storage limit',
+    'Raise max_file_store or max_memory_store (2.15 needs only a reload), or free some space.',
+  ],
   StreamOffline: [
     'Too old for the settings of a stream, which stays offline',
     'Return to the newer version. Their logs name the stream after "Detected unsupported".',

@@ -51,7 +51,7 @@ export function healthOf({ spec, status }: DecodedRaftCluster): Health {
   const blocked = is('RemovalBlocked');
   if (blocked !== undefined) return { ...causeOf(blocked), kind: 'blocked' };
   const streams = describeReplicaProblems(status.members ?? []);
-  if (streams !== undefined && ready.reason === 'Healthy')
+  if (streams !== undefined && status.liveVoters === status.voters && working === undefined)
     return { kind: 'ready', reason: undefined, message: streams, isFragile: true };
   return {
     ...causeOf(ready),

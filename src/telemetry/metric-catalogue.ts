@@ -86,6 +86,10 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
     [...cluster, 'reason'],
     '1 while the Stalled condition is True and manual action is needed, otherwise absent.',
   ),
+  raftcluster_members_behind: gauge(
+    cluster,
+    'NATS only. Live members that have not been current in their streams for 30 s. Absent if none.',
+  ),
   raftcluster_writes_refused: gauge(
     cluster,
     '1 while the store refuses writes for another cause than lost quorum (StoreAlarm), otherwise 0. Absent if unknown.',

@@ -61,7 +61,7 @@ const failures: readonly (readonly [string, Failure, cause: RegExp, command: Reg
     'one pod crash-loops',
     (store) => store.stop(store.pods[0] ?? '', crashed),
     /OOMKilled/,
-    /^kubectl raft status .* --replace /,
+    /^kubectl (logs|raft status .* --replace) /,
   ],
   [
     'one pod hangs',

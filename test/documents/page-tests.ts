@@ -32,6 +32,7 @@ export const pageTests: Readonly<Record<string, string>> = {
   'docs/runbooks/shared-node.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/split-brain.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/stalled.md': 'test/documents/runbooks.check.ts',
+  'docs/runbooks/replicas-behind.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/writes-refused.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/state-unknown.md': 'test/documents/runbooks.check.ts',
   'docs/runbooks/suspended.md': 'test/documents/runbooks.check.ts',

@@ -28,6 +28,7 @@ const OBSERVING = [
   'docs/runbooks/removal-unconfirmed.md',
   'docs/runbooks/stalled.md',
   'docs/runbooks/writes-refused.md',
+  'docs/runbooks/replicas-behind.md',
   'docs/runbooks/state-unknown.md',
   'docs/runbooks/voter-not-live.md',
 ];

@@ -68,6 +68,10 @@ const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
   ),
   removal_blocked: unlessSuspended((status) => whileTrue(status, 'RemovalBlocked')),
   stalled: unlessSuspended((status) => whileTrue(status, 'Stalled')),
+  members_behind: unlessSuspended(({ members = [] }) => {
+    const { length } = members.filter(({ replicaProblem }) => replicaProblem === 'NotCurrent');
+    return length > 0 ? [length] : [];
+  }),
   writes_refused: unlessSuspended(writesRefused),
   disruption_guarded: unlessSuspended((status) =>
     guardIn(status).map(({ status: is, reason }) => [+(is === 'True'), { reason }]),

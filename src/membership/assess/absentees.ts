@@ -2,6 +2,7 @@ import { sh } from '../../api/shell.ts';
 import { formatTime, parseTime } from '../../ports/wall-time.ts';
 import { expectedNames, ordinalIn } from '../views/responses.ts';
 import type { Reading } from '../model/evidence.ts';
+import { podOrdinalOf } from '../model/identity.ts';
 import { isCrashLooping, isDesired, podName } from '../model/observation.ts';
 import type { PodOrdinal } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
@@ -54,7 +55,7 @@ export function absenteesIn(context: Context, members: ReadonlySet<string>): rea
       podOrdinal && inRange && !isMember
         ? (afterRemoval(pod, context) ??
           withoutSeed(found, podOrdinal, context) ??
-          withAdvice(found, podOrdinal, context))
+          withRestart(withAdvice(found, podOrdinal, context), pod, context))
         : found;
     absentees.push({ pod, ...cause, inRange, isMissing: inRange && isMissing(pod, cause, context) });
   });
@@ -72,7 +73,30 @@ function isMissing(pod: string, { why }: Found, context: Context): boolean {
   const notRunning = whyNotRunning(pod, context);
   if (notRunning) return notRunning.isStuck;
   // Stores that readmit members also have pods that are meant to stay outside, such as Arc's compactor.
-  return !context.traits.rejoins && why !== 'NotAsked' && !isStarting(pod, context);
+  const mayStayOutside = context.traits.rejoins && (why === 'NotClustered' || !hasMemberSiblings(pod, context));
+  return !mayStayOutside && why !== 'NotAsked' && !isStarting(pod, context);
+}
+
+function hasMemberSiblings(pod: string, { raft, settings }: Context): boolean {
+  const own = ordinalOfPod(pod, settings)?.set;
+  return raft.configuration.some(({ name }) => podOrdinalOf(name, settings)?.set === own);
+}
+
+/** A member that was removed while it ran asks to join only when it starts. */
+function withRestart(found: Found, pod: string, context: Context): Found {
+  const isRunning = whyNotRunning(pod, context) === undefined;
+  const isStray = isRunning && ['Joining', 'Unreachable'].includes(found.why) && !isStarting(pod, context);
+  if (!isStray || !context.traits.rejoins || !context.state.leader || !hasMemberSiblings(pod, context)) return found;
+  const state = found.message.replace(/(?<![.?!])$/, '.');
+  return { ...found, message: `${state} If its member was removed, ${restartAdvice(pod, context)}` };
+}
+
+/** Ends a sentence. */
+function restartAdvice(pod: string, context: Context): string {
+  const restart = overrideFor('pod', [pod], context) + sh`kubectl delete pod ${pod} -n ${context.settings.namespace}`;
+  const risk =
+    keepsVolumes(pod, context.facts) === false ? ' That erases its data, because it has no PVC that stays.' : '';
+  return `run \`${restart}\`.${risk}`;
 }
 
 const leaving: Found = {
@@ -101,11 +125,9 @@ function afterRemoval(pod: string, context: Context): Found | undefined {
   const { facts, settings, raft, traits, now } = context;
   const result = raft.newest.get(pod)?.result;
   if (traits.rejoins && result?.kind === 'failed' && result.failure === 'removed') {
-    const restart = overrideFor('pod', [pod], context) + sh`kubectl delete pod ${pod} -n ${settings.namespace}`;
-    const risk = keepsVolumes(pod, facts) === false ? ' That erases its data, because it has no PVC that stays.' : '';
     return {
       why: 'Removed',
-      message: `The member was removed while it was running. To let it join again, run \`${restart}\`.${risk}`,
+      message: `The member was removed while it was running. To let it join again, ${restartAdvice(pod, context)}`,
     };
   }
   if (traits.rejoinDelay === undefined || result?.kind !== 'view') return undefined;

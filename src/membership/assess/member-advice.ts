@@ -6,7 +6,7 @@ import type { Assessment } from './assessment.ts';
 import { overrideFor } from './deletion-guard.ts';
 import { isExpectedBack } from './member-liveness.ts';
 import { promotionAdvice, rejoinAdvice, templateProblem, unknownStartup } from './rejoin-advice.ts';
-import { damagedData, repairAdvice, replaceAdvice, revertAdvice } from './repair-advice.ts';
+import { catchUpAdvice, damagedData, repairAdvice, replaceAdvice, revertAdvice } from './repair-advice.ts';
 
 /** What a user can do for a member that is kept but is not a live voter. */
 export function memberAdvice({ target, suffrage, refusal, live }: Assessment, context: Context): string | undefined {
@@ -15,7 +15,8 @@ export function memberAdvice({ target, suffrage, refusal, live }: Assessment, co
   if (refusal.reason === 'MayHaveLostDisk') return lostDiskAdvice(target, context);
   const leftOver = live ? undefined : leftOverAdvice(target, context);
   if (leftOver !== undefined || !podOrdinal || !isExpectedBack(target, context)) return leftOver;
-  if (live) return suffrage === 'Voter' ? undefined : promotionAdvice(id, podOrdinal, context);
+  if (live)
+    return suffrage === 'Voter' ? catchUpAdvice(id, String(pod), context) : promotionAdvice(id, podOrdinal, context);
   const neverRan = context.raft.configuration.some((member) => member.id === id && member.neverRan === true);
   const isCrashing = isCrashLooping(String(pod), context.facts);
   if (!neverRan && suffrage === 'Voter') return context.state.leader && repairAdvice(String(pod), context);

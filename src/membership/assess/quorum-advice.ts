@@ -7,6 +7,7 @@ import { labelIn, nameOf, podOrdinalOf } from '../model/identity.ts';
 import { desiredPodsOf, inRange, isCrashLooping, podName } from '../model/observation.ts';
 import type { Facts, PodOrdinal } from '../model/observation.ts';
 import { outageStart } from '../model/stored-conditions.ts';
+import type { Context } from '../state/context.ts';
 import { leaderlessVoters } from '../views/no-leader.ts';
 import type { LeaderlessVoters } from '../views/no-leader.ts';
 import { detailsCommand, stuckPods } from '../views/not-running.ts';
@@ -15,7 +16,7 @@ import { presumedVoters, startBlocker } from '../views/presumed-voters.ts';
 import type { Blocker } from '../views/presumed-voters.ts';
 import type { RaftState } from '../views/raft-state.ts';
 import { volumeOf } from '../views/volumes.ts';
-import { revertAdvice } from './repair-advice.ts';
+import { revertAdvice, unhangAdvice } from './repair-advice.ts';
 
 const runbook = 'docs/runbooks/quorum-lost.md';
 const parallelGuide = `${runbook}#if-no-pod-is-created`;
@@ -27,6 +28,8 @@ export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {
     : `The operator re-reads the Secrets within ${longestLockout(settings) / 1000}s. To re-read them now`;
   return `${retry}, run: ${requestCommand(cluster, settings.namespace)}`;
 }
+
+type Inputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'state'>;
 
 interface Voter {
   readonly label: string;
@@ -43,14 +46,15 @@ interface Voter {
  * How to recover from a lost quorum, by how many voters still have their data: a quorum, a minority or none. Empty pods
  * can start a second cluster, so scaling up is advised only for volumes that predate the loss, or on that condition.
  */
-export function quorumLostAdvice(facts: Facts, settings: Settings, raft: RaftState): string {
+export function quorumLostAdvice(context: Inputs): string {
+  const { facts, settings, raft } = context;
   const present = leaderlessVoters(facts, settings, raft);
-  if (present.voters.length === 0) return presumedLossAdvice({ facts, settings, raft });
+  if (present.voters.length === 0) return presumedLossAdvice(context);
   const voters = votersOf(present, facts, settings);
   const lost = dataLoss(voters, present.quorum);
   if (lost !== undefined) return lost;
   const needed = present.quorum - (voters.length - present.missing.length);
-  const down = downAdvice(present, needed, { facts, settings, raft });
+  const down = downAdvice(present, needed, context);
   const must = `At least ${needed} of them must come back.${down ?? ''}${orderedReadyAdvice(voters, needed)}`;
   if (down !== undefined) return must;
   const kept = voters.filter(({ data }) => data === 'kept');
@@ -68,19 +72,21 @@ export function quorumLostAdvice(facts: Facts, settings: Settings, raft: RaftSta
 }
 
 /** Pods that exist have their volumes, so nothing more than getting them to run is advised if that restores quorum. */
-function downAdvice(present: LeaderlessVoters, needed: number, evidence: PodEvidence): string | undefined {
+function downAdvice(present: LeaderlessVoters, needed: number, context: Inputs): string | undefined {
   const { notRunning, silent, sealed, missing } = present;
   const stuck = [...notRunning.values()].filter(({ isStuck }) => isStuck).toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
   // A pod that crashed before may only be between two crashes.
   const hung = missing.flatMap((id) => silent.get(id) ?? []).filter(({ crashLooping }) => crashLooping !== true);
   if (notRunning.size + hung.length + sealed.length < needed || sealed.length >= needed) return undefined;
   const [firstStuck] = stuck;
-  if (firstStuck) return ` ${startAdvice(firstStuck, evidence)}`;
+  if (firstStuck) return ` ${startAdvice(firstStuck, context)}`;
   const names = hung.map(({ name }) => name).toSorted();
   const [firstHung] = names;
   if (firstHung === undefined) return undefined;
-  const logs = sh`kubectl logs -n ${evidence.settings.namespace} ${firstHung}`;
-  return ` Pods that run but do not respond may hang or be cut off: ${someOf(names)}. Keep their PVCs, and check their nodes, the network and \`${logs}\`.`;
+  const logs = sh`kubectl logs -n ${context.settings.namespace} ${firstHung}`;
+  const check = `Keep their PVCs, and check their nodes, the network and \`${logs}\`.`;
+  const advice = [unhangAdvice(names, context), check].filter(Boolean).join(' ');
+  return ` Pods that run but do not respond may hang or be cut off: ${someOf(names)}. ${advice}`;
 }
 
 function startAdvice(pod: NotRunning, evidence: PodEvidence): string {

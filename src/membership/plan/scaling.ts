@@ -200,7 +200,7 @@ function overruled(scaling: ScalingContext): Finding {
 
 function remedyFor({ set, context: { facts, settings, state, raft } }: ScalingContext): string {
   if (state.problem?.reason === 'QuorumLost')
-    return `${state.problem.message} ${quorumLostAdvice(facts, settings, raft)}`;
+    return `${state.problem.message} ${quorumLostAdvice({ facts, settings, raft, state })}`;
   // spec.replicas cannot be 0.
   const keep =
     set.replicas === 0

@@ -1,8 +1,20 @@
 import { ofCluster, reports, scenariosOf } from '../scenario.ts';
 
 const refused = scenariosOf('RaftClusterWritesRefused', ofCluster('critical'));
+const behind = scenariosOf('RaftClusterReplicasBehind', ofCluster('warning'));
 
 export const writeScenarios = [
+  behind('fires after ten minutes, and ends five minutes after the member has caught up', {
+    series: [reports('members_behind', '1x39 stale')],
+    silentAt: ['9m30s', '26m'],
+    firesAt: ['10m', '24m'],
+    annotations: {
+      summary: 'RaftCluster db/arc has members whose streams do not catch up.',
+      description:
+        'For 10 minutes, 1 of its live members have not been current in their streams. Run `kubectl raft status arc -n db` to see them.',
+      runbook: 'docs/runbooks/replicas-behind.md',
+    },
+  }),
   refused('fires after a minute of refused writes', {
     series: [reports('writes_refused', '1x60')],
     silentAt: ['30s'],

@@ -1,5 +1,7 @@
 import { expect, test } from '@jest/globals';
 
+import { projectCluster } from '../../../src/controller/cache/projections.ts';
+import { clusterSamples } from '../../../src/controller/report/cluster-metrics.ts';
 import { raftCluster } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
@@ -143,6 +145,20 @@ test('reports whether the store refuses writes, if that is known', async () => {
   expect(await refused()).toEqual(['writes_refused: 1']);
   world.store.reading = () => ({ kind: 'failed', failure: 'unreachable', message: 'down' });
   expect(await refused()).toEqual([]);
+});
+
+test('counts the members that stay behind in their streams', async () => {
+  const world = World.healthy();
+  await world.reconcile();
+  const status = world.status();
+  const members = status.members?.map((row, index) => ({ ...row, ...(index < 2 && { replicaProblem: 'NotCurrent' }) }));
+  const cluster = projectCluster(raftCluster({ status: { ...status, members } }));
+  const known = { memory: undefined, removals: { Removed: 0, NotRemoved: 0 }, now: 0 };
+  const read = clusterSamples(
+    () => [cluster],
+    () => known,
+  )['raftcluster_members_behind'];
+  expect([...(read?.() ?? [])].map(({ value }) => value)).toEqual([2]);
 });
 
 test('live voters are not reported without a verified leader', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { ReadFailure } from '../../../src/membership/model/evidence.ts';
-import type { PodFacts } from '../../../src/membership/model/observation.ts';
+import type { PodFacts, SetFacts } from '../../../src/membership/model/observation.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
@@ -107,7 +107,8 @@ describe('what Kubernetes reports', () => {
 });
 
 describe('a majority that hangs', () => {
-  const hung = (world: Cluster, isReady: boolean) => down(world, { ready: isReady }, 'arc-1', 'arc-2');
+  const hung = (world: Cluster, isReady: boolean) =>
+    down(world, { ready: isReady }, 'arc-1', 'arc-2').hangs('arc-1', 'arc-2');
 
   test('is a lost quorum if its pods are not Ready, and the other voter has no leader', () =>
     expect(ready(hung(known().leader(undefined), false))).toMatch(
@@ -116,6 +117,17 @@ describe('a majority that hangs', () => {
 
   test('may only be cut off if its pods are Ready', () =>
     expect(ready(hung(known().leader(undefined), true))).toMatch(/^Unknown QuorumLost: Quorum is probably lost/));
+
+  test.each<[string, Partial<SetFacts>, boolean, string | undefined]>([
+    ['Parallel', { claims: ['data'], isParallel: true }, false, 'arc-1 arc-2'],
+    ['OrderedReady', { claims: ['data'] }, true, 'arc-1'],
+    ['OrderedReady, above a pod that is not Ready', { claims: ['data'] }, false, undefined],
+    ['Parallel, without PVCs', { isParallel: true }, true, undefined],
+    ['Parallel, after a scale-down', { claims: ['data'], isParallel: true, replicas: 2 }, true, 'arc-1'],
+  ])('is deleted only where it returns with its data: %s', (_, set, isFirstReady, pods) => {
+    const world = hung(known().leader(undefined), false).set('arc', set).pod('arc-0', { ready: isFirstReady });
+    expect(/kubectl delete pod (.*?) -n db/.exec(ready(world))?.[1]).toBe(pods);
+  });
 
   test('proves nothing if no voter responds', () =>
     expect(ready(hung(known().hangs('arc-0'), false))).toMatch(/^Unknown AdminUnreachable: /));
@@ -184,6 +196,21 @@ describe('beside a leader', () => {
 
   test('a pod whose member was removed by hand is missing at once, and can be replaced', () =>
     expect(ready(removed(false).notMember('arc-1'))).toMatch(new RegExp(`^False MemberMissing: arc-1: .*${replace}`)));
+
+  test.each([
+    ['responds', (world: Cluster) => world.responds('arc-1', { leaderId: null })],
+    ['returns an error', (world: Cluster) => world.responds('arc-1', failed('invalid'))],
+  ])('in a store that readmits members, a removed one that %s has to restart', (_, given) => {
+    const world = given(withRejoins(known(), true).notMember('arc-1')).pod('arc-1', { startedAt: 0 });
+    expect(ready(world)).toMatch(
+      /^False MemberMissing: arc-1: .*[a-z]\. If its member was removed, run `kubectl delete pod arc-1/,
+    );
+  });
+
+  test('a StatefulSet without members may be meant to stay outside', () => {
+    const world = withRejoins(known(), true).set('compactor', { replicas: 1 });
+    expect(ready(down(world, { startedAt: 0 }, 'compactor-0'))).toMatch(/^True Healthy/);
+  });
 
   test('a desired pod that cannot start is missing from the cluster, and one that is starting is not yet', () => {
     expect(ready(down(known().scale('arc', 4), waiting('Unschedulable'), 'arc-3'))).toMatch(

@@ -16,15 +16,16 @@ function lasting(): Cluster {
 }
 
 describe('a live member with a problem in its streams', () => {
-  test('is named after 30 s, while every condition keeps its status and reason', () => {
+  test('is named after 30 s, with its remedy, while every condition keeps its status', () => {
     const world = reports(reports(natsCluster(5), 1, behind), 3, behind);
-    const states = () => world.reconcile().status.conditions?.map(({ status, reason }) => `${status} ${reason}`);
+    const states = () => world.reconcile().status.conditions?.map(({ status }) => status);
     const before = states();
     expect(problems(world.after(29_999))).toEqual([]);
     expect(problems(world.after(1))).toEqual(['NotCurrent', 'NotCurrent']);
     expect(states()).toEqual(before);
+    expect(world.status.members?.[1]?.message).toContain('kubectl raft restart sts/arc -n db --pod=arc-1');
     expect(conditionOf(world, 'Ready')).toMatch(
-      /^True Healthy: .* Streams may be unavailable\. Not current in all their streams: arc-1, arc-3\./,
+      /^True VoterNotLive: .* is the leader\. Streams may be unavailable\. Not current in all their streams: arc-1, arc-3\./,
     );
   });
 

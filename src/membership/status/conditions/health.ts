@@ -93,8 +93,9 @@ function summary(findings: Findings, { health, sync, stalled, reconciling }: Par
   const finding = alarm ?? [health, sync].find(({ status }) => status !== 'True') ?? failing ?? reconciling;
   if (finding) return { ...finding, message: finding.message + notLive(missing, findings.context) };
   const { liveVoters, quorum } = findings.context.raft;
-  if (missing.length === 0) return health;
-  const risk = liveVoters.length > quorum ? '' : ' Losing one more voter will break quorum.';
+  const isBehind = findings.assessments.some(({ target }) => lastingProblemOf(target.id, findings.context));
+  if (missing.length === 0 && !isBehind) return health;
+  const risk = missing.length === 0 || liveVoters.length > quorum ? '' : ' Losing one more voter will break quorum.';
   return { ...health, reason: 'VoterNotLive', message: health.message + risk };
 }
 
@@ -123,11 +124,12 @@ export function quorumHealth({ context, assessments }: Findings): Finding {
 }
 
 /** The remedy, if the problem's own message has none. */
-function adviceOn(reason: Reason, { facts, settings, raft }: Context): string {
-  if (reason === 'QuorumLost') return ` ${quorumLostAdvice(facts, settings, raft)}`;
+function adviceOn(reason: Reason, context: Context): string {
+  const { facts, settings, raft } = context;
+  if (reason === 'QuorumLost') return ` ${quorumLostAdvice(context)}`;
   if (reason === 'AdminUnauthorized' || reason === 'AdminForbidden') return ` ${lockoutAdvice(facts, settings)}`;
   const loss = raft.claims.highest ? undefined : dataLossAdvice(facts, settings, raft);
-  const advice = loss ?? (reason === 'AdminUnreachable' ? podAdvice({ facts, settings, raft }) : undefined);
+  const advice = loss ?? (reason === 'AdminUnreachable' ? podAdvice(context) : undefined);
   return advice === undefined ? '' : ` ${advice}`;
 }
 
