@@ -1,6 +1,6 @@
 apiVersion: v2
 name: raftcluster-operator
-description: Removes dead voters from Raft clusters and scales them safely
+description: Removes dead voters from Raft stores, and guards their scale-downs, drains, rollouts and deletions. Works with the kubectl raft plugin
 type: application
 # The chart is versioned together with the operator.
 version: 0.2.0
