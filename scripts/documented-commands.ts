@@ -7,7 +7,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import { blocksOf, pages as usersPages } from '../test/documents/pages.ts';
-import { notRun, pageTests } from '../test/documents/page-tests.ts';
+import { exampleTests, notRun, pageTests } from '../test/documents/page-tests.ts';
 
 const targets = new Set([...readFileSync('Makefile', 'utf8').matchAll(/^([a-z0-9-]+):/gm)].map(([, name]) => name));
 const pages = globSync(['*.md', 'docs/**/*.md', 'test/**/*.md']);
@@ -71,8 +71,11 @@ function untestedPages(): readonly string[] {
   const lines = withCommands.flatMap((page) => blocksOf(page).flatMap(({ text }) => text.split('\n')));
   return [
     ...withCommands
-      .filter((page) => !isTested(page))
+      .filter((page) => !isTested(page, pageTests))
       .map((page) => `${page}: test/documents/page-tests.ts names no test that runs its commands`),
+    ...usersPages()
+      .filter((page) => blocksOf(page).some(({ language }) => language === 'console') && !isTested(page, exampleTests))
+      .map((page) => `${page}: test/documents/page-tests.ts names no test that compares its examples`),
     ...Object.keys(pageTests)
       .filter((page) => !withCommands.includes(page))
       .map((page) => `test/documents/page-tests.ts: ${page} has no commands`),
@@ -83,7 +86,7 @@ function untestedPages(): readonly string[] {
 }
 
 /** Whether the test that should run a page's commands exists and names the page. */
-function isTested(page: string): boolean {
-  const runner = pageTests[page];
+function isTested(page: string, tests: typeof pageTests): boolean {
+  const runner = tests[page];
   return runner !== undefined && existsSync(runner) && readFileSync(runner, 'utf8').includes(page);
 }

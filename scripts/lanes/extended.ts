@@ -70,6 +70,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     }),
     endToEnd('end-to-end tests: harness', 'harness/.*'),
     real(script('documents: commands on a fresh cluster', 'test/documents/documents.check.ts')),
+    real(script('documents: examples print what they show', 'test/documents/examples.check.ts')),
     real(script('runbooks: commands as written', 'test/documents/runbooks.check.ts')),
     real({ ...jest('container tests', 'container'), shown: /are skipped/, after: [image.name] }),
     real(script('demo', 'test/demo/main.ts')),

@@ -48,6 +48,8 @@ test.each([
   ['run `kubectl delete pod a && kubectl drain node`', ['kubectl delete pod', 'kubectl drain node']],
   ['`kubectl delete ${kind} x`', ['kubectl delete $']],
   ['kubectl exec a -- etcdctl member remove 1; rm -rf /data', ['etcdctl member remove', 'rm -rf']],
+  ['$ kubectl delete pvc a --dry-run=server\n$ kubectl delete pod a', ['kubectl delete pod']],
+  ['$ kubectl delete pvc a && kubectl apply -f a --dry-run=server', ['kubectl delete pvc']],
   ['curl -X DELETE http://arc/nodes/a', ['-X DELETE']],
   ['kubectl get pvc; kubectl auth can-i delete pods; kubectl delete raft etcd', []],
 ])('finds the deleting commands in %s', (text, commands) => {

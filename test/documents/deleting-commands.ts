@@ -65,13 +65,15 @@ const ofTheOperator =
 
 /** The deleting commands in a text, without their arguments: `kubectl delete pvc`. */
 export function deletingCommandsIn(text: string): readonly string[] {
-  return [...text.matchAll(deleting)]
+  return [...text.replaceAll(dryRun, '').matchAll(deleting)]
     .map(({ 0: whole, groups = {} }) =>
       groups['verb'] === undefined ? whole : `kubectl ${groups['verb']} ${groups['what'] ?? ''}`.trim(),
     )
     .filter((command) => !ofTheOperator.test(command));
 }
 
+/** An example that tests whether the API server would allow a request. */
+const dryRun = /^\$ kubectl [\w ./=-]+ --dry-run=server$/gm;
 const options = String.raw`(?: +(?:-n +\S+|--[\w-]+(?:=\S+)?))*`;
 const deleting = new RegExp(
   [

@@ -1,5 +1,5 @@
 /**
- * Runs the documented commands as written, on a fresh control plane: every installation method, the README and the quickstart
+ * Runs the documented commands as written, on a fresh control plane: every installation method, the plugin and the quickstart
  * on real etcd, and the other pages on the Arc test node. `node test/documents/documents.check.ts`; page-tests.ts lists the few
  * lines that are skipped, and why.
  */
@@ -19,7 +19,6 @@ import { EtcdNode } from '../testbed/etcd-node.ts';
 import type { KubeObject } from '../testbed/kube-object.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
 import { admitOperatorPods } from './operator-pods.ts';
-import { blocksOf } from './pages.ts';
 import { loginSections, pageTests, rotationSections } from './page-tests.ts';
 import { Reader } from './reader.ts';
 
@@ -30,7 +29,6 @@ const SYSTEM = 'raftcluster-system';
 const STORE = 'demo';
 const token = 'a-token-of-at-least-thirty-two-characters';
 const ETCD = 'quickstart';
-const ARC = 'docs/stores/arc.md';
 const raftClusters = { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster' };
 
 interface RaftCluster extends KubeObject {
@@ -53,7 +51,9 @@ try {
   await startArc(bed, STORE, 5);
   const newcomer = new Reader(bed, helm, ETCD);
   const reader = new Reader(bed, helm, STORE);
-  await fromSource(newcomer);
+  await fromSource(reader);
+  await kubectl('rollout', 'status', '-n', ETCD, 'statefulset/etcd', '--timeout=120s');
+  await newcomer.follow('README.md', 'Find dead voters');
   await admitOperatorPods(bed);
   await byKubectl(reader);
   await byHelm(reader);
@@ -80,21 +80,16 @@ try {
 async function fromSource(reader: Reader): Promise<void> {
   await reader.follow(INSTALLATION, 'From source');
   const process = reader.startEndless(INSTALLATION);
-  await kubectl('rollout', 'status', '-n', ETCD, 'statefulset/etcd', '--timeout=120s');
+  await kubectl('rollout', 'status', '-n', STORE, 'statefulset/arc', '--timeout=120s');
   await reader.follow('README.md', 'Run');
-  await reader.follow('README.md', 'Find dead voters');
   await process.stop(10_000);
-  await kubectl('delete', '-n', ETCD, 'raft', 'etcd');
+  await kubectl('delete', '-n', STORE, 'raft', 'arc');
   await kubectl('delete', 'namespace', SYSTEM, '--timeout=60s');
 }
 
 async function byKubectl(reader: Reader): Promise<void> {
   await Promise.all([reader.follow(INSTALLATION, 'With kubectl'), new Installation(bed, SYSTEM).identify()]);
-  const example = blocksOf(ARC).find(({ section }) => section === 'Example');
-  const applied = await bed.kubectl(['apply', '-n', STORE, '-f', '-'], { input: example?.text ?? '' });
-  assert.equal(applied.code, 0, applied.stderr);
-  reader.write('token.txt', `${token}\n`);
-  await reader.follow(ARC);
+  await reader.follow('README.md', 'Run');
   await reader.follow('docs/reference/rbac.md');
   await reader.follow('docs/guides/tls-and-auth.md', 'TLS');
   await kubectl(

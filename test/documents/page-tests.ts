@@ -1,7 +1,7 @@
 /** For each page, the test that runs its commands as written. */
 export const pageTests: Readonly<Record<string, string>> = {
   'README.md': 'test/documents/documents.check.ts',
-  'docs/stores/arc.md': 'test/documents/documents.check.ts',
+  'docs/stores/arc.md': 'test/documents/examples.check.ts',
   'docs/stores/nats.md': 'test/e2e/scenarios/nats-sample.ts',
   'docs/guides/scale-down-nats.md': 'test/e2e/scenarios/nats-versions.ts',
   'docs/guides/old-data.md': 'test/e2e/scenarios/etcd-charts.ts',
@@ -42,6 +42,16 @@ export const pageTests: Readonly<Record<string, string>> = {
   'docs/guides/status-page.md': 'test/documents/documents.check.ts',
   'docs/troubleshooting.md': 'test/documents/documents.check.ts',
   'docs/quickstart.md': 'test/documents/documents.check.ts',
+};
+
+/** For each page with `console` blocks, the test that compares them with what the commands print. */
+export const exampleTests: Readonly<Record<string, string>> = {
+  'README.md': 'test/documents/examples.check.ts',
+  'docs/guides/restart.md': 'test/documents/examples.check.ts',
+  'docs/guides/scale-down-guard.md': 'test/documents/examples.check.ts',
+  'docs/guides/disruption-guard.md': 'test/documents/examples.check.ts',
+  'docs/guides/deletion-guard.md': 'test/documents/examples.check.ts',
+  'docs/guides/protect.md': 'test/documents/protect.check.ts',
 };
 
 /** Sections of docs/guides/tls-and-auth.md that need real Vault. `make e2e-vault` follows them, in this order. */

@@ -13,6 +13,7 @@ import { buildNats } from '../testbed/build/nats.ts';
 import { installPlugin } from '../testbed/build/plugin-bundle.ts';
 import { NATS_IMAGE } from '../testbed/nats-cluster.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
+import { Examples } from './examples.ts';
 import { testBedValues, writeNatsChart } from './nats-chart.ts';
 import { admitOperatorPods } from './operator-pods.ts';
 import { blocksOf } from './pages.ts';
@@ -41,16 +42,12 @@ const operator = new Installation(bed, 'raftcluster-system');
 try {
   await Promise.all([installPlugin(bed.run.folder('plugin')), admitOperatorPods(bed), installNats()]);
   const reader = new Reader(bed, file, NAMESPACE);
+  const examples = new Examples(reader, 'test/documents/protect.check.ts');
   for (const [request] of unsafe) assert.equal(await refusalOf(`${request} --dry-run=server`), '');
   const before = await objectUids();
 
-  // Ready pods elect their leader a moment later.
-  await waitUntil('a healthy store', waitOptions, async () => {
-    await reader.follow(GUIDE, '1. Check the store');
-    return /Healthy\. Tolerates 1/.test(reader.output);
-  });
+  await examples.eventually(GUIDE);
   const laterSteps = new Set(reader.unread(GUIDE).map(({ section }) => section));
-  const lines = reader.lines;
   for (const section of laterSteps) {
     console.log(section);
     if (section.startsWith('4.')) assert.match(await kubectl('get raft nats -o json'), /remove that budget/);
@@ -67,12 +64,13 @@ try {
     );
     assert.match(await refusalOf(request), refusal);
   }
+  await examples.eventually(GUIDE);
+  await examples.eventually(GUIDE);
+  examples.assertAllTrue();
   assert.deepEqual(await objectUids(), before, 'the same pods and PVCs');
   await refusesSecondEviction();
   await holdsRollout();
-  console.log(
-    `${1 + reader.lines - lines} commands of ${GUIDE} work as written, and all 6 unsafe requests are refused`,
-  );
+  console.log(`${reader.lines} commands of ${GUIDE} work as written, and all 6 unsafe requests are refused`);
 } finally {
   await bed.stop();
   executable.remove();

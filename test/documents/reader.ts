@@ -26,6 +26,7 @@ export class Reader {
   readonly #env: Readonly<Record<string, string>>;
   readonly #done = new Set<string>();
   #lines = 0;
+  #outputs = 0;
 
   /** `namespace` is that of the kubectl context. */
   constructor(bed: Bed, helm: string, namespace: string) {
@@ -70,6 +71,13 @@ export class Reader {
     }
   }
 
+  /** What one command prints, whether it succeeds or not. */
+  async outputOf(command: string): Promise<string> {
+    const log = join(this.#folder, `output-${++this.#outputs}.log`);
+    await this.#finish(this.#start(command, log));
+    return readFileSync(log, 'utf8');
+  }
+
   /** Creates a file that the page assumes to exist. */
   write(file: string, content: string): void {
     mkdirSync(join(this.#folder, dirname(file)), { recursive: true });
@@ -97,14 +105,16 @@ export class Reader {
   async #run(script: string): Promise<void> {
     this.#lines += script.split('\n').filter((line) => line.trim() !== '').length;
     const shell = this.#start(script);
-    const tooLong = setTimeout(() => shell.signal('SIGKILL'), BLOCK_TIMEOUT);
-    const { code } = await shell.exited;
-    clearTimeout(tooLong);
+    const { code } = await this.#finish(shell);
     assert.ok(code === 0 || (code === 1 && DIAGNOSIS.test(script)), `${script}: exit ${code}\n${shell.logTail()}`);
   }
 
-  #start(script: string): Managed {
-    const log = this.#bed.run.file('reader.log');
+  #finish(shell: Managed): Managed['exited'] {
+    const tooLong = setTimeout(() => shell.signal('SIGKILL'), BLOCK_TIMEOUT);
+    return shell.exited.finally(() => clearTimeout(tooLong));
+  }
+
+  #start(script: string, log = this.#bed.run.file('reader.log')): Managed {
     const args = ['-euc', script];
     return this.#bed.processes.start({ name: 'sh', file: 'sh', args, env: this.#env, folder: this.#folder, log });
   }

@@ -10,7 +10,7 @@ import { waitUntil } from '../../testbed/wait-until.ts';
 import { etcdVersion } from '../harness/etcd-version.ts';
 import type { User } from './user.ts';
 
-/** The path of a new user on real etcd, which the README shows: preview, dead voters, `init`, removal. */
+/** The path of a new user on real etcd, which the quickstart shows: preview, dead voters, `init`, removal. */
 export async function deadVoters(user: User): Promise<void> {
   const { namespace, site } = user;
   await user.apply(etcdCluster({ namespace, name: 'etcd', replicas: 5, version: etcdVersion }));
@@ -29,7 +29,7 @@ export async function deadVoters(user: User): Promise<void> {
 
   await user.scale('etcd', 3);
   const found = await user.until('kubectl raft status sts/etcd', '2 dead voters. One more failure breaks quorum.');
-  const shown = blocksOf('README.md').find(({ language }) => language === 'text');
+  const shown = blocksOf('docs/quickstart.md').find(({ language }) => language === 'text');
   // Under load, leadership may have moved. The version depends on the run, and the test bed has one node.
   const roles = (text: string) =>
     text
