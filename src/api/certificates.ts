@@ -28,7 +28,7 @@ export type CertificateStatus = z.output<typeof certificate>;
 
 /** The certificates that are expired or expiring, the expired ones first. */
 export function dueCertificates(all: readonly CertificateStatus[] = []): readonly CertificateStatus[] {
-  return (['Expired', 'Expiring'] as const).flatMap((wanted) => all.filter(({ state }) => state === wanted));
+  return (['Expired', 'Expiring'] as const).flatMap((due) => all.filter(({ state }) => state === due));
 }
 
 /** The state of an expired or expiring certificate, and the remedy, as sentences. */

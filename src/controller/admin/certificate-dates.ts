@@ -76,7 +76,7 @@ export function mostUrgent(all: readonly CertificateStatus[]): CertificateStatus
       compare(b.subject, a.subject) ||
       compare(a.pod, b.pod),
   );
-  return roles.flatMap((wanted) => sorted.find(({ role }) => role === wanted) ?? []);
+  return roles.flatMap((each) => sorted.find(({ role }) => role === each) ?? []);
 }
 
 function compare(a = '', b = ''): number {

@@ -89,6 +89,11 @@ describe('a store whose setup allows no removal', () => {
     expect(conditions(world, 'Ready', 'Stalled')).toEqual([expect.stringMatching(/^True Healthy/), undefined]);
   });
 
+  test('is Ready in Observe mode although it rejects the password', () =>
+    expect(conditions(inMode('Observe').facts({ mayRemove: 'forbidden' }), 'Ready')).toEqual([
+      expect.stringMatching(/^True Healthy/),
+    ]));
+
   test('is stalled in Automatic mode', () =>
     expect(conditions(inMode('Automatic'), 'Ready')).toEqual([`False StoreUnsupported: ${unsupported}`]));
 

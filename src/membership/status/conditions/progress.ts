@@ -48,7 +48,8 @@ export function stall(context: Context): Finding | undefined {
   const unsupported = settings.automatic ? whyRemovalsAreUnsupported(context) : undefined;
   const cause = unsupported ?? unreadableIn(context.raft);
   if (cause !== undefined) return stalled('StoreUnsupported', cause);
-  if (facts.mayRemove === 'forbidden') {
+  // The permission does not matter if removals are unsupported. With JWT accounts, NATS rejects every password.
+  if (facts.mayRemove === 'forbidden' && reportedUnsupportedIn(context.raft) === undefined) {
     return stalled(
       'AdminForbidden',
       `${cannotRemoveMessages.forbidden(traits, settings.store)} ${lockoutAdvice(facts, settings)}`,
