@@ -43,6 +43,7 @@ export class BrokenStore {
       this.world.set(set, { replicas, revision: 'old', claims: ['data'] }).voters(replicas, set);
       for (let ordinal = 0; ordinal < replicas; ordinal++) this.pods.unshift(`${set}-${ordinal}`);
     }
+    for (const pod of this.pods) this.world.responds(pod, { version: shape.type === 'Etcd' ? '3.7.3' : '26.06.3' });
     this.#guard = new Guarded(this.world.spec(guards), guards.disruptionGuard);
     this.#guard.settle();
   }
