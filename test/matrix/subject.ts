@@ -153,6 +153,18 @@ export class Subject {
     this.agent.ungraceful(namespace, false);
   }
 
+  /** Commits a changed Secret or ConfigMap, and writes it into the running pods as a kubelet does. */
+  async publish(): Promise<void> {
+    await this.twin.recommit();
+    await this.agent.refreshVolumes(this.twin.namespace);
+  }
+
+  /** Makes the servers read their files again, if they can. */
+  reload(): void {
+    const { site, store } = this.twin;
+    for (const { pid } of site.running()) if (store.reloads && pid !== undefined) process.kill(pid, 'SIGHUP');
+  }
+
   async setDiskFull(pods: readonly string[], isFull: boolean): Promise<void> {
     this.#hasFullDisk = isFull;
     await this.#disks.set({ kind: 'fullDisk', pods }, isFull);

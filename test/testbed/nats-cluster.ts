@@ -40,9 +40,9 @@ export interface NatsSet {
   readonly extraConfig?: string;
   /** `claim` (default) keeps a PVC for each ordinal. `emptyDir` is lost with the pod. */
   readonly storage?: 'claim' | 'emptyDir';
-  /** Bytes, or a variable as `<< $NAME >>`. Default: 1 GiB. */
-  readonly maxFileStore?: number | string;
-  /** The same. Default: 16 MiB. */
+  /** Bytes. Default: 1 GiB. */
+  readonly maxFileStore?: number;
+  /** Bytes, or a variable as `<< $NAME >>`. Default: 16 MiB. */
   readonly maxMemoryStore?: number | string;
   /** Repeats the addresses that `nats/main.go` binds, without which a server refuses to reload. */
   readonly isReloadable?: boolean;

@@ -22,10 +22,9 @@ const expiredCertificate: Scenario = {
   remedy: {
     advice: /\brenew/i,
     apply: async (subject) => {
-      const { site, store } = subject.twin;
-      store.certificates.renew();
-      await publishSecret(subject);
-      for (const { pid } of site.running()) if (store.reloads && pid !== undefined) process.kill(pid, 'SIGHUP');
+      subject.twin.store.certificates.renew();
+      await subject.publish();
+      subject.reload();
     },
   },
 };
@@ -35,7 +34,7 @@ const replacedCertificate: Scenario = {
   options: { tls: true },
   fail: (subject) => {
     subject.twin.store.certificates.replaceCa();
-    return publishSecret(subject);
+    return subject.publish();
   },
   canWrite: false,
   disablesVoter: false,
@@ -76,11 +75,6 @@ async function expire(subject: Subject): Promise<void> {
     return;
   }
   throw new Error('the store was not healthy before its certificate expired');
-}
-
-async function publishSecret({ twin, agent }: Subject): Promise<void> {
-  await twin.recommit();
-  await agent.refreshVolumes(twin.namespace);
 }
 
 /** Makes the operator read its Secrets now. */

@@ -32,7 +32,7 @@ function fullDisk(store: StoreName): Scenario {
     canWrite: true,
     disablesVoter: true,
     cause: [podNamed(1), SYMPTOMS_OF_FULL_DISK[store]],
-    alerts: ['RaftClusterNoFaultTolerance', 'RaftClusterMemberMissing'],
+    alerts: [store === 'nats' ? 'RaftClusterReplicasBehind' : 'RaftClusterNoFaultTolerance'],
     remedy: { advice: /\b(logs|disk|storage)\b/, apply: (subject) => subject.setDiskFull(subject.pods([1]), false) },
   };
 }
@@ -68,10 +68,11 @@ const natsQuota: Scenario = {
   fail: async (subject) => subject.during(subject.storeAs(Nats).fill(await subject.leader())),
   cause: [/max_file_store/],
   remedy: {
-    advice: /(raise|increase) `?max_file_store/i,
-    apply: (subject) => {
-      subject.storeAs(Nats).maxFileStore = '1GB';
-      return subject.twin.recommit();
+    advice: /raise max_file_store.*reload/i,
+    apply: async (subject) => {
+      subject.storeAs(Nats).maxFileStore *= 100;
+      await subject.publish();
+      subject.reload();
     },
   },
 };

@@ -3,7 +3,7 @@ import { NatsClient } from '../../testbed/nats-client.ts';
 import { NATS_IMAGE, NATS_TLS } from '../../testbed/nats-cluster.ts';
 import { NatsNode } from '../../testbed/nats-node.ts';
 import type { RunningPod } from '../../testbed/node-agent/agent.ts';
-import { withContainer, withVariables } from '../../twins/stateful-set.ts';
+import { withContainer } from '../../twins/stateful-set.ts';
 import { NatsStore } from '../../twins/stores/nats.ts';
 import type { Site } from '../../twins/stores/store.ts';
 import { Certificates } from './certificates.ts';
@@ -23,7 +23,7 @@ export class Nats extends NatsStore implements MatrixStore {
   declare spec: object;
   /** A change of these takes effect with the next commit. */
   image: string = NATS_IMAGE;
-  maxFileStore: string;
+  maxFileStore: number;
   readonly #site: Site;
   readonly #options: StoreOptions;
 
@@ -31,19 +31,16 @@ export class Nats extends NatsStore implements MatrixStore {
     super(site, { name: 'nats', memoryStream: false });
     this.#site = site;
     this.#options = options;
-    this.maxFileStore = options.isSmall ? '2MB' : '1GB';
+    this.maxFileStore = options.isSmall ? 2 ** 21 : 2 ** 30;
     const admin = { passwordSecretRef: { name: this.secret }, nats: { tls: 'Enabled' }, ...this.certificates.admin };
     if (options.tls) this.spec = { ...this.spec, admin };
   }
 
   override manifests(): readonly Manifest[] {
     const { tls } = this.#options;
-    const variables = [{ name: 'MAX_FILE_STORE', value: this.maxFileStore }];
     const own = super
-      .manifests({ maxFileStore: '<< $MAX_FILE_STORE >>', ...(tls && { tls: 'client', isReloadable: true }) })
-      .map((each) =>
-        withContainer(each, (container) => ({ ...withVariables(container, variables), image: this.image })),
-      );
+      .manifests({ maxFileStore: this.maxFileStore, isReloadable: true, ...(tls && { tls: 'client' }) })
+      .map((each) => withContainer(each, (container) => ({ ...container, image: this.image })));
     return tls ? this.certificates.addTo(own, this.#site.namespace) : own;
   }
 

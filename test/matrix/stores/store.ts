@@ -22,7 +22,7 @@ export interface MatrixStore extends Store {
   /** The files of its database, as a glob below the volume. */
   readonly database: string;
   readonly certificates: Certificates;
-  /** Whether SIGHUP makes a server read its certificate again. */
+  /** Whether SIGHUP makes a server read its certificate and settings again. */
   readonly reloads: boolean;
   /** Members are named after their pods. */
   nodeOf(pod: RunningPod): { leader(): Promise<string>; voters(): Promise<readonly string[]> };
