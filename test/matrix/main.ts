@@ -58,7 +58,8 @@ async function runAll(): Promise<void> {
   setMaxListeners(0, signal);
   bed.addImages({ ...images, ...brokenImages(images, bed.run) });
   const alerts = new Alerts(operator, programs.promtool, bed.run, product);
-  const gate = new StartGate(bed.kube);
+  // A cell has half the pods of a seed, and a shorter life.
+  const gate = new StartGate(bed.kube, { prompt: 3, most: 8 });
   const queue = selected.toSorted((a, b) => waitOf(b) - waitOf(a)).values();
   let passed = 0;
   const workers = selected.slice(0, Number(options.jobs)).map(async () => {

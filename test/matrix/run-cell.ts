@@ -56,11 +56,12 @@ async function diagnose(subject: Subject, cell: Cell, alerts: Alerts): Promise<E
   const { timeline } = subject;
   const due = timeline.now + (cell.detection ?? DETECTION);
   const looksRight = () => judgeSample(cell, sampleOf(subject), []).length === 0;
-  const isEarly = await subject.wait(due - timeline.now, looksRight);
-  const evidence = await observe(subject, alerts);
-  if (!isEarly || judgeDiagnosis(cell, evidence).length === 0) return evidence;
-  await subject.wait(Math.min(due - timeline.now, DETECTION), () => false);
-  return observe(subject, alerts);
+  for (;;) {
+    await subject.wait(due - timeline.now, looksRight);
+    const isDue = timeline.now >= due;
+    const evidence = await observe(subject, alerts);
+    if (isDue || judgeDiagnosis(cell, evidence).length === 0) return evidence;
+  }
 }
 
 async function endingOf(subject: Subject, alerts: Alerts): Promise<Ending> {

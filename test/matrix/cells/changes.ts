@@ -1,4 +1,4 @@
-/** Changes that somebody made: to the membership, the servers' names or their version. */
+/** Changes to the membership, the servers' names or their version. */
 import { NATS_IMAGE } from '../../testbed/nats-cluster.ts';
 import type { Template } from '../../twins/history.ts';
 import { Nats, OLD_NATS } from '../stores/nats.ts';

@@ -21,7 +21,8 @@ export const storageFailures: Readonly<Record<string, Failure>> = {
 /** No store reports a full disk as such. */
 const SYMPTOMS_OF_FULL_DISK: Readonly<Record<StoreName, RegExp>> = {
   etcd: CRASH_LOOP,
-  vault: /behind|caught up|catch up/,
+  // Its log stops growing, and it reports no more than that.
+  vault: /behind|contact with the leader/,
   nats: /storage|not current/i,
   arc: /behind|caught up|catch up/,
 };
