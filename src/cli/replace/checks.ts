@@ -97,7 +97,7 @@ function oldProcessStops(subject: Subject, { context }: RolloutContext): Objecti
   const { pod, members, isStranded, isHeld, isLive } = subject;
   if (!isStranded)
     return pod.terminating && !isHeld
-      ? unsafe(`Pod ${pod.name} is terminating. Wait until it is recreated.`)
+      ? unsafe(`Pod ${pod.name} is terminating. Try again once it is recreated, or 30s after its grace period.`)
       : undefined;
   const { leader } = context.state;
   const isHeard = members.some(
@@ -115,7 +115,8 @@ function podMayStop({ workload: { set }, pod }: Subject, rolling: RolloutContext
   const holds = stopRule.flatMap(([name, check]) =>
     notApplicable.has(name) ? [] : (check({ set, pod }, rolling) ?? []),
   );
-  const [hold] = holds;
+  // The rule takes a terminating pod for one that was restarted and has not come back.
+  const hold = holds.find(({ failingPod }) => failingPod !== pod.name);
   if (hold?.failingPod === undefined) return hold && unsafe(hold.message);
   return unsafe(`Pod ${hold.failingPod} ${symptomOf(hold.failingPod, rolling)}. Repair or replace that pod first.`);
 }

@@ -56,6 +56,12 @@ describe('the commands for etcd', () => {
       ['member remove b', ...wipe.slice(0, 2), '--force'],
     ],
     [
+      'an overdue deletion of an outdated pod',
+      'db-1',
+      { down: [1], metadata: overdue, revision: 'two', set: { updateStrategy: { type: 'OnDelete' } } },
+      ['member remove b', ...wipe.slice(0, 2), '--force'],
+    ],
+    [
       'a script that repairs itself',
       'db-1',
       { start: 'repairs' },

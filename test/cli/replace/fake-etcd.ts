@@ -26,6 +26,8 @@ export interface Etcd {
   readonly alarm?: string;
   /** Merged into the spec of the StatefulSet. */
   readonly set?: object;
+  /** That of the StatefulSet's template. Default: `one`, as for the pods. */
+  readonly revision?: string;
   /** Merged into the metadata of db-1. */
   readonly metadata?: object;
   readonly isNodeDown?: boolean;
@@ -80,7 +82,7 @@ export async function etcd(store: Etcd = {}) {
       {
         metadata: metadataOf('db'),
         spec: { ...set, ...store.set },
-        status: { replicas: 3, observedGeneration: 1, updateRevision: 'one' },
+        status: { replicas: 3, observedGeneration: 1, updateRevision: store.revision ?? 'one' },
       },
     ],
     pods: ordinals.map((n) => ({
