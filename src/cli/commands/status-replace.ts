@@ -12,6 +12,7 @@ import type { Session } from '../kube/session.ts';
 import { replacementOf } from '../replace/replacement.ts';
 import type { Replacement } from '../replace/replacement.ts';
 import { readSubject } from '../replace/subject.ts';
+import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { readRaftCluster } from '../report/from-raft-cluster.ts';
 
@@ -35,7 +36,8 @@ export async function statusReplace(
   const store = kind === 'RaftCluster' ? await storeOf(session, names[0], flags) : { named: names, flags };
   terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, store);
-  const report = reportFromPods(inspection);
+  const deleting = await listDeletingPvcs(session.api, namespace);
+  const report = withDeletingPvcs(reportFromPods(inspection), deleting, inspection.snapshot.pods);
   const acceptsLosses = flags.acceptDataLoss === true;
   const [target = names[0], ...others] = kind === 'RaftCluster' ? names : storeWords({ named: names, flags: {} });
   const rest = [...others, ...storeWords({ named: [], flags }), ...(acceptsLosses ? ['--accept-data-loss'] : [])];

@@ -10,7 +10,8 @@ import type { PodStorage } from '../../membership/model/storage.ts';
 import { setInRollout } from '../../membership/plan/disruption/restart/refusals.ts';
 import { nonMemberPods } from '../../membership/plan/disruption/restart/request.ts';
 import { asRollout } from '../../membership/plan/disruption/restart/restart.ts';
-import { symptomOf } from '../../membership/plan/disruption/rollout/pod-health.ts';
+import { lowerPods } from '../../membership/plan/disruption/rollout/controller-checks.ts';
+import { severity, severityOf, symptomOf } from '../../membership/plan/disruption/rollout/pod-health.ts';
 import type { RolloutContext } from '../../membership/plan/disruption/rollout/pod-health.ts';
 import { stopRule } from '../../membership/plan/disruption/rollout/stop-rule.ts';
 import { signOfLife } from '../../membership/state/heartbeats.ts';
@@ -112,9 +113,14 @@ function oldProcessStops(subject: Subject, { context }: RolloutContext): Objecti
 const notApplicable: ReadonlySet<string> = new Set(['storageKnown', 'pvcStays', 'noOnlyCopy', 'failureLasts']);
 
 function podMayStop({ workload: { set }, pod }: Subject, rolling: RolloutContext): Objection | undefined {
-  const holds = stopRule.flatMap(([name, check]) =>
-    notApplicable.has(name) ? [] : (check({ set, pod }, rolling) ?? []),
-  );
+  const step = { set, pod };
+  // An alarm makes every pod not Ready. The store's procedure refuses, or clears it before the pod is recreated.
+  const isOnlyAlarmed =
+    rolling.context.state.leader?.view.alarm !== undefined &&
+    lowerPods(step).every((name) => severityOf(name, rolling) < severity.notLive);
+  const holds = stopRule
+    .filter(([name]) => !notApplicable.has(name) && !(isOnlyAlarmed && name === 'lowerPodsReady'))
+    .flatMap(([, check]) => check(step, rolling) ?? []);
   // The rule takes a terminating pod for one that was restarted and has not come back.
   const hold = holds.find(({ failingPod }) => failingPod !== pod.name);
   if (hold?.failingPod === undefined) return hold && unsafe(hold.message);

@@ -40,7 +40,7 @@ describe('the commands for etcd', () => {
     [
       'its own CORRUPT alarm',
       'db-1',
-      { alarm: 'memberID:11 alarm:CORRUPT' },
+      { alarm: 'memberID:11 alarm:CORRUPT', unready: [0, 1, 2], set: { podManagementPolicy: 'OrderedReady' } },
       ['member remove b', 'alarm disarm', ...wipe],
     ],
     [
@@ -172,6 +172,13 @@ test.each<readonly [string, string, Etcd, Replacement['verdict'], RegExp]>([
     { down: [1], members: { 1: { name: 'x', peerURLs: ['http://x:1'] } } },
     'unknown',
     /may run member x/,
+  ],
+  [
+    'Kubernetes would not recreate it',
+    'db-2',
+    { down: [2], unready: [0], set: { podManagementPolicy: 'OrderedReady' } },
+    'findings',
+    /db-0 is not Ready\. With OrderedReady/,
   ],
   ['an empty pod would bootstrap', 'db-1', { start: 'bootstraps' }, 'findings', /would start a second cluster/],
   ['the start-up is unknown', 'db-1', { start: 'file' }, 'unknown', /unknown-start-scripts/],

@@ -21,6 +21,7 @@ const starts = {
 export interface Etcd {
   readonly start?: keyof typeof starts;
   readonly down?: readonly number[];
+  readonly unready?: readonly number[];
   /** Merged into that ordinal's entry of the member list. With `null`, it is not a member. */
   readonly members?: Readonly<Record<number, object | null>>;
   readonly alarm?: string;
@@ -62,7 +63,7 @@ export async function etcd(store: Etcd = {}) {
   const running = (n: number) => ({
     phase: 'Running',
     podIP: `127.0.0.${n + 1}`,
-    conditions: [{ type: 'Ready', status: 'True' }],
+    conditions: [{ type: 'Ready', status: store.unready?.includes(n) ? 'False' : 'True' }],
   });
   const set = {
     replicas: 3,

@@ -115,11 +115,11 @@ export async function corruptAlarm(scene: Scene): Promise<void> {
   await underWrites(site, async () => {
     const node = new EtcdNode(site.store.running[0]?.address ?? '');
     const { members } = (await node.call('/v3/cluster/member/list', {})) as { members: { ID: string; name: string }[] };
-    const memberID = members.find(({ name }) => name === 'arc-0')?.ID;
+    const memberID = members.find(({ name }) => name === 'arc-1')?.ID;
     await node.call('/v3/maintenance/alarm', { action: 'ACTIVATE', alarm: 'CORRUPT', memberID });
-    await site.expectRefused('arc-1', /CORRUPT|not Ready/);
-    await site.replace('arc-0');
-    await site.expectWhole('arc-0');
+    await site.expectRefused('arc-2', /does not clear this alarm/);
+    await site.replace('arc-1');
+    await site.expectWhole('arc-1');
   });
 }
 
