@@ -109,7 +109,7 @@ describe('the commands for etcd', () => {
     expect(notes.join(' ')).toMatch(/data-db-1 gets the storage class fast\. PVC audit-db-1 is kept/);
   });
 
-  test('a user who may not read volumes and nodes is told that no backup is kept', async () => {
+  test('a user who may not read volumes and nodes gets a warning that no backup is kept', async () => {
     const replacement = await preview('db-1', { forbidden: ['get persistentvolumes', 'get nodes'] });
     expect(stepsOf(replacement)).toEqual(['member remove b', ...wipe]);
     expect(replacement.notes.join(' ')).toContain('do not keep it as a backup');
