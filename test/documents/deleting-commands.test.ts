@@ -22,7 +22,13 @@ test('every deleting command that a user is shown has a scenario that follows it
   );
 });
 
-const elsewhere = new Set<string>(['recoverVault', 'replace', ...natsAdviceTests, ...Object.keys(sequenceTests)]);
+const elsewhere = new Set<string>([
+  'recoverVault',
+  'replace',
+  'matrix',
+  ...natsAdviceTests,
+  ...Object.keys(sequenceTests),
+]);
 const onEtcd = [...new Set(followed.map(({ by }) => by))].filter((name) => !elsewhere.has(name));
 
 test.each(onEtcd)('the scenario %s is run, and checks the data', (name) => {

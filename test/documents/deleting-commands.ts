@@ -24,8 +24,14 @@ interface Followed {
   readonly file: string;
   /** In the order in which they appear, repeats included. */
   readonly commands: readonly string[];
-  /** `recoverVault` runs its whole page on real Vault. `replace` is test/e2e/replace.test.ts. */
-  readonly by: AdviceTest | 'recoverVault' | 'replace' | (typeof natsAdviceTests)[number] | keyof typeof sequenceTests;
+  /** `recoverVault` runs its whole page on real Vault. `replace` is test/e2e/replace.test.ts, and `matrix` is test/matrix. */
+  readonly by:
+    | AdviceTest
+    | 'recoverVault'
+    | 'replace'
+    | 'matrix'
+    | (typeof natsAdviceTests)[number]
+    | keyof typeof sequenceTests;
 }
 
 const pvc = 'kubectl delete pvc';
@@ -40,6 +46,7 @@ export const followed: readonly Followed[] = [
   { file: 'src/stores/etcd/driver.ts', commands: [member], by: 'lostDiskByStatus' },
   { file: 'src/membership/assess/late-removal.ts', commands: [pod], by: 'receiverFreezes' },
   { file: 'src/membership/assess/absentees.ts', commands: [pod], by: 'removedWhileRunning' },
+  { file: 'src/membership/assess/repair-advice.ts', commands: [pod], by: 'matrix' },
   { file: 'src/cli/replace/commands.ts', commands: [pod, pvc], by: 'replace' },
   { file: 'src/cli/replace/procedures.ts', commands: ['operator raft remove-peer'], by: 'replace' },
   { file: 'docs/guides/replace-member.md', commands: ['kubectl delete statefulset', member, pvc, pod], by: 'replace' },

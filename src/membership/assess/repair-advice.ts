@@ -93,7 +93,7 @@ function hasAddress(name: string, { facts }: Context): boolean {
   return typeof pod === 'object' && pod.ip !== null && !pod.terminating;
 }
 
-/** `lead` is the clause that begins the sentence. */
+/** `lead` begins the sentence. */
 export function replaceAdvice(lead: string, pod: string, { facts, settings }: Context): string {
   return `${lead}, get the steps that replace its member from \`${replaceCommand(facts.cluster.name, pod, settings.namespace)}\`.`;
 }

@@ -52,7 +52,7 @@ const streamsSchema = z.object({
   ).default([]),
 });
 
-/** A server answers requests for a stream's information on this subject, also while the stream is offline. */
+/** A server responds to requests for a stream's information on this subject, also while the stream is offline. */
 const infoPrefix = '$JSC.SI.';
 
 /** A stream that is deleted between the first two reads is missing from the third too. */
