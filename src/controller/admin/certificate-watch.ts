@@ -17,6 +17,9 @@ import type { Credentials } from './credentials.ts';
  */
 export const reviewInterval = 300_000;
 
+const rotationAdvice =
+  'If the CA was just replaced, restore the previous Secret, and see docs/guides/tls-and-auth.md#rotate-a-ca-without-an-outage';
+
 export interface WatchedPod {
   readonly name: string;
   readonly uid: string;
@@ -139,7 +142,7 @@ export class CertificateWatch {
     if (this.#isIdle) return read;
     const state = this.#stateOf(pod);
     const problem = read.kind === 'view' || isTlsFailure(read) ? this.#problemOf(state, read) : undefined;
-    const result = problem === undefined ? read : failed('tls', problem);
+    const result = this.#withRotationAdvice(problem === undefined ? read : failed('tls', problem));
     const last = result.kind === 'view' ? 'view' : isTlsFailure(result) ? 'tls' : 'other';
     // The other pods may have the same problem behind their open connections.
     if (last === 'tls' && state.last !== 'tls') this.recheckAll();
@@ -164,6 +167,15 @@ export class CertificateWatch {
     return port === undefined
       ? undefined
       : `TLS failed on port ${port}: the server certificate is signed by an unknown CA. ${tlsAdvice.unknownCa}`;
+  }
+
+  /** With a CA in the spec, a lack of trust more often comes from a Secret that changed under running pods. */
+  #withRotationAdvice(result: ReadResult): ReadResult {
+    if (result.kind !== 'failed' || this.#ca?.pem === undefined) return result;
+    const isDistrust = [tlsAdvice.unknownCa, tlsAdvice.clientCertificateRejected].some((advice) =>
+      result.message.endsWith(advice),
+    );
+    return isDistrust ? { ...result, message: `${result.message}. ${rotationAdvice}` } : result;
   }
 
   #ownCertificates(): readonly Dependency[] {

@@ -165,7 +165,7 @@ describe('an expired certificate', () => {
 describe('behind open connections', () => {
   const otherRoot = issue('other', -day, 3650 * day);
   const foreign = issue('store', -day, 365 * day, { issuer: otherRoot });
-  const unknownCa = Array(3).fill(expect.stringContaining('signed by an unknown CA'));
+  const unknownCa = Array(3).fill(expect.stringMatching(/signed by an unknown CA.* restore the previous Secret/));
 
   test('a certificate from another CA is found in the next review, and then on every pod', async () => {
     const store = await serving(lasting, root.cert);
