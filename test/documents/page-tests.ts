@@ -52,6 +52,7 @@ export const exampleTests: Readonly<Record<string, string>> = {
   'docs/guides/disruption-guard.md': 'test/documents/examples.check.ts',
   'docs/guides/deletion-guard.md': 'test/documents/examples.check.ts',
   'docs/guides/protect.md': 'test/documents/protect.check.ts',
+  'docs/guides/kubectl-plugin.md': 'test/e2e/plugin/guide.ts',
 };
 
 /** Sections of docs/guides/tls-and-auth.md that need real Vault. `make e2e-vault` follows them, in this order. */

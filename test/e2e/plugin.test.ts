@@ -7,6 +7,7 @@ import { isOlder, isSelected } from './harness/store-versions.ts';
 import { credentialRules, likeKubectl } from './plugin/access.ts';
 import { beforeInstalling, broken, installed } from './plugin/check.ts';
 import { failureDomains } from './plugin/failure-domains.ts';
+import { guideExamples } from './plugin/guide.ts';
 import { anotherContext, underFlux } from './plugin/manual-changes.ts';
 import { anonymousNats, natsWithAccounts, natsWithoutRaft, natsWithTls } from './plugin/nats.ts';
 import { Site } from './plugin/site.ts';
@@ -67,6 +68,7 @@ const natsCharts: readonly Case[] = [
 const cases: readonly Case[] = [
   ['finds dead voters, and follows their removal', 'demo', deadVoters],
   ['calls a member dead only if its pod was scaled away and is gone', 'unreachable', unreachable],
+  ['prints what its guide shows', 'shop', guideExamples],
   ['reports how many nodes can fail, as writes confirm', 'domains', failureDomains],
   ['treats StatefulSets that a RaftCluster lists as one store', 'zones', oneStoreInThreeSets],
   ['sends a credential only where it belongs', 'credentials', credentialRules],

@@ -14,6 +14,8 @@ interface Advice {
   readonly otherCauses: readonly string[];
   readonly remarks: readonly string[];
   readonly step: string | undefined;
+  /** The message of `step` has further commands. */
+  readonly hasLaterSteps: boolean;
   /** Nothing but the members is missing. */
   readonly isComplete: boolean;
 }
@@ -49,6 +51,7 @@ export function adviceOf(report: Report): Advice {
     otherCauses: statesOf(causes.slice(required)).map((state) => state.replace(budget, '')),
     remarks: statesOf(remarks),
     step,
+    hasLaterSteps: summary.step === undefined && causes[source]?.hasMore === true,
     isComplete:
       // The settings of a RaftCluster are always left out.
       operation === undefined &&

@@ -17,7 +17,8 @@ interface Screen {
   readonly remarks: readonly string[];
   readonly removals: readonly Line[];
   readonly step: string | undefined;
-  readonly isComplete: boolean;
+  /** What only -o wide shows. */
+  readonly omitted: string | undefined;
 }
 
 /** What is left out is in `reportText`. `now` is wall time in milliseconds. */
@@ -35,7 +36,7 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
     remarks: [],
     removals: [],
     step: advice.step,
-    isComplete: false,
+    omitted: advice.hasLaterSteps ? 'the next steps' : 'the full report',
   };
   // What is cut off may be a condition for the step, so a harmless one takes its place.
   if (!fits(linesOf(essential))) return linesOf(clipped({ ...essential, step: lookAtMember(report) }, fits));
@@ -53,13 +54,13 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
   for (const remark of advice.remarks) add({ remarks: [...screen.remarks, remark] });
   add({ counts: [...screen.counts, ...tolerances] });
   add({ removals: removalTable(report, now) });
-  return linesOf({ ...screen, isComplete });
+  return linesOf(isComplete ? { ...screen, omitted: undefined } : screen);
 }
 
 function linesOf(screen: Screen): readonly Line[] {
-  const { causes, counts, members, remarks, removals, step, isComplete } = screen;
+  const { causes, counts, members, remarks, removals, step, omitted } = screen;
   const top = causes.length > 0 ? [[screen.headline, ...causes], counts] : [[screen.headline, ...counts]];
-  const last = [...(step === undefined ? [] : [step]), ...(isComplete ? [] : ['For the full report, add -o wide.'])];
+  const last = [step, omitted && `For ${omitted}, add -o wide.`].filter((line) => line !== undefined);
   return paragraphs([...top, members, remarks, removals, last]);
 }
 

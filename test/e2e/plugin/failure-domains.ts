@@ -1,14 +1,11 @@
 import { expect } from '@jest/globals';
 
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
-import { etcdCluster } from '../../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import type { NodeAgent } from '../../testbed/node-agent/agent.ts';
-import type { Pod } from '../../testbed/node-agent/pod.ts';
-import { bind } from '../../testbed/node-agent/scheduler.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { etcdVersion } from '../harness/etcd-version.ts';
+import { placeEtcd } from './placed-etcd.ts';
 import type { User } from './user.ts';
 
 const zones = { a: 'east', b: 'east', c: 'west' } as const;
@@ -25,7 +22,7 @@ const placements = [
 export async function failureDomains(user: User): Promise<void> {
   const { namespace } = user;
   const agents = await addNodes(user);
-  await Promise.all(placements.map(async ({ name }) => place(user, name)));
+  await Promise.all(placements.map(async ({ name }) => placeEtcd(user, name, Array.from(name))));
 
   for (const { name, nodes, summary } of placements) {
     await user.initAndApply(`sts/${name}`, name);
@@ -66,25 +63,6 @@ async function addNodes({ namespace, site: { bed } }: User): Promise<ReadonlyMap
     await bed.kube.patch({ apiVersion: 'v1', kind: 'Node', name }, { metadata });
   }
   return agents;
-}
-
-/** Starts etcd with one pod for each letter of `name`, and binds the pod to that node as a scheduler would. */
-async function place(user: User, name: string): Promise<void> {
-  const { namespace } = user;
-  const { kube } = user.site.bed;
-  const manifests = etcdCluster({ namespace, name, replicas: name.length, version: etcdVersion });
-  // No node has this name, so that no node agent binds the pods.
-  const nodeSelector = { 'kubernetes.io/hostname': 'none' };
-  Object.assign((manifests[1]?.['spec'] as { template: { spec: object } } | undefined)?.template.spec ?? {}, {
-    nodeSelector,
-  });
-  await user.apply(manifests);
-  for (const [ordinal, node] of Array.from(name).entries()) {
-    const ref = { apiVersion: 'v1', kind: 'Pod', namespace, name: `${name}-${ordinal}` };
-    const pod = await waitUntil(`pod ${ref.name}`, waitOptions, async () => kube.find<Pod>(ref));
-    await bind(kube, pod, node, AbortSignal.timeout(waitOptions.timeout));
-  }
-  await user.ready(name, name.length);
 }
 
 async function statusOf({ namespace, site }: User, name: string): Promise<RaftClusterStatus> {

@@ -107,5 +107,6 @@ export async function unreachable(user: User): Promise<void> {
 
   await site.bed.kube.scale(namespace, 'arc', 1);
   const lost = await user.until('kubectl raft status sts/arc', 'Quorum is lost. 4 dead voters.');
-  expect(lost).toMatchObject({ code: 1, stdout: expect.stringContaining('kubectl scale') });
+  expect(lost).toMatchObject({ code: 1, stdout: expect.stringMatching(/kubectl get pvc[^]*next steps, add -o wide/) });
+  await user.until('kubectl raft status sts/arc -o wide', 'kubectl scale');
 }
