@@ -203,6 +203,14 @@ test.each(['RaftCluster', 'StatefulSet'] as const)('a %s that refuses writes boa
   expect(shown(report).above).toContain('The quota is reached.');
 });
 
+test('a member that reports only that it has no leader is responding', () => {
+  const report = reportOn(three, (store) => {
+    majorityCrashed(store);
+    store.fail('etcd-0', 'leaderless', 'no leader');
+  });
+  expect([report.summary, report.members[0]?.state]).toEqual(['Quorum is lost. 2 members not live.', 'responding']);
+});
+
 test('a large store shows the members that need attention, and counts the others', () => {
   const report = reportOn({ type: 'Etcd', sets: { etcd: 30 } }, (store) => store.stop('etcd-29', crashed));
   const { text, rows } = shown(report);
@@ -236,6 +244,10 @@ test.each([
   [
     'a-0: Down. Check `kubectl logs a-0`. Keep it. a-1: Down. Check `kubectl logs a-1`.',
     { state: 'a-0: Down.', step: 'Check `kubectl logs a-0`. Keep it.', hasMore: true },
+  ],
+  [
+    'Down. It is new. If that is why, run `kubectl rollout undo sts/a`.',
+    { state: 'Down.', step: 'It is new. If that is why, run `kubectl rollout undo sts/a`.', hasMore: false },
   ],
   ['It is down.', { state: 'It is down.', hasMore: false }],
   [

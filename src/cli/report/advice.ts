@@ -42,7 +42,10 @@ export function adviceOf(report: Report): Advice {
   ].map(firstStepIn);
 
   const source = causes.findIndex(({ step }) => step !== undefined);
-  const step = summary.step ?? causes[source]?.step ?? lookAtMember(report);
+  // No log has more to say about an expired certificate.
+  const look =
+    report.certificates?.some(({ state }) => state === 'Expired') === true ? undefined : lookAtMember(report);
+  const step = summary.step ?? causes[source]?.step ?? look;
   const required = summary.step === undefined ? Math.max(source, 0) + 1 : 0;
   const statesOf = (some: typeof causes) => some.map(({ state }) => state).filter((state) => state !== '');
   return {

@@ -16,7 +16,7 @@ interface Parts {
 export function firstStepIn(message: string): Parts {
   const starts = commandsIn(message).map(({ start }, index, all) => {
     const previousEnd = all[index - 1]?.end ?? 0;
-    return previousEnd + lastSentenceStart(message.slice(previousEnd, start));
+    return previousEnd + leadStart(message.slice(previousEnd, start));
   });
   const [first, ...later] = starts;
   if (first === undefined) return { state: message, hasMore: false };
@@ -38,6 +38,9 @@ export function sentencesOf(text: string): readonly string[] {
   return text.split(sentenceEnd);
 }
 
-function lastSentenceStart(text: string): number {
-  return text.length - (sentencesOf(text).at(-1) ?? '').length;
+/** Where the last sentence starts, or the one before it if the last refers to it. */
+function leadStart(text: string): number {
+  const sentences = sentencesOf(text);
+  const count = sentences.at(-1)?.startsWith('If that ') === true ? 2 : 1;
+  return text.length - sentences.slice(-count).join(' ').length;
 }

@@ -113,8 +113,8 @@ function responseOf(
   const failure = failureOf(raft.newest.get(pod)?.result) ?? '';
   if (failure === 'sealed') return 'sealed';
   if (down.has(pod)) return 'down';
-  if (raft.views.some(({ view }) => view.memberId === id)) return 'view';
-  return ['removed', 'leaderless', 'notClustered'].includes(failure) ? 'not live' : 'none';
+  if (failure === 'leaderless' || raft.views.some(({ view }) => view.memberId === id)) return 'view';
+  return ['removed', 'notClustered'].includes(failure) ? 'not live' : 'none';
 }
 
 function failureOf(result: ReadResult | undefined) {
@@ -172,14 +172,16 @@ function readFailureOf({ context: { raft, state } }: Inspection): string | undef
 
 /** One line for each distinct reason why members are not live or pods returned no view. */
 function podCauses(
-  { context, unreached }: Inspection,
+  { context, status, unreached }: Inspection,
   members: readonly MemberReport[],
   down: ReadonlyMap<string, PodFailure>,
 ): readonly string[] {
   const { raft } = context;
   const causes = new Map<string, string>();
+  const faults = faultsIn(status).map(({ message }) => message);
   for (const [pod, { result }] of raft.newest) {
     if (result.kind === 'view') continue;
+    if (!unreached.has(pod) && faults.some((fault) => fault.includes(`${pod}: ${result.message}`))) continue;
     // Strip the address, so that pods with the same problem share a line.
     const message = result.message.replace(/^(GET|POST) https?:\S+: /, '');
     causes.set(pod, unreached.get(pod) ?? (/[.?!]$/.test(message) ? message : `${message}.`));

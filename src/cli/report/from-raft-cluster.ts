@@ -121,6 +121,7 @@ function responseIn(
 ): Response {
   if (down.has(podName(statefulSet, ordinal))) return 'down';
   if (selfReport === sealed) return 'sealed';
+  if (selfReport === ('Leaderless' satisfies SelfReport)) return 'view';
   if (selfReport !== undefined) return 'not live';
   return version === undefined ? 'none' : 'view';
 }

@@ -36,8 +36,8 @@ export interface MemberReport extends Placement {
 }
 
 /**
- * What the pod of a member that is not live says about itself. With `view` it reports its Raft state, and with `not live` why it
- * has none. `down` is what Kubernetes says about that pod.
+ * What the pod of a member that is not live says about itself. With `view` it takes part in Raft, and with `not live` it says why
+ * it does not. `down` is what Kubernetes says about that pod.
  */
 export type Response = 'view' | 'sealed' | 'not live' | 'down' | 'none';
 

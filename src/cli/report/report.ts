@@ -122,19 +122,20 @@ export function conclude(
   );
   const health = conditionOf(status, 'QuorumHealthy');
   const isKnown = health !== undefined && health.status !== 'Unknown';
+  const hasLeader = health?.status === 'True';
   const unknowns = [
     ...(isKnown || health?.reason === 'QuorumLost'
       ? []
       : [readFailure ?? `Cannot verify the leader${health ? ` (${health.reason})` : ''}.`]),
-    ...(isKnown && unknown > 0 ? [`${counted(unknown, 'member')} unknown.`] : []),
-    ...(isKnown && unqueried.length > 0 ? [`Cannot query ${unqueried.map(({ pod }) => pod).join(', ')}.`] : []),
+    ...(hasLeader && unknown > 0 ? [`${counted(unknown, 'member')} unknown.`] : []),
+    ...(hasLeader && unqueried.length > 0 ? [`Cannot query ${unqueried.map(({ pod }) => pod).join(', ')}.`] : []),
   ];
   // Blocked evictions follow from any other problem.
   const isImplied = guard === 'EvictionsBlocked' && findings.length + unknowns.length > 0;
   const ofGuard = guard === undefined || isImplied ? [] : [`Disruption guard: ${guard}.`];
   const verdict = findings.length > 0 || guard !== undefined ? 'findings' : unknowns.length > 0 ? 'unknown' : 'healthy';
   // Spare voters are no comfort while writes fail.
-  const hasMargin = health?.status === 'True' && conditionOf(status, 'Stalled')?.reason !== 'StoreAlarm';
+  const hasMargin = hasLeader && conditionOf(status, 'Stalled')?.reason !== 'StoreAlarm';
   const margin = hasMargin ? toleranceSummary(counts, members) : [];
   const summary = [
     ...(verdict === 'healthy' ? ['Healthy.'] : []),
