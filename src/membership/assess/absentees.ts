@@ -15,7 +15,7 @@ import { keepsVolumes } from '../views/volumes.ts';
 import { overrideFor } from './deletion-guard.ts';
 import { isStarting } from './non-members.ts';
 import { rejoinAdvice } from './rejoin-advice.ts';
-import { replaceAdvice } from './repair-advice.ts';
+import { failureOf, replaceAdvice } from './repair-advice.ts';
 import { describeMissingSeed } from './seeds.ts';
 
 /** A pod that exists but is not known to run its expected member, and why. */
@@ -74,7 +74,13 @@ function isMissing(pod: string, { why }: Found, context: Context): boolean {
   if (notRunning) return notRunning.isStuck;
   // Stores that readmit members also have pods that are meant to stay outside, such as Arc's compactor.
   const mayStayOutside = context.traits.rejoins && (why === 'NotClustered' || !hasMemberSiblings(pod, context));
-  return !mayStayOutside && why !== 'NotAsked' && !isStarting(pod, context);
+  return !mayStayOutside && hasRunForLong(pod, context);
+}
+
+/** Such a pod was queried. If it hangs, the poll ended without its response. */
+function hasRunForLong(name: string, context: Context): boolean {
+  const pod = context.facts.pods.get(name);
+  return typeof pod === 'object' && pod.ip !== null && !isStarting(name, context);
 }
 
 function hasMemberSiblings(pod: string, { raft, settings }: Context): boolean {
@@ -172,6 +178,11 @@ function withAdvice(found: Found, podOrdinal: PodOrdinal, context: Context): Fou
 /** The error of the query would blame the address or the network. */
 function withPodProblem(found: Found, pod: string, context: Context): Found {
   const notRunning = whyNotRunning(pod, context);
+  const isHanging = failureOf(pod, context) === 'timeout';
+  if (!notRunning && isHanging && hasRunForLong(pod, context) && context.state.leader) {
+    const remedy = context.traits.rejoins ? '' : ` ${replaceAdvice('If its member was removed', pod, context)}`;
+    return { why: 'Unreachable', message: `The pod does not respond, and is not a member.${remedy}` };
+  }
   if (notRunning?.isStuck !== true) return found;
   const command = detailsCommand(notRunning, context.settings);
   return {

@@ -2,13 +2,13 @@ import { replaceCommand } from '../../api/replace-command.ts';
 import { sh } from '../../api/shell.ts';
 import type { ReadFailure } from '../model/evidence.ts';
 import { desiredPodsOf } from '../model/observation.ts';
-import type { SetFacts } from '../model/observation.ts';
+import type { Facts } from '../model/observation.ts';
 import { crashLoop, nodeLost, unschedulable } from '../model/pod-problem.ts';
 import type { Context } from '../state/context.ts';
 import { lastingProblemOf } from '../state/replica-problems.ts';
 import { detailsCommand, whyNotRunning } from '../views/not-running.ts';
 import type { NotRunning, PodEvidence } from '../views/not-running.ts';
-import { keepsVolumes } from '../views/volumes.ts';
+import { keepsVolumes, pvcsOfPod } from '../views/volumes.ts';
 import { overrideFor } from './deletion-guard.ts';
 
 /** Neither a crash nor a pod without a node shows that the data is gone, so the advice is conditional. */
@@ -54,7 +54,7 @@ function restartCommand(pod: string, { settings }: Context): string {
 
 /**
  * For voters that hang without a quorum, which `kubectl raft restart` needs. Names only pods that have a PVC, and that their
- * StatefulSet would recreate: under OrderedReady, none above a pod that is not Ready.
+ * StatefulSet would recreate as they are: under OrderedReady, none above a pod that is not Ready.
  */
 export function unhangAdvice(
   hung: readonly string[],
@@ -63,17 +63,25 @@ export function unhangAdvice(
   const { facts, settings } = context;
   // A process that refuses connections is starting or stopping.
   const pods = hung.filter(
-    (pod) =>
-      failureOf(pod, context) === 'timeout' && keepsVolumes(pod, facts) !== false && wouldBeRecreated(pod, facts),
+    (pod) => failureOf(pod, context) === 'timeout' && hasLastingPvcs(pod, facts) && wouldBeRecreated(pod, facts),
   );
   if (pods.length === 0) return undefined;
   const command = overrideFor('pod', pods, context) + sh`kubectl delete pod ${pods} -n ${settings.namespace}`;
   return `If they hang, restart them with \`${command}\`. That erases any data that is not on a PVC.`;
 }
 
+/** Without the disruption guard's watch, the PVCs that were read for this outage decide. */
+function hasLastingPvcs(pod: string, facts: Facts): boolean {
+  const pvcs = pvcsOfPod(pod, facts).map((name) => facts.pvcs?.get(name));
+  return keepsVolumes(pod, facts) ?? pvcs.every((pvc) => typeof pvc === 'object' && pvc.isDeleting !== true);
+}
+
+/** An outdated pod would return with a template that may be the cause of the outage. */
 function wouldBeRecreated(pod: string, { sets, pods }: PodEvidence['facts']): boolean {
   const set = sets.get(setNameOf(pod));
-  if (typeof set !== 'object' || !desiredPodsOf(set).includes(pod)) return false;
+  const own = pods.get(pod);
+  if (typeof set !== 'object' || typeof own !== 'object' || own.revision !== set.revision) return false;
+  if (!desiredPodsOf(set).includes(pod)) return false;
   const isReady = (name: string) => {
     const found = pods.get(name);
     return typeof found === 'object' && found.ready === true;
@@ -82,7 +90,7 @@ function wouldBeRecreated(pod: string, { sets, pods }: PodEvidence['facts']): bo
 }
 
 /** A poll does not wait long for a pod that hangs, so a missing response counts as a timeout. */
-function failureOf(pod: string, { raft }: Pick<Context, 'raft'>): ReadFailure | undefined {
+export function failureOf(pod: string, { raft }: Pick<Context, 'raft'>): ReadFailure | undefined {
   const result = raft.newest.get(pod)?.result;
   if (result === undefined) return 'timeout';
   return result.kind === 'failed' ? result.failure : undefined;
@@ -101,24 +109,19 @@ export function replaceAdvice(lead: string, pod: string, { facts, settings }: Co
 /** For a failing pod on the template of an unfinished rolling update. `effect` completes "If that template …". */
 export function revertAdvice(
   { pod, reason }: Pick<NotRunning, 'pod'> & Partial<NotRunning>,
-  { facts, settings }: Omit<PodEvidence, 'raft'>,
+  { facts }: Pick<PodEvidence, 'facts'>,
   effect = 'is the cause',
 ): string | undefined {
   const set = facts.sets.get(setNameOf(pod));
   if (reason === nodeLost || typeof set !== 'object' || set.strategy !== undefined) return undefined;
-  const updated = updatedPods(set, facts);
-  if (updated.get(pod) !== true || !updated.values().some((isUpdated) => !isUpdated)) return undefined;
-  const undo = sh`kubectl rollout undo statefulset/${set.name} -n ${settings.namespace}`;
-  return `Pod ${pod} has a new template. If that ${effect}, revert it with \`${undo}\`.`;
-}
-
-function updatedPods(set: SetFacts, { pods }: PodEvidence['facts']): ReadonlyMap<string, boolean> {
-  return new Map(
-    desiredPodsOf(set)
-      .map((name) => pods.get(name))
-      .filter((pod) => typeof pod === 'object')
-      .map(({ name, revision }) => [name, revision === set.revision]),
-  );
+  const pods = desiredPodsOf(set)
+    .map((name) => facts.pods.get(name))
+    .filter((each) => typeof each === 'object');
+  const isUpdated = pods.some(({ name, revision }) => name === pod && revision === set.revision);
+  const older = pods.find(({ revision, ready }) => revision !== set.revision && ready === true);
+  if (!isUpdated || !older) return undefined;
+  // `kubectl rollout undo` returns to the previous revision, which after a revert is the bad one.
+  return `Pod ${pod} has a new template. If that ${effect}, revert the StatefulSet to the template of pod ${older.name}.`;
 }
 
 function setNameOf(pod: string): string {

@@ -135,7 +135,9 @@ export function dataCheckAfter(
   const open = openCheck(facts, settings, raft, found);
   const voters = found ? open.voters : uncompared(open.voters, comparison);
   const required = voters.filter((id) => comparison.kind === 'different' || open.required.includes(id));
-  return voters.length > 0 ? { dataCheck: { voters, ...(required.length > 0 && { required }) } } : {};
+  // An empty list records that this loss of quorum calls for no comparison.
+  if (voters.length === 0) return found?.reason === 'QuorumLost' ? { dataCheck: { voters } } : {};
+  return { dataCheck: { voters, ...(required.length > 0 && { required }) } };
 }
 
 /** Whether the status shows a healthy cluster, and the same pod still leads in the same term. */
@@ -159,8 +161,8 @@ function openCheck(facts: Facts, settings: Settings, raft: RaftState, found?: Pr
   const { voters, quorum } = raft.voters.length > 0 ? raft : lastKnownVoters(facts, settings);
   const replaced = replacedVolumes(facts, settings).filter((id) => voters.includes(id));
   const isSuspect =
-    suspectReasons.has(lastQuorumReason(facts)) ||
-    suspectReasons.has(found?.reason) ||
+    (suspectReasons.has(lastQuorumReason(facts)) && dataCheck?.voters.length !== 0) ||
+    (suspectReasons.has(found?.reason) && found?.isOfStoppedPods !== true) ||
     replaced.length > 0 ||
     isOtherTerm(facts, raft);
   return {

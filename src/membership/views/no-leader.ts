@@ -15,6 +15,8 @@ import { quorumOf } from './quorum.ts';
 export interface Problem {
   readonly reason: Reason;
   readonly message: string;
+  /** The loss of quorum is explained by pods that exist and do not run, which is no sign of another history. */
+  readonly isOfStoppedPods?: boolean;
 }
 
 export function problem(reason: Reason, message: string): Problem {
@@ -36,13 +38,17 @@ export function leaderless(facts: Facts, settings: Settings, raft: RaftState): D
   // The last known voters may be outdated, so a more specific cause comes first. Credentials do not stop pods.
   const isCredentials = unknown.reason === 'AdminUnauthorized' || unknown.reason === 'AdminForbidden';
   if (!isShown && unknown.reason !== 'AdminUnreachable' && !(isCredentials && notRunning.size > 0)) return unknown;
-  const lost = [...absentVoters, ...notRunning.keys(), ...sealed, ...removed, ...withoutLeader];
+  const lost = [...absentVoters, ...sealed, ...removed, ...withoutLeader];
   const leavesNoQuorum = (more: readonly string[]) => voters.length - new Set([...lost, ...more]).size < quorum;
+  const isOfStoppedPods = !leavesNoQuorum([]);
+  const stopped = [...notRunning.keys()];
   // Silence counts only beside a voter that finds no leader either. Otherwise the operator may be what is cut off.
   const hung = withoutLeader.length > 0 ? [...silent.keys()] : [];
-  if (leavesNoQuorum(hung.filter((id) => silent.get(id)?.ready === false)))
-    return { ...verifiedProblem(present), quorumHealthy: 'False' };
-  return leavesNoQuorum(hung) ? { ...probableLoss(present), quorumHealthy: 'Unknown' } : unknown;
+  if (leavesNoQuorum([...stopped, ...hung.filter((id) => silent.get(id)?.ready === false)]))
+    return { ...verifiedProblem(present), isOfStoppedPods, quorumHealthy: 'False' };
+  return leavesNoQuorum([...stopped, ...hung])
+    ? { ...probableLoss(present), isOfStoppedPods, quorumHealthy: 'Unknown' }
+    : unknown;
 }
 
 function verifiedProblem(present: LeaderlessVoters): Problem {
@@ -95,7 +101,7 @@ function presumedLoss(evidence: PodEvidence): Diagnosis | undefined {
     describeNotRunning(notRunning) +
     describeGroups({ 'Not created': [someOf(uncreated)].filter(Boolean), Sealed: sealed });
   const message = `There is no quorum: at most ${left} of ${count} pods can vote.${pods}`;
-  return { ...problem('QuorumLost', message), quorumHealthy: 'False' };
+  return { ...problem('QuorumLost', message), isOfStoppedPods: true, quorumHealthy: 'False' };
 }
 
 /** Why the cluster's state is unknown, which never counts as dead. Returns the cause to check first. */

@@ -170,7 +170,7 @@ export function messagesIn({ absentees = [], members = [], conditions = [] }: Ra
 }
 
 function commandsIn(message: string): readonly string[] {
-  return [...message.matchAll(/`((?:kubectl (?!logs|describe|raft |rollout undo)|etcdctl )[^`]+)`/g)].map(
+  return [...message.matchAll(/`((?:kubectl (?!logs|describe|raft )|etcdctl )[^`]+)`/g)].map(
     ([, command = '']) => command,
   );
 }

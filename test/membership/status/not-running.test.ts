@@ -79,6 +79,23 @@ describe('what Kubernetes reports', () => {
     expect(ready(down(world, crashing, 'arc-1'))).toMatch(/^False QuorumLost: /);
   });
 
+  test('calls for no comparison of the data, unlike pods that were deleted', () => {
+    const afterOutage = (fail: (world: Cluster) => Cluster) => {
+      const world = fail(
+        known()
+          .facts({ comparison: { kind: 'skipped' } })
+          .leader(undefined),
+      );
+      for (let poll = 0; poll < 2; poll++) expect(ready(world)).toMatch(/^False QuorumLost/);
+      for (const pod of ['arc-1', 'arc-2']) world.pod(pod).responds(pod, {});
+      return `${ready(world.leader('arc-0'))} ${world.status.dataCheck?.voters.length}`;
+    };
+    expect(afterOutage((world) => down(world, crashing, 'arc-1', 'arc-2'))).toMatch(/^True Healthy.* undefined$/);
+    expect(afterOutage((world) => world.pod('arc-1', 'absent').pod('arc-2', 'absent'))).toMatch(
+      /not been compared.* 3$/,
+    );
+  });
+
   test('permits no removal', () => {
     const world = down(known(), crashing, 'arc-1', 'arc-2').leader(undefined).settled();
     expect(world.verdictOn('arc-2')).toBe('Keep InRange');
@@ -97,7 +114,7 @@ describe('what Kubernetes reports', () => {
 
   test('blames a new template that only the failing pods have', () =>
     expect(ready(down(known().leader(undefined), { ...crashing, revision: 'new' }, 'arc-1', 'arc-2'))).toContain(
-      'revert it with `kubectl rollout undo statefulset/arc -n db`',
+      'revert the StatefulSet to the template of pod arc-0.',
     ));
 
   test('is added to an election that does not end', () =>
@@ -122,10 +139,15 @@ describe('a majority that hangs', () => {
     ['Parallel', { claims: ['data'], isParallel: true }, false, 'arc-1 arc-2'],
     ['OrderedReady', { claims: ['data'] }, true, 'arc-1'],
     ['OrderedReady, above a pod that is not Ready', { claims: ['data'] }, false, undefined],
+    ['Parallel, with a newer template', { claims: ['data'], isParallel: true, revision: 'new' }, true, undefined],
+    ['Parallel, with PVCs that were not read', { claims: ['other'], isParallel: true }, true, undefined],
     ['Parallel, without PVCs', { isParallel: true }, true, undefined],
     ['Parallel, after a scale-down', { claims: ['data'], isParallel: true, replicas: 2 }, true, 'arc-1'],
   ])('is deleted only where it returns with its data: %s', (_, set, isFirstReady, pods) => {
-    const world = hung(known().leader(undefined), false).set('arc', set).pod('arc-0', { ready: isFirstReady });
+    const world = hung(known().leader(undefined), false)
+      .set('arc', { revision: 'old', ...set })
+      .pod('arc-0', { ready: isFirstReady });
+    for (const ordinal of [1, 2]) world.pvcs.set(`data-arc-${ordinal}`, { createdAt: 0 });
     expect(/kubectl delete pod (.*?) -n db/.exec(ready(world))?.[1]).toBe(pods);
   });
 
@@ -167,7 +189,7 @@ describe('beside a leader', () => {
   });
 
   const restart = 'kubectl raft restart sts/arc -n db --pod=arc-1';
-  const undo = 'kubectl rollout undo statefulset/arc -n db';
+  const undo = 'revert the StatefulSet to the template of pod arc-0';
   const updated = { revision: 'new' };
   const removed = (rejoins: boolean) => withRejoins(known(), rejoins).responds('arc-1', failed('removed'));
 
@@ -190,8 +212,8 @@ describe('beside a leader', () => {
     ['has stopped replicating', () => removed(true), restart],
     ['is marked as removed', () => removed(false), replace],
     ['is marked as removed on a new template', () => removed(false).pod('arc-1', updated), undo],
-  ])('the first command for a voter that %s', (_, given, command) =>
-    expect(/`(.*?)`/.exec(messageOf(given()))?.[1]).toBe(command),
+  ])('the first remedy for a voter that %s', (_, given, command) =>
+    expect(/(?<=`)[^`]+|revert [^.]+/.exec(messageOf(given()))?.[0]).toBe(command),
   );
 
   test('a pod whose member was removed by hand is missing at once, and can be replaced', () =>
@@ -206,6 +228,19 @@ describe('beside a leader', () => {
       /^False MemberMissing: arc-1: .*[a-z]\. If its member was removed, run `kubectl delete pod arc-1/,
     );
   });
+
+  test.each([
+    [false, replace],
+    [true, 'kubectl delete pod arc-1'],
+  ])(
+    'a removed member that hangs is missing, although the poll ends without it (readmitted: %s)',
+    (rejoins, command) => {
+      const world = withRejoins(known(), rejoins).notMember('arc-1').pod('arc-1', { startedAt: 0 });
+      const readings = world.readings().filter(({ pod }) => pod !== 'arc-1');
+      world.poll = () => readings;
+      expect(ready(world)).toMatch(new RegExp(`^False MemberMissing: arc-1: The pod does not respond.*${command}`));
+    },
+  );
 
   test('a StatefulSet without members may be meant to stay outside', () => {
     const world = withRejoins(known(), true).set('compactor', { replicas: 1 });

@@ -179,8 +179,7 @@ describe('a desired pod whose member something else removed', () => {
       .voters(3)
       .hangs('etcd-3');
   const crashLooping =
-    'CrashLooping: The pod is crash-looping and is not a member. If its log says that it was removed, get the steps that ' +
-    'replace its member from `kubectl raft status arc -n db --replace etcd-3`. Check `kubectl logs -n db etcd-3 --previous`.';
+    /^CrashLooping: The pod is crash-looping and is not a member\. .*Check `kubectl logs -n db etcd-3 --previous`/;
 
   test('may only be starting', () => {
     const world = verifiedBy('quorumRead', removedByOthers);
@@ -193,7 +192,7 @@ describe('a desired pod whose member something else removed', () => {
 
   test.each(['quorumRead', 'comparison'] as const)('makes the cluster not Ready once it crash-loops (%s)', (proof) => {
     const world = verifiedBy(proof, removedByOthers).pod('etcd-3', { crashLooping: true });
-    expect(absentee(world)).toContain(crashLooping);
+    expect(absentee(world)).toMatch(crashLooping);
     expect(absentee(world)).not.toContain('delete');
     expect(world.status.conditions?.[0]).toMatchObject({ type: 'Ready', status: 'False', reason: 'MemberMissing' });
   });
