@@ -168,6 +168,14 @@ describe('a guard that blocks', () => {
     expect(await screenOf({}, holding(['db-0']))).not.toContain('lift');
   });
 
+  test('is not said to hold up a drain once it is lifted', async () => {
+    const object = raftCluster(
+      { live: true },
+      { ...guard, status: 'False', reason: 'GuardLifted', message: 'Lifted.' },
+    );
+    expect(await screenOf({ unschedulable: true }, { object })).toMatch(/^GuardLifted: Lifted\.$/m);
+  });
+
   test('keeps that command for -o wide while nothing is known to wait', async () => {
     expect(await screenOf({})).toMatch(/^EvictionsBlocked: It refuses\.\n(?![^]*lift)[^]*add -o wide\.\n$/m);
     expect(await screenOf({ unschedulable: true }, { forbidden: ['get nodes'] })).not.toContain('lift');

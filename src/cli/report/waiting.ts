@@ -10,11 +10,14 @@ const nodes: Resource = { group: '', version: 'v1', plural: 'nodes', namespaced:
 /** Node autoscalers set these instead of cordoning. */
 const drainTaints: ReadonlySet<string> = new Set(['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted']);
 
+/** In these states the guard needs attention because it protects too little. */
+const holdsNothing: ReadonlySet<string> = new Set(['GuardLifted', 'RolloutsUnprotected', 'BudgetPending']);
+
 /** Sends no request unless the guard has a problem. Without the permission to get nodes, no drain is found. */
 export async function withWaiting(api: Api, report: Report): Promise<Report> {
   const { operation, members } = report;
   const guard = operation?.disruptionGuard;
-  if (!operation || guard?.problem === undefined) return report;
+  if (!operation || guard?.problem === undefined || holdsNothing.has(guard.state)) return report;
   const names = [...new Set(members.flatMap(({ node }) => node ?? []))];
   const drained = (await Promise.all(names.map(async (name) => ((await isDrained(api, name)) ? name : [])))).flat();
   const held = members.flatMap(({ pod = '', isOutdated }) => (isOutdated && guard.heldPods?.includes(pod) ? pod : []));
