@@ -131,16 +131,16 @@ async function loseMajority(scene: Scene, store: Store, raft: RaftCluster): Prom
     reason: 'QuorumLost',
     message: /still have their data, so run: kubectl scale/,
   });
-  await expectFinding(scene, /Cannot determine [^]* Only if they do, run:\n +kubectl scale/);
+  await expectFinding(scene, /Cannot determine [^]* Only if they do, run:\n +kubectl scale/, '-o wide');
   await runAsUser(scene, 'kubectl delete pvc data-arc-1 data-arc-2');
   await expectFinding(scene, /Only a minority/);
   await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost', message: /^(?!.*kubectl scale).*Only a minority/ });
 }
 
 /** The plugin queries the pods itself, and knows nothing of the cluster's past. */
-async function expectFinding(scene: Scene, text: RegExp): Promise<void> {
+async function expectFinding(scene: Scene, text: RegExp, flags = ''): Promise<void> {
   const plugin = `${await installPlugin(scene.suite.bed.run.folder('plugin', scene.namespace))}/kubectl-raft`;
-  const status = runAsUser(scene, 'COLUMNS=1000 kubectl raft status sts/arc', [plugin]);
+  const status = runAsUser(scene, `COLUMNS=1000 kubectl raft status sts/arc ${flags}`, [plugin]);
   await expect(status).rejects.toMatchObject({ code: 1, stdout: expect.stringMatching(text) });
 }
 
