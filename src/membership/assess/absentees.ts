@@ -88,7 +88,7 @@ function hasMemberSiblings(pod: string, { raft, settings }: Context): boolean {
   return raft.configuration.some(({ name }) => podOrdinalOf(name, settings)?.set === own);
 }
 
-/** A member that was removed while it ran asks to join only when it starts. */
+/** A member that was removed while it ran tries to join only when it starts. */
 function withRestart(found: Found, pod: string, context: Context): Found {
   const isRunning = whyNotRunning(pod, context) === undefined;
   const isStray = isRunning && ['Joining', 'Unreachable'].includes(found.why) && !isStarting(pod, context);

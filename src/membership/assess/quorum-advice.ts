@@ -74,7 +74,9 @@ export function quorumLostAdvice(context: Inputs): string {
 /** Pods that exist have their volumes, so nothing more than getting them to run is advised if that restores quorum. */
 function downAdvice(present: LeaderlessVoters, needed: number, context: Inputs): string | undefined {
   const { notRunning, silent, sealed, missing } = present;
-  const stuck = [...notRunning.values()].filter(({ isStuck }) => isStuck).toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
+  const stuck = [...notRunning.values()]
+    .filter(({ isStuck }) => isStuck)
+    .toSorted((a, b) => a.pod.localeCompare(b.pod, 'en'));
   // A pod that crashed before may only be between two crashes.
   const hung = missing.flatMap((id) => silent.get(id) ?? []).filter(({ crashLooping }) => crashLooping !== true);
   if (notRunning.size + hung.length + sealed.length < needed || sealed.length >= needed) return undefined;

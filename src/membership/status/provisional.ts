@@ -1,4 +1,4 @@
-import type { ConditionType } from '../../api/conditions.ts';
+import type { Condition, ConditionType } from '../../api/conditions.ts';
 import { domainTolerances, liveVotersIn } from '../../api/failure-domains.ts';
 import { labelOf } from '../../api/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
@@ -124,7 +124,7 @@ export function withoutUnavailable(facts: Facts, unverifiedPods: ReadonlySet<str
   };
   const health = { status: 'True', reason: 'Healthy', message } as const;
   const after = withNotLive({ ...status, ...counts, members }, unavailable, ['QuorumHealthy'], health, { facts, now });
-  const { conditions = [] } = after;
+  const { conditions } = after;
   if (!conditions.some(({ type, reason }) => type === 'Ready' && reason === 'Healthy')) return after;
   const reason = unavailable.some((member) => isDesiredVoter(member, facts)) ? 'VoterNotLive' : 'Healthy';
   return { ...after, conditions: withCondition(conditions, 'Ready', { ...health, reason }, { facts, now }) };
@@ -152,7 +152,7 @@ function withNotLive(
   types: readonly ConditionType[],
   finding: Finding,
   context: { readonly facts: Facts; readonly now: Moment },
-): RaftClusterStatus {
+): RaftClusterStatus & { readonly conditions: Condition[] } {
   const since = formatTime(context.now.wall);
   const rows = members.map((row) => (row.live && dead.includes(row) ? { ...row, live: false, since } : row));
   const liveIn = (set: string) =>

@@ -30,7 +30,8 @@ export class OfflineStreams {
     const found = await hasOfflineStream({ ...node, timeout: Math.min(node.timeout, timeout) }, server).catch(
       () => undefined,
     );
-    if (this.#triesLeft.size >= maxRemembered) this.#triesLeft.clear();
+    const surplus = Math.max(this.#triesLeft.size - maxRemembered, 0);
+    for (const oldest of this.#triesLeft.keys().take(surplus)) this.#triesLeft.delete(oldest);
     this.#triesLeft.set(key, found === undefined ? triesLeft - 1 : found ? maxFailures : 0);
     return found === true;
   }

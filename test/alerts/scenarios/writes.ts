@@ -15,6 +15,10 @@ export const writeScenarios = [
       runbook: 'docs/runbooks/replicas-behind.md',
     },
   }),
+  behind('is silent about a member that catches up within nine minutes', {
+    series: [reports('members_behind', '1x17 stale')],
+    silentAt: ['5m', '10m', '15m'],
+  }),
   refused('fires after a minute of refused writes', {
     series: [reports('writes_refused', '1x60')],
     silentAt: ['30s'],

@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import type { ReadFailure } from '../../../src/membership/model/evidence.ts';
 import type { PodFacts, SetFacts } from '../../../src/membership/model/observation.ts';
+import { stuckPods } from '../../../src/membership/views/not-running.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 
@@ -116,6 +117,11 @@ describe('what Kubernetes reports', () => {
     expect(ready(down(known().leader(undefined), { ...crashing, revision: 'new' }, 'arc-1', 'arc-2'))).toContain(
       'revert the StatefulSet to the template of pod arc-0.',
     ));
+
+  test('is not counted for a StatefulSet that is being deleted', () => {
+    const world = down(unknown().set('arc', { deleting: true }), crashing, 'arc-0', 'arc-1', 'arc-2');
+    expect(stuckPods(world.context())).toEqual([]);
+  });
 
   test('is added to an election that does not end', () =>
     expect(ready(down(known().leader(undefined), crashing, 'arc-2'))).toMatch(

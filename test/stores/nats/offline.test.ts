@@ -38,6 +38,7 @@ test('a stream that is assigned but does not run is offline, until it is deleted
 
 test('a process without such a stream is searched once', async () => {
   const { problem, searches, replay } = server('2.11.17', subscribed('PLAIN'));
+  replay.set('/varz', 'system_account', undefined);
   expect([await problem(), await problem(), searches()]).toEqual([undefined, undefined, 1]);
   replay.set('/varz', 'start', '2000-01-02T00:00:00Z').onGet('/subsz', subscribed('PLAIN', 'ATOMIC'));
   expect(await problem()).toBe('StreamOffline');
