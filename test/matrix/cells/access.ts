@@ -32,16 +32,14 @@ const expiredCertificate: Scenario = {
 /** The Secret gets a new CA and certificate. New clients read it, but nothing restarts the servers. */
 const replacedCertificate: Scenario = {
   options: { tls: true },
-  fail: (subject) => {
-    subject.twin.store.certificates.replaceCa();
-    return subject.publish();
-  },
+  fail: (subject) => publishCa(subject, 'second'),
   canWrite: false,
   disablesVoter: false,
   // The operator reads an unchanged Secret again after five minutes.
   detection: 320,
   cause: [/certificate/i, /\bCA\b|trust|authority/],
   alerts: ['RaftClusterStateUnknown', 'RaftClusterStalled'],
+  remedy: { advice: /restore the (previous|old)/i, apply: (subject) => publishCa(subject, 'first') },
 };
 
 /** The operator's Secret gets a token or password that the store does not know. */
@@ -75,6 +73,11 @@ async function expire(subject: Subject): Promise<void> {
     return;
   }
   throw new Error('the store was not healthy before its certificate expired');
+}
+
+function publishCa(subject: Subject, which: 'first' | 'second'): Promise<void> {
+  subject.twin.store.certificates.useCa(which);
+  return subject.publish();
 }
 
 /** Makes the operator read its Secrets now. */

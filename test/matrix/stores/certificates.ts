@@ -6,7 +6,8 @@ import { isStatefulSet, withContainer } from '../../twins/stateful-set.ts';
 export class Certificates {
   readonly #secret: string;
   readonly #name: string;
-  #ca = certificate({ commonName: 'first CA' });
+  readonly #cas = { first: certificate({ commonName: 'first CA' }), second: certificate({ commonName: 'second CA' }) };
+  #ca = this.#cas.first;
   #issued: Certificate;
 
   /** `name` is the DNS name in the certificate, which may be a wildcard. */
@@ -30,8 +31,8 @@ export class Certificates {
     this.#issued = this.#issue(notAfter);
   }
 
-  replaceCa(): void {
-    this.#ca = certificate({ commonName: 'second CA' });
+  useCa(which: 'first' | 'second'): void {
+    this.#ca = this.#cas[which];
     this.renew();
   }
 
