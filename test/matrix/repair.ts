@@ -61,15 +61,18 @@ async function nextCommand(subject: Subject): Promise<string | undefined> {
   const { text } = await subject.during(screenOf(subject, `status ${subject.name}`));
   subject.timeline.track('user', 'reads', text);
   const { members = [], absentees = [] } = subject.cluster.view.raftClusters(subject.twin.namespace)[0]?.status ?? {};
-  const messages = [subject.condition('Ready'), ...members, ...absentees].flatMap((each) => each?.message ?? []);
+  const ofRollout = subject.twin.isUpdated ? undefined : subject.condition('DisruptionGuarded');
+  const messages = [subject.condition('Ready'), ...members, ...absentees, ofRollout].flatMap(
+    (each) => each?.message ?? [],
+  );
   return firstCommand(text, messages);
 }
 
 /** False if the command did nothing, so that it may be tried again. */
 async function follow(subject: Subject, command: string): Promise<boolean> {
-  // The user confirms the plan of a restart.
+  // The user confirms the plan of a restart, and the risks of a bypass.
   if (!REPLACE.test(command))
-    return (await subject.run(command.replace('kubectl raft restart', '$& --yes'))).code === 0;
+    return (await subject.run(command.replace(/kubectl raft (restart|guard bypass)/, '$& --yes'))).code === 0;
   let preview = await subject.run(command);
   // The preview cannot see what only this member has. The client has written nothing of that kind, as the judge checks.
   if (preview.code === 1 && preview.stdout.includes(ACCEPT)) preview = await subject.run(`${command} ${ACCEPT}`);

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import { Agent } from 'undici';
 import { testUserOf } from './nats-accounts.ts';
-import { NatsClient } from './nats-client.ts';
+import { type NatsAccess, NatsClient } from './nats-client.ts';
 import { NATS_PORTS, type NatsSet } from './nats-cluster.ts';
 import { requestJson } from './request-json.ts';
 
 const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 const agent = new Agent({ allowH2: false, connect: { rejectUnauthorized: false } });
 
-type Settings = Omit<NatsSet, 'namespace' | 'replicas'>;
+type Settings = Omit<NatsSet, 'namespace' | 'replicas'> & Pick<NatsAccess, 'ca'>;
 
 export interface MetaGroup {
   readonly id: string;

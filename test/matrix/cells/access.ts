@@ -25,6 +25,8 @@ const expiredCertificate: Scenario = {
       subject.twin.store.certificates.renew();
       await subject.publish();
       subject.reload();
+      // Arc reads its certificate only at startup.
+      if (subject.name === 'arc') await subject.tick({ do: 'release', release: 1, template: 'good' });
     },
   },
 };

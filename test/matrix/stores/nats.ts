@@ -54,7 +54,7 @@ export class Nats extends NatsStore implements MatrixStore {
   }
 
   nodeOf({ address }: RunningPod): NatsNode {
-    return new NatsNode(address, { name: 'nats' });
+    return new NatsNode(address, { name: 'nats', ...this.#tls });
   }
 
   remove(leader: RunningPod, member: string): Promise<void> {
@@ -76,9 +76,12 @@ export class Nats extends NatsStore implements MatrixStore {
     await this.call(pod, '$JS.API.STREAM.UPDATE.file', { ...config, allow_atomic: true });
   }
 
+  get #tls() {
+    return this.#options.tls && ({ tls: 'client', ca: this.certificates.current.ca } as const);
+  }
+
   protected override async call<T>({ address }: RunningPod, ...request: Parameters<NatsClient['call']>): Promise<T> {
-    const tls = this.#options.tls && ({ tls: 'client', ca: this.certificates.current.ca } as const);
-    const client = new NatsClient(() => [address], { login: undefined, ...tls });
+    const client = new NatsClient(() => [address], { login: undefined, ...this.#tls });
     try {
       return await client.call<T>(...request);
     } finally {
