@@ -34,7 +34,8 @@ export function describeReplicaProblems(members: readonly Member[]): string | un
   const kindOf = ({ replicaProblem }: Member) => (refusesWrites(replicaProblem) ? replicaProblem : 'NotCurrent');
   const sentences = Object.entries(texts).flatMap(([problem, [state, action]]) => {
     const names = affected.filter((member) => kindOf(member) === problem).map(({ id, name = id }) => name);
-    return names.length > 0 ? `${state}: ${someOf(names)}. ${action}` : [];
+    const sorted = names.toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1));
+    return names.length > 0 ? `${state}: ${someOf(sorted)}. ${action}` : [];
   });
   const isRefusing = affected.some(({ replicaProblem }) => refusesWrites(replicaProblem));
   return [isRefusing ? 'Streams refuse writes.' : 'Streams may be unavailable.', ...sentences].join(' ');

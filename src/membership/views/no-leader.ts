@@ -205,7 +205,11 @@ function sentence(text: string): string {
   return /[.?!]$/.test(text) ? text : `${text}.`;
 }
 
-function noResponse(facts: Facts, { views, leader }: RaftState): Problem {
+function noResponse(facts: Facts, { views, leader, misnamed: [renamed] }: RaftState): Problem {
+  if (leader && renamed) {
+    const cause = `Pod ${renamed.pod} reports the ID ${renamed.view.name}, which does not match spec.members[].memberId.`;
+    return problem('IdentityMismatch', `${cause} If a new pod template renamed it, revert that.`);
+  }
   if (leader) return problem('AdminUnreachable', 'The other voters do not respond.');
   if (views.some(({ view }) => view.leaderId !== null)) {
     return problem('AdminUnreachable', 'The voters report a leader, but it does not respond.');

@@ -168,6 +168,11 @@ describe('conditions', () => {
       { ...withoutLeader('Unknown', 'IdentityMismatch'), Stalled: 'True IdentityMismatch' },
     ],
     [
+      'unknown: a renamed pod has joined as another voter',
+      () => healthyCluster().member('new-arc-2').responds('arc-2', { memberId: 'new-arc-2' }),
+      { ...withoutLeader('Unknown', 'IdentityMismatch'), Stalled: 'True IdentityMismatch' },
+    ],
+    [
       'unknown: not clustered',
       () => {
         const world = healthyCluster();

@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
+import { describeReplicaProblems } from '../../../src/api/replica-problems.ts';
 import { newMemory } from '../../../src/membership/state/memory.ts';
 import type { Cluster } from '../cluster.ts';
 import { conditionOf, listing, moving, natsCluster, reports } from '../replicated.ts';
@@ -39,6 +40,11 @@ describe('a live member with a problem in its streams', () => {
     expect(conditionOf(world, 'Ready')?.match(/Streams/g)).toHaveLength(1);
     expect(problems(reports(world, 3, {}))).toEqual([]);
     expect(conditionOf(world, 'Ready')).toMatch(/^True Healthy/);
+  });
+
+  test('is named in the same order by the operator and the plugin, whose members are in different orders', () => {
+    const members = ['nats-10', 'nats-2'].map((id) => ({ id, replicaProblem: 'StorageFull' }));
+    expect(describeReplicaProblems(members)).toContain('nats-2, nats-10.');
   });
 
   test('three that stay behind, as in a stream without a leader, make the cluster not Ready', () => {

@@ -55,7 +55,7 @@ export function stall(context: Context): Finding | undefined {
       `${cannotRemoveMessages.forbidden(traits, settings.store)} ${lockoutAdvice(facts, settings)}`,
     );
   }
-  const misnamed = misnamedSet(context);
+  const misnamed = misnamedSet(context) ?? renamedVoter(context);
   if (misnamed !== undefined) return stalled('IdentityMismatch', misnamed);
   const failing = [...memory.failures].find(([, { firstAt }]) => now.monotonic - firstAt >= stallAfter);
   if (!failing) return undefined;
@@ -82,6 +82,11 @@ function misnamedSet({ settings: { statefulSets }, raft: { views, misnamed } }: 
     return describeMisnamed(stranger.pod, stranger.view.name, template);
   }
   return undefined;
+}
+
+/** A leader with the expected ID cannot be verified, because a pod that may follow it has another. */
+function renamedVoter({ raft, state: { problem } }: Context): string | undefined {
+  return raft.leader && problem?.reason === 'IdentityMismatch' ? problem.message : undefined;
 }
 
 /** Lost disks should be detected, but one disk can never be read. The cluster is healthy, but a user must know. */
