@@ -39,7 +39,7 @@ export async function screenOf({ cluster, twin }: Subject, command: string): Pro
 }
 
 /** The voters' StatefulSet, and what the plugin cannot find in its pods. */
-export function statefulSetArguments({ name, twin: { store } }: Subject): string {
+function statefulSetArguments({ name, twin: { store } }: Subject): string {
   const set = `sts/${store.voters[0].replace(/-0$/, '')}`;
   return name === 'vault' ? `${set} --token-secret=${store.secret}` : set;
 }

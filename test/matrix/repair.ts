@@ -1,6 +1,6 @@
 import { commandsOn } from '../e2e/harness/replace-member.ts';
 import { firstCommand, REPLACE } from './advice.ts';
-import type { Cell } from './cells/cell.ts';
+import type { Cell, Remedy } from './cells/cell.ts';
 import type { Evidence, Finding } from './judge.ts';
 import { screenOf } from './observe.ts';
 import type { Subject } from './subject.ts';
@@ -19,35 +19,48 @@ export interface Repair {
 }
 
 /** Does what the product says until the store is healthy, without lifting a guard. */
-export async function repair(subject: Subject, { remedy, delay = 0 }: Cell, evidence: Evidence): Promise<Repair> {
+export async function repair(subject: Subject, cell: Cell, evidence: Evidence): Promise<Repair> {
+  const { remedy, lastRemedy, delay = 0 } = cell;
   const { timeline, twin } = subject;
   const steps: string[] = [];
   const problems: string[] = [];
+  const apply = async (chosen: Remedy) => {
+    timeline.note('user', chosen.title);
+    steps.push(chosen.title);
+    await chosen.apply(subject);
+  };
   if (remedy) {
-    const advice = [evidence.screens.raftCluster.text, ...(evidence.samples.at(-1)?.messages ?? [])].join(' ');
-    if (!remedy.advice.test(advice.replaceAll(/\s+/g, ' ')))
+    if (!isAdvised(remedy, evidence.screens.raftCluster.text, evidence.samples.at(-1)?.messages ?? []))
       problems.push(`no advice matches ${String(remedy.advice)}`);
-    timeline.note('user', 'fixes the cause');
-    steps.push('fix the cause');
-    await remedy.apply(subject);
+    await apply(remedy);
     await settle(subject);
   }
   const end = timeline.now + delay + LIMIT;
-  let patientUntil = timeline.now + delay + GIVE_UP;
-  while (!subject.isHealthy && timeline.now < Math.min(end, patientUntil)) {
-    const command = await nextCommand(subject);
+  let actedAt = timeline.now;
+  const isPatient = () => Math.min(timeline.now - actedAt, twin.stalledFor) < delay + GIVE_UP && timeline.now < end;
+  while (!subject.isHealthy && isPatient()) {
+    const { text } = await subject.during(screenOf(subject, `status ${subject.name}`));
+    timeline.track('user', 'reads', text);
+    const messages = adviceIn(subject);
+    const command = firstCommand(text, messages);
+    const before = steps.length;
     if (command?.includes('guard lift')) {
       problems.push(`the advice is to lift the guard: ${command}`);
       break;
     }
-    if (command !== undefined && !steps.includes(command) && (await follow(subject, command))) {
-      steps.push(command);
-      patientUntil = Math.max(patientUntil, timeline.now + GIVE_UP);
+    if (command !== undefined && !steps.includes(command)) {
+      if (await follow(subject, command)) steps.push(command);
+    } else if (lastRemedy && !steps.includes(lastRemedy.title) && twin.isUpdated) {
+      if (isAdvised(lastRemedy, text, messages)) await apply(lastRemedy);
     }
+    if (steps.length > before) actedAt = timeline.now;
     await settle(subject);
-    patientUntil = Math.max(patientUntil, timeline.now - twin.stalledFor + GIVE_UP);
   }
   return { steps, findings: problems.map((text) => ({ check: 'repair', text })) };
+}
+
+function isAdvised({ advice }: Remedy, screen: string, messages: readonly string[]): boolean {
+  return advice.test([screen, ...messages].join(' ').replaceAll(/\s+/g, ' '));
 }
 
 /** Waits for health, as long as pods are being replaced. */
@@ -57,15 +70,11 @@ async function settle(subject: Subject): Promise<void> {
   await subject.wait(LIMIT, () => subject.isHealthy || Math.min(timeline.now - start, twin.stalledFor) >= PATIENCE);
 }
 
-async function nextCommand(subject: Subject): Promise<string | undefined> {
-  const { text } = await subject.during(screenOf(subject, `status ${subject.name}`));
-  subject.timeline.track('user', 'reads', text);
+/** In the order in which the user reads them. The guard matters only while it holds a rollout. */
+function adviceIn(subject: Subject): readonly string[] {
   const { members = [], absentees = [] } = subject.cluster.view.raftClusters(subject.twin.namespace)[0]?.status ?? {};
   const ofRollout = subject.twin.isUpdated ? undefined : subject.condition('DisruptionGuarded');
-  const messages = [subject.condition('Ready'), ...members, ...absentees, ofRollout].flatMap(
-    (each) => each?.message ?? [],
-  );
-  return firstCommand(text, messages);
+  return [subject.condition('Ready'), ...members, ...absentees, ofRollout].flatMap((each) => each?.message ?? []);
 }
 
 /** False if the command did nothing, so that it may be tried again. */

@@ -20,6 +20,7 @@ const expiredCertificate: Scenario = {
   cause: [/certificate[^.]* expired/i],
   alerts: ['RaftClusterCertificateExpired'],
   remedy: {
+    title: 'renew and load',
     advice: /\brenew/i,
     apply: async (subject) => {
       subject.twin.store.certificates.renew();
@@ -41,7 +42,11 @@ const replacedCertificate: Scenario = {
   detection: 320,
   cause: [/certificate/i, /\bCA\b|trust|authority/],
   alerts: ['RaftClusterStateUnknown', 'RaftClusterStalled'],
-  remedy: { advice: /restore the (previous|old)/i, apply: (subject) => publishCa(subject, 'first') },
+  remedy: {
+    title: 'restore the Secret',
+    advice: /restore the (previous|old)/i,
+    apply: (subject) => publishCa(subject, 'first'),
+  },
 };
 
 /** The operator's Secret gets a token or password that the store does not know. */
@@ -55,7 +60,11 @@ const wrongCredentials: Scenario = {
   disablesVoter: false,
   cause: [/credentials|token|password|login/i, /reject|refus|invalid|denied/i],
   alerts: ['RaftClusterStateUnknown', 'RaftClusterStalled'],
-  remedy: { advice: /Secret/, apply: (subject) => subject.tick({ do: 'recover', failure: NEW_CREDENTIALS }) },
+  remedy: {
+    title: 'restore the Secret',
+    advice: /Secret/,
+    apply: (subject) => subject.tick({ do: 'recover', failure: NEW_CREDENTIALS }),
+  },
 };
 
 /** Restarts the pods on a short-lived certificate, so that it expires while the operator's connections are open. */

@@ -27,6 +27,8 @@ export interface Scenario extends Expectation {
   readonly delay?: number;
   /** What only the owner can do. Without it, the commands in the status must be enough. */
   readonly remedy?: Remedy;
+  /** The same, once the status has no command left. */
+  readonly lastRemedy?: Remedy;
 }
 
 export interface Expectation {
@@ -39,6 +41,7 @@ export interface Expectation {
 }
 
 export interface Remedy {
+  readonly title: string;
   /** The status must lead to it. */
   readonly advice: RegExp;
   readonly apply: (subject: Subject) => Promise<void>;

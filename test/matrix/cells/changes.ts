@@ -13,12 +13,23 @@ const NO_OLD_VERSION = {
   arc: 'The emulator has one data format.',
 };
 
+/** The new name stays in the configuration as a dead voter. */
+const decommission: Remedy = {
+  title: 'decommission the new name',
+  advice: /new-nats-2.*spec\.decommission/,
+  apply: async ({ cluster, name, twin: { namespace } }) => {
+    const ref = { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster', namespace, name };
+    await cluster.bed.kube.patch(ref, { spec: { decommission: ['new-nats-2'] } });
+  },
+};
+
 export const changeFailures: Readonly<Record<string, Failure>> = {
   'member-removed': (store) => removed(store, 1),
   'leader-removed': (store) =>
     store === 'arc' ? { notApplicable: 'It refuses to remove its leader.' } : removed(store, 0),
-  renamed: () => ({
+  renamed: (store) => ({
     ...release('renaming'),
+    ...(store === 'nats' && { lastRemedy: decommission, delay: 60 }),
     cause: [podNamed(2), /\b(name|renamed|ID)\b/],
     alerts: ['RaftClusterNoFaultTolerance', 'RaftClusterMemberMissing', 'RaftClusterStalled'],
   }),
@@ -51,6 +62,7 @@ function removed(store: StoreName, ordinal: 0 | 1): Scenario {
 }
 
 const revert: Remedy = {
+  title: 'revert',
   advice: /\brevert\b|rollout undo/i,
   apply: (subject) => subject.tick({ do: 'release', release: 0, template: 'good' }),
 };
@@ -85,9 +97,13 @@ const natsRollback: Scenario = {
   },
   canWrite: false,
   disablesVoter: false,
-  cause: [/\bfile\b/, /offline/],
+  cause: [/too old/i, /stream[^.]* offline/],
   alerts: ['RaftClusterWritesRefused'],
-  remedy: { advice: /\b(upgrade|newer version)\b/i, apply: (subject) => setImage(subject, NATS_IMAGE) },
+  remedy: {
+    title: 'upgrade',
+    advice: /\b(upgrade|newer version)\b/i,
+    apply: (subject) => setImage(subject, NATS_IMAGE),
+  },
 };
 
 async function setImage(subject: Subject, image: string): Promise<void> {

@@ -9,7 +9,6 @@ type Share = 'minority' | 'majority';
 const ORDINALS = { minority: [1], majority: [0, 1] };
 
 export const CRASH_LOOP = /crash-?loop/i;
-export const READ_LOGS = /\blogs?\b/;
 
 export const podFailures: Readonly<Record<string, Failure>> = {
   'minority-crashed': () => crashed('minority'),
@@ -33,7 +32,11 @@ function crashed(share: Share): Scenario {
   return {
     ...consequences(share, CRASH_LOOP),
     fail: (subject) => subject.tick({ do: 'fail', failure: failure(subject) }),
-    remedy: { advice: READ_LOGS, apply: (subject) => subject.tick({ do: 'recover', failure: failure(subject) }) },
+    remedy: {
+      title: 'fix the ConfigMap',
+      advice: /\blogs?\b/,
+      apply: (subject) => subject.tick({ do: 'recover', failure: failure(subject) }),
+    },
   };
 }
 
@@ -49,6 +52,7 @@ function pending(share: Share): Scenario {
       await subject.lose(subject.pods(ORDINALS[share]));
     },
     remedy: {
+      title: 'make room',
       advice: /kubectl describe pod|insufficient memory/i,
       apply: async (subject) => setUnschedulable(subject, false),
     },

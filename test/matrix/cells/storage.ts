@@ -34,7 +34,11 @@ function fullDisk(store: StoreName): Scenario {
     disablesVoter: true,
     cause: [podNamed(1), SYMPTOMS_OF_FULL_DISK[store]],
     alerts: [store === 'nats' ? 'RaftClusterReplicasBehind' : 'RaftClusterNoFaultTolerance'],
-    remedy: { advice: /\b(logs|disk|storage)\b/, apply: (subject) => subject.setDiskFull(subject.pods([1]), false) },
+    remedy: {
+      title: 'enlarge the volume',
+      advice: /\b(logs|disk|storage)\b/,
+      apply: (subject) => subject.setDiskFull(subject.pods([1]), false),
+    },
   };
 }
 
@@ -59,6 +63,7 @@ const etcdQuota: Scenario = {
   },
   cause: [/NOSPACE/],
   remedy: {
+    title: 'compact, defragment and disarm',
     advice: /compact.*defrag.*alarm disarm/i,
     apply: async (subject) => subject.during(subject.storeAs(Etcd).reclaimSpace(await subject.leader())),
   },
@@ -69,6 +74,7 @@ const natsQuota: Scenario = {
   fail: async (subject) => subject.during(subject.storeAs(Nats).fill(await subject.leader())),
   cause: [/max_file_store/],
   remedy: {
+    title: 'raise the limit and reload',
     advice: /raise max_file_store.*reload/i,
     apply: async (subject) => {
       subject.storeAs(Nats).maxFileStore *= 100;
