@@ -136,6 +136,16 @@ test('status and check name a live member whose streams are unhealthy', async ()
   );
 });
 
+test('a live member whose streams lag has its repair as the next step', async () => {
+  const advice = 'If this lasts, restart it with `kubectl raft restart sts/db -n demo --pod=db-2`.';
+  const { out } = await statusOf(
+    'RaftCluster',
+    {},
+    raftCluster({ live: true, replicaProblem: 'NotCurrent', message: advice }),
+  );
+  expect(out).toMatch(/Not current in all[^]*\n {4}kubectl raft restart sts\/db --store=Etcd -n demo --pod=db-2\n/);
+});
+
 describe('a guard that blocks', () => {
   const lift = `To lift the guard, run \`kubectl raft guard lift db -n demo\`. Without the plugin: ${liftCommand('db', 'demo')}`;
   const guard = { type: 'DisruptionGuarded', reason: 'EvictionsBlocked', message: `It refuses. ${lift}` };

@@ -60,9 +60,9 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
   const messages = [
     ...failures.causes,
     ...faults,
+    ...[describeReplicaProblems(members) ?? []].flat(),
     ...podNotes(status, members, down, faults),
     ...failures.look,
-    ...[describeReplicaProblems(members) ?? []].flat(),
     ...(isBehind ? [`The status does not show the latest pod changes. Run \`${request}\`.`] : []),
     ...(health?.reason === 'AdminUnreachable' && !hasExpiredCertificate(status)
       ? [`To query the pods without the operator, run \`${query}\`.`]
@@ -106,7 +106,8 @@ function podNotes(
   );
   for (const { id, name, pod = '', state } of members) {
     const row = status.members?.find((each) => each.id === id);
-    if (row && !row.live && (hasLeader || state === 'dead'))
+    // A live member whose streams lag has its repair in its message.
+    if (row && (!row.live || row.replicaProblem === 'NotCurrent') && (hasLeader || state === 'dead'))
       messages.set(name, withoutImplied(row.message, down.has(pod)));
   }
   for (const [name, message] of messages)
