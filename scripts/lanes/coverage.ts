@@ -10,6 +10,7 @@ const notTests = [
   'test/cluster/main.ts',
   'test/demo/quickstart.ts',
   'test/demo/picture/{main,tour}.ts',
+  'test/e2e/replace/bao.ts',
   'test/page/picture.ts',
   'test/simulation/*/{replay,worker}.ts',
   'test/simulation/conformance/real-run.ts',

@@ -1,7 +1,6 @@
 /** The lane of `make test-long`. The scheduled workflow runs one job for each part, so keep each under 100 minutes. */
 import { laneSeeds } from '../../test/e2e/nats-search/tally.ts';
 import { storeNames, stores } from '../../test/e2e/stores.ts';
-import type { StoreName } from '../../test/e2e/stores.ts';
 import { supportedVersions } from '../../test/testbed/control-plane/versions.ts';
 import { endToEnd, real, script, suite } from '../steps/commands.ts';
 import { summaryLine } from '../steps/count.ts';
@@ -35,8 +34,6 @@ const storeParts: readonly Part[] = storeNames.map((name) => ({
     name === 'arc'
       ? endToEnd('end-to-end tests: all scenarios', 'e2e', { env: { SCENARIOS: 'all' } })
       : real({ ...suite(`${name}: end-to-end scenarios`, 'scripts/e2e-stores.ts', name), shown: versionResult }),
-    // The preview refuses every replacement in Weaviate.
-    ...(name === 'weaviate' ? [] : [replacements(name)]),
   ],
 }));
 
@@ -57,6 +54,13 @@ const bedParts: readonly Part[] = [
     name: 'matrix',
     description: 'Failures of real etcd, Vault and NATS, and of Arc: the status, alerts, screens and repairs',
     steps: [failureMatrix('.')],
+  },
+  {
+    name: 'replace',
+    description: 'The printed commands that replace a member, on every store that has them',
+    steps: [
+      endToEnd('replacing a member', 'replace', { env: { NATS: '2.15', VAULT: stores.vault.versions.at(-1) ?? '' } }),
+    ],
   },
   {
     name: 'kubernetes',
@@ -152,13 +156,6 @@ export function selectParts(name: string): readonly Part[] {
 export function natsSearch(version: string, seeds: string): Step {
   const env = { NATS: version, SEEDS: seeds };
   return { ...endToEnd(`NATS ${version}: search on real servers`, 'nats-search', { env }), shown: /^NATS search: / };
-}
-
-/** On the newest version of a real server. */
-function replacements(name: StoreName): Step {
-  const version = stores[name].versions.at(-1);
-  const env = version === undefined ? {} : { [name.toUpperCase()]: version };
-  return endToEnd(`${name}: replacing a member`, 'replace', { env, select: { titles: [`^replace on ${name}: `] } });
 }
 
 export function twinRuns(seeds: string): Step {
