@@ -85,9 +85,9 @@ async function extraImages(): Promise<Record<string, string>> {
   return images;
 }
 
-/** The cells that wait longest start first. */
-function waitOf({ detection = 0, delay = 0, store }: Cell): number {
-  return detection + delay + Number(store === 'vault');
+/** The cells that wait longest start first. The others alternate between the stores, because Vault needs the most CPU. */
+function waitOf({ detection = 0, delay = 0 }: Cell): number {
+  return detection + delay;
 }
 
 async function runAndPrint(cluster: Cluster, alerts: Alerts, cell: Cell): Promise<boolean> {
