@@ -24,10 +24,12 @@ export async function repair(subject: Subject, cell: Cell, evidence: Evidence): 
   const { timeline, twin } = subject;
   const steps: string[] = [];
   const problems: string[] = [];
+  let actedAt = timeline.now;
   const apply = async (chosen: Remedy) => {
     timeline.note('user', chosen.title);
     steps.push(chosen.title);
     await chosen.apply(subject);
+    actedAt = timeline.now;
   };
   if (remedy) {
     if (!isAdvised(remedy, evidence.screens.raftCluster.text, evidence.samples.at(-1)?.messages ?? []))
@@ -36,24 +38,23 @@ export async function repair(subject: Subject, cell: Cell, evidence: Evidence): 
     await settle(subject);
   }
   const end = timeline.now + delay + LIMIT;
-  let actedAt = timeline.now;
   const isPatient = () => Math.min(timeline.now - actedAt, twin.stalledFor) < delay + GIVE_UP && timeline.now < end;
   while (!subject.isHealthy && isPatient()) {
     const { text } = await subject.during(screenOf(subject, `status ${subject.name}`));
     timeline.track('user', 'reads', text);
     const messages = adviceIn(subject);
     const command = firstCommand(text, messages);
-    const before = steps.length;
     if (command?.includes('guard lift')) {
       problems.push(`the advice is to lift the guard: ${command}`);
       break;
     }
     if (command !== undefined && !steps.includes(command)) {
+      // A command that refuses, as on a busy machine, is tried again until the limit.
       if (await follow(subject, command)) steps.push(command);
+      actedAt = timeline.now;
     } else if (lastRemedy && !steps.includes(lastRemedy.title) && twin.isUpdated) {
       if (isAdvised(lastRemedy, text, messages)) await apply(lastRemedy);
     }
-    if (steps.length > before) actedAt = timeline.now;
     await settle(subject);
   }
   return { steps, findings: problems.map((text) => ({ check: 'repair', text })) };
