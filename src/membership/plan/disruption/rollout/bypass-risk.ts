@@ -29,21 +29,19 @@ export function outageRiskOf(steps: readonly RolloutStep[], rolling: RolloutCont
   if (votingSets(rolling).flatMap(desiredPodsOf).length < lastKnownVoters(facts, settings).quorum)
     return 'Too few pods are desired for a quorum, and a restarted pod may not respond until there is one.';
   const missingSeed = steps.map((step) => seedRemains(step, rolling)).find((hold) => hold !== undefined);
-  return missingSeed?.message ?? describeFailedStart(rolling);
+  if (missingSeed) return missingSeed.message;
+  const failed = failedNewPod(rolling);
+  return failed && `Pod ${failed} has the current template and is failing, so a pod that is replaced may not return.`;
 }
 
 /**
  * A new pod that does not start shows that the next one may not either. The cause may be a ConfigMap that all StatefulSets
  * share. The controller ignores the other StatefulSets, and up to Kubernetes 1.36 also the pods below the next one.
  */
-function describeFailedStart(rolling: RolloutContext): string | undefined {
-  const { facts } = rolling.context;
-  const failed = votingSets(rolling)
-    .flatMap((set) => runningPods(set, facts).filter((pod) => !isOutdated(pod, set)))
-    .find((pod) => hasFailedToStart(pod, rolling));
-  return (
-    failed && `Pod ${failed.name} has the current template and is failing, so a pod that is replaced may not return.`
-  );
+export function failedNewPod(rolling: RolloutContext): string | undefined {
+  return votingSets(rolling)
+    .flatMap((set) => runningPods(set, rolling.context.facts).filter((pod) => !isOutdated(pod, set)))
+    .find((pod) => hasFailedToStart(pod, rolling))?.name;
 }
 
 function hasFailedToStart(pod: PodFacts, rolling: RolloutContext): boolean {

@@ -10,11 +10,12 @@ import { knownSets, runningPod, runningPods } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
 import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
-import { outageRiskOf, wouldContinue } from './bypass-risk.ts';
+import { failedNewPod, outageRiskOf, wouldContinue } from './bypass-risk.ts';
 import { lacksPvc, lowerPods } from './controller-checks.ts';
+import type { Hold } from './hold.ts';
 import { evictionChecks, nextStep } from './next-step.ts';
 import { leaderLast, recreatableFirst } from './order.ts';
-import { failingSinceOf } from './pod-health.ts';
+import { describeFailure, failingSinceOf } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
 import { heldSets } from './rollout.ts';
 import type { RolloutPlan } from './rollout.ts';
@@ -41,7 +42,13 @@ export function describeOverrides(plan: RolloutPlan): Sentences {
   const { next, isStalled, releasedPods, rolling } = plan;
   if (!next?.hold || isStalled !== true || next.hold.kind === 'recentFailure') return [];
   const restart = `If the new template is the fix, replace the stopped pods with \`${restartCommand(next.step.set, rolling)}\`.`;
-  return [releasedPods && restart, adviseBypass(plan)];
+  return [releasedPods && restart, adviseRepair(next.hold, rolling), adviseBypass(plan)];
+}
+
+/** No bypass is advised beside such a pod, so its repair is the way out, whatever the rollout waits for first. */
+function adviseRepair({ failingPod }: Hold, rolling: RolloutContext): string | undefined {
+  const failed = failingPod === undefined ? failedNewPod(rolling) : undefined;
+  return failed && describeFailure(failed, rolling);
 }
 
 function adviseBypass({ outdated, risksData, next, rolling }: RolloutPlan): string | undefined {

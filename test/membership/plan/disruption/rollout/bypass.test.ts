@@ -169,6 +169,20 @@ describe('the command', () => {
     expect(stalled(change, set)).toEqual({ condition: expect.not.stringContaining('bypass') }),
   );
 
+  test.each([[withoutPvc], [undefined]])(
+    'gives way to the repair of a failing new pod, which is named once',
+    (storage) => {
+      const { condition } = stalled((world) => {
+        stop(world, 'arc-0', updated(0));
+        if (storage) world.storage.set('arc-2', storage);
+      }, parallel);
+      expect(condition?.match(/Pod arc-0 is not Ready yet\. If this lasts, fix that pod/g)).toHaveLength(1);
+    },
+  );
+
+  test('is not preceded by advice to repair a pod if none has failed to start', () =>
+    expect(stalled(unreadable).condition).not.toContain('fix that pod'));
+
   test('names the CA only if an updated pod does not join', () => {
     expect(stalled(cannotConnect).condition).toContain('TLS CA');
     expect(stalled(unreadable).condition).not.toContain('TLS CA');
