@@ -8,13 +8,15 @@ import { isTested, stores, storeTypes } from '../../src/api/stores.ts';
 const root = new URL('../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8');
 
-describe('a new store touches only its folder, the table, the list of drivers and the plugin’s table', () => {
+describe('a new store touches only its folder, the table, the list of drivers and the plugin’s tables', () => {
   const folders = storeTypes.map((type) => `src/stores/${type.toLowerCase()}/`);
   const own = [
     ...folders,
     'src/api/stores.ts',
     'src/stores/drivers.ts',
     'src/cli/discover/stores.ts',
+    'src/cli/replace/procedures.ts',
+    'src/cli/replace/etcd.ts',
     'src/controller/observe/servers.ts',
   ];
   const shared = globSync('src/**/*.ts', { cwd: root }).filter((path) => !own.some((start) => path.startsWith(start)));

@@ -60,7 +60,7 @@ test('when a pod is killed and more than a quorum remains, no voter without a po
   world.store.reading = async () => new Promise<never>(() => {});
   world.delete('pods', 'arc-3');
   await world.clock.advance(500);
-  expect(shown(world)).toBe('True 5 4 1 Healthy');
+  expect(shown(world)).toBe('True 5 4 1 VoterNotLive');
   const { members, statefulSets, conditions } = world.status();
   expect(members?.filter(({ live }) => !live).map(({ id }) => id)).toEqual(['arc-3']);
   expect(statefulSets).toMatchObject([{ voters: 5, liveVoters: 4 }]);

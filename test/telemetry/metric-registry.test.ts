@@ -102,6 +102,7 @@ test('generates the text for thousands of RaftClusters in small chunks, only as 
 test('labels have low cardinality, and never hold a member, a pod or free text', () => {
   const labels = new Set(Object.values(metricCatalogue).flatMap((metric) => metric.labels));
   expect([...labels].toSorted()).toEqual([
+    'certificate',
     'code',
     'controller',
     'host',

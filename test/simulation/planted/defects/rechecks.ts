@@ -33,7 +33,7 @@ export const recheckDefects: readonly Defect[] = [
   {
     name: 'recheck: changes in Kubernetes are ignored',
     why: 'a new spec is never acted on while the store stays the same',
-    edits: [{ file: rechecker, find: 'this.#hasSameInputs(rest, inputs) && ', replace: '' }],
+    edits: [{ file: rechecker, find: 'this.#hasSameInputs(rest, inputs) &&', replace: '' }],
     likely: '47',
   },
   {

@@ -68,8 +68,8 @@ export const vaultDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/views/no-leader.ts',
-        find: '([...absentVoters, ...sealed, ',
-        replace: '([...absentVoters, ',
+        find: '...sealed, ...removed, ...withoutLeader]',
+        replace: '...removed, ...withoutLeader]',
       },
     ],
     likely: 'v5',

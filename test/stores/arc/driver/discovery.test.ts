@@ -104,7 +104,7 @@ describe('nothing is removed when', () => {
     [
       'only a deposed leader responds',
       { ...silent(1, 2, 3), 'arc-0': node(0, { ...ghostGone, leader: '' }) },
-      '- AdminUnreachable',
+      '- QuorumLost',
     ],
     ['two claim the same term', { 'arc-1': leader(1) }, '- SplitBrain'],
     [
