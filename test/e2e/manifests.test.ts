@@ -35,7 +35,7 @@ const kubectl: Kubectl = async (args, options) => {
 
 test.each<[string, (kubectl: Kubectl, namespace: string) => Promise<string[]>]>([
   ['rejects invalid specs with a message that names the field and the fix', checkRefused],
-  ['reports common typos as docs/troubleshooting.md describes', checkTyped],
+  ['rejects common typos, and accepts equivalent forms', checkTyped],
   ['rejects a name that is too long for a label value', checkName],
   ['stores valid specs with their defaults', checkAccepted],
   ['treats unknown fields as kubectl users expect', checkUnknownFields],

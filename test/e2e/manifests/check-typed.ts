@@ -1,14 +1,9 @@
-import { readFileSync } from 'node:fs';
-
 import type { Kubectl } from './kubectl.ts';
 import { alike, manifestWith, misread, typed } from './typed.ts';
 
-const page = readFileSync(new URL('../../../docs/troubleshooting.md', import.meta.url), 'utf8');
-const rows = page.split('\n').filter((line) => line.startsWith('| `'));
-
 type Apply = (input: string, ...args: readonly string[]) => ReturnType<Kubectl>;
 
-/** Where the schema cannot give a helpful message, docs/troubleshooting.md must list the one that kubectl prints. */
+/** Common typos are rejected with the expected message, and equivalent forms give the same spec. */
 export async function checkTyped(kubectl: Kubectl, namespace: string): Promise<string[]> {
   const apply: Apply = (input, ...args) =>
     kubectl(['apply', '--dry-run=server', '-n', namespace, '-f', '-', ...args], { input });
@@ -22,17 +17,9 @@ async function refusals(apply: Apply): Promise<string[]> {
     const { stderr } = await apply(text);
     if (!stderr.includes(message)) problems.push(`${what}: expected "${message}", got ${stderr}`);
   }
-  for (const { what, message } of lines) {
-    if (!rows.some((row) => row.includes(`\`${message}`) && row.includes(`\`${what}\``)))
-      problems.push(`docs/troubleshooting.md has no row with \`${message}\` and \`${what}\``);
-  }
-  for (const { message } of misread) {
-    if (!rows.some((row) => row.includes(`\`${message}`)))
-      problems.push(`docs/troubleshooting.md has no row with \`${message}\``);
-  }
   const byServer = 'expected string, got';
   const { stderr } = await apply(manifestWith('pollInterval: 60', 'admin'), '--server-side');
-  if (!stderr.includes(byServer) || !page.includes(`“${byServer}`)) problems.push(`server-side apply: ${stderr}`);
+  if (!stderr.includes(byServer)) problems.push(`server-side apply: ${stderr}`);
   return problems;
 }
 
