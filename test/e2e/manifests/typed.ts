@@ -1,5 +1,5 @@
 /**
- * A line that YAML or Kubernetes parses differently from what the user meant, and its error in docs/troubleshooting.md.
+ * A line that YAML or Kubernetes parses differently from what the user meant, and its error.
  */
 export interface Typed {
   /** The line as the page shows it. */
