@@ -2,7 +2,7 @@
  * A line that YAML or Kubernetes parses differently from what the user meant, and its error.
  */
 export interface Typed {
-  /** The line as the page shows it. */
+  /** The line as the user typed it. */
   readonly typed: string;
   /** The part of the spec that contains it. Default: the spec itself. */
   readonly under?: 'admin' | 'members';
