@@ -31,7 +31,7 @@ export const secondCluster = scenario(
     scene.expectDeletes([]);
 
     await scene.suite.bed.agent.killAndStayDown(store.pod('arc-0'));
-    await raft.settledAs({ voters: real, tolerance: 1 }, store);
+    await settledWithoutFirst(store, raft);
     scene.expectDeletes([{ member: 'arc-4', on: 'arc-2', status: 200 }]);
     raft.expectRemovals(['arc-4 Removed']);
   },
@@ -65,7 +65,7 @@ export const onlySecondCluster = scenario(
     for (const id of real) await store.node(id).setFaults({});
     await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'SplitBrain', message: splitBrain });
     await agent.killAndStayDown(store.pod('arc-0'));
-    await raft.settledAs({ voters: real, tolerance: 1 }, store);
+    await settledWithoutFirst(store, raft);
     scene.expectDeletes([
       { member: 'arc-4', on: 'arc-2', fault: 'hang' },
       { member: 'arc-4', on: 'arc-2', status: 200 },
@@ -86,4 +86,14 @@ async function withoutFirst({ suite, namespace }: Scene, store: Store, raft: Raf
   await kube.delete({ apiVersion: 'v1', kind: 'Pod', namespace, name: 'arc-0' });
   await store.everyNodeLists([...real, 'arc-4']);
   for (const id of [...real, 'arc-4']) await store.node(id).partitionFrom('arc-0');
+}
+
+/** The dead voter is removed. The RaftCluster is not Ready, because its first pod is desired and is not a member. */
+async function settledWithoutFirst(store: Store, raft: RaftCluster): Promise<void> {
+  await raft.becomes(
+    'three live voters',
+    ({ voters, liveVoters, removal }) => voters === 3 && liveVoters === 3 && !removal,
+  );
+  await raft.conditionIs('Ready', { status: 'False', reason: 'MemberMissing', message: /^arc-0: / });
+  await store.everyNodeLists(real);
 }
