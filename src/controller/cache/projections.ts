@@ -133,6 +133,7 @@ export function projectPod(object: KubeObject): CachedPod {
     zone: sharedOr(labels?.['topology.kubernetes.io/zone'], undefined),
     labels: packLabels(labels),
     pvcVolumes: intern(pvcVolumesOf(field(object, 'spec')).join(',')),
+    ...(hasEmptyDir(field(object, 'spec')) && { hasEmptyDir: true }),
     ready: isReady(field(field(object, 'status'), 'conditions')),
     ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),
@@ -145,6 +146,10 @@ export function projectPod(object: KubeObject): CachedPod {
 function latestStart(status: unknown): number {
   const running = listIn(field(status, 'containerStatuses')).map((each) => field(field(each, 'state'), 'running'));
   return Math.max(0, ...running.map((each) => timeIn(each, 'startedAt') ?? 0));
+}
+
+function hasEmptyDir(podSpec: unknown): boolean {
+  return listIn(field(podSpec, 'volumes')).some((volume) => field(volume, 'emptyDir') !== undefined);
 }
 
 function pvcVolumesOf(podSpec: unknown): readonly string[] {

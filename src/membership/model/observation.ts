@@ -183,6 +183,8 @@ export interface PodFacts extends Placement {
   readonly revision: string | undefined;
   /** The names of its volumes that are PVCs, separated by commas so that pods share one string. */
   readonly pvcVolumes?: string;
+  /** It has an `emptyDir` volume, which may or may not hold the store's data. Only for messages. */
+  readonly hasEmptyDir?: boolean;
   /** A Ready pod need not be a live voter. The disruption guard reads this, because Kubernetes counts by it. No removal does. */
   readonly ready?: boolean;
   /** A container has restarted repeatedly and exited soon each time. No removal depends on it. */

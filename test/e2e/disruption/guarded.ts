@@ -187,7 +187,7 @@ export class Guard {
   }
 
   async liftAsAdvised(raft: Pick<RaftCluster, 'status'>): Promise<void> {
-    await this.follow(raft, /To lift the guard and risk quorum.*?: (.*)$/);
+    await this.follow(raft, /To lift the guard and risk (?:losing )?quorum.*?: (.*)$/);
   }
 
   /** The pods that the operator has evicted, in order. */

@@ -66,13 +66,17 @@ export function describeGuard(situation: Situation, guarded: GuardContext, { bud
   return active('EvictionsBlocked', ...details, hasNothingToRepair(guarded) && lift);
 }
 
-function liftForms(
-  { context: { facts, settings } }: GuardContext,
-  rollout: RolloutPlan | undefined,
-): readonly string[] {
-  const risksData = rollout?.risksData === true || describeDeletingPvcs(facts) !== undefined;
-  const risk = risksData ? 'losing quorum and data' : 'quorum';
+function liftForms(guarded: GuardContext, rollout: RolloutPlan | undefined): readonly string[] {
+  const { facts, settings } = guarded.context;
+  const risk = liftRisk(guarded, rollout);
   return [liftAdvice(facts, settings, risk), plainLiftAdvice(facts, settings, risk)];
+}
+
+/** The data is located only for outdated pods, but a drain erases the `emptyDir` of any pod. */
+function liftRisk({ held, context: { facts } }: GuardContext, rollout: RolloutPlan | undefined): string {
+  if (rollout?.risksData === true || describeDeletingPvcs(facts) !== undefined) return 'losing quorum and data';
+  const hasEmptyDir = held.some((pod) => runningPod(pod, facts)?.hasEmptyDir === true);
+  return hasEmptyDir ? 'losing quorum and any data in emptyDir volumes' : 'quorum';
 }
 
 /** A lifted guard leaves no budget at all. While a pod is failing, that is worse than the budget of a chart. */

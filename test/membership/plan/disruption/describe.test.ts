@@ -34,6 +34,11 @@ test('a non-voter needs no repair', () => {
   expect(message).not.toContain('arc-2');
 });
 
+test('lifting the guard warns of an emptyDir, which a drain erases', () =>
+  expect(messageOf(guarded(2), (world) => world.pod('arc-1', { hasEmptyDir: true }))).toContain(
+    'risk losing quorum and any data in emptyDir volumes',
+  ));
+
 describe('a pod that is not a voter yet', () => {
   const listed = /future quorum: arc-2\.$/;
 

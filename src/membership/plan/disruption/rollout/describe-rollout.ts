@@ -83,6 +83,8 @@ export function describeOnDelete(rolling: RolloutContext): string | undefined {
   const next = nextStep(recreatableFirst(leaderLast(outdated, rolling)), rolling);
   if (!next) return [state, adviseUnheld(rolling) ?? []].flat().join(' ');
   const { step, hold = firstFailure(evictionChecks, step, rolling) } = next;
+  if (hold?.kind === 'budget' && rolling.context.raft.voters.length < 3)
+    return `${state} A restart needs a spare voter. To accept an outage, use RollingUpdate (${rollingUpdateCommand(step.set, rolling)}), and then bypass the guard.`;
   const byHand = `To update the next pod without the plugin, evict it (${evictCommand(step.pod.name, settings.namespace)}).`;
   const advice = `${state} Run \`${restartCommand(step.set, rolling)}\`.`;
   return hold?.kind === 'budget' ? advice : `${advice} ${hold?.message ?? byHand}`;
@@ -96,6 +98,15 @@ function adviseUnheld(rolling: RolloutContext): string | undefined {
   return set && `StatefulSet ${set.name} has outdated pods and uses OnDelete. Run \`${restartCommand(set, rolling)}\`.`;
 }
 
+function rollingUpdateCommand(set: SetFacts, guarded: GuardContext): string {
+  return strategyCommand(set, { type: 'RollingUpdate', rollingUpdate: { partition: 0 } }, guarded);
+}
+
+function strategyCommand({ name }: SetFacts, updateStrategy: object, { context }: GuardContext): string {
+  const patch = JSON.stringify({ spec: { updateStrategy } });
+  return sh`kubectl -n ${context.settings.namespace} patch statefulset ${name} --field-manager=${manualManager} -p ${patch}`;
+}
+
 function restartCommand({ name }: SetFacts, { context }: GuardContext): string {
   return sh`kubectl raft restart sts/${name} -n ${context.settings.namespace} --outdated`;
 }
@@ -105,8 +116,7 @@ function describeStranded(step: RolloutStep, rolling: RolloutContext): string | 
   const { set } = step;
   const stranded = lowerPods(step).find((name) => mustGoFirst(name, set, rolling));
   if (set.isUnpartitioned !== true || stranded === undefined) return undefined;
-  const patch = JSON.stringify({ spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
-  const command = sh`kubectl -n ${rolling.context.settings.namespace} patch statefulset ${set.name} --field-manager=${manualManager} -p ${patch}`;
+  const command = strategyCommand(set, { rollingUpdate: { partition: 0 } }, rolling);
   return `Kubernetes would recreate pod ${stranded} from the old template. To have it updated first, set a partition (${command}).`;
 }
 

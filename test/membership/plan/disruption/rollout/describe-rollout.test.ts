@@ -43,3 +43,17 @@ test('with OnDelete, the lack of a spare voter is not repeated after the command
   guard.settle();
   expect(guard.condition).toMatch(/--outdated`\.$/);
 });
+
+test('with OnDelete, a store that can never spare a voter is led to the bypass', () => {
+  const guard = rolling(1, { strategy: 'OnDelete' });
+  guard.settle();
+  expect(guard.condition).toMatch(/use RollingUpdate \(kubectl -n db patch statefulset arc .*"type":"RollingUpdate"/);
+  expect(guard.condition).not.toContain('--outdated');
+});
+
+test('with OnDelete, a broken pod of two voters is restarted', () => {
+  const guard = rolling(2, { strategy: 'OnDelete' });
+  guard.world.pod('arc-1', { ready: false, stopped: 'all' }).hangs('arc-1');
+  guard.settle();
+  expect(guard.condition).toContain('--outdated');
+});
