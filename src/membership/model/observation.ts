@@ -5,7 +5,7 @@ import type { StoreCapabilities } from '../../api/stores.ts';
 import type { BudgetFacts } from './budget.ts';
 import type { DataComparison, DataPlacement, Reading, RemovalEffect, ReplicaPlacement } from './evidence.ts';
 import type { Settings } from './settings.ts';
-import type { Startup } from './startup.ts';
+import type { JoinAdvice, Startup } from './startup.ts';
 import type { PodStorage, PvcFacts } from './storage.ts';
 
 /**
@@ -261,18 +261,6 @@ export function desiredPodsOf({ name, start, replicas }: SetFacts): readonly str
 
 export function podName(set: string, ordinal: number): string {
   return `${set}-${ordinal}`;
-}
-
-/** A store's own words for the steps by which a user lets a pod join. */
-interface JoinAdvice {
-  /** The setting with which an empty pod joins instead of starting a new cluster. */
-  readonly joinSetting: string;
-  /** The name of the setting that lists the peers. */
-  readonly peersSetting: string;
-  /** The command that adds a learner. */
-  readonly add: (name: string, peerUrl: string) => string;
-  /** The command that promotes a learner. */
-  readonly promote: (id: string) => string;
 }
 
 /** One instant in milliseconds: `monotonic` for decisions, and `wall` for the hourly limit and for display. */

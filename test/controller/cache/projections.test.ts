@@ -68,6 +68,13 @@ test('keeps a pod’s owner, IP and whether it is terminating', () => {
   });
 });
 
+test.each([
+  [{ emptyDir: {} }, true],
+  [{ secret: {} }, undefined],
+])('a pod with the volume %j has an emptyDir: %s', (volume, expected) =>
+  expect(projectPod({ ...pod('arc-3'), spec: { volumes: [volume] } }).hasEmptyDir).toBe(expected),
+);
+
 test('ignores an owner that is not a controller or not a StatefulSet', () => {
   const { metadata, ...rest } = pod('arc-3');
   const owner = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'arc', uid: 'u' };
