@@ -7,7 +7,7 @@ import { dataPolicyOf } from '../../membership/data/policies.ts';
 import type { StopRisk } from '../../membership/data/data-policy.ts';
 import type { CheckTable } from '../../membership/model/check.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
-import { setInRollout } from '../../membership/plan/disruption/restart/refusals.ts';
+import { setInRollout } from '../../membership/plan/disruption/budget/outdated-pods.ts';
 import { nonMemberPods } from '../../membership/plan/disruption/restart/request.ts';
 import { asRollout } from '../../membership/plan/disruption/restart/restart.ts';
 import { lowerPods } from '../../membership/plan/disruption/rollout/controller-checks.ts';

@@ -2,6 +2,7 @@ import { desiredPodsOf } from '../../../model/observation.ts';
 import type { Facts, PodFacts, SetFacts } from '../../../model/observation.ts';
 import type { Settings } from '../../../model/settings.ts';
 import { knownSets, runningPod } from './guard-context.ts';
+import type { GuardContext } from './guard-context.ts';
 
 /** The replacement of one pod. */
 export interface RolloutStep {
@@ -21,6 +22,11 @@ export function outdatedPods(set: SetFacts, facts: Pick<Facts, 'pods'>): readonl
 
 export function isOutdated({ revision }: PodFacts, set: SetFacts): boolean {
   return set.revision !== undefined && revision !== set.revision;
+}
+
+/** Kubernetes or the operator replaces outdated pods by itself, unless the strategy is OnDelete. */
+export function setInRollout({ context }: GuardContext): SetFacts | undefined {
+  return knownSets(context).find((set) => set.strategy !== 'OnDelete' && outdatedPods(set, context.facts).length > 0);
 }
 
 /** The outdated pods that the operator may be about to evict or release, or to advise replacing. */

@@ -1,11 +1,10 @@
 import { sh } from '../../../../api/shell.ts';
 import { labelOf } from '../../../../api/text.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
-import type { SetFacts } from '../../../model/observation.ts';
 import { joiningPods, neededForQuorum } from '../budget/desired-budget.ts';
-import { knownSets, votingSets } from '../budget/guard-context.ts';
+import { votingSets } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
-import { outdatedPods } from '../budget/outdated-pods.ts';
+import { setInRollout } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { addVoters } from '../describe.ts';
 import type { RolloutContext } from '../rollout/pod-health.ts';
@@ -21,11 +20,6 @@ export function refusalOf(
   const rollout = otherRollout(rolling, restart);
   if (rollout !== undefined || steps.length === 0) return rollout;
   return lastingHold(steps, rolling) ?? frozenBudget(rolling, restart) ?? tooFewPods(steps, rolling, restart);
-}
-
-/** Kubernetes or the operator replaces outdated pods by itself, unless the strategy is OnDelete. */
-export function setInRollout({ context }: GuardContext): SetFacts | undefined {
-  return knownSets(context).find((set) => set.strategy !== 'OnDelete' && outdatedPods(set, context.facts).length > 0);
 }
 
 function otherRollout(guarded: GuardContext, { isRepair }: Restart): string | undefined {

@@ -11,6 +11,7 @@ import type { Memory } from '../../../state/memory.ts';
 import { desiredBudgetOf, joiningPods, unverifiedPods, without } from '../budget/desired-budget.ts';
 import { isStopped, knownSets, runningPod, runningPods } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
+import { setInRollout } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { listed } from '../describe.ts';
 import { onlyCopiesOn } from '../rollout/data-checks.ts';
@@ -28,7 +29,7 @@ import {
 } from '../rollout/pod-health.ts';
 import type { RolloutContext } from '../rollout/pod-health.ts';
 import { blocksCreation } from '../rollout/stop-rule.ts';
-import { refusalOf, setInRollout } from './refusals.ts';
+import { refusalOf } from './refusals.ts';
 import { nonVoterPods } from './request.ts';
 import type { OperatorFacts, Restart } from './request.ts';
 

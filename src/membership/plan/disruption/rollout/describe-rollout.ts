@@ -8,7 +8,7 @@ import type { SetFacts } from '../../../model/observation.ts';
 import { bypassedPods } from '../budget/bypass.ts';
 import { knownSets, runningPod, runningPods } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
-import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
+import { isOutdated, outdatedPods, setInRollout } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { failedNewPod, outageRiskOf, wouldContinue } from './bypass-risk.ts';
 import { lacksPvc, lowerPods } from './controller-checks.ts';
@@ -92,9 +92,9 @@ export function describeOnDelete(rolling: RolloutContext): string | undefined {
 
 /** A StatefulSet without voters is not held, but nothing else would say that its update has not happened. */
 function adviseUnheld(rolling: RolloutContext): string | undefined {
-  const set = knownSets(rolling.context)
-    .filter(({ strategy }) => strategy === 'OnDelete')
-    .find((each) => outdatedPods(each, rolling.context.facts).length > 0);
+  // A restart is refused until every rolling update has ended.
+  if (setInRollout(rolling)) return undefined;
+  const set = knownSets(rolling.context).find((each) => outdatedPods(each, rolling.context.facts).length > 0);
   return set && `StatefulSet ${set.name} has outdated pods and uses OnDelete. Run \`${restartCommand(set, rolling)}\`.`;
 }
 

@@ -133,9 +133,10 @@ describe('with OnDelete', () => {
   test.each<[string, Partial<SetFacts>, Partial<SetFacts>, boolean]>([
     ['all use OnDelete', onDelete, onDelete, true],
     ['only it uses OnDelete', {}, onDelete, true],
+    ['the voters are in a rolling update', { revision: 'new' }, onDelete, false],
     ['only the voters use OnDelete', onDelete, {}, false],
-  ])('an outdated non-voter is named only if Kubernetes does not update it: %s', (_, voters, other, isAdvised) => {
-    const guard = rolling(3, { ...voters, revision: 'old' });
+  ])('an outdated non-voter gets a command only if that is needed and would run: %s', (_, voters, other, isAdvised) => {
+    const guard = rolling(3, { revision: 'old', ...voters });
     guard.world.set('read', { replicas: 1, revision: 'new', ...other }).member('read-0', 'Nonvoter');
     guard.settle();
     expect(guard.condition?.includes('`kubectl raft restart sts/read -n db --outdated`')).toBe(isAdvised);
