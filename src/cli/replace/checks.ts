@@ -81,7 +81,7 @@ function volumesKnown({ volumes: { problem } }: Subject): Objection | undefined 
   return problem === undefined ? undefined : unverified(problem);
 }
 
-/** A pod without a vote is exempt from the operator's changes, which may be waiting for it. */
+/** A non-voter may be replaced during a membership change, because that change may be waiting for its pod. */
 function nothingElseChanges({ operator, members, isLive }: Subject, rolling: RolloutContext): Objection | undefined {
   if (operator?.isChanging === true && members.some(({ suffrage }) => suffrage === 'Voter'))
     return unsafe(

@@ -100,7 +100,7 @@ export class AdminAccessCache {
     const working = same?.isSuspect === false ? same : undefined;
     const credentials = await this.#read(cluster, working, signal);
     if (working && isDeepStrictEqual(credentials, working.credentials)) {
-      // Another access would end the rest, and repeat the permission probe.
+      // A new AdminAccess would cause a full poll and another permission probe.
       working.access.certificates.review(credentials);
       this.#entries.set(key, { ...working, readAt: now });
       return working.access;
