@@ -34,7 +34,7 @@ async function prepare(): Promise<readonly Step[]> {
 function stepOf(run: StoreRun): Step {
   const { store, version = '' } = run;
   const versions = Object.fromEntries(storeNames.map((name) => [versionVariable(name), name === store ? version : '']));
-  const step = endToEnd(`${labelOf(store, version)}: end-to-end scenarios`, '(e2e|plugin|restart)', {
+  const step = endToEnd(`${labelOf(store, version)}: end-to-end scenarios`, '(e2e|plugin|restart|charts)', {
     // Every store has at least seven scenarios.
     select: { titles: [titlePattern(run, only)], atLeast: only === undefined ? 7 : 1 },
     env: { SCENARIOS: 'every store', ...versions },

@@ -24,10 +24,10 @@ export function userEnvironment(
   };
 }
 
-/** Runs a command line, with a timeout of two minutes. */
-export async function shell(line: string, env: Variables): Promise<KubectlResult> {
+/** Runs a command line. `timeout` is in milliseconds. */
+export async function shell(line: string, env: Variables, timeout = 120_000): Promise<KubectlResult> {
   return resultOf(
     spawn('/bin/sh', ['-c', line], { env, cwd: env['HOME'], stdio: ['ignore', 'pipe', 'pipe'] }),
-    120_000,
+    timeout,
   );
 }

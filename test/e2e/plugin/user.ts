@@ -31,6 +31,7 @@ export class User {
   readonly env: Variables;
   readonly asAdmin: Variables;
   readonly #secrets: string[] = [];
+  #makesChanges = false;
 
   private constructor(site: Site, namespace: string, config: string) {
     const { run, controlPlane } = site.bed;
@@ -65,14 +66,19 @@ export class User {
     this.#secrets.push(...secrets);
   }
 
+  /** From now on commands may transfer leadership, and take as long as a restart does. */
+  allowChanges(): void {
+    this.#makesChanges = true;
+  }
+
   async run(line: string, env: Variables = {}): Promise<KubectlResult> {
-    const result = await shell(line, { ...this.env, ...env });
+    const result = await shell(line, { ...this.env, ...env }, this.#makesChanges ? 600_000 : undefined);
     const output = result.stdout + result.stderr;
     if (process.env['SHOW'] && !line.includes('json'))
       process.stderr.write(`\n$ ${line}\n${result.stderr}${result.stdout}[${result.code}]\n`);
     expect(leaksIn(output, this.#secrets)).toEqual([]);
     expect(output.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u);
-    expect(this.sentTo('')).not.toMatch(changes);
+    if (!this.#makesChanges) expect(this.sentTo('')).not.toMatch(changes);
     return result;
   }
 

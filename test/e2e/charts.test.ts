@@ -1,0 +1,40 @@
+/** Each store in the shape of its Helm chart, from `kubectl raft scan` to a scale-down. SHOW=1 prints every command. */
+import { afterAll, beforeAll, describe, test } from '@jest/globals';
+
+import type { Chart } from './charts/chart.ts';
+import { Journey } from './charts/journey.ts';
+import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
+import { runsAll } from './harness/selection.ts';
+import { isSelected } from './harness/store-versions.ts';
+import { Site } from './plugin/site.ts';
+import { User } from './plugin/user.ts';
+import type { StoreName } from './stores.ts';
+
+interface Case {
+  /** Names the store, because `make e2e STORE=…` selects by title. */
+  readonly title: string;
+  readonly store: StoreName;
+  readonly namespace: string;
+  readonly chart: (namespace: string) => Chart;
+  /** Otherwise it needs `SCENARIOS=all`, or the suite of its store. */
+  readonly isInEveryRun?: true;
+}
+
+/** Milliseconds. The first run on a machine builds the test bed's binaries, and every wait has its own deadline. */
+const timeout = 3_000_000;
+
+const cases: readonly Case[] = [];
+
+let site: Site;
+
+beforeAll(async () => void (site = await Site.start()), timeout);
+afterAll(async () => site.stop());
+
+describe('the plugin guards a', () => {
+  const limiter = new ConcurrencyLimiter();
+  for (const { title, store, namespace, chart, isInEveryRun } of cases) {
+    if (!isSelected(store) || !(isInEveryRun ?? runsAll)) continue;
+    const run = async () => Journey.take(await User.in(site, namespace), chart(namespace));
+    test.concurrent(`chart: ${title}`, async () => limiter.take(run), timeout);
+  }
+});
