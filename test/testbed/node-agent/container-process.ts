@@ -1,4 +1,5 @@
-import { basename, delimiter, dirname } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, delimiter, dirname, join } from 'node:path';
 import type { KubeClient } from '../kube-client.ts';
 import type { ProcessSpec } from '../processes.ts';
 import type { RunFolder } from '../run-folder.ts';
@@ -64,12 +65,12 @@ function logFile(run: RunFolder, pod: Pod): string {
   return `${run.folder('logs', namespace)}/${name}-${uid}.log`;
 }
 
-/** `command` replaces the image's entry point. A command with the executable's name refers to that executable. */
+/** `command` replaces the image's entry point. The files in the executable's folder stand for those of the image. */
 function commandOf(container: Pick<Container, 'command' | 'args'>, executable: string): readonly string[] {
   const [first, ...rest] = container.command ?? [];
   if (first === undefined) return [executable, ...(container.args ?? [])];
-  const file = basename(first) === basename(executable) ? executable : first;
-  return [file, ...rest, ...(container.args ?? [])];
+  const inImage = join(dirname(executable), basename(first));
+  return [existsSync(inImage) ? inImage : first, ...rest, ...(container.args ?? [])];
 }
 
 async function lookup(

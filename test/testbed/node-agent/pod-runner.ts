@@ -102,12 +102,16 @@ export class PodRunner {
     const began = performance.now();
     const hook = this.#container.lifecycle?.preStop?.exec;
     if (hook !== undefined) {
-      const spec = await containerProcess(this.#parts.host, this.pod, this.#container, this.address, hook);
-      const running = this.#parts.processes.start(spec);
+      const running = await this.#exec(hook);
       await Promise.race([running.exited, process.exited, sleep(grace, undefined, { ref: false })]);
       running.signal('SIGKILL');
     }
     await process.stop(Math.max(0, grace - (performance.now() - began)));
+  }
+
+  async #exec(command: Pick<Container, 'command'>): Promise<Managed> {
+    const { host, processes } = this.#parts;
+    return processes.start(await containerProcess(host, this.pod, this.#container, this.address, command));
   }
 
   async #live(): Promise<void> {
@@ -156,7 +160,7 @@ export class PodRunner {
     const over = new AbortController();
     const probing = this.#parts.readiness.follow(
       this.#container,
-      this.address,
+      { address: this.address, exec: async (command) => this.#exec(command) },
       (ready) => this.#report({ ready }),
       over.signal,
     );

@@ -61,7 +61,7 @@ export interface Volume {
   readonly persistentVolumeClaim?: { readonly claimName: string };
   readonly secret?: { readonly secretName: string; readonly optional?: boolean; readonly items?: readonly KeyPath[] };
   readonly configMap?: { readonly name: string; readonly optional?: boolean; readonly items?: readonly KeyPath[] };
-  readonly projected?: unknown;
+  readonly projected?: { readonly sources?: readonly { readonly secret?: Volume['configMap'] }[] };
 }
 
 export interface KeyPath {
@@ -71,6 +71,8 @@ export interface KeyPath {
 
 export interface Probe {
   readonly httpGet?: { readonly path?: string; readonly port: number | string; readonly scheme?: 'HTTP' | 'HTTPS' };
+  readonly exec?: { readonly command: readonly string[] };
+  readonly periodSeconds?: number;
   readonly timeoutSeconds?: number;
 }
 

@@ -1,12 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Agent } from 'undici';
-import type { Container } from './pod.ts';
+import type { Managed } from '../processes.ts';
+import type { Container, Probe } from './pod.ts';
 
 /** Milliseconds between two probes before the first success and after it. */
 const AT_START = 100;
 const LATER = 1_000;
 /** As the kubelet's default. */
 const FAILURES = 3;
+
+/** Starts a command in the container. */
+type Exec = (command: NonNullable<Probe['exec']>) => Promise<Managed>;
 
 /** Probes of all pods; HTTPS is not verified, as the kubelet does not. */
 export class Readiness {
@@ -21,25 +25,30 @@ export class Readiness {
   /** Calls `changed` whenever the container's readiness changes, until the signal aborts. */
   async follow(
     container: Container,
-    address: string,
+    { address, exec }: { readonly address: string; readonly exec: Exec },
     changed: (ready: boolean) => void,
     signal: AbortSignal,
   ): Promise<void> {
     if (!this.#isEager) await sleep(LATER, undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return;
-    const probe = container.readinessProbe?.httpGet;
-    if (probe === undefined) return changed(true);
-    const origin = `${(probe.scheme ?? 'HTTP').toLowerCase()}://${address}:${portOf(container, probe.port)}`;
-    const timeout = (container.readinessProbe?.timeoutSeconds ?? 1) * 1_000;
+    const { httpGet, exec: command, periodSeconds = 10, timeoutSeconds = 1 } = container.readinessProbe ?? {};
+    if (httpGet === undefined && command === undefined) return changed(true);
+    const origin =
+      httpGet && `${(httpGet.scheme ?? 'HTTP').toLowerCase()}://${address}:${portOf(container, httpGet.port)}`;
+    const timeout = timeoutSeconds * 1_000;
+    // A process costs far more CPU than a request.
+    const [atStart, later] = command ? [LATER, periodSeconds * 1_000] : [this.#isEager ? AT_START : LATER, LATER];
     let ready = false;
     let failures = 0;
     while (!signal.aborted) {
-      const passed = await this.#passes(origin, probe.path ?? '/', timeout, signal);
+      const passed = command
+        ? await succeeds(exec(command), timeout, signal)
+        : await this.#passes(origin ?? '', httpGet?.path ?? '/', timeout, signal);
       failures = passed ? 0 : failures + 1;
       const now: boolean = passed || (ready && failures < FAILURES);
       if (now !== ready && !signal.aborted) changed(now);
       ready = now;
-      await sleep(ready || !this.#isEager ? LATER : AT_START, undefined, { signal }).catch(() => undefined);
+      await sleep(ready ? later : atStart, undefined, { signal }).catch(() => undefined);
     }
   }
 
@@ -62,6 +71,15 @@ export class Readiness {
       return false;
     }
   }
+}
+
+async function succeeds(starting: Promise<Managed>, timeout: number, signal: AbortSignal): Promise<boolean> {
+  const running = await starting.catch(() => undefined);
+  if (running === undefined) return false;
+  const expired = sleep(timeout, undefined, { signal, ref: false }).catch(() => undefined);
+  const exit = await Promise.race([running.exited, expired]);
+  running.signal('SIGKILL');
+  return exit?.code === 0;
 }
 
 function portOf(container: Container, port: number | string): number {

@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { KubeClient } from '../kube-client.ts';
 import type { KubeObject } from '../kube-object.ts';
@@ -48,8 +48,11 @@ async function fill(kube: KubeClient, run: RunFolder, pod: Pod, volume: Volume):
     const { name, optional, items } = volume.configMap;
     const data = await dataOf(kube, 'ConfigMap', namespace, name, optional);
     writeKeys(own, data, items);
-  } else if (volume.emptyDir === undefined && volume.projected === undefined) {
-    // `projected` is the ServiceAccount token that the API server adds to every pod; nothing here reads it.
+  } else if (volume.projected !== undefined) {
+    // The other sources belong to the ServiceAccount token that the API server adds to every pod; nothing here reads it.
+    for (const { name, optional, items } of (volume.projected.sources ?? []).flatMap(({ secret }) => secret ?? []))
+      writeKeys(own, await dataOf(kube, 'Secret', namespace, name, optional), items);
+  } else if (volume.emptyDir === undefined) {
     throw new Error(`the node agent has no such volume: ${JSON.stringify(volume)}`);
   }
   return own;
@@ -97,6 +100,8 @@ function writeKeys(
     const value = data[key];
     if (value === undefined) throw new Error(`there is no key ${key}`);
     const file = join(folder, path);
+    // Each probe fills the volumes again, while the server may be reading them.
+    if (existsSync(file) && readFileSync(file, 'utf8') === value) continue;
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, value);
     chmodSync(file, 0o600);
