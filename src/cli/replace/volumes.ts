@@ -1,6 +1,7 @@
 import { dataPathsOf, mountAt } from '../../controller/observe/data-location.ts';
 import { persistentVolumeClaims, persistentVolumes, statefulSets } from '../../kube/resource.ts';
 import { pvcsOf } from '../../membership/views/volumes.ts';
+import { configuredDataDirectory } from '../discover/data-directory.ts';
 import type { Workload } from '../discover/workloads.ts';
 import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
@@ -27,7 +28,7 @@ interface DataPvc {
 export async function readVolumes(api: Api, workload: Workload, pod: string): Promise<Volumes> {
   const { set } = workload;
   const { namespace } = set;
-  const claims = dataClaimsOf(workload);
+  const claims = dataClaimsOf(workload, await configuredDataDirectory(api, workload, workload.podSpec));
   if (typeof claims === 'string') return { data: [], others: [], problem: claims };
   const templates = listAt(await api.find(statefulSets, set), 'spec', 'volumeClaimTemplates');
   const specOf = (claim: string) =>
@@ -58,8 +59,11 @@ export async function readVolumes(api: Api, workload: Workload, pod: string): Pr
 }
 
 /** The volumeClaimTemplates with the data and the WAL, or why they are unknown. */
-function dataClaimsOf({ type, container, hints, set, podSpec }: Workload): readonly string[] | string {
-  const mounted = (dataPathsOf(type, container, hints.dataDirectory) ?? []).map((path) => mountAt(path).volume);
+function dataClaimsOf(
+  { type, container, set, podSpec }: Workload,
+  directory: string | undefined,
+): readonly string[] | string {
+  const mounted = (dataPathsOf(type, container, directory) ?? []).map((path) => mountAt(path).volume);
   const volumes = [...new Set(mounted.filter((volume) => volume !== undefined))];
   if (volumes.length === 0)
     return set.claims.length === 1 ? set.claims : 'The pod template does not show which volume holds the data.';

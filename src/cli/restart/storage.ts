@@ -6,6 +6,7 @@ import type { LocateData } from '../../controller/observe/data-location.ts';
 import { storageOf } from '../../controller/observe/pod-storage.ts';
 import { persistentVolumeClaims } from '../../kube/resource.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
+import { configuredDataDirectory } from '../discover/data-directory.ts';
 import type { Workload } from '../discover/workloads.ts';
 import { Refusal } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
@@ -18,18 +19,22 @@ export async function readStorage(
   pod: Pod,
   dataDir: string | undefined,
 ): Promise<PodStorage> {
-  const { type, set, podSpec, container, hints } = workload;
+  const { type, set, podSpec, container } = workload;
   const store: Store = stores[type];
   const pathsIn = (spec: unknown, named?: string) => {
     const server = Container.allIn(spec).find(({ name }) => name === container.name);
     // The template may have renamed the container.
     return server ? dataPathsOf(type, server, named) : locateData(type)(spec);
   };
+  const [ofPod, ofTemplate] = await Promise.all(
+    [pod.spec, podSpec].map(async (spec) => configuredDataDirectory(api, workload, spec)),
+  );
+  const configuredIn = (spec: unknown) => (spec === podSpec ? ofTemplate : ofPod);
   // `--data-dir` applies to the pod and to the template, so it would hide that they differ.
-  const [current, next] = [pod.spec, podSpec].map((spec) => pathsIn(spec)?.[0]?.path);
+  const [current, next] = [pod.spec, podSpec].map((spec) => pathsIn(spec, configuredIn(spec))?.[0]?.path);
   const isMoved = current !== undefined && next !== undefined && current !== next;
   const locate: LocateData = (spec) => {
-    const paths = pathsIn(spec, isMoved ? undefined : (dataDir ?? hints.dataDirectory));
+    const paths = pathsIn(spec, (isMoved ? undefined : dataDir) ?? configuredIn(spec));
     if (paths) return paths;
     throw new Refusal(
       `The data of pod ${pod.name} may not survive a restart: its data directory is unknown. Pass --data-dir.`,

@@ -25,7 +25,11 @@ export function locateData(type: StoreType): LocateData {
         // The flags of a container that is not recognised may be those of a sidecar.
         const isServer = recognised.length > 0 || all.length === 1;
         const isConfigured = isServer && configuredDirectory(type, container) !== undefined;
-        return (isConfigured ? dataPathsOf(type, container) : undefined) ?? mountedChartDirectory(type, container);
+        const configured = isConfigured ? dataPathsOf(type, container) : undefined;
+        if (configured) return configured;
+        const path = mountedChartDirectory(type, container);
+        if (path !== undefined) return [{ container, path }];
+        return isServer && hasPvcsOnlyForLogs(type, container, podSpec) ? dataPathsOf(type, container) : undefined;
       })
       .filter((paths) => paths !== undefined);
     return found.find((paths) => paths.every((data) => isOnPvc(data, podSpec))) ?? found[0];
@@ -33,12 +37,13 @@ export function locateData(type: StoreType): LocateData {
 }
 
 /**
- * The data directory and the WAL directory of a server: `named`, else from its flags and variables, else as in its chart.
+ * The data directory and the WAL directory of a server: `named`, else from its flags and variables, else as in its charts.
  * Undefined if the volume of either is only decided at run time.
  */
 export function dataPathsOf(type: StoreType, container: Container, named?: string): readonly DataPath[] | undefined {
   const store: Store = stores[type];
-  const data = named ?? configuredDirectory(type, container) ?? store.dataDirectory;
+  const data =
+    named ?? configuredDirectory(type, container) ?? mountedChartDirectory(type, container) ?? store.dataDirectory;
   if (data === undefined) return undefined;
   const wal = servers[type].walDirectory?.(container, withoutShellSyntax(data));
   const paths = [data, wal ?? []].flat().map((path) => ({ container, path: withoutShellSyntax(path) }));
@@ -68,10 +73,22 @@ function configuredDirectory(type: StoreType, container: Container): string | un
   return container.flag('data-dir') ?? servers[type].dataDirectory(container);
 }
 
-/** Without a volume there, a configuration file probably names another directory. */
-function mountedChartDirectory(type: StoreType, container: Container): readonly DataPath[] | undefined {
-  const { dataDirectory: path }: Store = stores[type];
-  return path === undefined || mountAt({ container, path }).volume === undefined ? undefined : [{ container, path }];
+/** The first directory of the store's charts that is on a volume. Without one, a configuration file probably names another. */
+function mountedChartDirectory(type: StoreType, container: Container): string | undefined {
+  const { dataDirectory }: Store = stores[type];
+  const { otherDirectories = [] } = servers[type];
+  return [dataDirectory ?? [], otherDirectories]
+    .flat()
+    .find((path) => mountAt({ container, path }).volume !== undefined);
+}
+
+/** Then the data is on no PVC, whichever directory a configuration file names. */
+function hasPvcsOnlyForLogs(type: StoreType, container: Container, podSpec: unknown): boolean {
+  const { logDirectories = [] } = servers[type];
+  const onPvcs = container.mounts
+    .map((mount) => posix.resolve('/', textAt(mount, 'mountPath') ?? ''))
+    .filter((path) => isOnPvc({ container, path }, podSpec));
+  return onPvcs.length > 0 && onPvcs.every((path) => logDirectories.includes(path));
 }
 
 /** An inline script may quote a whole flag, or continue its line. */

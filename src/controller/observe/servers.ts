@@ -1,5 +1,6 @@
 import type { StoreType } from '../../api/stores.ts';
 import { runsEtcd } from '../../stores/etcd/startup.ts';
+import { raftPathsIn } from '../../stores/vault-api/config.ts';
 import type { Container } from './container.ts';
 
 interface Server {
@@ -9,6 +10,12 @@ interface Server {
   readonly program: string;
   /** The data directory, if a flag or variable sets it. */
   readonly dataDirectory: (container: Container) => string | undefined;
+  /** The data directories that a configuration file sets. */
+  readonly directoriesIn?: (config: string) => readonly string[];
+  /** Where other charts than the main one mount the data volume, the most specific first. */
+  readonly otherDirectories?: readonly string[];
+  /** Where charts mount volumes that hold no data, such as audit logs. */
+  readonly logDirectories?: readonly string[];
   /** For a store whose Raft log can be outside its data directory. */
   readonly walDirectory?: (container: Container, data: string) => string;
 }
@@ -38,12 +45,19 @@ export const servers: Readonly<Record<StoreType, Server>> = {
   },
   OpenBao: {
     program: 'bao',
-    dataDirectory: (container) => container.variable('BAO_RAFT_PATH') ?? container.variable('VAULT_RAFT_PATH'),
+    dataDirectory: (container) => raftPathOf(container, ['BAO', 'VAULT']),
+    directoriesIn: raftPathsIn,
+    otherDirectories: ['/openbao/file'],
+    logDirectories: ['/openbao/audit', '/openbao/logs'],
     matches: (container) => isVaultServer(container, /^openbao\b/, 'BAO'),
   },
   Vault: {
     program: 'vault',
-    dataDirectory: (container) => container.variable('VAULT_RAFT_PATH'),
+    dataDirectory: (container) => raftPathOf(container, ['VAULT']),
+    directoriesIn: raftPathsIn,
+    // Bitnami's chart, and the data volume of the official image, which bank-vaults uses.
+    otherDirectories: ['/bitnami/vault/data', '/vault/file'],
+    logDirectories: ['/vault/audit', '/vault/logs'],
     matches: (container) => isVaultServer(container, /^vault(-enterprise)?$/, 'VAULT'),
   },
   Weaviate: {
@@ -87,6 +101,12 @@ function isServerImage(container: Container, image: string, settings: RegExp, pr
   return (
     container.image === image && (container.starts(program) || container.hasPorts || isConfigured || hasStartScript)
   );
+}
+
+/** The image's entry point writes `…_LOCAL_CONFIG` to a configuration file, which `…_RAFT_PATH` overrides. */
+function raftPathOf(container: Container, prefixes: readonly string[]): string | undefined {
+  const values = (name: string) => prefixes.flatMap((prefix) => container.variable(`${prefix}_${name}`) ?? []);
+  return [...values('RAFT_PATH'), ...values('LOCAL_CONFIG').flatMap(raftPathsIn)][0];
 }
 
 /** Agent sidecars run the same image, with another subcommand. */
