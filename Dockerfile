@@ -17,6 +17,11 @@ RUN if [ "$BUNDLE" = source ]; then npm ci --loglevel=error; fi
 COPY . .
 # The commit that the operator reports. The build context has no .git.
 ARG REVISION=
+# The repository and, for a release, its tag. With them, messages link to the manual.
+ARG SOURCE=
+ARG TAG=
+# The image's label and history would publish credentials.
+RUN case "$SOURCE" in http*://*@* | *:*:*@*) echo 'SOURCE must not contain credentials' >&2; exit 1 ;; esac
 RUN if [ "$BUNDLE" = source ]; then node scripts/build.ts; fi
 RUN sh scripts/image/lay-out.sh "$BUNDLE"
 

@@ -169,7 +169,7 @@ plugin: needs-node install ## Build the kubectl plugin as the self-contained dis
 image: needs-node install dist/operator.js ## Build the image into the container engine and dist/image.tar. ARCH=arm64 cross-builds.
 	@scripts/with-engine.sh node scripts/image/main.ts $(if $(ARCH),--architecture=$(ARCH)) $(if $(BASE),--base=$(BASE))
 
-release: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Build the release artifacts into dist/release. REPOSITORY=… sets the image repository, TAG=v… checks the version.
+release: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Build the release artifacts into dist/release. REPOSITORY=… sets the image repository, TAG=v… checks the version, SOURCE=https://… links to the manual.
 	@$(if $(IMAGES),,scripts/with-engine.sh) node scripts/release/main.ts $(if $(REPOSITORY),--repository='$(REPOSITORY)') $(if $(TAG),--tag='$(TAG)') $(if $(IMAGES),--images='$(IMAGES)') $(if $(PLUGINS),--plugins='$(PLUGINS)')
 
 publish: ### Push the image to REPOSITORY and the chart beside it, and publish dist/release as the GitHub release TAG, unsigned.
@@ -193,6 +193,11 @@ bench-plugin: needs-all install ### Measure `kubectl raft status`, and `scan` of
 
 bench-scale: needs-all needs-namespaces install dist/operator.js ### Compare with a Go operator at 1,000 RaftClusters, over mutual TLS and plain HTTP, without and with guards (about 25 minutes). STORE=etcd-tls or arc-http, GUARDS=off or on, SIZE=10000, MEMORY=1024 and WITH=ours or go-lean select a run. REST=1 measures only at rest, ROUNDS=3 gives medians.
 	@node bench/scale/main.ts $(or $(ROUNDS),1) $(SIZE)
+
+# The links to the manual depend on SOURCE and TAG, whose changes make cannot see.
+ifneq ($(SOURCE)$(shell grep -ls '/blob/[^/]*/docs/runbooks/' dist/operator.js dist/kubectl-raft.cjs),)
+.PHONY: dist/operator.js dist/kubectl-raft.cjs
+endif
 
 dist/image.tar: $(SOURCES) Dockerfile | install
 	@$(MAKE) image

@@ -169,9 +169,9 @@ spec:
                             message: "must be the name of a StatefulSet in this namespace: lower-case letters, digits and '-', such as arc-writer"
                       memberId:
                         description:
-                          'Template that maps a pod to the name or ID of its member (docs/stores). A member that is named after
-                          something else, such as its node, is matched by its peer address instead. Placeholders: {pod}
-                          (arc-writer-0), {statefulSet} (arc-writer), {ordinal} (0) and {namespace}. Example:
+                          'Template that maps a pod to the name or ID of its member (docs/stores/README.md). A member that is named
+                          after something else, such as its node, is matched by its peer address instead. Placeholders:
+                          {pod} (arc-writer-0), {statefulSet} (arc-writer), {ordinal} (0) and {namespace}. Example:
                           "{pod}.{namespace}". No member is removed until a running pod has confirmed the template.
                           Default: {pod}.'
                         type: string

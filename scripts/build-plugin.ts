@@ -10,6 +10,7 @@ import type { Plugin } from 'esbuild';
 
 import { currentCommit } from './bundle/commit.ts';
 import { buildExecutable } from './bundle/executable.ts';
+import { currentFilesUrl, linksToTheManual } from './bundle/links.ts';
 import { packagesOf, pluginSources } from './bundle/packages.ts';
 
 const outfile = 'dist/kubectl-raft.cjs';
@@ -56,7 +57,7 @@ const { outputFiles, metafile } = await build({
     'process.env.WS_NO_BUFFER_UTIL': '"1"',
     'process.env.WS_NO_UTF_8_VALIDATE': '"1"',
   },
-  plugins: [withoutGeneratedClients],
+  plugins: [withoutGeneratedClients, linksToTheManual(currentFilesUrl())],
 });
 
 mkdirSync('dist', { recursive: true });

@@ -5,6 +5,7 @@ import { build } from 'esbuild';
 import type { Plugin } from 'esbuild';
 
 import { currentCommit } from './bundle/commit.ts';
+import { currentFilesUrl, linksToTheManual } from './bundle/links.ts';
 import { bundledPackages } from './bundle/packages.ts';
 
 /** undici's index also loads fetch, caches, mocks and WebSockets. This replacement exports only the dispatchers. */
@@ -116,7 +117,7 @@ const { outputFiles } = await build({
   // CommonJS packages call require() for Node.js modules.
   banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
   define: { BUILD_COMMIT: JSON.stringify(currentCommit()), 'process.env.UNDICI_USE_MILO': 'undefined' },
-  plugins: [builtinsAsNeeded, onlyTheDispatchers, onlyTheMetrics, onlyEnglish],
+  plugins: [builtinsAsNeeded, onlyTheDispatchers, onlyTheMetrics, onlyEnglish, linksToTheManual(currentFilesUrl())],
 });
 // A single non-ASCII character makes V8 store the whole source with two bytes per character.
 const nonAscii = /[^\n]{0,40}[^\0-\x7f]/.exec(outputFiles.find(({ path }) => path.endsWith('operator.js'))?.text ?? '');

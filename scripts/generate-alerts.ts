@@ -18,7 +18,15 @@ export function alertsTemplate(rule: string): string {
     '  labels:\n    {{- include "labels" . | nindent 4 }}\n',
     '    {{- with .Values.alerts.labels }}\n    {{- toYaml . | nindent 4 }}\n    {{- end }}\n',
   ].join('');
-  return whereInstalled('.Values.alerts.enabled', escaped.replace(metadata, placed));
+  return whereInstalled('.Values.alerts.enabled', withRunbookUrls(escaped).replace(metadata, placed));
+}
+
+/** `runbook` stays a path. Alert routers show `runbook_url` as a link, so it is left out unless the URL is known. */
+function withRunbookUrls(rule: string): string {
+  return rule.replaceAll(
+    /^( +)runbook: docs\/(\S+)$/gm,
+    '$&\n$1{{- with include "docsUrl" . }}\n$1runbook_url: {{ . }}/$2\n$1{{- end }}',
+  );
 }
 
 /** docs/guides/monitoring.md with its table of alerts. */

@@ -1,6 +1,8 @@
 import { isMap, parseDocument, stringify } from 'yaml';
 import type { Pair, YAMLMap } from 'yaml';
 
+import { manualFolder } from './bundle/links.ts';
+
 const metadata = 'metadata:\n  name: raftclusters.raftcluster.dev\n';
 const beginning = '<!-- Generated from values.yaml by `make generate`; do not edit this table. -->\n';
 const end = '<!-- end -->';
@@ -16,7 +18,12 @@ export function crdTemplate(crd: string): string {
     '    # Otherwise uninstalling the release would delete all RaftClusters.\n',
     '    helm.sh/resource-policy: keep\n',
   ].join('');
-  return whereInstalled('.Values.crds.enabled', crd.replace(metadata, kept));
+  return whereInstalled('.Values.crds.enabled', withChartLinks(crd).replace(metadata, kept));
+}
+
+/** Makes the paths of the manual URLs, if the chart knows where the manual is. */
+export function withChartLinks(yaml: string): string {
+  return yaml.replaceAll(manualFolder, '{{ include "docs" . }}/');
 }
 
 /** Wraps a template so that it renders only if the chart is enabled and `condition` is true. */

@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 
-import { whereInstalled } from './generate-chart.ts';
+import { whereInstalled, withChartLinks } from './generate-chart.ts';
 import { deletionPolicyObjects } from './guard/deletion-policies.ts';
 import { guardObjects, modes } from './guard/policy.ts';
 import { rolloutPolicyObjects } from './guard/rollout-policy.ts';
@@ -29,7 +29,7 @@ export function guardTemplate(condition: string, manifest: string): string {
     metadata,
     'metadata:\n$1\n  labels:\n    {{- include "labels" . | nindent 4 }}\n',
   );
-  return whereInstalled(condition, labelled);
+  return whereInstalled(condition, withChartLinks(labelled));
 }
 
 function manifestOf(objects: readonly object[]): string {

@@ -28,6 +28,10 @@ jobs:
           - { platform: windows-amd64, machine: windows-2025 }
     runs-on: ${{ matrix.machine }}
     timeout-minutes: 20
+    # For the links to the manual, which the smoke test checks.
+    env:
+      SOURCE: ${{ github.server_url }}/${{ github.repository }}
+      TAG: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

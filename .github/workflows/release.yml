@@ -68,6 +68,8 @@ jobs:
           merge-multiple: true
           path: dist/plugins
       - run: make release TAG="$GITHUB_REF_NAME" IMAGES=dist/images PLUGINS=dist/plugins REPOSITORY="ghcr.io/${GITHUB_REPOSITORY,,}"
+        env:
+          SOURCE: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: release

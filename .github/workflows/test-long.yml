@@ -59,6 +59,7 @@ jobs:
       - run: make image BASE=public
         env:
           SOURCE: ${{ github.server_url }}/${{ github.repository }}
+          TAG: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
       - name: Smoke test
         run: docker run --rm --read-only --network=none "raftcluster-operator:$(jq -r .version package.json)" --version
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

@@ -24,6 +24,10 @@ namespaced: false
 # -- Log level: `debug`, `info`, `warn` or `error`.
 logLevel: info
 
+# -- URL of the manual's folder, such as `https://HOST/OWNER/NAME/blob/v1.2.3/docs`, for the `runbook_url` of alerts and
+# the links in the CRD, the dashboard and the notes. A released chart defaults to its own version.
+docsUrl: ''
+
 leaderElection:
   # -- How long standby replicas wait before taking over an unrenewed Lease. Default: `15s`. If the API server takes
   # seconds to respond, set this and the next two values to `60s`, `40s` and `5s`.

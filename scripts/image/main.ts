@@ -11,6 +11,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 
 import { currentCommit } from '../bundle/commit.ts';
+import { repositoryUrl } from '../bundle/links.ts';
 import { type Architecture, cpuOf, hostArchitecture } from './architecture.ts';
 import { prepareContext } from './context.ts';
 import { debianBase } from './debian-base.ts';
@@ -54,7 +55,7 @@ function build(tag: string): readonly string[] {
       BUNDLE: 'context',
       VERSION: version,
       REVISION: currentCommit(),
-      SOURCE: process.env['SOURCE'] ?? '',
+      SOURCE: repositoryUrl(process.env['SOURCE']) ?? '',
     }),
     // Two builds must share nothing but their sources.
     '--network=none',

@@ -1,7 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+
+import { withLinks } from '../bundle/links.ts';
+import { withAbsoluteLinks } from './markdown-links.ts';
 
 interface Manifest extends Readonly<Record<string, unknown>> {
   readonly version: string;
@@ -13,7 +16,7 @@ interface Manifest extends Readonly<Record<string, unknown>> {
  * as the chart's. Build scripts are dropped from package.json, or npm would warn users about scripts that never run.
  * Dependencies are dropped because the bundle contains them.
  */
-export function packNpm(target: string): string {
+export function packNpm(target: string, filesUrl?: string): string {
   const {
     scripts: _,
     dependencies: __,
@@ -25,6 +28,9 @@ export function packNpm(target: string): string {
   try {
     for (const file of ['LICENSE', 'README.md', ...manifest.files])
       cpSync(file, join(folder, file), { recursive: true });
+    for (const file of globSync('crds/*.yaml'))
+      writeFileSync(join(folder, file), withLinks(readFileSync(file, 'utf8'), filesUrl));
+    writeFileSync(join(folder, 'README.md'), withAbsoluteLinks(readFileSync('README.md', 'utf8'), '.', filesUrl));
     writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`);
     const packed = execFileSync('npm', ['pack', folder, '--silent', '--pack-destination', target], {
       encoding: 'utf8',

@@ -29,6 +29,7 @@ export const accessReasons = {
   },
   AdminForbidden: {
     meaning: 'The credentials may not remove members. On NATS, this includes a rejected login on the client port.',
-    remedy: 'Grant the permission that the message names, or on NATS correct the system user. See docs/stores.',
+    remedy:
+      'Grant the permission that the message names, or on NATS correct the system user. See docs/stores/README.md.',
   },
 } as const;

@@ -1,3 +1,5 @@
+import { withPaths } from './links.ts';
+
 /**
  * Size limits of a RaftCluster. The API server rejects the whole status if it exceeds one, so writers must truncate
  * first.
@@ -36,10 +38,11 @@ export const limits = {
   holder: 253,
 } as const;
 
-/** Truncates `text` to `limits.text` characters. */
+/** Shortens `text` to `limits.text` characters: first its links to the manual, and then its end. */
 export function clipped(text: string): string {
   // A code point is one or two UTF-16 units, so most strings fit without counting code points.
   if (text.length <= limits.text) return text;
-  const characters = Array.from(text);
-  return characters.length <= limits.text ? text : `${characters.slice(0, limits.text - 1).join('')}…`;
+  const shorter = withPaths(text);
+  const characters = Array.from(shorter);
+  return characters.length <= limits.text ? shorter : `${characters.slice(0, limits.text - 1).join('')}…`;
 }

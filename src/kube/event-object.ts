@@ -34,7 +34,7 @@ export interface Repeats {
 }
 
 /** The API server rejects a longer note. */
-const maxNoteBytes = 1024;
+export const maxNoteBytes = 1024;
 const maxInstanceBytes = 128;
 
 /** Builds an `events.k8s.io/v1` Event. */

@@ -5,6 +5,7 @@ import { formatDuration } from './time.ts';
 import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
 import { address, layout } from './layout.ts';
+import { linked } from './manual-links.ts';
 import { legend, timeLeft, votersPicture } from './member-glyphs.ts';
 import type { Member, Source } from './source.ts';
 import { labelOf } from '../api/text.ts';
@@ -81,7 +82,10 @@ function row({ cluster, health }: Ranked, now: number, kept: Readonly<Record<str
 
 /** A healthy cluster needs no message beyond the picture and the quorum line. */
 function why({ reason, message }: Health): Content {
-  return reason !== 'Healthy' && html`<p class="why">${reason !== undefined && html`<b>${reason}:</b> `}${message}</p>`;
+  return (
+    reason !== 'Healthy' &&
+    html`<p class="why">${reason !== undefined && html`<b>${reason}:</b> `}${linked(message)}</p>`
+  );
 }
 
 /** The member whose wait ends next. */
@@ -131,8 +135,7 @@ function emptyNotice(namespace: string): Html {
     <p><b>No RaftClusters yet.</b> The operator does nothing until you create one.</p>
     <p>
       List the StatefulSets of your store in a RaftCluster, start with <code>mode: Observe</code>, and run
-      <code>kubectl apply -f raftcluster.yaml</code>. See <code>config/samples</code> and
-      <code>docs/quickstart.md</code>.
+      <code>kubectl apply -f raftcluster.yaml</code>. See ${linked('docs/quickstart.md')}.
     </p>
   </div>`;
 }

@@ -8,6 +8,7 @@ import { classesOf, describeQuorum } from './health.ts';
 import type { Health } from './health.ts';
 import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
+import { linked } from './manual-links.ts';
 import {
   describeMemberState,
   glyph,
@@ -30,8 +31,8 @@ export function summary(health: Health, status: RaftClusterStatus): Content {
   return [
     (remedies.length > 0 || !isHealthy) &&
       html`<div class="lead ${classesOf(health)}">
-        ${remedies.map((remedy, index) => html`<p class="remedy">${index === 0 && html`<b>What to do:</b> `}${remedy}</p>`)}
-        ${!isHealthy && html`<p>${reason !== undefined && html`<b>${reasonName(reason)}.</b> `}${message}</p>`}
+        ${remedies.map((remedy, index) => html`<p class="remedy">${index === 0 && html`<b>What to do:</b> `}${linked(remedy)}</p>`)}
+        ${!isHealthy && html`<p>${reason !== undefined && html`<b>${reasonName(reason)}.</b> `}${linked(message)}</p>`}
       </div>`,
     quorum !== undefined && html`<p class="quorum">${quorum}</p>`,
     tolerances !== undefined && html`<p class="quorum">${tolerances}.</p>`,
@@ -78,7 +79,7 @@ export function memberList(options: MemberListOptions): Content {
     ([message, group]) =>
       html`<li class="${group[0] && memberStateOf(group[0], status)}">
         ${group.map((member) => memberRow(member, options))}
-        ${!isInSummary(message, health) && html`<p class="why">${message}</p>`}
+        ${!isInSummary(message, health) && html`<p class="why">${linked(message)}</p>`}
       </li>`,
   );
   return (
@@ -209,7 +210,7 @@ export function absentees({ absentees: pods = [] }: RaftClusterStatus, health: H
           ({ pod, why, message }) =>
             html`<div>
               <dt>${pod}: ${why}</dt>
-              ${!isInSummary(message, health) && html`<dd>${message}</dd>`}
+              ${!isInSummary(message, health) && html`<dd>${linked(message)}</dd>`}
             </div>`,
         )}
       </dl>`
@@ -260,7 +261,7 @@ export function conditionList(status: RaftClusterStatus, health: Health, now: nu
             html`<div>
               <dt>${condition.type}: ${condition.status} ${since(condition.lastTransitionTime, now)}</dt>
               <dd>${reasonName(condition.reason)}</dd>
-              ${isNew(condition) && html`<dd class="why">${condition.message}</dd>`}
+              ${isNew(condition) && html`<dd class="why">${linked(condition.message)}</dd>`}
             </div>`,
         )}
       </dl>`

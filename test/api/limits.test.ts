@@ -19,3 +19,13 @@ test('a longer string ends with an ellipsis, and its length is counted as the AP
   expect(Array.from(text)).toHaveLength(limits.text);
   expect(text).toBe(`${'😀'.repeat(limits.text - 1)}…`);
 });
+
+test('a URL of the manual becomes its path before anything is cut', () => {
+  const path = 'docs/runbooks/quorum-lost.md';
+  const url = `https://git.example/team/operator/blob/v1.2.3-rc.1/${path}`;
+  const message = (link: string, filler: number) => `${'a'.repeat(filler)} (${link}).`;
+  const room = limits.text - message(url, 0).length;
+  expect(clipped(message(url, room))).toBe(message(url, room));
+  for (let filler = room + 1; filler <= limits.text; filler++)
+    expect(clipped(message(url, filler))).toBe(clipped(message(path, filler)));
+});

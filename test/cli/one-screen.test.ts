@@ -263,3 +263,18 @@ test.each([
     { state: '', step: 'Join: `vault a`. Then unseal: `vault b`.', hasMore: false },
   ],
 ])('the first step of "%s"', (message, parts) => expect(firstStepIn(message)).toEqual(parts));
+
+test('a URL of the manual is shown whole, or as its path if it would displace the next step', () => {
+  const filesUrl = `https://git.example/team/raftcluster-operator/blob/${'0'.repeat(40)}/`;
+  const report = reportOn(three, majorityCrashed);
+  const page = 'docs/runbooks/quorum-lost.md';
+  const withLink = (link: string) => ({ ...report, causes: [`No leader (${link}). Run \`kubectl get pvc -n db\`.`] });
+  const links = new Set<string | undefined>();
+  // Each note leaves one row less.
+  for (let notes: string[] = []; notes.length < 24; notes = [...notes, 'A note.']) {
+    const { text, commands } = shown(withLink(filesUrl + page), ...notes);
+    expect(commands).toEqual(shown(withLink(page), ...notes).commands);
+    links.add(/\((\S*(?:git\.example|docs)\S*)\)/.exec(text)?.[1]);
+  }
+  expect([...links]).toEqual([filesUrl + page, page, undefined]);
+});

@@ -85,6 +85,8 @@ describe('accepts values as Terraform, Flux and parent charts convert them', () 
 
 test.each([
   [{ image: { tag: 1.1 } }, "at '/image/tag'"],
+  [{ docsUrl: 'https://user:secret@git.example/docs' }, "at '/docsUrl'"],
+  [{ docsUrl: 'git.example/docs' }, "at '/docsUrl'"],
   [{ replicas: 'two' }, "at '/replicas'"],
   [{ namespaced: 'store' }, "at '/namespaced'"],
   [{ networkPolicy: { storePorts: 70_000 } }, "at '/networkPolicy/storePorts'"],

@@ -14,6 +14,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 
 import manifest from '../../package.json' with { type: 'json' };
+import { currentFilesUrl } from '../../scripts/bundle/links.ts';
 import { executableName, hostPlatform } from '../../scripts/release/platforms.ts';
 import { selfSigned } from '../ports/self-signed.ts';
 
@@ -41,6 +42,11 @@ try {
   assert.ok(stdout.startsWith(`plugin: ${manifest.version}`), stdout);
   assert.match(stdout, /^operator: not installed$/m);
   assert.deepEqual(JSON.parse(Buffer.from(tokens[0] ?? '', 'base64').toString()), args);
+  const explained = await promisify(execFile)(executable, ['explain', 'CertificateExpired'], options);
+  assert.ok(
+    explained.stdout.includes(` ${currentFilesUrl() ?? ''}docs/runbooks/certificate-expired.md`),
+    explained.stdout,
+  );
   console.log(`${executable} works on ${hostPlatform.os}/${hostPlatform.arch}`);
 } finally {
   server.close();

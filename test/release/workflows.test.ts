@@ -10,7 +10,8 @@ interface Job {
   readonly uses?: string;
   readonly with?: Readonly<Record<string, string>>;
   readonly permissions?: Readonly<Record<string, string>>;
-  readonly steps?: readonly (Pick<Job, 'uses' | 'with'> & { readonly run?: string })[];
+  readonly env?: Readonly<Record<string, string>>;
+  readonly steps?: readonly (Pick<Job, 'uses' | 'with' | 'env'> & { readonly run?: string })[];
 }
 
 const read = (file: string) => readFileSync(file, 'utf8');
@@ -41,6 +42,16 @@ test('a release checks the long lane of its commit, and reruns only packaging', 
   expect(reruns.map((job) => job.with)).toEqual([{ part: 'packaging' }]);
   // The check finds the parts by their job names.
   expect(jobsOf('.github/workflows/test-long.yml')['part']?.name).toMatch(/^\$\{\{ matrix\.part \}\}$/);
+});
+
+test('every step that builds a released file knows the repository and the tag, for the links to the manual', () => {
+  const builds = allJobs.flatMap(({ env, steps = [] }) =>
+    steps
+      .filter(({ run = '' }) => /make (image|release)\b|package-plugin\.ts/.test(run))
+      .map((step) => ({ ...env, ...step.env, ...(step.run?.includes(' TAG=') === true && { TAG: 'an argument' }) })),
+  );
+  const known = { SOURCE: expect.stringContaining('github.repository'), TAG: expect.any(String) };
+  expect(builds).toMatchObject([known, known, known]);
 });
 
 test('no job runs on Intel macOS, where Node.js does not support single executables', () => {

@@ -10,6 +10,7 @@ image:
 replicas: 2
 namespaced: false
 logLevel: info
+docsUrl: ""
 leaderElection:
   leaseDuration: ""
   renewDeadline: ""

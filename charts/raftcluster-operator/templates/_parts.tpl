@@ -13,6 +13,16 @@ app.kubernetes.io/name: raftcluster-operator
 app.kubernetes.io/component: operator
 {{- end }}
 
+{{/* The URL of the manual, or nothing if it is unknown. A released chart has the annotation. */}}
+{{- define "docsUrl" -}}
+{{ .Values.docsUrl | default (index .Chart.Annotations "raftcluster.dev/docs-url") | trimSuffix "/" }}
+{{- end }}
+
+{{/* What precedes a page of the manual: its URL, or else its folder. */}}
+{{- define "docs" -}}
+{{ include "docsUrl" . | default "docs" }}
+{{- end }}
+
 {{- define "image" -}}
 {{- with .Values.image -}}
 {{- if .digest -}}

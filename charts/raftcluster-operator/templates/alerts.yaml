@@ -35,6 +35,9 @@ spec:
               voters respond, and none of them is the leader. Run `kubectl get raft {{ "{{" }} $labels.name {{ "}}" }} -n
               {{ "{{" }} $labels.namespace {{ "}}" }} -o wide` to see the missing voters, why they are missing, and the command to run.
             runbook: docs/runbooks/quorum-lost.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/quorum-lost.md
+            {{- end }}
 
         - alert: RaftClusterWritesRefused
           expr: |
@@ -49,6 +52,9 @@ spec:
               Its pods run, but the store is out of space, has found corrupt data, or cannot serve some streams. Run
               `kubectl get raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }} -o wide` to see the cause and the remedy.
             runbook: docs/runbooks/writes-refused.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/writes-refused.md
+            {{- end }}
 
         - alert: RaftClusterSplitBrain
           expr: |
@@ -64,6 +70,9 @@ spec:
               `kubectl get raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }} -o wide` to see the term and voters of
               each cluster.
             runbook: docs/runbooks/split-brain.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/split-brain.md
+            {{- end }}
 
         # A timestamp alone may be that of a certificate which was renewed since the last poll.
         - alert: RaftClusterCertificateExpired
@@ -80,6 +89,9 @@ spec:
               New connections that depend on the certificate fail, although open ones may still work. Run `kubectl raft status
               {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see the certificate, and renew it.
             runbook: docs/runbooks/certificate-expired.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/certificate-expired.md
+            {{- end }}
 
         - alert: RaftClusterCertificateExpiring
           expr: |
@@ -95,6 +107,9 @@ spec:
               The certificate expires at {{ "{{" }} $value | humanizeTimestamp {{ "}}" }}, and was not renewed in time. Run `kubectl raft status
               {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see the certificate, and renew it.
             runbook: docs/runbooks/certificate-expiring.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/certificate-expiring.md
+            {{- end }}
 
         # Hibernation is intentional. A lost quorum and a stalled cluster have their own alerts.
         - alert: RaftClusterStateUnknown
@@ -115,6 +130,9 @@ spec:
               ({{ "{{" }} . | first | label "reason" {{ "}}" }}){{ "{{" }} end {{ "}}" }}. Until it can, no other voter alert fires and no member is
               removed. Run `kubectl get raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }} -o wide` to see the cause.
             runbook: docs/runbooks/state-unknown.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/state-unknown.md
+            {{- end }}
 
         # A single voter is a deliberate choice. Two voters tolerate no more failures than one, and fail twice as often.
         - alert: RaftClusterNoFaultTolerance
@@ -135,6 +153,9 @@ spec:
               {{ "{{" }} with printf "max(raftcluster_voters{namespace='%s',name='%s'})" $labels.namespace $labels.name | query {{ "}}" }}{{ "{{" }} . | first | value {{ "}}" }}{{ "{{" }} end {{ "}}" }}
               voters have been live, which is the minimum for quorum. Restore or add a voter before you stop any pod.
             runbook: docs/runbooks/no-fault-tolerance.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/no-fault-tolerance.md
+            {{- end }}
 
         # There is no such alert for zones: one or two zones are often deliberate, and then no zone can fail.
         - alert: RaftClusterSharedNode
@@ -151,6 +172,9 @@ spec:
               For an hour, one node has run more live voters than the cluster can spare. Kubernetes does not move them.
               Run `kubectl raft status {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see the node and its pods.
             runbook: docs/runbooks/shared-node.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/shared-node.md
+            {{- end }}
 
         - alert: RaftClusterVoterNotLive
           expr: |
@@ -167,6 +191,9 @@ spec:
               For 30 minutes, {{ "{{" }} $value {{ "}}" }} of its voters have not followed the leader. Their pods may still be Ready.
               Run `kubectl describe raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see the cause.
             runbook: docs/runbooks/voter-not-live.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/voter-not-live.md
+            {{- end }}
 
         # Copying a large stream after a restart takes minutes.
         - alert: RaftClusterReplicasBehind
@@ -182,6 +209,9 @@ spec:
               For 10 minutes, {{ "{{" }} $value {{ "}}" }} of its live members have not been current in their streams. Run `kubectl raft
               status {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see them.
             runbook: docs/runbooks/replicas-behind.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/replicas-behind.md
+            {{- end }}
 
         # The pod has already restarted several times. A leader change can put acknowledged writes at risk.
         - alert: RaftClusterMayHaveLostDisk
@@ -198,6 +228,9 @@ spec:
               leader change. Run `kubectl describe raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see how to
               confirm it.
             runbook: docs/runbooks/lost-disk.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/lost-disk.md
+            {{- end }}
 
         # A new pod normally joins within seconds, and is not a member until then.
         - alert: RaftClusterMemberMissing
@@ -214,6 +247,9 @@ spec:
               members than it appears to. Run `kubectl get raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }} -o wide`
               to see the pod and the cause.
             runbook: docs/runbooks/member-missing.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/member-missing.md
+            {{- end }}
 
         # The removal delay plus 15 minutes. Without quorum nothing can be removed, which another alert reports.
         - alert: RaftClusterDeadVoterNotRemoved
@@ -232,6 +268,9 @@ spec:
               past spec.removal.delay. Its voter still counts towards quorum but cannot vote. Run `kubectl describe raft
               {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see what blocks the removal.
             runbook: docs/runbooks/dead-voter-stays.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/dead-voter-stays.md
+            {{- end }}
 
         # The reason changes for a few seconds during each retry, hence the 5-minute window.
         - alert: RaftClusterRemovalUnconfirmed
@@ -248,6 +287,9 @@ spec:
               A request may still take effect. Run `kubectl describe raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}`
               to see the response of the store.
             runbook: docs/runbooks/removal-unconfirmed.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/removal-unconfirmed.md
+            {{- end }}
 
         - alert: RaftClusterStalled
           expr: |
@@ -263,6 +305,9 @@ spec:
               stopped. They continue if the reason is ScalingBlocked, ScalingOverruled or DisksUnseen. Run `kubectl
               describe raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see what to fix.
             runbook: docs/runbooks/stalled.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/stalled.md
+            {{- end }}
 
         # Every drain blocks further evictions until its pod is back, so only a long block is reported.
         - alert: RaftClusterDisruptionBlocked
@@ -282,6 +327,9 @@ spec:
               rolling updates wait. Run `kubectl describe raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` and read
               the DisruptionGuarded condition for the cause.
             runbook: docs/runbooks/disruption-blocked.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/disruption-blocked.md
+            {{- end }}
 
         - alert: RaftClusterGuardInactive
           expr: |
@@ -299,6 +347,9 @@ spec:
               quorum. Run `kubectl describe raft {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` and read the
               DisruptionGuarded condition for the cause.
             runbook: docs/runbooks/guard-inactive.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/guard-inactive.md
+            {{- end }}
 
         - alert: RaftClusterSuspended
           expr: |
@@ -312,6 +363,9 @@ spec:
               While `spec.suspend` is true, the operator does not poll or remove members, and no other alert fires for
               this cluster. Set it to false to resume.
             runbook: docs/runbooks/suspended.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/suspended.md
+            {{- end }}
 
     - name: raftcluster-operator
       rules:
@@ -328,6 +382,9 @@ spec:
               For 5 minutes, no replica has been running, holding the Lease and reachable by Prometheus. Dead voters are
               not removed and no RaftCluster alert can fire. The stores themselves are unaffected.
             runbook: docs/runbooks/operator-down.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/operator-down.md
+            {{- end }}
 
         # Bookmarks arrive every minute. The operator reopens a watch that is silent for 150 seconds.
         - alert: RaftOperatorDeaf
@@ -343,6 +400,9 @@ spec:
               scale-down. The operator never removes a member based on cached data. Check its connection to the API
               server.
             runbook: docs/runbooks/operator-deaf.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/operator-deaf.md
+            {{- end }}
 
         # Occasional conflicts are normal. A RaftCluster whose reconciles all fail is retried at least once a minute.
         - alert: RaftOperatorFailing
@@ -357,5 +417,8 @@ spec:
               {{ "{{" }} $value | printf "%.0f" {{ "}}" }} reconciles failed in the last 15 minutes, so RaftCluster statuses and alerts
               may be stale. Check the operator logs, which have an entry for each failure.
             runbook: docs/runbooks/operator-failing.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/operator-failing.md
+            {{- end }}
 {{- end }}
 {{- end }}

@@ -176,9 +176,9 @@ spec:
                             message: "must be the name of a StatefulSet in this namespace: lower-case letters, digits and '-', such as arc-writer"
                       memberId:
                         description:
-                          'Template that maps a pod to the name or ID of its member (docs/stores). A member that is named after
-                          something else, such as its node, is matched by its peer address instead. Placeholders: {pod}
-                          (arc-writer-0), {statefulSet} (arc-writer), {ordinal} (0) and {namespace}. Example:
+                          'Template that maps a pod to the name or ID of its member ({{ include "docs" . }}/stores/README.md). A member that is named
+                          after something else, such as its node, is matched by its peer address instead. Placeholders:
+                          {pod} (arc-writer-0), {statefulSet} (arc-writer), {ordinal} (0) and {namespace}. Example:
                           "{pod}.{namespace}". No member is removed until a running pod has confirmed the template.
                           Default: {pod}.'
                         type: string
@@ -299,7 +299,7 @@ spec:
                     caConfigMapRef:
                       description:
                         Like caSecretRef, for a CA bundle in a ConfigMap. The operator needs permission to get that ConfigMap
-                        (docs/guides/tls-and-auth.md).
+                        ({{ include "docs" . }}/guides/tls-and-auth.md).
                       type: object
                       required:
                         - name
@@ -393,7 +393,7 @@ spec:
                     kubernetesAuth:
                       description:
                         Log in with the Kubernetes auth method of the store, instead of using a static token (OpenBao, Vault). See
-                        docs/guides/tls-and-auth.md.
+                        {{ include "docs" . }}/guides/tls-and-auth.md.
                       type: object
                       required:
                         - role
@@ -439,7 +439,7 @@ spec:
                       description:
                         Username for passwordSecretRef. Defaults to the username in that Secret if the password is under the key
                         password or usernameKey is set, otherwise to the admin user of the store (Etcd root, Rqlite
-                        _system_rqlite). docs/stores/README.md lists the permissions that the user needs.
+                        _system_rqlite). {{ include "docs" . }}/stores/README.md lists the permissions that the user needs.
                       type: string
                       maxLength: 256
                       pattern: ^[!-~]+$
@@ -663,7 +663,7 @@ spec:
                         etcd only. What to do with the old member of a desired pod that has lost its volume. Keep (default) leaves
                         the member and reports what to do in the status. Remove removes it so that the pod can rejoin,
                         after verifying that the PersistentVolumes it last ran on no longer exist. Remove requires
-                        additional RBAC permissions (docs/guides/lost-disks.md).
+                        additional RBAC permissions ({{ include "docs" . }}/guides/lost-disks.md).
                       type: string
                       enum:
                         - Keep
@@ -672,7 +672,7 @@ spec:
                       description:
                         Weaviate and NATS only. Allows the removal of members that are blocked with DataAtRisk, which permanently
                         destroys the data that only they hold. Each entry is a value of status.members[].departure and
-                        applies to that one departure (docs/stores/weaviate.md, docs/stores/nats.md).
+                        applies to that one departure ({{ include "docs" . }}/stores/weaviate.md, {{ include "docs" . }}/stores/nats.md).
                       type: array
                       maxItems: 64
                       x-kubernetes-list-type: set
@@ -684,7 +684,7 @@ spec:
                   description:
                     Desired number of pods in the StatefulSet. The operator scales one pod at a time, and only when the step
                     cannot break quorum. kubectl scale raft/NAME and autoscalers set this field. If unset, the operator
-                    does not scale the StatefulSet. Requires additional RBAC permissions (docs/guides/scaling.md).
+                    does not scale the StatefulSet. Requires additional RBAC permissions ({{ include "docs" . }}/guides/scaling.md).
                   type: integer
                   minimum: 1
                   maximum: 2147483647
@@ -713,7 +713,7 @@ spec:
                     addMembers:
                       description:
                         etcd only. If true, the operator adds each new pod as a learner before it starts, and promotes it to voter
-                        once it runs. Use it if the startup script does not add members (docs/guides/scaling.md).
+                        once it runs. Use it if the startup script does not add members ({{ include "docs" . }}/guides/scaling.md).
                       type: boolean
                 decommission:
                   description:
@@ -738,7 +738,7 @@ spec:
                     it. Warn allows it with a warning and an audit annotation. Enforce denies it, and also denies
                     recreating the StatefulSet without the pods of its voters. Warn and Enforce warn about deleting a
                     StatefulSet whose voters are needed for quorum. Requires the guard to be installed and the namespace
-                    label raftcluster.dev/scale-down-guard=enabled (docs/guides/scale-down-guard.md). Default: Off.'
+                    label raftcluster.dev/scale-down-guard=enabled ({{ include "docs" . }}/guides/scale-down-guard.md). Default: Off.'
                   type: string
                   default: 'Off'
                   enum:
@@ -748,7 +748,7 @@ spec:
                 disruptionGuard:
                   description:
                     Protects quorum from node drains and rolling updates. Off by default. Requires additional RBAC permissions
-                    (docs/guides/disruption-guard.md).
+                    ({{ include "docs" . }}/guides/disruption-guard.md).
                   type: object
                   x-kubernetes-validations:
                     - rule: '!self.rollouts || self.evictions'
@@ -796,7 +796,7 @@ spec:
                 deletionGuard:
                   description:
                     Protects data and quorum from direct deletions. Off by default. Requires the admission policies of the
-                    guard (docs/guides/deletion-guard.md).
+                    guard ({{ include "docs" . }}/guides/deletion-guard.md).
                   type: object
                   properties:
                     volumes:
@@ -988,7 +988,7 @@ spec:
                           - Removing
                           - Unmanaged
                       reason:
-                        description: Machine-readable reason, explained in docs/reference/reasons.md.
+                        description: Machine-readable reason, explained in {{ include "docs" . }}/reference/reasons.md.
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
@@ -1770,7 +1770,7 @@ spec:
                         type: string
                         format: date-time
                       reason:
-                        description: Machine-readable reason, explained in docs/reference/reasons.md.
+                        description: Machine-readable reason, explained in {{ include "docs" . }}/reference/reasons.md.
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$

@@ -10,6 +10,6 @@ metadata:
     {{- toYaml .Values.dashboard.labels | nindent 4 }}
 data:
   raftcluster-operator.json: |
-    {{- .Files.Get "dashboards/raftcluster-operator.json" | trimSuffix "\n" | nindent 4 }}
+    {{- .Files.Get "dashboards/raftcluster-operator.json" | replace " docs/" (printf " %s/" (include "docs" .)) | trimSuffix "\n" | nindent 4 }}
 {{- end }}
 {{- end }}

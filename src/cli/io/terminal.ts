@@ -2,6 +2,7 @@ import { styleText } from 'node:util';
 
 import { stringify } from 'yaml';
 
+import { withPaths } from '../../api/links.ts';
 import type { Environment } from '../../http/proxy-from-environment.ts';
 import { layOut, textOf } from './layout.ts';
 import type { Line, Span } from './layout.ts';
@@ -104,7 +105,7 @@ export class Terminal {
     if (!this.#hasProgress || text === this.#progress) return;
     this.#progress = text;
     // Only one line can be erased.
-    this.#err.write(eraseLine + escapeText(text).slice(0, this.#widthOf(this.#err) - 1));
+    this.#err.write(eraseLine + escapeText(withPaths(text)).slice(0, this.#widthOf(this.#err) - 1));
   }
 
   #printable(text: string): string {

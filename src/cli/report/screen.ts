@@ -1,4 +1,5 @@
 /** What `status` prints for a store that needs attention: the cause, the members and one next step, on one screen. */
+import { withPaths } from '../../api/links.ts';
 import type { Line } from '../io/terminal.ts';
 import { adviceOf, lookAtMember } from './advice.ts';
 import { sentencesOf } from './first-step.ts';
@@ -28,7 +29,7 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
   const advice = adviceOf(report);
   const table = briefTable(report);
   const [counts, ...tolerances] = countLines(report);
-  const essential: Screen = {
+  const linked: Screen = {
     headline: headline({ ...report, summary: advice.summary }),
     causes: advice.causes,
     counts: counts === undefined ? [] : [counts],
@@ -38,6 +39,7 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
     step: advice.step,
     omitted: advice.hasLaterSteps ? 'the next steps' : 'the full report',
   };
+  const essential = fits(linesOf(linked)) ? linked : withoutUrls(linked);
   // What is cut off may be a condition for the step, so a harmless one takes its place.
   if (!fits(linesOf(essential))) return linesOf(clipped({ ...essential, step: lookAtMember(report) }, fits));
 
@@ -62,6 +64,11 @@ function linesOf(screen: Screen): readonly Line[] {
   const top = causes.length > 0 ? [[screen.headline, ...causes], counts] : [[screen.headline, ...counts]];
   const last = [step, omitted && `For ${omitted}, add -o wide.`].filter((line) => line !== undefined);
   return paragraphs([...top, members, remarks, removals, last]);
+}
+
+/** A URL takes up to two more rows than its path. */
+function withoutUrls(screen: Screen): Screen {
+  return { ...screen, causes: screen.causes.map(withPaths), step: screen.step && withPaths(screen.step) };
 }
 
 /** Drops sentences from the end of the causes, until the rest fits. */

@@ -1,10 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 
+import { withPaths } from '../../api/links.ts';
 import { group, kind, version } from '../../api/raftcluster.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { printable } from '../../api/text.ts';
 import { isSameRequest } from '../../api/annotations.ts';
+import { maxNoteBytes } from '../../kube/event-object.ts';
 import type { EventNote } from '../../kube/event-object.ts';
 import type { EventRecorder } from '../../kube/event-recorder.ts';
 import type { CallOptions, KubeClient } from '../../kube/kube-client.ts';
@@ -148,7 +150,9 @@ export class StatusStore {
   /** Every event is recorded here. A note may quote a status that an older version wrote. */
   #record({ namespace, name, uid }: CachedCluster, event: Omit<EventNote, 'regarding'>): void {
     const regarding = { apiVersion, kind, namespace, name, uid };
-    this.#options.recorder.record({ ...event, note: printable(event.note), regarding });
+    const whole = printable(event.note);
+    const note = Buffer.byteLength(whole) <= maxNoteBytes ? whole : withPaths(whole);
+    this.#options.recorder.record({ ...event, note, regarding });
   }
 
   /** Reports a finished removal exactly once, even if the response to its write was lost. */

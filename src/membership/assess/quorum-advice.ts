@@ -19,7 +19,7 @@ import { volumeOf } from '../views/volumes.ts';
 import { revertAdvice, unhangAdvice } from './repair-advice.ts';
 
 const runbook = 'docs/runbooks/quorum-lost.md';
-const parallelGuide = `${runbook}#if-no-pod-is-created`;
+const parallelGuide = 'docs/runbooks/quorum-lost.md#if-no-pod-is-created';
 
 /** Says when the operator notices corrected credentials, and how to make it retry at once. */
 export function lockoutAdvice({ cluster }: Facts, settings: Settings): string {

@@ -1,4 +1,5 @@
 import { limits } from '../../api/limits.ts';
+import { withPaths } from '../../api/links.ts';
 import { patchCommand } from '../../api/manual-change.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
@@ -57,7 +58,7 @@ export function acceptLoss(
 /** Joins the sentences. If they are too long for a message, the first is cut, so that the commands stay whole. */
 export function fitted([first, ...rest]: readonly [string, ...(string | undefined)[]]): string {
   const tail = rest.filter((sentence) => sentence !== undefined).join(' ');
-  const room = Math.max(limits.text - labelAllowance - tail.length, shortestRisk);
+  const room = Math.max(limits.text - labelAllowance - withPaths(tail).length, shortestRisk);
   return `${first.length > room ? `${first.slice(0, room - 1)}…` : first} ${tail}`;
 }
 

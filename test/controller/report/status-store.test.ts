@@ -90,3 +90,18 @@ test('warns once of a voter that stays down, and not of pods that restart one af
     expect(await report(reason, 50_000)).toEqual([]);
   for (const _ of ['first', 'second']) expect(await report('VoterNotLive', 60_000)).toEqual(['VoterNotLive']);
 });
+
+test.each([
+  { room: 'room', letter: 'a', link: 'https://git.example/team/operator/blob/v1.2.3/docs/runbooks/stalled.md' },
+  { room: 'too few bytes', letter: 'é', link: 'docs/runbooks/stalled.md' },
+])('an event with $room for a URL of the manual has $link', async ({ letter, link }) => {
+  const { world, cluster } = await setUp();
+  const cause = letter.repeat(490);
+  const message = `${cause} See https://git.example/team/operator/blob/v1.2.3/docs/runbooks/stalled.md.`;
+  const lost = { status: 'False', reason: 'QuorumLost', message } as const;
+  const conditions = (cluster.status.conditions ?? []).map((each) =>
+    each.type === 'QuorumHealthy' ? { ...each, ...lost } : each,
+  );
+  await world.statuses.write(cluster, { ...cluster.status, conditions }, {});
+  expect(world.events.map(({ note }) => note)).toEqual([`${cause} See ${link}.`]);
+});

@@ -1,5 +1,6 @@
 import { budgetNameOf } from '../../../api/disruption-guard.ts';
 import { limits } from '../../../api/limits.ts';
+import { withPaths } from '../../../api/links.ts';
 import { counted, labelOf, someOf } from '../../../api/text.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { describeLagging } from '../../assess/impaired-voters.ts';
@@ -107,7 +108,7 @@ function inactive(reason: Finding['reason'], ...sentences: readonly Sentence[]):
 function joined(sentences: readonly Sentence[]): string {
   const [first, ...rest] = sentences.flatMap((sentence) => (sentence ? [sentence] : []));
   return rest.reduce<string>((text, forms) => {
-    const sentence = [forms].flat().find((form) => text.length + form.length < limits.text);
+    const sentence = [forms].flat().find((form) => withPaths(text + form).length < limits.text);
     return sentence === undefined ? text : `${text} ${sentence}`;
   }, String(first));
 }
