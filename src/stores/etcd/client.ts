@@ -154,6 +154,8 @@ const brokenGateway =
   'The JSON gateway of etcd cannot connect to etcd. It uses the server certificate as its client certificate: add the ' +
   'clientAuth usage to that certificate, and its CA to --trusted-ca-file';
 
+const gatewayPage = 'docs/stores/etcd.md#json-gateway';
+
 /** Remedies by the prefix of the error message. */
 const remedies: readonly (readonly [string, string])[] = [
   ['etcdserver: user name is empty', 'Authentication is enabled in etcd: set spec.admin.passwordSecretRef'],
@@ -161,9 +163,14 @@ const remedies: readonly (readonly [string, string])[] = [
   ['etcdserver: permission denied', 'Grant the user the root role in etcd'],
   [
     'CommonName of client',
-    'With authentication enabled, etcd needs a client certificate without a common name (docs/stores/etcd.md)',
+    'With authentication enabled, the JSON gateway needs a client certificate without a common name in ' +
+      `spec.admin.clientCertificateSecretRef, and a password in spec.admin.passwordSecretRef (${gatewayPage})`,
   ],
-  ['404 page not found', 'Enable the JSON gateway (--enable-grpc-gateway), or set spec.admin.port to its port'],
+  [
+    '404 page not found',
+    'The JSON gateway of etcd is off, or on another port. Set --enable-grpc-gateway=true in etcd ' +
+      `(spec.etcd.enableGRPCGateway with etcd-druid), or set spec.admin.port (${gatewayPage})`,
+  ],
   ['etcd received your request, but the Host', 'Add the pod addresses to --host-whitelist, or use HTTPS'],
 ];
 

@@ -156,7 +156,21 @@ describe('no view', () => {
   const broken = { code: 14, message: 'connection error: desc = "transport: write tcp: broken pipe"' };
   test.each<[string, HttpResponse | Error, string, RegExp]>([
     ['authentication is required', empty, 'unauthorized', /set spec\.admin\.passwordSecretRef$/],
-    ['the gateway is disabled', httpResponse(404, '404 page not found\n'), 'unsupported', /--enable-grpc-gateway/],
+    [
+      'the gateway is disabled',
+      httpResponse(404, '404 page not found\n'),
+      'unsupported',
+      /gateway of etcd is off.*--enable-grpc-gateway=true.*enableGRPCGateway/,
+    ],
+    [
+      'the client certificate has a common name',
+      httpResponse(
+        400,
+        'CommonName of client sending a request against gateway will be ignored and not used as expected',
+      ),
+      'unauthorized',
+      /without a common name in spec\.admin\.clientCertificateSecretRef, and a password in spec\.admin\.passwordSecretRef/,
+    ],
     [
       'the server certificate lacks clientAuth',
       httpResponse(503, broken),
