@@ -219,7 +219,11 @@ function withStoreFlags(command: Command): Command {
     .option('--server-name <name>', 'Name in the server certificates. {pod} stands for the pod name')
     .option('--member-id <template>', 'Maps a pod to its member, such as node-{ordinal}')
     .option('--ca-secret <name[:key]>', 'Secret with the CA', secret('--ca-secret'))
-    .option('--client-cert-secret <name>', 'Secret with tls.crt and tls.key', secret('--client-cert-secret'))
+    .option(
+      '--client-cert-secret <name[:key]>',
+      'Secret with a certificate and its private key',
+      secret('--client-cert-secret'),
+    )
     .option('--token-secret <name[:key]>', 'Secret with a token', secret('--token-secret'))
     .option('--password-secret <name[:key]>', 'Secret with a password', secret('--password-secret'))
     .option('--username <name>', 'User of that password')

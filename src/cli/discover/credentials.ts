@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { stores } from '../../api/stores.ts';
 import { CommandError, messageOf } from '../io/outcome.ts';
 import type { AccountUsers } from './account-users.ts';
+import { derivedKeyPair, namedKeyPair } from './certificates.ts';
 import { Container } from '../../controller/observe/container.ts';
 import type { KeyRef, Source } from '../../controller/observe/container.ts';
 import type { StoreFlags } from '../io/arguments.ts';
@@ -143,20 +144,11 @@ function parseUsers(text: string): z.output<typeof users> {
 
 async function clientCertificate({ flags, values, workload, isTls }: CredentialQuery): Promise<StoreCredentials> {
   if (flags.clientCertSecret) {
-    const { flag, name, key = 'tls.crt' } = flags.clientCertSecret;
-    return {
-      certificate: named(await values.named({ flag, name, key }, key)),
-      privateKey: named(await values.named({ flag, name, key: 'tls.key' }, 'tls.key')),
-    };
+    const { certificate, privateKey } = await namedKeyPair(flags.clientCertSecret, values);
+    return { certificate: named(certificate), privateKey: named(privateKey) };
   }
-  for (const { cert, key } of isTls ? (workload.hints.clientCertificates ?? []) : []) {
-    const privateKey = derived(await values.first(key.filter(({ kind }) => kind === 'Secret')));
-    // A RaftCluster takes both from one Secret.
-    const sameSecret = cert.filter(({ kind, name }) => kind === 'Secret' && name === privateKey?.source.name);
-    const certificate = derived(await values.first(sameSecret));
-    if (certificate) return { certificate, privateKey };
-  }
-  return {};
+  const pair = isTls ? await derivedKeyPair(workload, values) : undefined;
+  return pair ? { certificate: derived(pair.certificate), privateKey: derived(pair.privateKey) } : {};
 }
 
 function named<S extends Source>(found: ResolvedValue<S>): Credential<S> {

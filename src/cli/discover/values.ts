@@ -35,7 +35,7 @@ export class ValueReader {
     test: (value: string) => boolean = () => true,
   ): Promise<ResolvedValue<S> | undefined> {
     for (const source of candidates) {
-      const value = await this.#tryToRead(source);
+      const value = await this.#ifAllowed(async () => (source.kind === 'literal' ? source.value : this.#read(source)));
       if (value !== undefined && test(value)) return { source, value };
     }
     return undefined;
@@ -67,6 +67,13 @@ export class ValueReader {
     return Object.keys(at(secret, 'data') ?? {});
   }
 
+  /** The keys of an object with their values. Empty if it does not exist or may not be read. */
+  async entriesOf(object: Omit<KeyRef, 'key'>): Promise<readonly ResolvedValue<KeyRef>[]> {
+    const keys = Object.keys(at(await this.#ifAllowed(async () => this.#object(object)), 'data') ?? {});
+    const entries = await Promise.all(keys.map(async (key) => this.first([{ ...object, key }])));
+    return entries.filter((entry) => entry !== undefined);
+  }
+
   /** Undefined if it does not exist or may not be read. */
   async configMap(name: string): Promise<KubeObject | undefined> {
     return this.#object({ kind: 'ConfigMap', name }).catch((error: unknown) => {
@@ -76,13 +83,13 @@ export class ValueReader {
     });
   }
 
-  async #tryToRead(source: Source): Promise<string | undefined> {
+  async #ifAllowed<T>(read: () => Promise<T>): Promise<T | undefined> {
     if (!this.#mayUseSecrets) {
       this.readErrors.add('Its pods reference credentials or certificates. Pass --use-secrets to use them.');
       return undefined;
     }
     try {
-      return source.kind === 'literal' ? source.value : await this.#read(source);
+      return await read();
     } catch (error) {
       if (!(error instanceof Forbidden)) throw error;
       this.readErrors.add(error.message);

@@ -1,6 +1,7 @@
 import { statefulSets } from '../../kube/resource.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
 import { findAccountUsers } from '../discover/account-users.ts';
+import { derivedCa, namedCa } from '../discover/certificates.ts';
 import { findCredentials, withheldFrom } from '../discover/credentials.ts';
 import type { Credential, StoreCredentials } from '../discover/credentials.ts';
 import { endpointsOf, tlsPortOf } from '../discover/endpoints.ts';
@@ -8,7 +9,7 @@ import type { TlsPort } from '../discover/endpoints.ts';
 import { deriveMemberId, validSpecOf } from '../discover/manifest.ts';
 import type { DiscoveredStore } from '../discover/manifest.ts';
 import { raftClustersIfAny } from '../discover/raft-clusters.ts';
-import { isTrustAnchor, offersTls, presentedChain, serverNameIn } from '../discover/tls.ts';
+import { offersTls, presentedChain, serverNameIn } from '../discover/tls.ts';
 import { describeSource, ValueReader } from '../discover/values.ts';
 import { groupOf, withConfigMaps } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
@@ -48,11 +49,46 @@ export interface Inspection extends Observed {
 
 /** Derives how to reach a store from its pod template, and queries its pods through port forwarding. */
 export async function inspect(session: Session, options: InspectOptions): Promise<Inspection> {
+  const { namespace, name } = options.group[0].set;
+  const noted = new Set<string>();
+  const note = (text: string): void => {
+    if (!noted.has(text)) session.terminal.note(`${namespace}/${name}: ${text}`);
+    noted.add(text);
+  };
+  const first = await inspectOnce(session, options, note);
+  if (options.flags.scheme !== undefined || !(await hidesTls(session, first))) return first;
+  const second = await inspectOnce(session, { ...options, flags: { ...options.flags, scheme: 'HTTPS' } }, note);
+  return { ...second, given: first.given };
+}
+
+/** Whether the pods serve TLS although their template does not say so, as when a script in the image sets the flags. */
+async function hidesTls(session: Session, { discovered, context, snapshot, given }: Inspection): Promise<boolean> {
+  const { group, port, isTls, clientPort, credentials } = discovered;
+  if (isTls || clientPort || group[0].hints.isTls !== undefined || context.raft.views.length > 0) return false;
+  const pods = eligiblePods(snapshot, given.named, credentials).eligible.filter(({ name }) => {
+    const result = context.raft.newest.get(name)?.result;
+    // A TLS server closes a plain connection, or responds with an error page.
+    return result?.kind === 'failed' && ['unreachable', 'tls', 'invalid'].includes(result.failure);
+  });
+  const tunnels = new Tunnels(session.forward);
+  try {
+    await tunnels.prepare(pods, port);
+    return (await firstCertificate(session, tunnels, pods, { port, isFirst: true })) !== undefined;
+  } finally {
+    tunnels.close();
+  }
+}
+
+async function inspectOnce(
+  session: Session,
+  options: InspectOptions,
+  note: (text: string) => void,
+): Promise<Inspection> {
   const { flags, named } = options;
   const [template, ...siblings] = options.group;
   const values = new ValueReader(session.api, template.set.namespace, options.mayUseSecrets);
   const workload = await withConfigMaps(template, values);
-  const { set, hints, container } = workload;
+  const { set, hints } = workload;
   const endpoints = endpointsOf(workload, flags);
   const { port } = endpoints;
   const credentials = {
@@ -65,8 +101,8 @@ export async function inspect(session: Session, options: InspectOptions): Promis
     })),
     accountUsers: await findAccountUsers(session.api, { ...options, values }),
   };
-  const namedCa = flags.caSecret && (await values.named(flags.caSecret, 'ca.crt'));
-  const note = (text: string): void => session.terminal.note(`${set.namespace}/${set.name}: ${text}`);
+  // The key may depend on the server's certificate, but a missing Secret is reported before anything is sent.
+  if (flags.caSecret) await values.keysOf(flags.caSecret);
   for (const line of values.unreadSettings) note(line);
 
   const group = eligibleSets({ ...options, group: [workload, ...siblings] }, credentials, note);
@@ -78,9 +114,9 @@ export async function inspect(session: Session, options: InspectOptions): Promis
   const { eligible, unreached } = eligiblePods(snapshot, named, credentials);
   const { memberId } = flags;
   const memberIds = new Map(memberId === undefined ? [] : named.map((name) => [name, memberId]));
-  const given = { group, ...endpoints, serverName: flags.serverName, ca: namedCa?.source, credentials, memberIds };
+  const given = { group, ...endpoints, serverName: flags.serverName, ca: undefined, credentials, memberIds };
   // Validate the settings before anything is sent.
-  validSpecOf(given);
+  validSpecOf({ ...given, ca: flags.caSecret && { kind: 'Secret', key: 'ca.crt', ...flags.caSecret } });
   for (const line of describeUse(credentials, hints.sideEffect)) note(line);
 
   const tunnels = new Tunnels(session.forward);
@@ -88,8 +124,9 @@ export async function inspect(session: Session, options: InspectOptions): Promis
     await tunnels.prepare(eligible, port);
     const tlsPort = tlsPortOf(endpoints);
     const server = tlsPort && (await firstCertificate(session, tunnels, eligible, tlsPort));
-    const candidates = [...container.filesNamed('ca.crt'), ...(hints.ca ?? [])];
-    const ca = namedCa ?? (server && (await values.first(candidates, (pem) => isTrustAnchor(pem, server.chain))));
+    const ca = flags.caSecret
+      ? await namedCa(flags.caSecret, values, server?.chain ?? [])
+      : server && (await derivedCa(workload, values, server.chain));
     if (ca) note(`using the CA in ${describeSource(ca.source)}.`);
     const serverName = flags.serverName ?? (server && serverNameIn(server.certificate, server.pod));
     const accessTo = (discovered: DiscoveredStore): Access => ({

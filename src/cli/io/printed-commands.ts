@@ -145,7 +145,9 @@ export function forPluginUsers(message: string, spec: RaftClusterSpec): string {
 
 /** The arguments that reach a store as its RaftCluster does. A Kubernetes login has no flag, so it becomes a placeholder. */
 export function storeArgumentsOf({ store, members, admin }: RaftClusterSpec): StoreArguments {
-  const { port, scheme, serverName, username, nats, kubernetesAuth } = admin;
+  const { port, scheme, serverName, username, nats, kubernetesAuth, clientCertificateSecretRef: certificate } = admin;
+  // The plugin finds the private key that belongs to the certificate.
+  const certificateKey = certificate?.certificateKey;
   const [memberId, ...otherIds] = new Set(members.map((member) => member.memberId));
   const flags = {
     store: store.type,
@@ -154,7 +156,10 @@ export function storeArgumentsOf({ store, members, admin }: RaftClusterSpec): St
     serverName,
     memberId: otherIds.length === 0 && memberId !== '{pod}' ? memberId : undefined,
     caSecret: admin.caSecretRef,
-    clientCertSecret: admin.clientCertificateSecretRef,
+    clientCertSecret: certificate && {
+      name: certificate.name,
+      ...(certificateKey !== undefined && { key: certificateKey }),
+    },
     tokenSecret: admin.tokenSecretRef ?? (kubernetesAuth && { name: 'NAME' }),
     passwordSecret: admin.passwordSecretRef,
     username,

@@ -47,7 +47,15 @@ export async function readCredentials(
   const readPair = async ({ name, certificateKey, privateKeyKey }: Ref<'clientCertificateSecretRef'>) => {
     // Take both from one read. During a renewal, two reads could return a mismatched pair.
     const values = await read(name);
-    return { cert: values(certificateKey ?? 'tls.crt'), key: values(privateKeyKey ?? 'tls.key') };
+    const valueOf = (setting: string, key: string) => {
+      if (values.keys.includes(key)) return values(key);
+      const advice = `If it has another name, set spec.admin.clientCertificateSecretRef.${setting}.`;
+      throw new MissingSecret(`Secret ${name} has no key ${key}. ${advice}`);
+    };
+    return {
+      cert: valueOf('certificateKey', certificateKey ?? 'tls.crt'),
+      key: valueOf('privateKeyKey', privateKeyKey ?? 'tls.key'),
+    };
   };
   try {
     const [token, apiKey, user, ca, pair, accountUsers] = await Promise.all([

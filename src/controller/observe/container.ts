@@ -50,6 +50,14 @@ export class Container {
     return listAt(this.#container, 'volumeMounts');
   }
 
+  /** The Secrets and ConfigMaps behind the mounts. */
+  get mountedObjects(): readonly Omit<KeyRef, 'key'>[] {
+    return this.#volumes
+      .filter((volume) => this.mounts.some((mount) => at(mount, 'name') === at(volume, 'name')))
+      .flatMap(sourcesIn)
+      .map(({ kind, name }) => ({ kind, name }));
+  }
+
   get hasPorts(): boolean {
     return listAt(this.#container, 'ports').length > 0;
   }

@@ -82,7 +82,8 @@ test('a client certificate without its key is missing', async () => {
   const kube = new FakeKube();
   kube.put(secret('client', { 'tls.crt': 'PEM' }));
   const admin = { scheme: 'HTTPS', clientCertificateSecretRef: { name: 'client' } };
-  const message = 'Key tls.key of Secret client is missing or empty.';
+  const message =
+    'Secret client has no key tls.key. If it has another name, set spec.admin.clientCertificateSecretRef.privateKeyKey.';
   expect(await read(kube, admin)).toEqual({ kind: 'missing', message });
 });
 
