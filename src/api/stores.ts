@@ -133,6 +133,8 @@ export const stores = {
     versions: {
       oldest: '2.10',
       newest: '2.15',
+      // An older server ignores the desired state of 2.15, so a move during the upgrade can stay stuck.
+      upgradeVia: '2.14.7',
       servers: ['2.10.27', '2.11.17', '2.12.15', '2.14.10', '2.15.3'],
       recordings: ['2.10.27', '2.11.17', '2.12.15', '2.14.10', '2.15.3'],
     },
@@ -179,6 +181,8 @@ export interface Store {
   readonly versions: {
     readonly oldest: string;
     readonly newest: string;
+    /** The release that the store's makers advise to run before the newest series. */
+    readonly upgradeVia?: string;
     readonly servers: readonly string[];
     readonly recordings: readonly string[];
   };
@@ -236,6 +240,13 @@ export function typeOf({ name }: Store): StoreType {
 /** Whether a version is in the tested range. A version without a number, such as a development build, is not. */
 export function isTested({ versions: { oldest, newest } }: Store, version: string): boolean {
   return rankOf(oldest) <= rankOf(version) && rankOf(version) <= rankOf(newest);
+}
+
+/** The newest series, and the stop on the way there if one of the running versions needs it. Completes "Upgrade to …". */
+export function upgradePath({ versions: { newest, upgradeVia } }: Store, running: readonly string[]): string {
+  const needsStop = (via: string) => running.some((version) => version.localeCompare(via, 'en', { numeric: true }) < 0);
+  if (upgradeVia === undefined || !needsStop(upgradeVia)) return newest;
+  return `${newest} (first to ${upgradeVia} or a later ${upgradeVia.replace(/\.\d+$/, '')})`;
 }
 
 function rankOf(version: string): number {

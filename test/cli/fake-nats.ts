@@ -19,6 +19,9 @@ export interface FakeNats {
   /** The ordinals of each stream's servers. All streams are in the account `APP`. */
   readonly streams?: Readonly<Record<string, readonly number[]>>;
   readonly storage?: 'memory';
+  /** Merged into the configuration of each stream. */
+  readonly settings?: object;
+  readonly uniqueTag?: string;
   /** The size of each stream. A server has 99 bytes of each storage. Default: 1. */
   readonly bytes?: number;
   /** The ordinals of the servers that are not current in their streams. */
@@ -88,7 +91,7 @@ function monitorPort(nats: FakeNats, own: number): Responder {
       name,
       stream_raft_group: name,
       cluster: { raft_group: name, replicas: on.map((ordinal) => ({ peer: idOf(ordinal) })) },
-      config: { num_replicas: on.length, storage, max_bytes: -1 },
+      config: { num_replicas: on.length, storage, max_bytes: -1, ...nats.settings },
       state: { bytes: nats.bytes ?? 1 },
     }));
   const bodies: Readonly<Record<string, object>> = {
@@ -104,7 +107,7 @@ function monitorPort(nats: FakeNats, own: number): Responder {
       storage: 0,
       reserved_memory: 0,
       reserved_storage: 0,
-      config: { max_memory: 99, max_storage: 99 },
+      config: { max_memory: 99, max_storage: 99, unique_tag: nats.uniqueTag },
       streams: held.length,
       total: 1,
       account_details: [{ id: 'APP', stream_detail: held }],

@@ -8,8 +8,9 @@ import { inspectNamed } from '../../src/cli/inspect/inspect.ts';
 import { withNodes } from '../../src/cli/inspect/observe.ts';
 import { Tunnels } from '../../src/cli/inspect/tunnels.ts';
 import type { Report } from '../../src/cli/report/report.ts';
-import { pauseWarning } from '../../src/cli/restart/streams.ts';
+import { streamWarnings } from '../../src/cli/restart/streams.ts';
 import { drivers } from '../../src/stores/drivers.ts';
+import { peerIdOf } from '../../src/stores/nats/peer-id.ts';
 import { metadataOf } from './fake-cluster.ts';
 import { fakeNats } from './fake-nats.ts';
 import type { FakeNats } from './fake-nats.ts';
@@ -171,6 +172,44 @@ describe('the preview', () => {
   });
 });
 
+describe('the commands that empty a server', () => {
+  const names = ['$MQTT_sess', ...Array.from({ length: 41 }, (_, index) => `S${index + 10}`)];
+  const streams = { ...Object.fromEntries(names.map((name) => [name, [0, 1, 4]])), LATER: [0, 1, 3] };
+  const moves = names.map(
+    (name) => `nats request '$JS.API.STREAM.PEER.EVACUATE.${name}' '{"peer":"${peerIdOf('db-4')}"}'`,
+  );
+
+  async function printed(nats: FakeNats, flags: StatusFlags = { replicas: 3 }) {
+    const { session, written } = await fakeNats({ members: 5, streams, uniqueTag: 'az:', ...nats });
+    await status({ ...session, isWide: true }, { kind: 'StatefulSet', names: ['db'] }, flags);
+    return { text: written.out, commands: written.out.match(/(?<=^ +)nats .*/gm) ?? [] };
+  }
+
+  test('are all printed, each on its own line, for the server that stops first', async () => {
+    const { text, commands } = await printed({});
+    expect(commands).toEqual(moves);
+    expect(text).toMatch(/To empty db-4 \S+ Move each stream yourself\.\s+As a user of account APP, run:\n/);
+    expect(text).not.toContain('For all the commands');
+  });
+
+  test('are printed for a dead server with -o wide', async () =>
+    expect((await printed({ running: 4 }, {})).commands).toEqual(moves));
+
+  test('are those of the system user before 2.15', async () => {
+    const { commands } = await printed({ varz: { version: '2.14.2' } });
+    expect(commands).toEqual(names.map((name) => expect.stringContaining(`MOVE.APP.${name}' '{"server":"db-4"}'`)));
+  });
+
+  test('only change the retention while a move would lose messages', async () => {
+    const { commands } = await printed({ settings: { retention: 'interest' } });
+    expect(commands).toHaveLength(names.length);
+    expect(commands[0]).toBe(`nats stream edit --retention=limits --force '$MQTT_sess'`);
+  });
+
+  test('are withheld while the streams do not fit', async () =>
+    expect((await printed({ bytes: 3 })).commands).toEqual([]));
+});
+
 /** Calls `use` with the plugin's endpoints of all pods. */
 async function connected<T>(nats: FakeNats, use: Parameters<typeof withNodes<T>>[2]) {
   const { session, received } = await fakeNats(nats);
@@ -205,8 +244,21 @@ test('a restart warns of the R1 and R2 streams of its pods', async () => {
   const nats = { streams: { R1: [0], R2: [0, 1], R3: [0, 1, 2] } };
   const { result, context } = await connected(nats, async (nodes) => drivers.Nats.readReplicas?.(nodes));
   const warning = (uids: readonly string[], replicaPlacement = result) =>
-    pauseWarning(new Set(uids), { ...context, facts: { ...context.facts, replicaPlacement } });
+    streamWarnings(new Set(uids), { ...context, facts: { ...context.facts, replicaPlacement } }).join('\n');
   expect(warning(['db-0', 'db-1'])).toMatch(/will pause .* 2 streams: APP\/R1, APP\/R2\.$/);
-  expect(warning(['db-2'])).toBeUndefined();
-  expect(warning(['db-2'], { kind: 'unknown', cause: 'no leader' })).toContain('any streams with one or two replicas');
+  expect(warning(['db-2'])).toBe('');
+  expect(warning(['db-2'], { kind: 'unknown', cause: 'no leader' })).toMatch(
+    /any streams with one or two replicas.*\n.*any streams with max_age/,
+  );
+});
+
+test('the plan of a restart names every stream that may lose messages that never expire', async () => {
+  const streams = Object.fromEntries(['A', 'B', 'C', 'D'].map((name) => [name, [0, 1, 2]]));
+  const { result, context } = await connected(
+    { streams, settings: { max_age: 1e9, allow_msg_ttl: true } },
+    async (nodes) => drivers.Nats.readReplicas?.(nodes),
+  );
+  expect(
+    streamWarnings(new Set(['db-1']), { ...context, facts: { ...context.facts, replicaPlacement: result } }),
+  ).toEqual([expect.stringMatching(/"Nats-TTL: never".* 4 streams: APP\/A, APP\/B, APP\/C, APP\/D\.$/)]);
 });

@@ -15,6 +15,11 @@ export function stream(name: string, ordinals: readonly number[], more: Partial<
 export const moving = (name: string, more: Partial<ReplicaGroup> = {}) =>
   stream(name, [0, 1, 4, 2], { replicas: 3, assigned: pods(0, 1, 2), ...more });
 
+/** The group with a command that moves it off any member. */
+export function movable(group: ReplicaGroup): ReplicaGroup {
+  return { ...group, moveCommand: (member) => ({ text: `move ${group.name} ${member}`, user: 'its owner' }) };
+}
+
 /** Gives the store replica groups. Every member is current and holds no replica. */
 export function replicated(world: Cluster): Cluster {
   const traits = { data: { kind: 'replicas', noun: 'stream' }, rejoinDelay: 300_000, leavesRecords: false } as const;

@@ -21,7 +21,7 @@ import { selectPods } from '../restart/selection.ts';
 import type { SelectionFlags } from '../restart/selection.ts';
 import { Store } from '../restart/store.ts';
 import type { Poll } from '../restart/store.ts';
-import { pauseWarning } from '../restart/streams.ts';
+import { streamWarnings } from '../restart/streams.ts';
 
 export interface RestartFlags extends StoreFlags, SelectionFlags {
   readonly yes?: true;
@@ -99,8 +99,7 @@ async function planAndRun(
   if (!output && order.length > 0) terminal.print(planTable(report.plan));
   if (next.kind === 'refused') throw refusalFor(next.message, plan);
   for (const each of warnings) warn(each);
-  const warning = pauseWarning(selection.selected, poll.cluster.context);
-  if (warning !== undefined) warn(warning);
+  for (const each of streamWarnings(selection.selected, poll.cluster.context)) warn(each);
   const hooks = hookWarnings(selection.pods, inspection.discovered.group);
   for (const hook of hooks) warn(hook);
   if (hooks.length > 0 && (flags.yes || flags.dryRun) && !flags.allowPrestopHook) throw new Refusal(hookRefusal);

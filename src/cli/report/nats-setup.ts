@@ -1,5 +1,6 @@
 /** The steps from a RaftCluster that observes NATS to one that removes servers. */
 import { patchCommand } from '../../api/manual-change.ts';
+import { upgradeAdvice } from '../../membership/data/evacuation-checks.ts';
 import { cannotRemoveIn } from '../../membership/views/replicas.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 
@@ -12,10 +13,12 @@ export function automaticAdvice({ discovered, context }: Inspection, raftCluster
   const noCredentials = 'Observe mode and the guards need no credentials.';
   const cannotRemove = cannotRemoveIn(context.raft);
   if (cannotRemove !== undefined) return [`${noCredentials} ${cannotRemove}`];
-  const { name, versions } = context.settings.store;
+  const { name } = context.settings.store;
   const old = views.find(({ replicas }) => replicas?.canEvacuate === false);
   const limit = old
-    ? [`${name} ${old.version} cannot evacuate, so only servers without streams are removed. ${versions.newest} can.`]
+    ? [
+        `${name} ${old.version} cannot evacuate, so only servers without streams are removed. ${upgradeAdvice(context)}.`,
+      ]
     : [];
   const patch = patchCommand(raftCluster, set.namespace, { spec: { removal: { mode: 'Automatic' } } });
   if (credentials.password)
@@ -26,8 +29,8 @@ export function automaticAdvice({ discovered, context }: Inspection, raftCluster
   return [
     ...(hints.beforeNewUsers === undefined ? [] : [hints.beforeNewUsers]),
     `${noCredentials} Automatic mode needs a user in the system account:`,
-    '1. Add that user, and one in each account that has streams, unless clients are anonymous (docs/stores/nats.md).',
-    '2. Repeat this command with --password-secret=NAME and, for the account users, --account-users-secret=NAME.',
+    '1. Add that user, and one in each account that has streams, unless clients are anonymous (docs/stores/nats.md#add-the-users).',
+    '2. Repeat this command with --password-secret=nats-system-user and, for the account users, --account-users-secret=nats-account-users.',
     `3. Apply the manifest and run: ${patch}`,
     ...limit,
   ];

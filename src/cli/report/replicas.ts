@@ -2,20 +2,23 @@
 import { patchCommand } from '../../api/manual-change.ts';
 import { describeReplicaProblems } from '../../api/replica-problems.ts';
 import { sh } from '../../api/shell.ts';
-import { counted, someOf } from '../../api/text.ts';
+import { counted, labelOf, someOf } from '../../api/text.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { firstFailure } from '../../membership/model/check.ts';
-import { evacuationChecks, nounOf } from '../../membership/data/evacuation-checks.ts';
+import { evacuationChecks, manualSteps, nounOf } from '../../membership/data/evacuation-checks.ts';
+import { describeCommand, referToList } from '../../membership/data/manual-steps.ts';
+import { refuseScaleDown } from '../../membership/data/room-checks.ts';
 import type { ReplicaGroup } from '../../membership/model/evidence.ts';
 import { describeLagging } from '../../membership/assess/impaired-voters.ts';
 import type { Context } from '../../membership/state/context.ts';
-import { memberTarget } from '../../membership/state/target.ts';
+import type { Target } from '../../membership/state/target.ts';
 import { quorumOf } from '../../membership/views/quorum.ts';
 import { cannotRemoveIn, holdingsOf, unsupportedIn } from '../../membership/views/replicas.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import type { MemberReport } from './members.ts';
 import type { Report } from './report.ts';
+import { inStopOrder } from './room.ts';
 
 /** The names of the streams that these members hold, or may hold. Undefined if that is unknown. */
 export function groupsHeldBy(members: readonly MemberReport[], { facts }: Context): readonly string[] | undefined {
@@ -31,16 +34,29 @@ export function groupsHeldBy(members: readonly MemberReport[], { facts }: Contex
 /** Follows the lines that name the streams of the dead members. */
 export function replicaNotes({ context, readErrors }: Inspection, members: readonly MemberReport[]): readonly string[] {
   if (!dataPolicyOf(context).evacuation) return [];
-  const held = groupsHeldBy(
-    members.filter(({ state }) => state === 'dead'),
-    context,
-  );
+  const dead = members.filter(({ state }) => state === 'dead');
+  const held = groupsHeldBy(dead, context);
   // A health check that timed out is no finding, but is mentioned.
   const lagging = describeReplicaProblems(members) ?? describeLagging(assess(context));
   const warning =
     `Do not remove a dead member by hand while it may hold ${nounOf(context)}s: that drops its replicas. ` +
     'Bring its pod back with its PVC, and scale down with spec.replicas of a RaftCluster.';
-  return [...(held ? [] : readErrors), ...(held?.length === 0 ? [] : [warning]), ...(lagging ? [lagging] : [])];
+  const movable = unsupportedIn(context.raft) === undefined ? inStopOrder(dead, context) : [];
+  const commands = movable.map((target) => commandList(target, context)).find((list) => list.length > 0) ?? [];
+  return [
+    ...(held ? [] : readErrors),
+    ...(held?.length === 0 ? [] : [warning]),
+    ...commands,
+    ...(lagging ? [lagging] : []),
+  ];
+}
+
+/** One note for each remedy and login. The commands of another member depend on where these streams land. */
+function commandList(target: Target, context: Context): readonly string[] {
+  const batches = Map.groupBy(manualSteps(target, context), ({ remedy, user }) =>
+    [`To empty ${labelOf(target)}:`, remedy, `As ${user}, run`].filter(Boolean).join(' '),
+  );
+  return [...batches].map(([lead, steps]) => [lead, ...steps.map(({ text }) => `\`${text}\``)].join(' '));
 }
 
 interface Step {
@@ -69,7 +85,7 @@ export function scaleDownAdvice(step: Step, report: Report, context: Context): r
     sentence(stranded, 'would have no running replica'),
     sentence(stalled, 'would lose quorum'),
     safeWay(step, report),
-    obstacleTo(step, context) ?? sentence(large, `must first be lowered to ${counted(staying.length, 'replica')}`),
+    obstaclesTo(step, context) ?? sentence(large, `must first be lowered to ${counted(staying.length, 'replica')}`),
   ].flat();
 }
 
@@ -87,15 +103,26 @@ function safeWay({ replicas }: Step, { operation, namespace, name }: Report): st
 /** `roomOf` reports room for all steps together. */
 const checksBesideRoom = evacuationChecks.filter(([name]) => name !== 'receiverAvailable' && name !== 'roomKept');
 
-/** Why the operator could not evacuate one of these members now. */
-function obstacleTo({ stopped }: Step, context: Context): string | undefined {
-  const { facts, settings, raft } = context;
-  const cause =
-    unsupportedIn(raft) ??
-    raft.configuration
-      .filter((member) => stopped.some(({ id }) => id === member.id))
-      .map((member) => firstFailure(checksBesideRoom, memberTarget(member, facts, settings), context))
-      .find((refusal) => refusal?.verdict === 'Blocked')?.message;
-  const causes = [cause, cannotRemoveIn(raft)].filter((each) => each !== undefined);
-  return causes.length === 0 ? undefined : `That is blocked now. ${causes.join(' ')}`;
+/** Why the operator could not evacuate one of these members now, and the commands that end that. */
+function obstaclesTo({ stopped }: Step, context: Context): readonly string[] | undefined {
+  const unsupported = unsupportedIn(context.raft);
+  const [refusal, ...commands] = unsupported === undefined ? firstRefusal(inStopOrder(stopped, context), context) : [];
+  const causes = [unsupported, refusal, cannotRemoveIn(context.raft)].filter((each) => each !== undefined);
+  return causes.length === 0 ? undefined : [`That is blocked now. ${causes.join(' ')}`, ...commands];
+}
+
+/** The message of the first member that is blocked, followed by the list to which it refers. */
+function firstRefusal(stopping: readonly Target[], context: Context): readonly string[] {
+  const hasRoom = refuseScaleDown(stopping, context) === undefined;
+  // The advice of `allMovable` starts a move, which needs room.
+  const checks = checksBesideRoom.filter(([name]) => hasRoom || name !== 'allMovable');
+  for (const target of stopping) {
+    const refusal = firstFailure(checks, target, context);
+    if (refusal?.verdict !== 'Blocked') continue;
+    const message = refusal.message.replace(referToList(target, context), '');
+    const [first] = manualSteps(target, context);
+    if (!first || message === refusal.message) return [message];
+    return [message.replace(` ${describeCommand(first)}`, ''), ...commandList(target, context)];
+  }
+  return [];
 }

@@ -4,6 +4,7 @@ import { describeLoad, headroomPercent } from '../../membership/data/room.ts';
 import type { StorageKind } from '../../membership/model/evidence.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { memberTargets } from '../../membership/state/target.ts';
+import type { Target } from '../../membership/state/target.ts';
 import type { MemberReport } from './members.ts';
 
 /** The operator's check of a planned scale-down. */
@@ -24,9 +25,7 @@ export interface Room {
 /** Whether the replicas of the members whose pods stop fit on the others. Undefined if no replica would move. */
 export function roomOf(stopped: readonly MemberReport[], context: Context): Room | undefined {
   if (!dataPolicyOf(context).evacuation) return undefined;
-  const stopping = memberTargets(context)
-    .filter((target) => stopped.some(({ id }) => id === target.id))
-    .toSorted((a, b) => Number(b.podOrdinal?.ordinal) - Number(a.podOrdinal?.ordinal));
+  const stopping = inStopOrder(stopped, context);
   const [refusal, loads] = [refuseScaleDown(stopping, context), loadsAfter(stopping, context)];
   const members = loads.map(({ member: { name }, storage, bytes, capacity }) => ({
     name,
@@ -40,4 +39,11 @@ export function roomOf(stopped: readonly MemberReport[], context: Context): Room
   if (refusal) return { message: `The room is unknown, so planned scaling would wait. ${refusal.message}`, ...details };
   const [fullest] = loads;
   return fullest && { fits: true, message: `There is room for planned scaling: ${describeLoad(fullest)}`, ...details };
+}
+
+/** The highest ordinal first. */
+export function inStopOrder(members: readonly MemberReport[], context: Context): readonly Target[] {
+  return memberTargets(context)
+    .filter((target) => members.some(({ id }) => id === target.id))
+    .toSorted((a, b) => Number(b.podOrdinal?.ordinal) - Number(a.podOrdinal?.ordinal));
 }

@@ -1,5 +1,6 @@
+import { upgradePath } from '../../api/stores.ts';
 import { counted, labelOf, someOf } from '../../api/text.ts';
-import type { ReplicaGroup } from '../model/evidence.ts';
+import type { ReplicaGroup, UserCommand } from '../model/evidence.ts';
 import { isDesired } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import { longestSilence } from '../state/heartbeats.ts';
@@ -9,6 +10,14 @@ import { holdingsOf, notReadYet } from '../views/replicas.ts';
 import { firstFailure, refuse } from '../model/check.ts';
 import type { CheckTable, Refusal } from '../model/check.ts';
 import type { DataInputs } from './data-policy.ts';
+import {
+  commandFor,
+  describeCommand,
+  describeMoveInProgress,
+  describeRemedy,
+  firstImmovable,
+  referToList,
+} from './manual-steps.ts';
 import { refuseOverfull, refuseStranded, withDeparted } from './room-checks.ts';
 
 /**
@@ -40,25 +49,45 @@ export function versionEvacuates(target: Target, context: DataInputs): Refusal |
   const { raft, settings } = context;
   const old = raft.views.find(({ view }) => view.replicas?.canEvacuate !== true);
   if (!old) return undefined;
-  const { name, versions } = settings.store;
   return blocked(
-    `${name} ${old.view.version} cannot evacuate a member, so only one without ${nounOf(context)}s is removed. ` +
-      `Upgrade to ${versions.newest}, or move them yourself (docs/stores/nats.md#scale-down-before-215).${firstMove(target, context)}`,
+    `${settings.store.name} ${old.view.version} cannot evacuate a member, so only one without ${nounOf(context)}s is removed. ` +
+      `${upgradeAdvice(context)}, or move them yourself (docs/stores/nats.md#scale-down-before-215).${firstMove(target, context)}`,
   );
+}
+
+/** A sentence without its full stop. */
+export function upgradeAdvice({ raft, settings }: DataInputs): string {
+  const running = raft.views.map(({ view }) => view.version).filter((version) => version !== undefined);
+  return `Upgrade to ${upgradePath(settings.store, running)}`;
 }
 
 /** A move by hand has the risks of an evacuation, so its command is given only if the other checks pass. */
 function firstMove(target: Target, context: DataInputs): string {
-  const groups = groupsToMove(target, context).filter(({ moveCommands }) => moveCommands?.has(target.id));
-  const [next] = groups;
-  if (!next) return '';
-  // A group has an extra member while it moves, so the other checks would find no receiver for it.
-  const moving = groups.find(({ members, replicas }) => members.length > replicas);
-  if (moving) return ` Waiting for ${moving.name} to finish moving.`;
-  const obstacle = firstFailure(evacuationChecks.slice(1), target, context);
-  if (obstacle) return ` ${obstacle.message}`;
-  const command = next.moveCommands?.get(target.id);
-  return command === undefined ? '' : ` To move the next one, run \`${command}\`.`;
+  const groups = groupsToMove(target, context);
+  const [command, ...others] = groups.flatMap((group) => group.moveCommand?.(target.id) ?? []);
+  if (!command) return '';
+  // The other checks would find no receiver for a group that is moving.
+  const obstacle = describeMoveInProgress(groups) ?? firstFailure(evacuationChecks.slice(1), target, context)?.message;
+  return ` ${obstacle ?? describeCommand(command) + (others.length > 0 ? referToList(target, context) : '')}`;
+}
+
+/** One command that a user can run now. */
+export interface ManualStep extends UserCommand {
+  readonly remedy: string | undefined;
+}
+
+/** Every command of which the member's refusal gives the first. They can be run together. */
+export function manualSteps(target: Target, context: DataInputs): readonly ManualStep[] {
+  const groups = groupsToMove(target, context);
+  const isOld = versionEvacuates(target, context) !== undefined;
+  if (isOld && !groups.some(({ moveCommand }) => moveCommand?.(target.id))) return [];
+  if (isOld && describeMoveInProgress(groups) !== undefined) return [];
+  if (firstFailure(evacuationChecks.slice(1, -1), target, context)) return [];
+  const immovable = firstImmovable(groups);
+  return (isOld && immovable.length === 0 ? groups : immovable).flatMap((group) => {
+    const command = commandFor(group, target.id);
+    return command ? [{ ...command, remedy: group.immovable?.remedy }] : [];
+  });
 }
 
 /** A group that only stopped members hold can move only once they are back. Unknown placement may hide any. */
@@ -99,13 +128,13 @@ export function roomKept(target: Target, context: DataInputs): Refusal | undefin
 
 /** One request moves all of a member's groups, so each must be of a kind that moves without loss. */
 function allMovable(target: Target, context: DataInputs): Refusal | undefined {
-  const groups = groupsToMove(target, context);
-  const causes = groups.flatMap(({ immovable }) => immovable ?? []);
-  // Advice to move groups by hand must not come while one of them would lose data that way.
-  const first = causes.find(({ losesData }) => losesData === true) ?? causes[0];
-  if (!first) return undefined;
-  const alike = groups.filter(({ immovable }) => immovable?.cause === first.cause);
-  return blocked(`Cannot move ${namesOf(alike)}: ${first.cause}. ${first.remedy.replace('{member}', target.id)}`);
+  const groups = firstImmovable(groupsToMove(target, context));
+  const [first] = groups;
+  if (!first?.immovable) return undefined;
+  const { cause } = first.immovable;
+  const alike = groups.filter(({ immovable }) => immovable?.cause === cause);
+  const list = groups.length > 1 ? referToList(target, context) : '';
+  return blocked(`Cannot move ${namesOf(alike)}: ${cause}. ${describeRemedy(first, target.id)}${list}`);
 }
 
 function stayingMembers(target: Target, { facts, settings, raft }: DataInputs): readonly Target[] {

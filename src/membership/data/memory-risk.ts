@@ -1,6 +1,7 @@
 import { someOf } from '../../api/text.ts';
 import type { ReplicaGroup } from '../model/evidence.ts';
 import type { StopRisk } from './data-policy.ts';
+import { describeRemedy } from './manual-steps.ts';
 
 export interface Holder {
   readonly pod: string;
@@ -14,11 +15,11 @@ export function memoryRisks(held: readonly ReplicaGroup[], holder: Holder): read
   return [erasedGroups, resetConsumers, droppedMessages, unfinishedCopies].flatMap((find) => find(held, holder) ?? []);
 }
 
-function erasedGroups(held: readonly ReplicaGroup[], { pod, noun }: Holder): StopRisk | undefined {
+function erasedGroups(held: readonly ReplicaGroup[], { pod, id, noun }: Holder): StopRisk | undefined {
   const erased = held.filter(({ isInMemory, replicas }) => isInMemory === true && replicas === 1);
   if (erased.length === 0) return undefined;
   const harm = `A restart would erase ${noun}s whose only copy is in the memory of pod ${pod}: ${namesOf(erased)}.`;
-  return lasting(`${harm} Raise their replicas to 3 first.`, erased);
+  return lasting(`${harm} Raise their replicas to 3 first.`, erased, id);
 }
 
 function resetConsumers(held: readonly ReplicaGroup[], { pod, id, noun }: Holder): StopRisk | undefined {
@@ -33,14 +34,16 @@ function resetConsumers(held: readonly ReplicaGroup[], { pod, id, noun }: Holder
   return lasting(
     `${harm} Raise their replicas${small.length > 0 ? `, and those of their ${noun}s,` : ''} first.`,
     small,
+    id,
   );
 }
 
 function droppedMessages(held: readonly ReplicaGroup[], { pod, id, noun }: Holder): StopRisk | undefined {
   const dropping = held.filter(({ dropsOnRestart }) => dropsOnRestart?.includes(id));
-  if (dropping.length === 0) return undefined;
+  const [first] = dropping;
+  if (!first) return undefined;
   const harm = `A restart would lose messages of ${noun}s with a consumer in the memory of pod ${pod}: ${namesOf(dropping)}.`;
-  return { message: [harm, dropping[0]?.immovable?.remedy].join(' '), isLasting: true };
+  return { message: `${harm} ${describeRemedy(first, id)}`, isLasting: true };
 }
 
 /** The configuration shows more replicas before they have the data. */
@@ -54,9 +57,10 @@ function unfinishedCopies(held: readonly ReplicaGroup[], { id }: Holder): StopRi
 }
 
 /** `raised` are the groups whose replicas the message advises to raise. */
-function lasting(message: string, raised: readonly ReplicaGroup[]): StopRisk {
-  const lossy = raised.map(({ immovable }) => immovable).find((each) => each?.losesData === true);
-  return { message: lossy ? `${message} ${lossy.cause}. ${lossy.remedy}` : message, isLasting: true };
+function lasting(message: string, raised: readonly ReplicaGroup[], member: string): StopRisk {
+  const lossy = raised.find(({ immovable }) => immovable?.losesData === true);
+  if (!lossy?.immovable) return { message, isLasting: true };
+  return { message: `${message} ${lossy.immovable.cause}. ${describeRemedy(lossy, member)}`, isLasting: true };
 }
 
 function namesOf(named: readonly { readonly name: string }[]): string {

@@ -8,6 +8,7 @@ import { holdingsOf, notReadYet } from '../views/replicas.ts';
 import type { DataInputs } from './data-policy.ts';
 import { describeLoad, fits, limitFor, projectLoads } from './room.ts';
 import type { Load } from './room.ts';
+import { offerSingleMove } from './single-moves.ts';
 
 /** Whether the replicas of `stopping`, in the order in which their pods stop, and those of dead members fit elsewhere. */
 export function refuseScaleDown(stopping: readonly Target[], context: DataInputs): Refusal | undefined {
@@ -71,7 +72,12 @@ export function refuseOverfull(
   const { loads, unreported } = projectLoads(leaving, membersOf(context), placement);
   const overfull = loads.filter((load) => !fits(load));
   const [fullest] = overfull;
-  if (fullest) return blocked(describeShortage(fullest, overfull));
+  if (fullest) {
+    const staying = membersOf(context).filter((member) => leaving.every(({ id }) => id !== member.id));
+    const isKnown = staying.every(({ id }) => placement.capacities.has(id));
+    const offer = isKnown && offerSingleMove({ storage: fullest.storage, leaving, staying, placement });
+    return blocked([describeShortage(fullest, overfull), offer].filter(Boolean).join(' '));
+  }
   // The store chooses a stopped member only if it has no other, which `refuseStranded` rules out.
   const unknown = unreported.filter((member) => !hasDeparted(member, context) && !stopped.has(member.id));
   return unknown.length > 0 ? waitingFor(unknown) : undefined;

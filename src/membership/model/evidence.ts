@@ -176,8 +176,8 @@ export interface ReplicaGroup {
   readonly pinnedBy?: string;
   /** Absent only if a move of such a group is known to lose nothing. */
   readonly immovable?: Immovable;
-  /** Where the store cannot evacuate: for each reporter that holds a replica, the command with which a user moves it. */
-  readonly moveCommands?: ReadonlyMap<string, string | undefined>;
+  /** The command with which a user moves the group off the member with this ID. Undefined if there is none. */
+  readonly moveCommand?: (member: string) => UserCommand | undefined;
   /** What the move in progress waits for, in the store's words. */
   readonly progress?: string;
   /** The reporters that hold a replica. Absent unless a member that returns empty is known to get everything back from them. */
@@ -189,15 +189,26 @@ export interface ReplicaGroup {
   readonly volatileConsumers?: readonly VolatileConsumer[];
   /** The reporters whose replica would discard the messages that arrive during a restart. The remedy of `immovable` ends that. */
   readonly dropsOnRestart?: readonly string[];
+  /** A restart deletes its old messages, even those that were published never to expire. Whether it has any is unknown. */
+  readonly expiresOnRestart?: boolean;
 }
 
 export interface Immovable {
   /** Follows a colon, and has no final full stop. */
   readonly cause: string;
-  /** A sentence, in which `{member}` stands for the ID of the member that the group has to leave. */
+  /** A sentence. Unless the group `losesData`, it advises a move by hand. */
   readonly remedy: string;
   /** Any new replica is known to lose data, also one that a user adds. */
   readonly losesData?: boolean;
+  /** Makes a group that `losesData` movable. */
+  readonly command?: UserCommand | undefined;
+}
+
+export interface UserCommand {
+  /** For a POSIX shell. */
+  readonly text: string;
+  /** The login that it needs. Completes "As …, run". */
+  readonly user: string;
 }
 
 /** A durable consumer whose position may be only in the memory of one member. */

@@ -2,17 +2,18 @@ import type { ReplicaGroup, UnknownPlacement } from '../../membership/model/evid
 import { excerpt } from '../common/errors.ts';
 import { dropsOnRestart, isFullyReplicated, volatileConsumersOf } from './consumers.ts';
 import { immovableBecause } from './movable.ts';
-import { moveCommand } from './move-command.ts';
 import { groupName } from './names.ts';
 import { peerIdOf } from './peer-id.ts';
 import type { Report, Stream } from './report.ts';
 import { footprintOf, mayBeChosen } from './room.ts';
+import { evacuateCommand, moveCommand } from './stream-commands.ts';
+import type { StreamAddress } from './stream-commands.ts';
 import { canEvacuate } from './support.ts';
 
 /** One server's replica of a stream. */
 interface Replica {
   readonly name: string;
-  readonly account: string;
+  readonly address: StreamAddress;
   readonly report: Report;
   readonly stream: Stream;
   /** The IDs of the servers that it shows in the stream's group. */
@@ -29,7 +30,7 @@ export function groupsOf(reports: readonly Report[]): readonly ReplicaGroup[] | 
     report.holdings.account_details.flatMap(({ id, stream_detail }) =>
       stream_detail.map((stream) => ({
         name: groupName(id, stream.name),
-        account: id,
+        address: { account: id, stream: stream.name },
         report,
         stream,
         members: membersOf(report, stream, leaderIds),
@@ -43,7 +44,8 @@ export function groupsOf(reports: readonly Report[]): readonly ReplicaGroup[] | 
       kind: 'unknown',
       cause: `no server reports the whole Raft group of stream ${unreadable}. If this lasts, lower its replicas to the servers that it has`,
     };
-  return byName.map(([name, replicas]) => toGroup(name, replicas, reports));
+  // Every replica has the name and the address of its stream.
+  return byName.flatMap(([, replicas]) => replicas.slice(0, 1).map((first) => toGroup(first, replicas, reports)));
 }
 
 /** Whether the server knows every member of the stream's group. Just after a restart it may only know itself. */
@@ -55,9 +57,9 @@ function showsGroup(replica: Replica): boolean {
   return canEvacuate(replica.report.server) || new Set(replica.members).size >= config.num_replicas;
 }
 
-function toGroup(name: string, replicas: readonly Replica[], reports: readonly Report[]): ReplicaGroup {
+function toGroup({ name, address }: Replica, replicas: readonly Replica[], reports: readonly Report[]): ReplicaGroup {
   const streams = replicas.map(({ stream }) => stream);
-  const immovable = immovableBecause(streams, reports);
+  const immovable = immovableBecause(address, streams, reports);
   const isInMemory = streams.some(({ config }) => config.storage === 'memory');
   const volatileConsumers = replicas.flatMap(({ stream, report }) => volatileConsumersOf(stream, report.meta.id));
   const dropping = replicas.filter(({ stream }) => dropsOnRestart(stream)).map(({ report }) => report.meta.id);
@@ -77,22 +79,27 @@ function toGroup(name: string, replicas: readonly Replica[], reports: readonly R
     ...(streams.some(({ config }) => config.placement.tags.length > 0) && { pinnedBy: 'its placement tags' }),
     ...(immovable && { immovable }),
     ...(isRestorable && { copies: replicas.map(({ report }) => report.meta.id) }),
-    ...(!isRecent && { moveCommands: moveCommandsOf(replicas) }),
+    moveCommand: isRecent ? evacuateCommand(address) : moveCommand(address, serverNamesOf(replicas)),
     ...(status && { progress: excerpt(status.description) }),
     ...(isInMemory && { isInMemory }),
     ...(isInMemory && streams.some(({ cluster }) => cluster.desired) && { isChangingInMemory: true }),
     ...(volatileConsumers.length > 0 && { volatileConsumers }),
     ...(dropping.length > 0 && { dropsOnRestart: dropping }),
+    ...(streams.some(expiresOnRestart) && { expiresOnRestart: true }),
   };
 }
 
-function moveCommandsOf(replicas: readonly Replica[]): ReadonlyMap<string, string | undefined> {
-  return new Map(
-    replicas.map(({ account, stream, report: { meta, server } }) => [
-      meta.id,
-      moveCommand(account, stream.name, server.server_name),
-    ]),
-  );
+function serverNamesOf(replicas: readonly Replica[]): ReadonlyMap<string, string> {
+  return new Map(replicas.map(({ report: { meta, server } }) => [meta.id, server.server_name]));
+}
+
+/**
+ * A server that loads a stream from disk deletes everything older than `max_age`, and ignores `Nats-TTL: never`. It skips
+ * that for a stream with delete markers.
+ */
+function expiresOnRestart({ config }: Stream): boolean {
+  const { storage, allow_msg_ttl, max_age, subject_delete_marker_ttl } = config;
+  return storage === 'file' && allow_msg_ttl === true && Boolean(max_age) && !subject_delete_marker_ttl;
 }
 
 /**

@@ -1,9 +1,9 @@
-import { sh } from '../../api/shell.ts';
 import type { Immovable } from '../../membership/model/evidence.ts';
 import { isObject } from '../common/json.ts';
 import { displayName } from './names.ts';
 import type { Report, Stream } from './report.ts';
-import { canEvacuate } from './support.ts';
+import { limitsRetentionCommand } from './stream-commands.ts';
+import type { StreamAddress } from './stream-commands.ts';
 
 const sourceSettings = ['name', 'opt_start_seq', 'opt_start_time', 'filter_subject', 'subject_transforms'];
 
@@ -29,36 +29,27 @@ export const verifiedSettings: ReadonlyMap<string, readonly string[] | undefined
 ]);
 
 /** Why an evacuation must not include the stream, and what a user can do instead. Undefined if it may. */
-export function immovableBecause(replicas: readonly Stream[], reports: readonly Report[]): Immovable | undefined {
+export function immovableBecause(
+  address: StreamAddress,
+  replicas: readonly Stream[],
+  reports: readonly Report[],
+): Immovable | undefined {
   // A new replica discards every message that arrives before the consumers have been placed on its server.
   if (replicas.some(({ config }) => config['retention'] === 'interest'))
     return {
       cause: 'NATS loses messages when an interest stream gets a new replica',
-      remedy: sh`Set the retention to limits meanwhile: \`nats stream edit ${nameInCommands(replicas)} --retention=limits\`.`,
+      remedy: 'Set the retention to limits meanwhile.',
       losesData: true,
+      command: limitsRetentionCommand(address),
     };
   const unverified = firstUnverified(replicas);
   if (unverified !== undefined)
     return {
       cause: `a move with ${unverified} is not known to be safe`,
-      remedy: `Stop the publishers, and move each stream yourself: ${manualMove(replicas, reports)}`,
+      remedy: 'Stop the publishers, and move each stream yourself.',
     };
   if (!reports.some(({ holdings }) => holdings.config.unique_tag !== undefined)) return undefined;
-  return {
-    cause: 'with unique_tag, NATS could drop a replica',
-    remedy: `Move each stream yourself: ${manualMove(replicas, reports)}`,
-  };
-}
-
-function nameInCommands(replicas: readonly Stream[]): string {
-  return replicas.map(({ name }) => name).find((name) => /^\w[\w-]{0,47}$/.test(name)) ?? 'STREAM';
-}
-
-/** Unlike the evacuation of a server, this request is refused if no other server can take the replica. */
-function manualMove(replicas: readonly Stream[], reports: readonly Report[]): string {
-  return reports.every(({ server }) => canEvacuate(server))
-    ? sh`\`nats request ${`$JS.API.STREAM.PEER.EVACUATE.${nameInCommands(replicas)}`} '{"peer":"{member}"}'\`.`
-    : 'docs/stores/nats.md#scale-down-before-215.';
+  return { cause: 'with unique_tag, NATS could drop a replica', remedy: 'Move each stream yourself.' };
 }
 
 type Setting = readonly [name: string, value: unknown];

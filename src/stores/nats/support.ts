@@ -1,4 +1,4 @@
-import { isTested, stores } from '../../api/stores.ts';
+import { isTested, stores, upgradePath } from '../../api/stores.ts';
 import type { Server } from './monitor.ts';
 
 const { newest } = stores.Nats.versions;
@@ -29,7 +29,8 @@ export function cannotRemoveBecause({ version = '' }: Server): string | undefine
   const [, series = '', patch] = /^(\d+\.\d+)\.(\d+)/.exec(version) ?? [];
   const first = firstRemoving[series];
   if (first === undefined || Number(patch) >= first) return undefined;
-  const upgrade = first === Infinity ? newest : `${series}.${first} or ${newest}`;
+  const path = upgradePath(stores.Nats, [version]);
+  const upgrade = first === Infinity ? path : `${series}.${first} or ${path}`;
   return (
     `The operator removes no member on NATS ${version}, which may confirm a removal before it is committed. ` +
     `Upgrade to ${upgrade}, or see docs/stores/nats.md#scale-down-before-215.`

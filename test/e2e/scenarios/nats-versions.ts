@@ -52,7 +52,7 @@ export const movedByHand = onNats(
     while (done.size < 3) {
       const command = await waitUntil('the next command', { timeout: 90_000, interval: 250 }, () => {
         const { message = '' } = raft.status.conditions?.find(({ type }) => type === 'Scaled') ?? {};
-        const [, found] = /`(nats request .*)`/.exec(message) ?? [];
+        const [, found] = /`(nats request [^`]*)`/.exec(message) ?? [];
         return found !== undefined && !done.has(found) && found;
       });
       await withCli(scene, store, command);

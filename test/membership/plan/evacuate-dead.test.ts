@@ -7,7 +7,17 @@ import { evacuationDueAt } from '../../../src/membership/data/evacuations.ts';
 import { memberTargets } from '../../../src/membership/state/target.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
-import { conditionOf, listing, moving, natsCluster, reports, requested, stream, unlisted } from '../replicated.ts';
+import {
+  conditionOf,
+  listing,
+  movable,
+  moving,
+  natsCluster,
+  reports,
+  requested,
+  stream,
+  unlisted,
+} from '../replicated.ts';
 import { accepted } from '../sharded.ts';
 
 const orders = stream('APP/ORDERS', [0, 1, 4]);
@@ -94,11 +104,11 @@ describe('each evacuation check', () => {
       'allMovable',
       (w) =>
         listing(w, [
-          { ...orders, immovable: { cause: 'it is odd', remedy: 'Move it off {member}.' } },
+          movable({ ...orders, immovable: { cause: 'it is odd', remedy: 'Move it.' } }),
           stream('OTHER', [4], { immovable: { cause: 'it is new', remedy: '' } }),
           stream('ELSEWHERE', [0], { immovable: { cause: 'it is odd', remedy: '' } }),
         ]),
-      /Blocked .*Cannot move APP\/ORDERS: it is odd\. Move it off arc-4\./,
+      /Blocked .*Cannot move APP\/ORDERS: it is odd\. Move it\. As its owner, run `move APP\/ORDERS arc-4`\./,
     ],
     [
       'allMovable',

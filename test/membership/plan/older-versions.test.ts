@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import type { ReplicaGroup } from '../../../src/membership/model/evidence.ts';
 import type { Cluster } from '../cluster.ts';
-import { conditionOf, listing, natsCluster, reports, stream } from '../replicated.ts';
+import { conditionOf, listing, movable, natsCluster, reports, stream } from '../replicated.ts';
 
 const orders = stream('APP/ORDERS', [0, 1, 4]);
 
@@ -40,16 +40,20 @@ describe('while one member runs a version that allows no removal', () => {
 });
 
 describe('a planned step on a version that cannot evacuate', () => {
-  const movable = (group: ReplicaGroup) => ({ ...group, moveCommands: new Map([['arc-4', `move ${group.name}`]]) });
   const [first, second] = [movable(orders), movable(stream('APP/AUDIT', [4]))];
   const underWay = { ...first, members: [...first.members, 'arc-2'] };
 
   test.each<[string, readonly ReplicaGroup[], RegExp]>([
-    ['gives the command for the first stream', [first, second], /run `move APP\/ORDERS`\.$/],
+    [
+      'gives the command for the first stream',
+      [first, second],
+      /run `move APP\/ORDERS arc-4`\. For all .* --replicas=4`\.$/,
+    ],
+    ['refers to no list for the last stream', [second], /As its owner, run `move APP\/AUDIT arc-4`\.$/],
     ['waits for a move in progress', [second, underWay], /^[^`]*Waiting for APP\/ORDERS to finish moving\.$/],
     [
       'gives none for a name that no command can hold',
-      [{ ...first, moveCommands: new Map([['arc-4', undefined]]) }],
+      [{ ...first, moveCommand: () => undefined }],
       /yourself \(\S+\)\.$/,
     ],
     ['gives none while a move could lose a replica', [first, { ...second, replicas: 5 }], /^[^`]*Lower their[^`]*$/],
@@ -57,6 +61,17 @@ describe('a planned step on a version that cannot evacuate', () => {
     const world = reports(listing(natsCluster(5).spec({ replicas: 4 }), groups), 4, { canEvacuate: false, count: 1 });
     expect(conditions(world, 'Scaled')).toEqual([expect.stringMatching(message)]);
   });
+});
+
+test.each([
+  ['2.12.15', 'Upgrade to 2.15 (first to 2.14.7 or a later 2.14), or'],
+  ['2.14.2', 'Upgrade to 2.15 (first to 2.14.7 or a later 2.14), or'],
+  ['2.14.7', 'Upgrade to 2.15, or'],
+  ['2.14.10', 'Upgrade to 2.15, or'],
+])('with one member on %s, the advice is: %s', (version, advice) => {
+  const world = reports(listing(natsCluster(5).spec({ replicas: 4 }), [orders]), 0, { canEvacuate: false });
+  world.responds('arc-3', { version, replicas: { count: 0, isCurrent: true, canEvacuate: false } });
+  expect(conditions(world, 'Scaled')).toEqual([expect.stringContaining(advice)]);
 });
 
 test('one pod that reports voters of another cluster makes the state unknown, and no member dead', () => {

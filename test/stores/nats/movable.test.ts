@@ -63,24 +63,27 @@ describe('a stream', () => {
   ])('is not moved with %j %j', async (name, value, cause) =>
     expect((await groupOf(withSetting(name, value)))?.immovable).toEqual({
       cause: expect.stringContaining(cause),
-      remedy: expect.stringContaining(`nats request '$JS.API.STREAM.PEER.EVACUATE.R3' '{"peer":"{member}"}'`),
+      remedy: 'Stop the publishers, and move each stream yourself.',
     }),
   );
 
-  test('gets no command that its version lacks', async () => {
-    const replay = new Replay('all running', '2.14.10').setStream('config.persist_mode', 'async');
-    expect((await groupOf(replay))?.immovable?.remedy).toMatch(/yourself: docs.*#scale-down-before-215/);
-  });
-
   test('is not moved while any replica still has interest retention', async () =>
     expect((await groupOf(withSetting('retention', 'interest', 'nats-2')))?.immovable).toMatchObject({
-      remedy: expect.stringContaining('`nats stream edit R3 --retention=limits`'),
+      command: { text: 'nats stream edit --retention=limits --force R3', user: 'a user of account APP' },
       losesData: true,
     }));
 
-  test('with a name that a shell would interpret gets a placeholder in the command', async () => {
-    const replay = withSetting('retention', 'interest').setStream('name', "a'$(b)");
-    expect((await groupOf(replay))?.immovable?.remedy).toContain('edit STREAM --');
+  test.each<[string, object, boolean]>([
+    ['has max_age and allows TTLs', {}, true],
+    ['has no max_age', { max_age: 0 }, false],
+    ['allows no TTLs', { allow_msg_ttl: false }, false],
+    ['has delete markers', { subject_delete_marker_ttl: 1e9 }, false],
+    ['is in memory', { storage: 'memory' }, false],
+  ])('may lose messages that never expire in a restart: it %s', async (_, settings, expires) => {
+    const replay = new Replay('all running');
+    for (const [name, value] of Object.entries({ max_age: 1e9, allow_msg_ttl: true, ...settings }))
+      replay.setStream(`config.${name}`, value);
+    expect((await groupOf(replay))?.expiresOnRestart).toBe(expires || undefined);
   });
 
   test.each<[readonly string[], readonly string[]]>([

@@ -77,6 +77,7 @@ describe.each(versions)('recorded on %s', (version) => {
 test('a server that is being evacuated stays a member while a consumer needs it', async () =>
   expect(await r3Of(new Replay('evacuation waits for a consumer'))).toEqual({
     ...r3,
+    moveCommand: expect.any(Function),
     members: servers(0, 1, 2, 3),
     assigned: servers(0, 1, 2),
     receivers: servers(0, 1, 2),

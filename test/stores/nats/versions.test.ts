@@ -1,7 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { HttpError } from '../../../src/ports/http.ts';
-import { moveCommand } from '../../../src/stores/nats/move-command.ts';
 import { peerIdOf } from '../../../src/stores/nats/peer-id.ts';
 import { readReplicas } from '../../../src/stores/nats/replicas.ts';
 import { allVersions, driver, ids, Replay } from './recordings.ts';
@@ -14,6 +13,8 @@ async function viewOf(replay: Replay) {
 
 const move = (server: string) =>
   `nats request --inbox-prefix=_INBOX.raftcluster '$JS.API.ACCOUNT.STREAM.MOVE.APP.R3' '{"server":"${server}"}'`;
+
+const evacuate = (server: string) => `nats request '$JS.API.STREAM.PEER.EVACUATE.R3' '{"peer":"${peerIdOf(server)}"}'`;
 
 describe.each(allVersions)('recorded on %s', (version) => {
   const replay = (scenario: string) => new Replay(scenario, version);
@@ -32,15 +33,15 @@ describe.each(allVersions)('recorded on %s', (version) => {
       hidden: { kind: 'known', names: [] },
     }));
 
-  test('a dead server keeps its streams, and only running ones have a command to move theirs', async () => {
+  test('a dead server keeps its streams, which a user can move only from 2.15', async () => {
     const placement = await readReplicas(replay('nats-3 stopped').nodes());
     expect(placement).toMatchObject({
       groups: [{ members: ids.slice(1).toSorted() }],
       hidden: { names: ['OTHER/R1'] },
     });
-    const commands = new Map(['nats-1', 'nats-2'].map((server) => [peerIdOf(server), move(server)]));
-    expect(placement.kind === 'known' && placement.groups[0]?.moveCommands).toEqual(
-      version === '2.15.3' ? undefined : commands,
+    const [group] = placement.kind === 'known' ? placement.groups : [];
+    expect(['nats-2', 'nats-3'].map((server) => group?.moveCommand?.(peerIdOf(server))?.text)).toEqual(
+      version === '2.15.3' ? [evacuate('nats-2'), evacuate('nats-3')] : [move('nats-2'), undefined],
     );
   });
 
@@ -63,10 +64,10 @@ describe.each(allVersions)('recorded on %s', (version) => {
 });
 
 test.each([
-  ['2.10.99', 'Upgrade to 2.15,'],
-  ['2.11.16', 'Upgrade to 2.11.17 or 2.15,'],
+  ['2.10.99', 'Upgrade to 2.15 (first to 2.14.7 or a later 2.14),'],
+  ['2.11.16', 'Upgrade to 2.11.17 or 2.15 (first'],
   ['2.11.18', undefined],
-  ['2.12.4', 'Upgrade to 2.12.15 or 2.15,'],
+  ['2.12.4', 'Upgrade to 2.12.15 or 2.15 (first'],
   ['2.14.0', undefined],
 ])('removals on %s: %s', async (version, remedy) => {
   const { cannotRemove, unsupported } = await viewOf(new Replay('leader').set('/varz', 'version', version));
@@ -108,13 +109,4 @@ test('a server that only requested a vote is not a member', async () => {
 test('a peer whose addition is not committed is a member where the size counts it', async () => {
   const replay = new Replay('follower').setMeta('peers.AAAAAAAA', { name: 'nats-4', known: false }).setMeta('size', 5);
   expect((await viewOf(replay)).configuration).toHaveLength(5);
-});
-
-describe('the command that moves a stream', () => {
-  test('quotes what clients chose', () =>
-    expect(moveCommand('$G', "a';b", 'nats-1')).toContain(String.raw` '$JS.API.ACCOUNT.STREAM.MOVE.$G.a'\'';b' `));
-
-  test.each(['a.b', '*', '>', 'a b', 'a\u001b', '\u202e', 'a`b', 'a'.repeat(129)])('does not exist for %j', (name) =>
-    expect([moveCommand(name, 'S', 'nats-1'), moveCommand('A', name, 'nats-1')]).toEqual([undefined, undefined]),
-  );
 });

@@ -1,0 +1,93 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { manualSteps } from '../../../src/membership/data/evacuation-checks.ts';
+import { referToList } from '../../../src/membership/data/manual-steps.ts';
+import type { ReplicaGroup } from '../../../src/membership/model/evidence.ts';
+import { memberTargets } from '../../../src/membership/state/target.ts';
+import type { Cluster } from '../cluster.ts';
+import { conditionOf, listing, movable, moving, natsCluster, reports, stream } from '../replicated.ts';
+
+function withTarget<T>(
+  world: Cluster,
+  id: string,
+  use: (...inputs: Parameters<typeof manualSteps>) => T,
+): readonly T[] {
+  const context = world.context();
+  return memberTargets(context).flatMap((target) => (target.id === id ? [use(target, context)] : []));
+}
+
+describe('the commands that empty a member', () => {
+  const plain = movable(stream('PLAIN', [4]));
+  const odd = (name: string) => movable(stream(name, [4], { immovable: { cause: 'it is odd', remedy: 'Move it.' } }));
+  const command = { text: 'edit LOSSY', user: 'its owner' };
+  const lossy = movable(stream('LOSSY', [4], { immovable: { cause: '', remedy: '', losesData: true, command } }));
+  const underWay = movable({ ...moving('M'), assigned: moving('M').members });
+
+  test.each<[string, readonly ReplicaGroup[], boolean, readonly string[]]>([
+    ['leave the rest to the operator', [odd('A'), plain, odd('B')], true, ['move A arc-4', 'move B arc-4']],
+    ['move nothing while a move would lose data', [odd('A'), lossy], true, ['edit LOSSY']],
+    ['move nothing without room', [{ ...odd('A'), footprint: { storage: 'file', bytes: 91 } }], true, []],
+    ['omit a name that no command can hold', [{ ...odd('A'), moveCommand: () => undefined }], true, []],
+    ['move everything where the store cannot evacuate', [plain], false, ['move PLAIN arc-4']],
+    ['wait for a move there', [plain, underWay], false, []],
+    ['change nothing there if no move can follow', [{ ...lossy, moveCommand: () => undefined }], false, []],
+  ])('%s', (_, groups, canEvacuate, expected) => {
+    const world = reports(listing(natsCluster(5), groups), 0, { canEvacuate });
+    expect(withTarget(world, 'arc-4', manualSteps).map((steps) => steps.map(({ text }) => text))).toEqual([expected]);
+  });
+
+  test.each([
+    [5, 'arc-4', /`kubectl raft status sts\/arc -n \S+ --replicas=4`\.$/],
+    [4, 'arc-4', /`kubectl raft status sts\/arc -n \S+ -o wide`\.$/],
+    [5, 'elsewhere', /^$/],
+  ])('are listed by the plugin, with %d pods for %s', (replicas, id, expected) =>
+    expect(withTarget(natsCluster(replicas).member('elsewhere'), id, referToList)).toEqual([
+      expect.stringMatching(expected),
+    ]),
+  );
+});
+
+describe('a scale-down that is blocked for room', () => {
+  const sized = (name: string, ordinals: readonly number[], bytes: number, more: Partial<ReplicaGroup> = {}) =>
+    movable(stream(name, ordinals, { footprint: { storage: 'file', bytes }, ...more }));
+  const filled = (...loads: readonly number[]) => loads.map((bytes, ordinal) => sized(`F${ordinal}`, [ordinal], bytes));
+  const half = filled(50, 50, 50, 50);
+  const [small, large] = [sized('A', [4], 15), sized('B', [4], 35)];
+  const immovable = { cause: 'it is odd', remedy: 'Move it.' };
+
+  function offer(
+    groups: readonly ReplicaGroup[],
+    replicas = 4,
+    options?: Parameters<typeof listing>[2],
+  ): string | undefined {
+    const world = listing(natsCluster(5).spec({ replicas }), groups, options);
+    expect(world.reconcile().action).toBeUndefined();
+    return conditionOf(world, 'Scaled')?.split('or free some space.')[1]?.trim();
+  }
+
+  test('offers the largest move that fits wherever it lands', () => {
+    const start = 'Or move replicas one at a time, until the rest fits. As its owner, run';
+    expect(offer([...half, small, large])).toBe(`${start} \`move B arc-4\`.`);
+    expect(offer([...filled(56, 50, 50, 50), small, large])).toBe(`${start} \`move A arc-4\`.`);
+    expect(offer([...half, small, { ...large, immovable }])).toBe(`${start} \`move A arc-4\`.`);
+  });
+
+  test('offers no move while another is in progress', () =>
+    expect(offer([...half, small, large, moving('M')])).toMatch(/rest fits\. Waiting for M to finish moving\.$/));
+
+  test('of several pods offers single steps, because a move would fill the pod that stops next', () =>
+    expect(offer([...filled(50, 50, 50), small, large], 3)).toMatch(/^Or scale down by one pod at a time/));
+
+  test.each<[string, readonly ReplicaGroup[]]>([
+    ['one possible receiver is too full for any stream', [...filled(76, 50, 50, 50), small, large]],
+    ['the data does not fit however it is spread', [...filled(70, 70, 70, 70), small, large, sized('C', [4], 35)]],
+    [
+      'each stream has only one receiver',
+      [...half, ...[small, large].map((each) => ({ ...each, receivers: ['arc-0'] }))],
+    ],
+    ['no command can hold the name', [...half, small, { ...large, moveCommand: () => undefined }]],
+  ])('offers nothing if %s', (_, groups) => expect(offer(groups)).toBe(''));
+
+  test('offers nothing while a possible receiver has not reported its storage', () =>
+    expect(offer([...half, small, large], 4, { silent: [3] })).toBe(''));
+});
