@@ -7,6 +7,7 @@ import { clientPortTls } from '../../api/spec-admin.ts';
 import { placeholderType, stores } from '../../api/stores.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
+import type { KubeErrorCode } from '../../kube/kube-error.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { StoreTraits } from '../../membership/model/observation.ts';
 import { longestLockout } from '../../membership/model/settings.ts';
@@ -41,6 +42,8 @@ interface Entry {
   isSuspect: boolean;
   /** Consecutive reads that did not yield working credentials. */
   reads: number;
+  /** Why routine reads have failed since the last one that succeeded. Each cause is logged once. */
+  readonly failures: readonly KubeErrorCode[];
 }
 
 interface Login {
@@ -53,6 +56,8 @@ interface Login {
 const shortestPause = 2000;
 /** Milliseconds until the Secret of a token that is about to expire is read again. */
 const expiringTokenPause = 300_000;
+/** Milliseconds until a failed routine read is repeated. Every RaftCluster may be retrying against a struggling API server. */
+const failedReadPause = 30_000;
 
 /**
  * Caches the admin credentials of every RaftCluster, in memory only. Secrets are never watched. They are reread when
@@ -86,7 +91,7 @@ export class AdminAccessCache {
     this.#tokens = new ServiceAccountTokens(client);
   }
 
-  /** Throws `KubeError` if the API server fails to return the Secrets. */
+  /** Throws `KubeError` if the API server fails to return the Secrets, unless the previous ones still work. */
   async of(key: string, cluster: ReadableCluster, signal: AbortSignal): Promise<AdminAccess> {
     const { uid, metadata, spec } = cluster;
     const { generation } = metadata;
@@ -98,13 +103,16 @@ export class AdminAccessCache {
     if (same && now < Math.min(same.isSuspect ? same.retryAt : dueAt(same), this.#certificateDeadline(same)))
       return same.access;
     const working = same?.isSuspect === false ? same : undefined;
-    const credentials = await this.#read(cluster, working, signal);
-    if (working && isDeepStrictEqual(credentials, working.credentials)) {
-      // A new AdminAccess would cause a full poll and another permission probe.
-      working.access.certificates.review(credentials);
-      this.#entries.set(key, { ...working, readAt: now });
-      return working.access;
+    let credentials: Credentials;
+    try {
+      credentials = await readCredentials(this.#client, cluster.namespace, spec.admin, signal);
+    } catch (error) {
+      // A routine read may fail, because the Secrets that it would have replaced still work.
+      if (!working || !(error instanceof KubeError)) throw error;
+      return this.#keep(key, { ...working, readAt: now, failures: this.#report(key, working, error) });
     }
+    if (working && isDeepStrictEqual(credentials, working.credentials))
+      return this.#keep(key, { ...working, readAt: now, failures: [] });
     const reads = (same?.reads ?? 0) + 1;
     const longest = longestLockout({ pollInterval: parseDuration(spec.admin.pollInterval) });
     const pause = Math.min(shortestPause * 2 ** (reads - 1), longest);
@@ -131,6 +139,7 @@ export class AdminAccessCache {
       readAt: now,
       retryAt: now + pause,
       reads,
+      failures: [],
     });
     return access;
   }
@@ -147,11 +156,12 @@ export class AdminAccessCache {
     else if (readings.some(({ result }) => result.kind === 'view')) this.#resetBackoff(key);
   }
 
-  /** When suspect Secrets or a certificate need the next reconcile, in monotonic milliseconds. Infinity if never. */
+  /** When suspect Secrets, a failed read or a certificate need the next reconcile, in monotonic milliseconds. Infinity if never. */
   retryAt(key: string): number {
     const entry = this.#entries.get(key);
     if (!entry) return Infinity;
-    const at = Math.min(entry.isSuspect ? entry.retryAt : Infinity, this.#certificateDeadline(entry));
+    const afterFailure = entry.failures.length > 0 ? dueAt(entry) : Infinity;
+    const at = Math.min(entry.isSuspect ? entry.retryAt : afterFailure, this.#certificateDeadline(entry));
     return Math.max(at, this.#clock.now().monotonic + shortestPause);
   }
 
@@ -170,18 +180,22 @@ export class AdminAccessCache {
     if (entry && !entry.isSuspect) entry.reads = 0;
   }
 
-  /** A routine read may fail, because the Secrets that it would have replaced still work. */
-  async #read(
-    { namespace, spec }: ReadableCluster,
-    working: Entry | undefined,
-    signal: AbortSignal,
-  ): Promise<Credentials> {
-    try {
-      return await readCredentials(this.#client, namespace, spec.admin, signal);
-    } catch (error) {
-      if (!working || !(error instanceof KubeError)) throw error;
-      return working.credentials;
-    }
+  /** A new AdminAccess would cause a full poll and another permission probe. */
+  #keep(key: string, entry: Entry): AdminAccess {
+    entry.access.certificates.review(entry.credentials);
+    this.#entries.set(key, entry);
+    return entry.access;
+  }
+
+  /** Logs a failed routine read if its cause is new, and returns the causes so far. */
+  #report(key: string, { failures }: Entry, { code, message }: KubeError): readonly KubeErrorCode[] {
+    if (failures.includes(code)) return failures;
+    if (code !== 'aborted')
+      this.#log.warn(
+        { raftCluster: key, code, error: message },
+        `Cannot reread the Secrets in spec.admin. Using their previous contents, and retrying every ${failedReadPause / 1000}s`,
+      );
+    return [...failures, code];
   }
 
   /** When a certificate becomes overdue or expires, in monotonic milliseconds. */
@@ -242,7 +256,8 @@ export class AdminAccessCache {
 }
 
 /** When Secrets that work are read again, in monotonic milliseconds. */
-function dueAt({ admin, access, readAt }: Entry): number {
+function dueAt({ admin, access, readAt, failures }: Entry): number {
+  if (failures.length > 0) return readAt + failedReadPause;
   const usesTls = admin.scheme === 'HTTPS' || clientPortTls(admin) !== 'Disabled';
   const forToken = access.tokenExpiresAt === undefined ? Infinity : expiringTokenPause;
   return readAt + Math.min(usesTls ? reviewInterval : Infinity, forToken);
