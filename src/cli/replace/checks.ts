@@ -13,7 +13,8 @@ import { asRollout } from '../../membership/plan/disruption/restart/restart.ts';
 import { lowerPods } from '../../membership/plan/disruption/rollout/controller-checks.ts';
 import { severity, severityOf, symptomOf } from '../../membership/plan/disruption/rollout/pod-health.ts';
 import type { RolloutContext } from '../../membership/plan/disruption/rollout/pod-health.ts';
-import { stopRule } from '../../membership/plan/disruption/rollout/stop-rule.ts';
+import { stopRuleWithout } from '../../membership/plan/disruption/rollout/stop-rule.ts';
+import type { StopCheck } from '../../membership/plan/disruption/rollout/stop-rule.ts';
 import { signOfLife } from '../../membership/state/heartbeats.ts';
 import { holdingsOf, unsupportedIn } from '../../membership/views/replicas.ts';
 import { conditionOf } from '../report/report.ts';
@@ -110,7 +111,7 @@ function oldProcessStops(subject: Subject, { context }: RolloutContext): Objecti
 }
 
 /** `dataRisks` replaces the checks of a restart's data, and a user who names a failing pod need not wait for it to recover. */
-const notApplicable: ReadonlySet<string> = new Set(['storageKnown', 'pvcStays', 'noOnlyCopy', 'failureLasts']);
+const notApplicable: readonly StopCheck[] = ['storageKnown', 'pvcStays', 'noOnlyCopy', 'failureLasts'];
 
 function podMayStop({ workload: { set }, pod }: Subject, rolling: RolloutContext): Objection | undefined {
   const step = { set, pod };
@@ -118,9 +119,8 @@ function podMayStop({ workload: { set }, pod }: Subject, rolling: RolloutContext
   const isOnlyAlarmed =
     rolling.context.state.leader?.view.alarm !== undefined &&
     lowerPods(step).every((name) => severityOf(name, rolling) < severity.notLive);
-  const holds = stopRule
-    .filter(([name]) => !notApplicable.has(name) && !(isOnlyAlarmed && name === 'lowerPodsReady'))
-    .flatMap(([, check]) => check(step, rolling) ?? []);
+  const checks = stopRuleWithout(isOnlyAlarmed ? [...notApplicable, 'lowerPodsReady'] : notApplicable);
+  const holds = checks.flatMap(([, check]) => check(step, rolling) ?? []);
   // The rule takes a terminating pod for one that was restarted and has not come back.
   const hold = holds.find(({ failingPod }) => failingPod !== pod.name);
   if (hold?.failingPod === undefined) return hold && unsafe(hold.message);

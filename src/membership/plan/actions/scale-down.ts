@@ -27,7 +27,11 @@ export const scaleDownChecks = [
 ] as const satisfies StepChecks<PodStep>;
 
 /** The checks that cannot pass before the member is evacuated. */
-const afterEvacuation = new Set(['dataKept', 'minSafeReplicas', 'minSafePublished']);
+const afterEvacuation = new Set<(typeof scaleDownChecks)[number][0]>([
+  'dataKept',
+  'minSafeReplicas',
+  'minSafePublished',
+]);
 
 /** Replicas move only for a step that could follow, and only while every pod can take part. */
 const stepEvacuationChecks: StepChecks<PodStep> = [

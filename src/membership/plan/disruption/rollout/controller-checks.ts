@@ -11,14 +11,14 @@ import { isBroken, severity, severityOf } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
 
 /** The StatefulSet controller will recreate the pod at once, and the StatefulSet's own pace is kept. */
-export const controllerChecks: PodChecks = [
+export const controllerChecks = [
   ['rollsOnePod', rollsOnePod],
   ['specObserved', specObserved],
   ['lowerPodsReady', lowerPodsReady],
   ['lowerPodsHavePvcs', lowerPodsHavePvcs],
   ['notShrinking', notShrinking],
   ['minReadyElapsed', minReadyElapsed],
-];
+] as const satisfies PodChecks;
 
 function rollsOnePod({ set }: RolloutStep): Hold | undefined {
   if (set.strategy !== 'Recreate') return undefined;

@@ -8,11 +8,11 @@ import { wasNeverLive } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
 
 /** The pod returns with its data, or the store keeps nothing that exists only there. */
-export const dataChecks: PodChecks = [
+export const dataChecks = [
   ['storageKnown', storageKnown],
   ['pvcStays', pvcStays],
   ['noOnlyCopy', noOnlyCopy],
-];
+] as const satisfies PodChecks;
 
 function storageKnown({ pod }: RolloutStep, { context }: RolloutContext): Hold | undefined {
   const storage = context.facts.storage?.get(pod.uid);

@@ -28,7 +28,7 @@ import type { RolloutContext } from './pod-health.ts';
  * The one rule for stopping a pod: in a guarded rollout, in a release to the StatefulSet controller, in a restart, and in
  * advice. A pod is stopped only if it will come back, and if the store can do without it meanwhile.
  */
-export const stopRule: PodChecks = [
+export const stopRule = [
   ...dataChecks,
   ['logHeldElsewhere', logHeldElsewhere],
   ['emptyPodRejoins', emptyPodRejoins],
@@ -42,7 +42,14 @@ export const stopRule: PodChecks = [
   ['quorumRemains', quorumRemains],
   ['replicasRemain', replicasRemain],
   ['failureLasts', failureLasts],
-];
+] as const satisfies PodChecks;
+
+export type StopCheck = (typeof stopRule)[number][0];
+
+/** The rule for a caller to which some of its checks do not apply. */
+export function stopRuleWithout(skipped: readonly StopCheck[]): PodChecks {
+  return stopRule.filter(([name]) => !skipped.includes(name));
+}
 
 /** A pod that leads a stray cluster may have accepted writes, unless its role takes none. */
 function logHeldElsewhere({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
