@@ -63,7 +63,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     }),
     natsSearch('2.15', laneSeeds.extended),
     twinRuns('7,13,214,448'),
-    failureMatrix('etcd/(majority-crashed|damaged|expired)|nats/quota|arc/(majority-pending|member)'),
+    failureMatrix('etcd/(majority-crashed|damaged|expired)|nats/quota|arc/(majority-pending|member)', '--optional'),
     endToEnd('end-to-end tests: NATS', '(e2e|plugin)', {
       env: { NATS: '2.15' },
       select: { titles: ['^nats 2.15, dead servers: 5→3 ', 'chart: NATS without credentials'] },

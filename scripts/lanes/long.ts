@@ -162,9 +162,12 @@ export function twinRuns(seeds: string): Step {
   return real({ ...suite('twin runs', 'test/twins/main.ts', `--seeds=${seeds}`), shown: /^Twins: / });
 }
 
-/** `cells` is a regular expression for their names. */
-export function failureMatrix(cells: string): Step {
-  return real({ ...suite('failure matrix', 'test/matrix/main.ts', `--cells=${cells}`), shown: /^Matrix: |is skipped/ });
+/** `cells` is a regular expression for their names. With `--optional`, a missing promtool skips them instead of failing. */
+export function failureMatrix(cells: string, ...flags: readonly '--optional'[]): Step {
+  return real({
+    ...suite('failure matrix', 'test/matrix/main.ts', `--cells=${cells}`, ...flags),
+    shown: /^Matrix: |is skipped/,
+  });
 }
 
 function withSmokeTest(name: string, program: readonly string[], smallCase: string): LongStep {
