@@ -73,8 +73,9 @@ const texts = {
     remedy: 'Add its StatefulSet to spec.members. If the member is permanently gone, add its ID to spec.decommission.',
   },
   IdentityAmbiguous: {
-    meaning: 'The member ID maps to more than one pod, or its address and its ID refer to different pods.',
-    remedy: 'Change the spec.members[].memberId templates so that every pod has a unique ID.',
+    meaning:
+      'The member ID maps to more than one pod, its address and its ID refer to different pods, or neither names a pod.',
+    remedy: 'Change the spec.members[].memberId templates so that every pod has a unique ID, or follow the message.',
   },
   IdentityMismatch: {
     meaning:

@@ -69,7 +69,7 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
     terminal.note(...(isObserving ? automaticAdvice(inspection, metadata.name) : []));
     return 'healthy';
   }
-  const commands = discovered.credentials.token ? [] : tokenCommands(inspection);
+  const commands = discovered.credentials.token ? [] : tokenCommands(inspection, flags.guards === true);
   terminal.note(
     'The manifest is not verified. Correct it before you apply it.',
     ...(commands.length > 0 ? ['', ...commands.map(verbatim)] : []),

@@ -9,6 +9,7 @@ import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
 import { podName } from '../../membership/model/observation.ts';
 import type { Context } from '../../membership/state/context.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
+import { hasUnknownPod } from '../../membership/views/anonymous-members.ts';
 import { replicasOf, unsupportedIn } from '../../membership/views/replicas.ts';
 import { profiles } from '../discover/stores.ts';
 import { describeSource } from '../discover/values.ts';
@@ -24,7 +25,7 @@ import type { PodFailure } from './pod-failure.ts';
 import { replicaNotes } from './replicas.ts';
 import { conclude, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
-import { startAdvice } from './vault-setup.ts';
+import { startAdvice, unknownPodAdvice } from './vault-setup.ts';
 
 /** The report on a store that the plugin queried itself. */
 export function reportFromPods(inspection: Inspection): Report {
@@ -172,10 +173,11 @@ function readFailureOf({ context: { raft, state } }: Inspection): string | undef
 
 /** One line for each distinct reason why members are not live or pods returned no view. */
 function podCauses(
-  { context, status, unreached }: Inspection,
+  inspection: Inspection,
   members: readonly MemberReport[],
   down: ReadonlyMap<string, PodFailure>,
 ): readonly string[] {
+  const { context, status, unreached } = inspection;
   const { raft } = context;
   const causes = new Map<string, string>();
   const faults = faultsIn(status).map(({ message }) => message);
@@ -193,7 +195,8 @@ function podCauses(
     if (name === undefined || state === 'live' || state === 'dead' || causes.has(pod ?? name) || down.has(pod ?? ''))
       continue;
     const why = pod === undefined ? 'belongs to none of these StatefulSets' : whyNotLive(member, context);
-    if (why !== undefined) causes.set(name, `The member ${why}.`);
+    if (hasUnknownPod(member)) causes.set(name, unknownPodAdvice(member, inspection));
+    else if (why !== undefined) causes.set(name, `The member ${why}.`);
   }
   return grouped(causes);
 }

@@ -7,6 +7,7 @@ import { exceededReplicaLimit } from '../../membership/model/observation.ts';
 import type { ClusterFacts, Facts, OtherCluster, PodFacts } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
+import { withPodNames } from '../../membership/views/anonymous-members.ts';
 import type { Caches } from '../cache/caches.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 
@@ -25,14 +26,15 @@ export function factsOf(
   const { namespace } = cluster;
   if ('invalid' in settings)
     return { cluster: facts, otherClusters: [], sets: new Map(), pods: new Map(), readings, mayRemove };
+  const named = withPodNames(readings, facts.status, settings);
   return {
     cluster: facts,
     otherClusters: rivalsOf(caches, cluster, settings),
     sets: new Map(
       [...setsOfInterest(settings, facts.status)].map((name) => [name, caches.set(namespace, name) ?? 'absent']),
     ),
-    pods: podFacts(caches, facts, settings, readings),
-    readings,
+    pods: podFacts(caches, facts, settings, named),
+    readings: named,
     mayRemove,
     isSteady,
     latencyFactor,

@@ -5,6 +5,7 @@ import type { Member } from '../model/evidence.ts';
 import { knownMembers, podOfMember } from '../model/identity.ts';
 import { desiredPodsOf, inRange } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
+import { hasUnknownPod } from '../views/anonymous-members.ts';
 import { pvcsOf, pvcsOfMember } from '../views/volumes.ts';
 
 type Lists = NonNullable<RaftClusterStatus['deletionGuard']>;
@@ -40,13 +41,10 @@ export function overrideFor(kind: 'pvc' | 'pod', names: readonly string[], conte
 function unverified(configuration: readonly Member[], context: Unpolled): Lists {
   const { facts, settings } = context;
   const members = [...configuration, ...knownMembers(facts, [])];
-  const sets = members.length > 0 ? [] : settings.statefulSets.map(({ set }) => facts.sets.get(set));
   return {
     persistentVolumeClaims: [
       ...members.flatMap((member) => pvcsOfMember(member, facts, settings)),
-      ...sets
-        .filter((set) => typeof set === 'object')
-        .flatMap((set) => desiredPodsOf(set).flatMap((pod) => pvcsOf(set, pod))),
+      ...(members.length === 0 || members.some(hasUnknownPod) ? desiredPvcs(context) : []),
     ],
     pods: voterPods(members, context),
   };
@@ -59,10 +57,18 @@ function verified(before: Lists, context: Polled): Lists {
   return {
     persistentVolumeClaims: [
       ...raft.configuration.flatMap((member) => pvcsOfMember(member, facts, settings)),
+      ...(raft.configuration.some(hasUnknownPod) ? desiredPvcs(context) : []),
       ...before.persistentVolumeClaims.filter((pvc) => mayBeMountedAgain(pvc, context)),
     ],
     pods: [...liveVoterPods(context), ...voterPods(raft.configuration, context).filter(isUnobserved)],
   };
+}
+
+function desiredPvcs({ facts, settings }: Unpolled): readonly string[] {
+  return settings.statefulSets
+    .map(({ set }) => facts.sets.get(set))
+    .filter((set) => typeof set === 'object')
+    .flatMap((set) => desiredPodsOf(set).flatMap((pod) => pvcsOf(set, pod)));
 }
 
 /** Some members leave the configuration whenever their pod stops, so a PVC also stays until its pod is scaled away. */

@@ -8,6 +8,7 @@ import type { Context } from '../state/context.ts';
 import type { Settings, MemberSet } from '../model/settings.ts';
 import type { Target } from '../state/target.ts';
 import { labelOf } from '../../api/text.ts';
+import { unknownPod } from './anonymous-checks.ts';
 
 /** Passes if the member's name maps to one ordinal, its address agrees, and a pod has confirmed the ID template. */
 export function identity(target: Target, context: Context): Refusal | undefined {
@@ -19,7 +20,7 @@ export function identity(target: Target, context: Context): Refusal | undefined 
   if (decommission === 'open') return uniqueName(target, context);
   const refusal = podOrdinal
     ? (addressMismatch(target, podOrdinal, settings) ?? templateMismatch(podOrdinal, context))
-    : unmanaged(target);
+    : (unknownPod(target, context) ?? unmanaged(target));
   return refusal && decommission === 'honoured' ? decommissionSpent : refusal;
 }
 

@@ -9,9 +9,11 @@ import { connectionGrace, signOfLife } from '../state/heartbeats.ts';
 import type { Target } from '../state/target.ts';
 import { viewLabel } from '../model/identity.ts';
 import { labelOf } from '../../api/text.ts';
+import { inNoOtherPod } from './anonymous-checks.ts';
 
 /** Passes if no pod responds as this member, and the store receives no heartbeats from it. */
-export function noHeartbeat(target: Target, { facts, state, raft, memory, traits }: Context): Refusal | undefined {
+export function noHeartbeat(target: Target, context: Context): Refusal | undefined {
+  const { facts, state, raft, memory, traits } = context;
   const { id, pod, absenceKey, formerDisk } = target;
   const label = labelOf(target);
   const self = facts.readings.find(({ result }) => result.kind === 'view' && result.view.memberId === id);
@@ -29,7 +31,7 @@ export function noHeartbeat(target: Target, { facts, state, raft, memory, traits
   const sign = signOfLife(id, leader, memory.heartbeats, absentSince, traits.heartbeatInterval);
   switch (sign.kind) {
     case 'notSeen':
-      return undefined;
+      return inNoOtherPod(target, true, context);
     case 'seen': {
       const message =
         `The leader ${viewLabel(leader.view)} still receives heartbeats from ${label}, so its process is still ` +
@@ -52,7 +54,7 @@ export function noHeartbeat(target: Target, { facts, state, raft, memory, traits
           `Another member has the same name as ${label}, so the operator cannot tell which one is dead. ${remedy}.`,
         );
       }
-      if (pod !== undefined && facts.pods.get(pod) === 'absent') return undefined;
+      if (pod !== undefined && facts.pods.get(pod) === 'absent') return inNoOtherPod(target, false, context);
       if (formerDisk) {
         const message = `The leader ${viewLabel(leader.view)} does not report whether it receives heartbeats from ${label}.`;
         return refuse('Blocked', 'StillAlive', message);

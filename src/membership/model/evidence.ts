@@ -9,11 +9,12 @@ export interface Member {
   /** Identifies the member. Opaque text, as the store's own tools show it. */
   readonly id: string;
   /**
-   * Maps the member to its pod, by comparison with the `memberId` templates. It equals the ID if that names the pod,
-   * and is `''` if the store shows nothing that does. Two members may share a name: that of a pod that lost its data,
-   * and its successor.
+   * Maps the member to its pod, through the `memberId` templates. It equals the ID if that names the pod, and is `''` if the
+   * store shows nothing that does. A pod that lost its data may have two members of one name.
    */
   readonly name: string;
+  /** Its ID is random and its address is an IP, so `name` is the ID until a pod has responded as this member. */
+  readonly isAnonymous?: true;
   readonly suffrage: Suffrage;
   /** It was added but has never started, so it owns no data. False if the store does not report this. */
   readonly neverRan?: boolean;
@@ -26,7 +27,7 @@ export interface Member {
 export type RaftRole = 'Leader' | 'Follower' | 'Candidate' | 'Shutdown';
 
 /** What one node reported about itself and the cluster in one response. */
-export interface View {
+export interface View extends Pick<Member, 'isAnonymous'> {
   /** The node's own ID. */
   readonly memberId: string;
   /** Its `Member.name`, or `''` if it reports none. */

@@ -18,6 +18,7 @@ import {
   classifyReadFailure,
   endpointOf,
   hasGrown,
+  identityOf,
   probeWrite,
   readIndexes,
   readIndexesAfterWrite,
@@ -103,8 +104,7 @@ function toView(input: ViewInput): View {
   const members = toMembers(servers);
   const isLeader = leaderId === memberId;
   return {
-    memberId,
-    name: members.find(({ id }) => id === memberId)?.name ?? memberId,
+    ...identityOf(members.find(({ id }) => id === memberId) ?? { id: memberId, name: memberId }),
     clusterName: clusterId,
     ...(version !== undefined && { version }),
     // OpenBao does not distinguish a candidate from a standby without a leader.

@@ -68,16 +68,25 @@ export function withClusterName(result: ReadResult, clusterName: string | undefi
   return isRejected && clusterName !== undefined ? { ...result, clusterName } : result;
 }
 
+/** A node without `node_id` generates one. */
+const uuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
+
 /** Both charts default to random node IDs, so the address names the pod. Throws `InvalidResponse`. */
 export function toMembers(servers: readonly RaftServer[]): readonly Member[] {
   const members = servers.map(({ node_id, address, voter }): Member => ({
     id: node_id,
     name: firstLabel(address) || node_id,
+    ...(firstLabel(address) === '' && uuid.test(node_id) && { isAnonymous: true }),
     suffrage: voter ? 'Voter' : 'Nonvoter',
     address,
   }));
   checkMembers(members, 'servers');
   return members;
+}
+
+/** The fields of a view that say which member the node is. */
+export function identityOf({ id, name, isAnonymous }: Pick<Member, 'id' | 'name' | 'isAnonymous'>) {
+  return { memberId: id, name, ...(isAnonymous && { isAnonymous }) };
 }
 
 /** The servers use only the host and port of an address, whatever its scheme. */

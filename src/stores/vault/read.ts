@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import type { Member, ReadResult, View } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
-import { atMost, printableText } from '../common/decode.ts';
+import { atMost, firstLabel, printableText } from '../common/decode.ts';
 import type { AdminNode, RecheckRequest } from '../common/driver.ts';
 import { failed, InvalidResponse, StatusError } from '../common/errors.ts';
 import { digestOf, readView } from '../common/recheck.ts';
@@ -19,6 +19,7 @@ import {
   classifyReadFailure,
   endpointOf,
   hasGrown,
+  identityOf,
   probeWrite,
   readIndexes,
   readIndexesAfterWrite,
@@ -104,14 +105,13 @@ async function readActive(node: AdminNode, withLiveness: boolean): Promise<NodeV
   const before = await readLeadership(node);
   const { parsed } = await query(node, { path: 'sys/storage/raft/configuration' }, configurationSchema);
   const { members, responder } = toListing(parsed.data.config.servers);
-  const { id, name } = responder;
+  const { id } = responder;
   const ids = members.map((member) => member.id);
   const hasWritten = await probeWrite(node, false);
   const after = hasWritten ? await readLeadership(node) : before;
   const confirmed = hasGrown(before, after) && after.is_self && after.active_time === before.active_time;
   return {
-    memberId: id,
-    name,
+    ...identityOf(responder),
     role: 'Leader',
     leaderId: id,
     // Only a write shows what is committed, so repeated reads must not add up to a commit proof.
@@ -137,12 +137,15 @@ async function readLeadership(node: AdminNode): Promise<z.output<typeof leadersh
 async function readStandby(node: AdminNode, nodeId: string | undefined): Promise<NodeView | ReturnType<typeof failed>> {
   const { members, responder } = await readForwardedListing(node);
   const self = nodeId === undefined ? await findStandby(node, members) : members.find(({ id }) => id === nodeId);
-  if (!self) return failed('unreachable', unlistedStandby);
+  if (!self)
+    return failed(
+      'unreachable',
+      members.every(({ address }) => firstLabel(address) === '') ? movedStandby : unlistedStandby,
+    );
   const before = await readIndexes(node);
   const after = (await probeWrite(node, true)) ? await readIndexesAfterWrite(node, before) : before;
   return {
-    memberId: self.id,
-    name: self.name,
+    ...identityOf(self),
     role: 'Follower',
     leaderId: responder.id,
     leaderName: responder.name,
@@ -164,6 +167,11 @@ async function readForwardedListing(node: AdminNode): Promise<Listing> {
 
 const unlistedStandby =
   'The active node does not list this standby. If it is a member, set enable_response_header_raft_node_id = true in Vault';
+
+/** Vault reports such a standby as healthy, but sends its log to the old address. */
+const movedStandby =
+  'The active node does not list this standby. If its IP address has changed, it no longer receives the Raft log ' +
+  '(docs/stores/vault.md#members-with-ip-addresses)';
 
 /** `GET /v1/sys/ha-status`: what each node reported about itself to the active node. */
 const haStatusSchema = z.object({

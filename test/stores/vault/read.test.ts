@@ -144,6 +144,34 @@ describe.each(versions)('Vault %s', (version, recorded) => {
     );
   });
 
+  describe('with IP addresses', () => {
+    const ids = ['0f51b78d-de90-b7a2-6031-c1464fe4924a', 'a4441652-6c0d-e1f2-fdb8-b3e48bd872a6', 'vault-2'];
+    const servers = ids.map((node_id, n) => ({
+      node_id,
+      address: `10.0.0.${6 + n}:8201`,
+      leader: n === 0,
+      voter: true,
+    }));
+    const configuration = { [paths.configuration]: httpResponse(200, { data: { config: { servers } } }) };
+    const standbyAt = (ip: string): Script => {
+      const own = { hostname: 'vault-1', api_address: `http://${ip}:8200`, cluster_address: `https://${ip}:8201` };
+      return { ...recorded.standby(), ...configuration, [paths.haStatus]: httpResponse(200, { nodes: [own] }) };
+    };
+
+    test('a member is anonymous unless its ID was chosen', async () => {
+      const view = await viewOf({ ...recorded.active(), ...configuration });
+      expect(view).toMatchObject({ name: ids[0], isAnonymous: true });
+      expect(view.configuration.map(({ isAnonymous }) => isAnonymous)).toEqual([true, true, undefined]);
+      expect(await viewOf(standbyAt('10.0.0.7'))).toMatchObject({ memberId: ids[1], isAnonymous: true });
+    });
+
+    test('a standby on a new address is not matched to a member', async () =>
+      expect(await driver.read(nodeOf(standbyAt('10.0.0.99')))).toMatchObject({
+        failure: 'unreachable',
+        message: expect.stringContaining('If its IP address has changed'),
+      }));
+  });
+
   describe('a sign of life', () => {
     const recordsOf = async (name: string) => {
       const script = { ...recorded.active(), [paths.autopilot]: recorded.of(name) };
