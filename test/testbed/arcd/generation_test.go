@@ -1,6 +1,7 @@
 package main
 
 import (
+	"strings"
 	"testing"
 )
 
@@ -47,4 +48,16 @@ func TestFromGenerationCOnAnIdThatNothingListsIsNotFound(t *testing.T) {
 	c.nodes[reader0].crash()
 	leader.expectRemoved(reader0)
 	leader.expect("DELETE", nodes+reader0, asAdmin, 404, absent(reader0))
+}
+
+func TestANodeReportsAVersionOfItsGeneration(t *testing.T) {
+	for generation, version := range map[string]string{"A": "26.06.3", "B": "26.09.2", "C": "27.01.1"} {
+		t.Run(generation, func(t *testing.T) {
+			c := formWith(t, []string{"ARCD_GENERATION=" + generation}, writer0)
+			_, body, err := c.nodes[writer0].send("GET", "/api/v1/cluster", asAdmin)
+			if err != nil || !strings.Contains(body, `"version":"`+version+`"`) {
+				t.Errorf("%v %s", err, body)
+			}
+		})
+	}
 }

@@ -37,6 +37,11 @@ func (g Generation) Since(other Generation) bool {
 	return g >= other
 }
 
+// Release is the version that a node reports. For A it is the recorded one.
+func (g Generation) Release() string {
+	return map[Generation]string{A: "26.06.3", B: "26.09.2", C: "27.01.1"}[g]
+}
+
 // Votes reports whether a node of this role joins as a voter.
 func (g Generation) Votes(role string) bool {
 	return !g.Since(B) || role == "writer" || role == "standalone"

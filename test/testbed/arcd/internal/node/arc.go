@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"log/slog"
 	"os"
 	"runtime"
@@ -15,8 +16,6 @@ import (
 )
 
 const (
-	// version is the emulated release of Arc.
-	version = "26.06.3"
 	// apiAddress is what Arc reports in Kubernetes, where it listens on all addresses.
 	apiAddress = ":8000"
 	// rejoinInterval is Arc's, at time scale 1.
@@ -24,6 +23,7 @@ const (
 )
 
 func (n *Node) startArc(startedAt time.Time) error {
+	n.logGeneratedToken()
 	var cluster *admin.Cluster
 	var peers *coordinator.Coordinator
 	if n.options.Clustered {
@@ -53,11 +53,19 @@ func (n *Node) startArc(startedAt time.Time) error {
 	return nil
 }
 
+// logGeneratedToken prints the token once, in colour as Arc does, on the node that starts the cluster.
+func (n *Node) logGeneratedToken() {
+	o := n.options
+	if _, err := os.Stat(o.DataDir); err != nil && o.Bootstrap && o.GeneratedToken != "" {
+		fmt.Fprintf(os.Stderr, "\033[1m  Admin API token: %s\033[0m\n", o.GeneratedToken)
+	}
+}
+
 func (n *Node) startCluster(startedAt time.Time) (*admin.Cluster, *coordinator.Coordinator, error) {
 	o := n.options
 	peers := registry.New(table.Node{
 		ID: o.NodeID, Role: o.Role, ClusterName: o.ClusterName, Address: o.CoordinatorAdvertise,
-		APIAddress: apiAddress, Version: version, Cores: runtime.NumCPU(),
+		APIAddress: apiAddress, Version: o.Generation.Release(), Cores: runtime.NumCPU(),
 	}, startedAt, n.clock)
 	nodes := table.New(peers, o.Generation)
 	cluster := &admin.Cluster{Registry: peers, Table: nodes, HeartbeatInterval: o.HeartbeatInterval}

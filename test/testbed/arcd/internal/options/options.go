@@ -2,6 +2,7 @@
 package options
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -27,6 +28,8 @@ type Options struct {
 
 	HTTPAddr, TLSCert, TLSKey string
 	AdminToken, ReadToken     string
+	// GeneratedToken stands for the admin token that Arc generates when it is given none.
+	GeneratedToken string
 	// UsersFile lists rqlite's users. Without it, no authentication is required.
 	UsersFile string
 	// RqliteRelease is the emulated release of rqlite.
@@ -65,11 +68,13 @@ type Options struct {
 
 // Environment variables that Arc's chart sets, and the flags that they stand for.
 var arcVariables = map[string]string{
-	"node-id":        "ARC_CLUSTER_NODE_ID",
-	"role":           "ARC_CLUSTER_ROLE",
-	"seeds":          "ARC_CLUSTER_SEEDS",
-	"raft-advertise": "ARC_CLUSTER_RAFT_ADVERTISE_ADDR",
-	"bootstrap":      "ARC_CLUSTER_RAFT_BOOTSTRAP",
+	"node-id":               "ARC_CLUSTER_NODE_ID",
+	"role":                  "ARC_CLUSTER_ROLE",
+	"seeds":                 "ARC_CLUSTER_SEEDS",
+	"raft-advertise":        "ARC_CLUSTER_RAFT_ADVERTISE_ADDR",
+	"bootstrap":             "ARC_CLUSTER_RAFT_BOOTSTRAP",
+	"coordinator-advertise": "ARC_CLUSTER_ADVERTISE_ADDR",
+	"data-dir":              "ARC_CLUSTER_RAFT_DATA_DIR",
 }
 
 const noOrdinal = -1
@@ -93,7 +98,8 @@ func Parse(args []string, environment func(string) string, usage io.Writer) (Opt
 	flags.StringVar(&o.HTTPAddr, "http-addr", ":8000", "`address` of the admin API")
 	flags.StringVar(&o.TLSCert, "tls-cert", "", "PEM `file`: serve the admin API by TLS")
 	flags.StringVar(&o.TLSKey, "tls-key", "", "PEM `file` with the key of --tls-cert")
-	flags.StringVar(&o.ReadToken, "read-token", "", "`token` that is valid but not admin; the admin token comes from ARC_AUTH_BOOTSTRAP_TOKEN only")
+	flags.StringVar(&o.ReadToken, "read-token", "", "`token` that is valid but not admin")
+	flags.StringVar(&o.GeneratedToken, "generated-token", "", "admin `token` in place of ARC_AUTH_BOOTSTRAP_TOKEN; the node that bootstraps logs it once")
 	flags.StringVar(&auth, "auth", "", "`on|off`: require a token (default on when a token is set)")
 	flags.StringVar(&o.UsersFile, "users", "", "`file` with the users of rqlite, as it takes by -auth")
 	flags.StringVar(&o.RqliteRelease, "rqlite-release", "v10.2.7", "`version` of rqlite to report; before v10 the suffrage is capitalized")
@@ -130,7 +136,7 @@ func Parse(args []string, environment func(string) string, usage io.Writer) (Opt
 	if err := fromEnvironment(flags, environment); err != nil {
 		return Options{}, err
 	}
-	o.AdminToken = environment("ARC_AUTH_BOOTSTRAP_TOKEN")
+	o.AdminToken = cmp.Or(o.GeneratedToken, environment("ARC_AUTH_BOOTSTRAP_TOKEN"))
 	o.Seeds = splitList(seeds)
 	if err := errors.Join(
 		o.LogLevel.UnmarshalText([]byte(logLevel)),
