@@ -10,9 +10,11 @@ import { describeSource } from '../discover/values.ts';
 import { verbatim } from '../io/layout.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
+import { storeWords } from '../io/printed-commands.ts';
 import { clientPortProblems } from '../inspect/client-port.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
+import { withEverySet } from '../report/access-advice.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { automaticAdvice } from '../report/nats-setup.ts';
 import type { Report } from '../report/report.ts';
@@ -31,13 +33,15 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
   terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named: targets.names, flags, isForManifest: true });
   const { discovered, context } = inspection;
-  const report = reportFromPods(inspection);
+  const retry = ['init', ...(flags.guards ? ['--guards'] : [])];
+  const report = reportFromPods(inspection, retry);
   if (report.usesRaft === false) {
     const { advice = '' } = profiles[report.store].withoutRaft ?? {};
     throw new CommandError([...report.notes, 'It has no voters to manage.', advice].join(' '));
   }
   const note = (text: string) => terminal.note(`${namespace}/${report.name}: ${text}`);
   const existing = await findExisting(session, report, note);
+  if (!existing) requireEveryMember(inspection, report, retry);
   const { metadata, spec, untested } = existing
     ? updatedManifest(existing, discovered, targets.names, flags)
     : { metadata: { name: report.name, namespace }, spec: specOf(discovered), untested: [] };
@@ -88,6 +92,22 @@ async function findExisting({ api, namespace }: Session, { name, statefulSets }:
   if (existing || !objects.some(({ metadata }) => metadata.name === name)) return existing;
   throw new CommandError(
     `RaftCluster ${name} exists and manages other StatefulSets. Name one of those too, to add this one to it.`,
+  );
+}
+
+/**
+ * Throws `CommandError` if a sibling that was skipped may have members. An exit status alone would not stop
+ * `init | kubectl apply`.
+ */
+function requireEveryMember(inspection: Inspection, { members, namespace }: Report, retry: readonly string[]): void {
+  const { skipped, given } = inspection;
+  if (skipped.length === 0 || (members.length > 0 && members.every(({ pod }) => pod !== undefined))) return;
+  const command = sh`kubectl raft ${retry} ${storeWords(withEverySet(inspection))} -n ${namespace}`;
+  const { tokenSecret, tokenFile, passwordSecret, clientCertSecret } = given.flags;
+  const isNamed = (tokenSecret ?? tokenFile ?? passwordSecret ?? clientCertSecret) !== undefined;
+  const action = isNamed ? 'To send the credential there too, run' : 'Add a flag that names the credential to';
+  throw new CommandError(
+    `The manifest would leave out ${skipped.join(', ')}, which may have members of this cluster. ${action} \`${command}\`.`,
   );
 }
 

@@ -14,6 +14,8 @@ interface Profile {
   readonly configFile?: (container: Container) => string | undefined;
   /** For stores with Vault's API: the path with which a standby is identified. Their `program` is also their CLI. */
   readonly identityPath?: string;
+  /** For a store that generates a token when it is given none: what precedes it in the log, and the page about it. */
+  readonly loggedToken?: { readonly label: string; readonly page: string };
   /** For a store with a client port. The plugin publishes to no other subjects. */
   readonly messaging?: {
     readonly readOnlySubjects: readonly string[];
@@ -32,6 +34,7 @@ const withoutRaftStorage = {
 /** How each store and its charts configure a pod. */
 export const profiles: Readonly<Record<StoreType, Profile>> = {
   Arc: {
+    loggedToken: { label: 'Admin API token: ', page: 'docs/stores/arc.md#authentication' },
     hints: (container) => {
       const seeds = container.variable('ARC_CLUSTER_SEEDS');
       // Every role lists the writers as its seeds.

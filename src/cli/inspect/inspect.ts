@@ -38,6 +38,8 @@ export interface Inspection extends Observed {
   /** For printed commands. */
   readonly given: StoreArguments;
   readonly discovered: DiscoveredStore;
+  /** The sibling StatefulSets that were left out, because they must not receive the credentials. */
+  readonly skipped: readonly string[];
   readonly snapshot: Snapshot;
   /** For further queries. It holds credentials. */
   readonly access: Access;
@@ -157,6 +159,7 @@ async function inspectOnce(
       ...observed,
       given: { named: named.length > 0 ? named : [set.name], flags },
       discovered,
+      skipped: options.group.map((each) => each.set.name).filter((name) => !snapshot.sets.has(name)),
       snapshot,
       access: accessTo(discovered),
       unreached,

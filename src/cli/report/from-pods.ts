@@ -1,6 +1,4 @@
 import { sh } from '../../api/shell.ts';
-import { stores } from '../../api/stores.ts';
-import type { Store } from '../../api/stores.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import { memberAdvice } from '../../membership/assess/member-advice.ts';
 import { dataLossAdvice } from '../../membership/assess/quorum-advice.ts';
@@ -12,11 +10,10 @@ import type { MemberRow } from '../../membership/status/status.ts';
 import { hasUnknownPod } from '../../membership/views/anonymous-members.ts';
 import { replicasOf, unsupportedIn } from '../../membership/views/replicas.ts';
 import { profiles } from '../discover/stores.ts';
-import { describeSource } from '../discover/values.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
-import { storeWords, withoutLogin, withoutRaftCluster, withStoreArguments } from '../io/printed-commands.ts';
-import type { StoreArguments } from '../io/printed-commands.ts';
+import { withoutRaftCluster, withStoreArguments } from '../io/printed-commands.ts';
 import type { Inspection } from '../inspect/inspect.ts';
+import { accessAdvice } from './access-advice.ts';
 import { certificateNotes } from './certificates.ts';
 import { byName, dataRisks, distinct, grouped, memberReport, outdatedNotes, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
@@ -27,8 +24,8 @@ import { conclude, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
 import { startAdvice, unknownPodAdvice } from './vault-setup.ts';
 
-/** The report on a store that the plugin queried itself. */
-export function reportFromPods(inspection: Inspection): Report {
+/** The report on a store that the plugin queried itself. `retry` is the subcommand to repeat with other credentials. */
+export function reportFromPods(inspection: Inspection, retry: readonly string[] = ['status']): Report {
   const { status, context, snapshot, discovered } = inspection;
   const [{ set, type, hints }] = discovered.group;
   const { problem } = hints;
@@ -65,7 +62,7 @@ export function reportFromPods(inspection: Inspection): Report {
     ...failures.look,
     ...(problem !== undefined && context.raft.views.length === 0 ? [problem] : []),
     ...startAdvice(inspection),
-    ...accessAdvice(inspection),
+    ...accessAdvice(inspection, retry),
     ...dataRisks(dead, 'removalRisk', context),
     ...replicaNotes(inspection, members),
     ...uncertainLoss(inspection),
@@ -210,33 +207,4 @@ function repairNotes({ context, unreached }: Inspection, down: ReadonlyMap<strin
     return advice === undefined ? [] : [[pod ?? name, advice] as const];
   });
   return grouped(entries.toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })));
-}
-
-function accessAdvice({ context, readErrors, discovered, given }: Inspection): readonly string[] {
-  const failures = new Set(
-    context.raft.newest.values().map(({ result }) => result.kind === 'failed' && result.failure),
-  );
-  const isRefused = failures.has('unauthorized') || failures.has('forbidden');
-  if (readErrors.length > 0) return isRefused || failures.has('tls') ? readErrors : [];
-  if (!isRefused) return [];
-  const [{ set, type }] = discovered.group;
-  const { certificate, token, password } = discovered.credentials;
-  const command = (verb: string, store: StoreArguments) =>
-    sh`kubectl raft ${verb} ${storeWords(store)} -n ${set.namespace}`;
-  const withoutCertificate = { ...given, flags: { ...given.flags, clientCertSecret: undefined } };
-  const hasCommonName = context.raft.newest
-    .values()
-    .some(({ result }) => result.kind === 'failed' && result.message.includes('CommonName of client'));
-  if (certificate && hasCommonName)
-    return [
-      `The client certificate in ${describeSource(certificate.source)} has a common name, which etcd rejects whatever the ` +
-        `password. Issue one without a common name from the same CA, and name it: ${command('status', withoutCertificate)} --client-cert-secret=NAME`,
-    ];
-  const { auth }: Store = stores[type];
-  const flag = auth.password ? '--password-secret' : '--token-secret';
-  const create =
-    auth.kubernetes === true && !token && !password
-      ? ` To see how to create them, run \`${command('init', withoutLogin(given))}\`.`
-      : '';
-  return [`Name valid credentials: \`${command('status', withoutLogin(given))} ${flag}=NAME[:KEY]\`.${create}`];
 }
