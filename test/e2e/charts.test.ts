@@ -1,6 +1,12 @@
 /** Each store in the shape of its Helm chart, from `kubectl raft scan` to a scale-down. SHOW=1 prints every command. */
 import { afterAll, beforeAll, describe, test } from '@jest/globals';
 
+import {
+  oneVotingWriter,
+  oneWriterAndVotingReaders,
+  threeVotingWriters,
+  threeWritersAndVotingReaders,
+} from './charts/arc.ts';
 import type { Chart } from './charts/chart.ts';
 import { Journey } from './charts/journey.ts';
 import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
@@ -23,7 +29,29 @@ interface Case {
 /** Milliseconds. The first run on a machine builds the test bed's binaries, and every wait has its own deadline. */
 const timeout = 3_000_000;
 
-const cases: readonly Case[] = [];
+const cases: readonly Case[] = [
+  {
+    title: 'Arc up to 26.09.1 with one writer',
+    store: 'arc',
+    namespace: 'arc-a1',
+    chart: oneWriterAndVotingReaders,
+    isInEveryRun: true,
+  },
+  {
+    title: 'Arc up to 26.09.1 with three writers',
+    store: 'arc',
+    namespace: 'arc-a3',
+    chart: threeWritersAndVotingReaders,
+  },
+  { title: 'Arc from 26.09.2 with one writer', store: 'arc', namespace: 'arc-b1', chart: oneVotingWriter },
+  {
+    title: 'Arc from 26.09.2 with three writers',
+    store: 'arc',
+    namespace: 'arc-b3',
+    chart: threeVotingWriters,
+    isInEveryRun: true,
+  },
+];
 
 let site: Site;
 

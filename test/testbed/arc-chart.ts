@@ -1,78 +1,157 @@
-import { ARC_PORTS, ARCD_IMAGE, field, headlessService, hostOf, labelsOf } from './arc-cluster.ts';
+/**
+ * `arcd` in the shape of Arc's chart `arc-enterprise`: 0.3.1 for generation A, and for B the changes of 26.09.2, which gives
+ * the compactor a Raft address. The chart has no PodDisruptionBudget, and leaves every policy at its default, except that
+ * readers start in parallel.
+ *
+ * Left out: the object store, resources, security contexts, Helm's own labels, and variables that neither we nor `arcd`
+ * read. The `ARCD_` variables set what Arc has built in, on this test bed's network. `ARC_CLUSTER_RAFT_DATA_DIR` is
+ * explicit, because no process runs in `/app` here.
+ */
+import { ARC_PORTS, field, hostOf } from './arc-cluster.ts';
 import type { Manifest } from './kube-object.ts';
+
+/** Both run `arcd`. */
+export const ARC_IMAGES = {
+  A: 'registry.example.com/basekick-labs/arc:26.06.3',
+  B: 'registry.example.com/basekick-labs/arc:26.09.2',
+} as const;
+
+/** The admin token of a release without `tokenSecret`. Only the first writer's log shows it. */
+export const GENERATED_TOKEN = 'canary_generated-admin-token-of-Arc-0123456=';
 
 export interface ArcRelease {
   readonly namespace: string;
   /** The StatefulSets are `<name>-writer`, `<name>-reader` and `<name>-compactor`. */
   readonly name: string;
+  /** The chart's default is 1 in generation A, and 3 in B. */
   readonly writers: number;
+  /** The chart's default is 2. */
   readonly readers: number;
+  /** The chart's default is true. */
   readonly compactor: boolean;
-  readonly generation: 'A' | 'B';
-  /** The Secret whose key `bootstrap-token` is the admin token. */
-  readonly tokenSecret: string;
+  readonly generation: keyof typeof ARC_IMAGES;
+  /** Default `shared`, with readers on `emptyDir`. */
+  readonly storage?: 'shared' | 'local';
+  /** The Secret whose key `bootstrap-token` is the admin token. By default Arc generates one. */
+  readonly tokenSecret?: string;
+  /** Added to the readers' variables, like `reader.extraEnv`. */
+  readonly readerEnv?: Readonly<Record<string, string>>;
 }
 
 type Role = 'writer' | 'reader' | 'compactor';
 
-/** `arcd` as Arc's chart deploys Arc: one StatefulSet for each role, and only the writers as seeds. */
 export function arcChart(release: ArcRelease): readonly Manifest[] {
+  const secret = (suffix: string, key: string): Manifest => ({
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: `${release.name}-${suffix}`, namespace: release.namespace },
+    stringData: { [key]: `canary-${key}-is-not-a-token` },
+  });
+  // Helm creates the StatefulSets in the order of their file names.
   return [
-    ...manifestsOf(release, 'writer', release.writers),
-    ...manifestsOf(release, 'reader', release.readers),
+    secret('license', 'license-key'),
+    secret('shared-secret', 'shared-secret'),
     ...(release.compactor ? manifestsOf(release, 'compactor', 1) : []),
+    ...manifestsOf(release, 'reader', release.readers),
+    ...manifestsOf(release, 'writer', release.writers),
   ];
 }
 
 function manifestsOf(release: ArcRelease, role: Role, replicas: number): readonly Manifest[] {
-  const { namespace } = release;
   const name = `${release.name}-${role}`;
-  const labels = labelsOf(name);
+  const labels = {
+    'app.kubernetes.io/name': 'arc-enterprise',
+    'app.kubernetes.io/instance': release.name,
+    'app.kubernetes.io/component': role,
+  };
+  const metadata = { name, namespace: release.namespace, labels };
+  const ports = portsOf(release, role).map((port) => ({ name: port, port: ARC_PORTS[port] }));
+  const service = (serviceName: string, spec: object): Manifest => ({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { ...metadata, name: serviceName },
+    spec: { selector: labels, ...spec },
+  });
+  const hasPvc = role !== 'reader' || release.storage === 'local';
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
-  const pod = { automountServiceAccountToken: false, containers: [containerOf(release, role)] };
+  const pod = {
+    automountServiceAccountToken: false,
+    containers: [containerOf(release, role)],
+    ...(!hasPvc && { volumes: [{ name: 'data', emptyDir: {} }] }),
+  };
   const spec = {
     serviceName: `${name}-headless`,
     replicas,
     podManagementPolicy: role === 'reader' ? 'Parallel' : 'OrderedReady',
     selector: { matchLabels: labels },
     template: { metadata: { labels }, spec: pod },
-    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+    ...(hasPvc && { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] }),
   };
   return [
-    headlessService({ namespace, name }),
-    { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name, namespace, labels }, spec },
+    service(`${name}-headless`, { clusterIP: 'None', publishNotReadyAddresses: true, ports }),
+    ...(role === 'compactor' ? [] : [service(name, { ports: ports.slice(0, 1) })]),
+    { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec },
   ];
 }
 
-function containerOf({ namespace, name, writers, generation, tokenSecret }: ArcRelease, role: Role): unknown {
-  const host = `$(POD_NAME).${name}-${role}-headless.${namespace}.svc.cluster.local`;
-  const seeds = Array.from({ length: writers }, (_, ordinal) => hostOf(namespace, `${name}-writer`, ordinal));
+function portsOf({ generation }: ArcRelease, role: Role) {
+  return ['http', 'coordinator', ...(role === 'writer' || generation === 'B' ? (['raft'] as const) : [])] as const;
+}
+
+function containerOf(release: ArcRelease, role: Role): unknown {
+  const { name, tokenSecret } = release;
+  const fromSecret = (variable: string, secret: string, key: string) => ({
+    name: variable,
+    valueFrom: { secretKeyRef: { name: secret, key } },
+  });
+  const health = { httpGet: { path: '/health', port: ARC_PORTS.http }, periodSeconds: 10 };
   return {
     name: 'arc',
-    image: ARCD_IMAGE,
-    imagePullPolicy: 'Never',
-    args: [
-      ...Object.entries(ARC_PORTS).map(([listener, port]) => `--${listener}-addr=0.0.0.0:${port}`),
-      `--coordinator-advertise=${host}:${ARC_PORTS.coordinator}`,
-      `--generation=${generation}`,
-      '--data-dir=$(ARC_CLUSTER_RAFT_DATA_DIR)',
-      '--commit-timeout=500ms',
-      '--time-scale=3',
-      ...(role === 'writer' ? ['--bootstrap-ordinal=0'] : []),
-      // That chart gives the compactor no Raft address, so Arc runs it without clustering.
-      ...(role === 'compactor' && generation === 'A' ? ['--clustered=false'] : []),
-    ],
+    image: ARC_IMAGES[release.generation],
+    ...(role === 'writer' && {
+      command: ['/bin/sh', '-c'],
+      args: ['if [ "${POD_NAME##*-}" = 0 ]; then export ARC_CLUSTER_RAFT_BOOTSTRAP=true; fi; exec arcd'],
+    }),
     env: [
       field('POD_NAME', 'metadata.name'),
       field('ARC_CLUSTER_NODE_ID', 'metadata.name'),
-      { name: 'ARC_CLUSTER_ROLE', value: role },
-      { name: 'ARC_CLUSTER_SEEDS', value: seeds.map((seed) => `${seed}:${ARC_PORTS.coordinator}`).join(',') },
-      { name: 'ARC_CLUSTER_RAFT_ADVERTISE_ADDR', value: `${host}:${ARC_PORTS.raft}` },
-      { name: 'ARC_CLUSTER_RAFT_DATA_DIR', value: '/app/data/raft' },
-      { name: 'ARC_AUTH_BOOTSTRAP_TOKEN', valueFrom: { secretKeyRef: { name: tokenSecret, key: 'bootstrap-token' } } },
+      fromSecret('ARC_CLUSTER_SHARED_SECRET', `${name}-shared-secret`, 'shared-secret'),
+      fromSecret('ARC_LICENSE_KEY', `${name}-license`, 'license-key'),
+      ...(tokenSecret === undefined ? [] : [fromSecret('ARC_AUTH_BOOTSTRAP_TOKEN', tokenSecret, 'bootstrap-token')]),
+      ...Object.entries(variablesOf(release, role)).map(([variable, value]) => ({ name: variable, value })),
     ],
-    ports: Object.entries(ARC_PORTS).map(([port, containerPort]) => ({ name: port, containerPort })),
-    readinessProbe: { httpGet: { path: '/ready', port: 'http' } },
+    ports: portsOf(release, role).map((port) => ({ name: port, containerPort: ARC_PORTS[port] })),
+    startupProbe: { ...health, failureThreshold: 30 },
+    livenessProbe: { ...health, initialDelaySeconds: 30 },
+    readinessProbe: { httpGet: { path: '/ready', port: ARC_PORTS.http }, initialDelaySeconds: 5, periodSeconds: 5 },
     volumeMounts: [{ name: 'data', mountPath: '/app/data' }],
+  };
+}
+
+function variablesOf(release: ArcRelease, role: Role): Readonly<Record<string, string>> {
+  const { namespace, name, writers, generation, storage = 'shared', tokenSecret } = release;
+  const host = `$(POD_NAME).${name}-${role}-headless.${namespace}.svc.cluster.local`;
+  const seeds = Array.from({ length: writers }, (_, ordinal) => hostOf(namespace, `${name}-writer`, ordinal));
+  // Without a Raft address, Arc runs without clustering.
+  const joins = role !== 'compactor' || generation === 'B';
+  const listeners = Object.entries(ARC_PORTS).map(
+    ([listener, port]) => [`ARCD_${listener.toUpperCase()}_ADDR`, `0.0.0.0:${port}`] as const,
+  );
+  return {
+    ARC_CLUSTER_ENABLED: 'true',
+    ARC_CLUSTER_SHARED_STORAGE_MODE: String(storage === 'shared'),
+    ARC_CLUSTER_ROLE: role,
+    ARC_CLUSTER_ADVERTISE_ADDR: `${host}:${ARC_PORTS.coordinator}`,
+    ...(joins && { ARC_CLUSTER_RAFT_ADVERTISE_ADDR: `${host}:${ARC_PORTS.raft}` }),
+    ARC_CLUSTER_SEEDS: seeds.map((seed) => `${seed}:${ARC_PORTS.coordinator}`).join(','),
+    ARC_CLUSTER_RAFT_DATA_DIR: '/app/data/raft',
+    ...Object.fromEntries(listeners),
+    ARCD_GENERATION: generation,
+    ARCD_CLUSTERED: String(joins),
+    ARCD_COMMIT_TIMEOUT: '500ms',
+    ARCD_TIME_SCALE: '3',
+    // A node outside the cluster generates a token of its own.
+    ...(tokenSecret === undefined && { ARCD_GENERATED_TOKEN: joins ? GENERATED_TOKEN : `other-${role}-token` }),
+    ...(role === 'reader' && release.readerEnv),
   };
 }

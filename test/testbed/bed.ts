@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ARC_IMAGES } from './arc-chart.ts';
 import { ARC_PORTS, ARCD_IMAGE } from './arc-cluster.ts';
 import { type AuditEntry, readAuditLog } from './audit-log.ts';
 import { buildArcd } from './build/arcd.ts';
@@ -42,7 +43,8 @@ export interface BedOptions
 export async function startBed(options: BedOptions = {}): Promise<Bed> {
   const log = options.log ?? ((line: string) => console.error(line));
   const selection = await selectControlPlane(options.kubernetes ?? 'newest', log);
-  const images = { [ARCD_IMAGE]: await buildArcd(log), ...options.images };
+  const arcd = await buildArcd(log);
+  const images = { [ARCD_IMAGE]: arcd, [ARC_IMAGES.A]: arcd, [ARC_IMAGES.B]: arcd, ...options.images };
   // Create the folder last and await nothing after it, so that `Lifetime` is certain to remove it.
   const network = await Network.claim();
   const parts = { run: new RunFolder(), processes: new Processes(), network };

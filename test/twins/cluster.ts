@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { kubernetesVersion } from '../e2e/harness/kubernetes-version.ts';
 import { raftClustersServed } from '../e2e/harness/served.ts';
 import { userEnvironment, type Variables } from '../e2e/plugin/shell.ts';
-import { ARCD_IMAGE } from '../testbed/arc-cluster.ts';
+import { ARC_IMAGES } from '../testbed/arc-chart.ts';
 import { type Bed, startBed } from '../testbed/bed.ts';
 import { buildArcd } from '../testbed/build/arcd.ts';
 import { buildEtcd } from '../testbed/build/etcd.ts';
@@ -32,8 +32,10 @@ export interface Cluster {
 
 /** Starts a test bed with the operator, plugin, CRD and policies of the checkout `product`. */
 export async function startCluster(product: string): Promise<Cluster> {
+  const arcd = await buildArcd(console.error);
   const images = {
-    [ARCD_IMAGE]: await buildArcd(console.error),
+    [ARC_IMAGES.A]: arcd,
+    [ARC_IMAGES.B]: arcd,
     [etcdImage('3.7')]: await buildEtcd('3.7', console.error),
     [NATS_IMAGE]: await buildNats('2.15', console.error),
   };

@@ -20,7 +20,7 @@ export interface Chart {
   readonly scaleDown: { readonly statefulSet: string; readonly replicas: number; readonly voters: number };
   /** What follows `helm install`, such as initializing Vault. Afterwards the journey waits for every pod to be Ready. */
   readonly start?: (journey: Journey) => Promise<void>;
-  /** Gets what the output of `scan` asks for. Returns the flags that `init`, `status` and `restart` then need. */
+  /** Follows the advice of `scan` on credentials. Returns the arguments that `init`, `status` and `restart` then need. */
   readonly credentials?: (journey: Journey, scan: string) => Promise<string>;
   /** Repeated while pods are replaced, for example to unseal them. An error is ignored, because pods come and go. */
   readonly attend?: (journey: Journey) => Promise<void>;

@@ -132,11 +132,11 @@ export class Journey {
   }
 
   /** The test bed has one node for all journeys, and schedules the evicted pods on it again. */
-  async drain(pods = this.podNames): Promise<void> {
+  async drain(pods = this.podNames, fewest?: number): Promise<void> {
     const label = `drain=${this.user.namespace}`;
     await this.succeed(`kubectl label pods ${pods.join(' ')} ${label}`);
     const drain = `kubectl drain node-1 --pod-selector=${label} --delete-emptydir-data && kubectl uncordon node-1`;
-    await this.replacing(pods, async () => void (await this.succeed(drain)));
+    await this.replacing(pods, async () => void (await this.succeed(drain)), fewest);
   }
 
   async rollout(): Promise<void> {
@@ -160,7 +160,9 @@ export class Journey {
     // The last step of docs/guides/protect.md, with the shortest delay.
     const spec = { removal: { mode: 'Automatic', delay: '10s' } };
     await this.succeed(`kubectl patch raft ${name} --type=merge -p '${JSON.stringify({ spec })}'`);
-    await this.until(`kubectl scale sts/${name} --replicas=0 --dry-run=server 2>&1`, 'lowest safe replica count');
+    const votersIn = (set: string) => this.chart.voters.filter((pod) => pod.replace(/-\d+$/, '') === set).length;
+    const [largest] = this.#sets.map(({ metadata }) => metadata.name).toSorted((a, b) => votersIn(b) - votersIn(a));
+    await this.until(`kubectl scale sts/${largest} --replicas=0 --dry-run=server 2>&1`, 'lowest safe replica count');
     // The guard refuses any scale-down while the status is behind.
     await this.until(`kubectl scale sts/${statefulSet} --replicas=${replicas} 2>&1`, / scaled\n/);
     await this.user.ready(statefulSet, replicas);

@@ -8,13 +8,11 @@ import { etcdVersion } from '../harness/etcd-version.ts';
 import type { Variables } from './shell.ts';
 
 export const emulatedImages = {
-  arc: 'registry.example.com/basekick-labs/arc:26.06.3',
   rqlite: 'registry.example.com/rqlite/rqlite:10.2.7',
   openbao: 'registry.example.com/openbao/openbao:2.6.2',
 } as const;
 
 export const credentials = {
-  arc: 'canary-arc-token-of-at-least-32-characters',
   etcd: 'canary/etcd+root=password',
   rqlite: 'canary-rqlite-system-password',
   openbao: 'canary-openbao-token-0123456789',
@@ -39,44 +37,6 @@ interface Template {
   readonly mounts?: Variables;
   readonly data: string;
   readonly probe: { readonly path: string; readonly port: number; readonly scheme?: string };
-}
-
-/** One role of the arc-enterprise chart with the release name `demo`. */
-export function arcChart(
-  namespace: string,
-  role: string,
-  replicas: number,
-  values: Variables = {},
-): readonly Manifest[] {
-  const [name, writer] = [`demo-arc-enterprise-${role}`, 'demo-arc-enterprise-writer'];
-  const host = (pod: string, set: string) => `${pod}.${set}-headless.${namespace}.svc.cluster.local`;
-  return [
-    secret('demo-arc-enterprise-bootstrap-token', { 'bootstrap-token': credentials.arc }),
-    secret('demo-arc-enterprise-license', { 'license-key': 'canary-license-key-is-not-a-token' }),
-    ...workload({
-      name,
-      service: `${name}-headless`,
-      replicas,
-      image: emulatedImages.arc,
-      fromSecrets: {
-        ARC_LICENSE_KEY: ['demo-arc-enterprise-license', 'license-key'],
-        ARC_AUTH_BOOTSTRAP_TOKEN: ['demo-arc-enterprise-bootstrap-token', 'bootstrap-token'],
-      },
-      values: {
-        ARC_CLUSTER_ENABLED: 'true',
-        ARC_CLUSTER_NODE_ID: '$(POD_NAME)',
-        ARC_CLUSTER_ROLE: role,
-        ARC_CLUSTER_RAFT_ADVERTISE_ADDR: `${host('$(POD_NAME)', name)}:9200`,
-        ARC_CLUSTER_SEEDS: [0, 1, 2].map((ordinal) => `${host(`${writer}-${ordinal}`, writer)}:9100`).join(','),
-        ...emulator('/app/data', 8000, 9200),
-        ARCD_TIME_SCALE: '2',
-        ...(role === 'writer' && { ARCD_BOOTSTRAP_ORDINAL: '0' }),
-        ...values,
-      },
-      data: '/app/data',
-      probe: { path: '/ready', port: 8000 },
-    }),
-  ];
 }
 
 /** Bitnami's chart with a root password. `tlsSecret` adds auth.client.secureTransport and enableAuthentication. */

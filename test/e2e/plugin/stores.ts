@@ -2,12 +2,13 @@
 import { expect } from '@jest/globals';
 
 import { certificate } from '../../ports/self-signed.ts';
+import { arcChart } from '../../testbed/arc-chart.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { WeaviateData } from '../../testbed/weaviate-data.ts';
 import { weaviateCluster } from '../../testbed/weaviate-cluster.ts';
 import { Scene } from '../harness/scene.ts';
 import { operatorToken } from '../harness/vault-store.ts';
-import { arcChart, bitnamiChart, credentials, openBaoChart, rqliteChart, secret } from './charts.ts';
+import { bitnamiChart, credentials, openBaoChart, rqliteChart, secret } from './charts.ts';
 import { User } from './user.ts';
 
 const observe = { removal: { mode: 'Observe' } };
@@ -26,15 +27,20 @@ async function expectDeadVoter(user: User, name: string, flags = ''): Promise<vo
 
 export async function arc(user: User): Promise<void> {
   const [writer, reader] = ['demo-arc-enterprise-writer', 'demo-arc-enterprise-reader'];
-  const readerIds = { ARC_CLUSTER_NODE_ID: '$(POD_NAME).query' };
-  await user.apply([...arcChart(user.namespace, 'writer', 3), ...arcChart(user.namespace, 'reader', 2, readerIds)]);
+  const [name, tokenSecret] = ['demo-arc-enterprise', 'demo-arc-enterprise-bootstrap-token'];
+  const shape = { generation: 'A', writers: 3, readers: 2, compactor: false } as const;
+  const readerEnv = { ARC_CLUSTER_NODE_ID: '$(POD_NAME).query' };
+  await user.apply([
+    secret(tokenSecret, { 'bootstrap-token': 'canary-arc-token-of-at-least-32-characters' }),
+    ...arcChart({ namespace: user.namespace, name, tokenSecret, readerEnv, ...shape }),
+  ]);
   await Promise.all([user.ready(writer, 3), user.ready(reader, 2)]);
   await user.report(`sts/${writer}`, 'Healthy. Tolerates 2 pod failures.');
   // Whichever role is named, the writers come first.
   expect(await user.initAndApply(`sts/${reader}`, writer)).toEqual({
     store: { type: 'Arc' },
     members: [{ statefulSet: writer }, { statefulSet: reader, memberId: '{pod}.query' }],
-    admin: { tokenSecretRef: { name: 'demo-arc-enterprise-bootstrap-token', key: 'bootstrap-token' } },
+    admin: { tokenSecretRef: { name: tokenSecret, key: 'bootstrap-token' } },
     ...observe,
   });
   await user.scale(reader, 1);

@@ -75,7 +75,7 @@ export class User {
     const result = await shell(line, { ...this.env, ...env }, this.#makesChanges ? 600_000 : undefined);
     const output = result.stdout + result.stderr;
     if (process.env['SHOW'] && !line.includes('json'))
-      process.stderr.write(`\n$ ${line}\n${result.stderr}${result.stdout}[${result.code}]\n`);
+      process.stderr.write(`\n${this.namespace}$ ${line}\n${result.stderr}${result.stdout}[${result.code}]\n`);
     expect(leaksIn(output, this.#secrets)).toEqual([]);
     expect(output.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u);
     if (!this.#makesChanges) expect(this.sentTo('')).not.toMatch(changes);

@@ -60,7 +60,7 @@ export async function containerProcess(
 }
 
 /** Stdout and stderr of every run of a pod's process. The file outlives the pod. */
-function logFile(run: RunFolder, pod: Pod): string {
+export function logFile(run: RunFolder, pod: Pod): string {
   const { namespace = 'default', name, uid } = pod.metadata;
   return `${run.folder('logs', namespace)}/${name}-${uid}.log`;
 }

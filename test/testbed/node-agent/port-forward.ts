@@ -26,8 +26,13 @@ export class PortForwardEndpoint {
   readonly #sockets = new WebSocketServer({ noServer: true, handleProtocols: () => 'v4.channel.k8s.io' });
   readonly #open = new Set<{ destroy(): void }>();
 
-  /** `addressOf` gives the address of a running pod. `exec` shares the kubelet's port. */
-  constructor(addressOf: (pod: string) => string | undefined, exec: ExecEndpoint) {
+  /** `addressOf` gives the address of a running pod. `exec` and the logs share the kubelet's port. */
+  constructor(addressOf: (pod: string) => string | undefined, exec: ExecEndpoint, logOf: (pod: string) => string) {
+    this.#server.on('request', (request, response) => {
+      const pod = /^\/containerLogs\/([^/]+\/[^/]+)\//.exec(request.url ?? '')?.[1];
+      if (pod === undefined || addressOf(pod) === undefined) response.writeHead(404).end();
+      else response.end(logOf(pod));
+    });
     this.#server.on('upgrade', (request, socket, head) => {
       const url = new URL(request.url ?? '', 'https://kubelet');
       if (url.pathname.startsWith('/exec/')) return exec.upgrade(url, request, socket, head);

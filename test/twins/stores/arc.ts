@@ -39,7 +39,8 @@ export class ArcStore implements Store {
     const variables = [{ name: 'ARCD_READ_TOKEN', value: READ_TOKEN }];
     if (template === 'renaming') variables.push({ name: 'ARC_CLUSTER_NODE_ID', value: 'new-$(POD_NAME)' });
     if (template === 'otherDirectory') variables.push({ name: 'ARC_CLUSTER_RAFT_DATA_DIR', value: '/app/data/new' });
-    const chart = arcChart({ ...this.#options, namespace, readers: replicas, tokenSecret: this.secret });
+    const release = { ...this.#options, namespace, readers: replicas, tokenSecret: this.secret };
+    const chart = arcChart({ ...release, storage: 'local' });
     return [
       tokenSecret(namespace, this.secret, `${credentials}-token`),
       ...chart.map((manifest) => withContainer(manifest, (container) => withVariables(container, variables))),
