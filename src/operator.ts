@@ -18,6 +18,7 @@ import { clusterSamples, RemovalCounts } from './controller/report/cluster-metri
 import { ReconcileLogs } from './controller/report/reconcile-logs.ts';
 import { removalAction } from './controller/report/status-events.ts';
 import { StatusStore } from './controller/report/status-store.ts';
+import { isDataOnPvc } from './controller/observe/data-location.ts';
 import { EventRecorder } from './kube/event-recorder.ts';
 import type { KubeClient } from './kube/kube-client.ts';
 import { LeaseElector } from './kube/lease-elector.ts';
@@ -72,7 +73,7 @@ export class Operator {
   constructor(options: OperatorOptions) {
     const { client, clock, random, log, metrics, namespace, drivers, stopping } = options;
     this.#options = options;
-    const watches = new Watches({ client, clock, random, log, namespace });
+    const watches = new Watches({ client, clock, random, log, namespace, isDataOnPvc });
     const caches = new Caches(watches.clusters.store, watches.sets.store, watches.pods.store);
     const memories = new MemoryStore(clock);
     const elector = new LeaseElector({

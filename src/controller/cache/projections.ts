@@ -101,7 +101,8 @@ function bypassRequestOf(object: unknown): string | [] {
   return value === undefined ? [] : clipped(value);
 }
 
-export function projectPod(object: KubeObject): CachedPod {
+/** Without `isDataOnPvc`, every `emptyDir` is taken to hold data. */
+export function projectPod(object: KubeObject, isDataOnPvc?: (podSpec: unknown) => boolean): CachedPod {
   const {
     name,
     namespace = '',
@@ -133,7 +134,7 @@ export function projectPod(object: KubeObject): CachedPod {
     zone: sharedOr(labels?.['topology.kubernetes.io/zone'], undefined),
     labels: packLabels(labels),
     pvcVolumes: intern(pvcVolumesOf(field(object, 'spec')).join(',')),
-    ...(hasEmptyDir(field(object, 'spec')) && { hasEmptyDir: true }),
+    ...(hasEmptyDir(field(object, 'spec')) && isDataOnPvc?.(field(object, 'spec')) !== true && { hasEmptyDir: true }),
     ready: isReady(field(field(object, 'status'), 'conditions')),
     ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),

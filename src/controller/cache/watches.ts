@@ -26,6 +26,7 @@ interface WatchOptions {
   readonly random: Random;
   readonly log: Log;
   readonly namespace: string | undefined;
+  readonly isDataOnPvc?: (podSpec: unknown) => boolean;
 }
 
 /** Watches RaftClusters, StatefulSets and pods. */
@@ -41,8 +42,9 @@ export class Watches {
       this.#listener?.onCluster(event),
     );
     this.sets = this.#reflect(options, statefulSets, undefined, projectSet, (event) => this.#listener?.onSet(event));
+    const project = (pod: KubeObject) => projectPod(pod, options.isDataOnPvc);
     // Only pods of StatefulSets carry this label, so no others are sent.
-    this.pods = this.#reflect(options, pods, podNameLabel, projectPod, (event) => this.#listener?.onPod(event));
+    this.pods = this.#reflect(options, pods, podNameLabel, project, (event) => this.#listener?.onPod(event));
   }
 
   /** Watches until the signal aborts. `listener` receives every event, including those of the initial list. */

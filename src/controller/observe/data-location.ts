@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 
-import { stores } from '../../api/stores.ts';
+import { stores, storeTypes } from '../../api/stores.ts';
 import type { Store, StoreType } from '../../api/stores.ts';
 import { at, listAt, textAt } from '../../kube/kube-object.ts';
 import { Container } from './container.ts';
@@ -34,6 +34,13 @@ export function locateData(type: StoreType): LocateData {
       .filter((paths) => paths !== undefined);
     return found.find((paths) => paths.every((data) => isOnPvc(data, podSpec))) ?? found[0];
   };
+}
+
+/** Whether the pod is recognised as a store's, and has that store's data on PVCs. Pods are cached before their store is known. */
+export function isDataOnPvc(podSpec: unknown): boolean {
+  const containers = Container.allIn(podSpec);
+  const types = storeTypes.filter((type) => containers.some(servers[type].matches));
+  return types.length > 0 && types.every((type) => locateData(type)(podSpec)?.every((data) => isOnPvc(data, podSpec)));
 }
 
 /**

@@ -183,7 +183,7 @@ export interface PodFacts extends Placement {
   readonly revision: string | undefined;
   /** The names of its volumes that are PVCs, separated by commas so that pods share one string. */
   readonly pvcVolumes?: string;
-  /** It has an `emptyDir` volume, which may or may not hold the store's data. Only for messages. */
+  /** It has an `emptyDir` volume, and its store's data is not known to be on a PVC. Only for messages. */
   readonly hasEmptyDir?: boolean;
   /** A Ready pod need not be a live voter. The disruption guard reads this, because Kubernetes counts by it. No removal does. */
   readonly ready?: boolean;

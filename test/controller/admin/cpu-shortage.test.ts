@@ -38,7 +38,7 @@ function failing(type: keyof typeof drivers, { busy, duration = 2000, error = ti
   const http = new FakeHttp(() => late(error));
   const silence = async () => Promise.reject(late(new MessagingError('timeout', 'no greeting', 'mayRequireTls')));
   const cluster = projectCluster(raftCluster({ spec: { store: { type }, removal: { mode: 'Observe' } } }));
-  const pods = [pod('arc-0', { ip: '127.0.0.7' }), pod('arc-1', { ip: '127.0.0.8' })].map(projectPod);
+  const pods = [pod('arc-0', { ip: '127.0.0.7' }), pod('arc-1', { ip: '127.0.0.8' })].map((each) => projectPod(each));
   if (!isReadable(cluster)) throw new Error('invalid fixture');
   const access = new AdminAccess({
     store: stores[type],

@@ -1,6 +1,7 @@
-import { expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 
 import { projectPod, projectSet } from '../../../src/controller/cache/projections.ts';
+import { isDataOnPvc } from '../../../src/controller/observe/data-location.ts';
 import { pod, statefulSet } from '../fakes/objects.ts';
 
 test('keeps a StatefulSet’s ordinal range, observed generation and update strategy', () => {
@@ -74,6 +75,28 @@ test.each([
 ])('a pod with the volume %j has an emptyDir: %s', (volume, expected) =>
   expect(projectPod({ ...pod('arc-3'), spec: { volumes: [volume] } }).hasEmptyDir).toBe(expected),
 );
+
+describe('beside a PVC, the emptyDir of a pod', () => {
+  const volumes = [
+    { name: 'disk', persistentVolumeClaim: { claimName: 'disk-db-0' } },
+    { name: 'scratch', emptyDir: {} },
+  ];
+  const volumeMounts = [
+    { name: 'disk', mountPath: '/data' },
+    { name: 'scratch', mountPath: '/var/run/db' },
+  ];
+
+  test.each<[string, string, readonly string[], boolean]>([
+    ['does not count if it holds only a pid file', 'nats', ['nats-server'], false],
+    ['counts if it holds the data', 'nats', ['nats-server', '--store_dir=/var/run/db'], true],
+    ['counts if it holds the WAL', 'etcd', ['etcd', '--data-dir=/data', '--wal-dir=/var/run/db'], true],
+    ['counts if the data cannot be located', 'etcd', ['etcd', '--config-file=/etc/etcd.yaml'], true],
+    ['counts if the store is not recognised', 'custom', ['serve'], true],
+  ])('%s', (_, image, command, counts) => {
+    const spec = { volumes, containers: [{ name: 'db', image, command, volumeMounts }] };
+    expect(projectPod({ ...pod('arc-3'), spec }, isDataOnPvc).hasEmptyDir).toBe(counts || undefined);
+  });
+});
 
 test('ignores an owner that is not a controller or not a StatefulSet', () => {
   const { metadata, ...rest } = pod('arc-3');
