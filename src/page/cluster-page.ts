@@ -30,7 +30,7 @@ export function clusterPage(cluster: DecodedRaftCluster, source: Source, reloads
       ${badge(health)}
     </div>
     <p class="settings">${settings(cluster)}</p>
-    ${summary(health, status)} ${removalInFlight(status)}
+    ${summary(health, status, metadata)} ${removalInFlight(status)}
     ${memberList({ status, health, delay, podState: (pod) => source.podState(cluster, pod), now })}
     ${absentees(status, health)} ${statefulSets(status)} ${removals(status, now)} ${leftovers(status, now)}
     ${conditionList(status, health, now)}

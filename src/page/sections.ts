@@ -3,6 +3,7 @@ import { describeTolerances } from '../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../api/raftcluster.ts';
 import { reasonTexts } from '../api/reasons.ts';
 import type { Reason } from '../api/reasons.ts';
+import { sh } from '../api/shell.ts';
 import { labelOf } from '../api/text.ts';
 import { classesOf, describeQuorum } from './health.ts';
 import type { Health } from './health.ts';
@@ -22,9 +23,16 @@ import type { Member, PodState } from './source.ts';
 import { ago, between, since } from './time.ts';
 
 /** The top of a cluster page: what to do, then the state and its cause, then the quorum. */
-export function summary(health: Health, status: RaftClusterStatus): Content {
+export function summary(
+  health: Health,
+  status: RaftClusterStatus,
+  { name, namespace }: { readonly name: string; readonly namespace: string },
+): Content {
   const { reason, message } = health;
-  const remedies = remediesFor(health, status);
+  // The table of reasons also serves the manual, where a command can only have a placeholder.
+  const remedies = remediesFor(health, status).map((remedy) =>
+    remedy.replace(/\bNAME\b/, () => sh`${name} -n ${namespace}`),
+  );
   const isHealthy = reason === 'Healthy';
   const quorum = describeQuorum(status, health);
   const tolerances = describeTolerances(status);

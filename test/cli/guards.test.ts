@@ -215,6 +215,6 @@ test('for all namespaces, the steps that enable a guard are left out, and polici
     raftclusters.push({ ...raftclusters[0], metadata: metadataOf('db2') });
   const { text, requests } = await run([disableAll, second], { isText: true, flags: { allNamespaces: true } });
   expect(text.match(/^off /gm)).toHaveLength(12);
-  expect(text.match(/kubectl .*/g)).toEqual(['kubectl raft check -n NAMESPACE']);
+  expect(text.match(/kubectl .*/g)).toEqual(['kubectl raft check -n demo']);
   expect(requests.filter((request) => request === `${policies} raftcluster-rollout-guard`)).toHaveLength(1);
 });

@@ -124,11 +124,13 @@ describe('the page of a RaftCluster', () => {
   test.each([
     ['quorum-lost', 'QuorumLost', 'QuorumLost'],
     ['blocked', 'ObserveOnly', 'DeadVoterPending'],
-    ['suspended', 'Suspended', 'Suspended'],
     ['unauthorized', 'AdminUnauthorized', 'AdminUnauthorized'],
   ] as const)('puts the remedy before the state when it is %s', (name, cause, reason) => {
     expect(page(name)).toContain(`What to do: ${reasonTexts[cause].remedy} ${reason} . `);
   });
+
+  test('names the RaftCluster in the command of a remedy', () =>
+    expect(page('suspended')).toContain('What to do: Run kubectl raft resume suspended -n arc, or set'));
 
   test.each(['healthy', 'settling', 'removing'])('suggests nothing when it is %s', (name) => {
     expect(page(name)).not.toContain('What to do');

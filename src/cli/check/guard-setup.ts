@@ -64,7 +64,7 @@ async function policyGaps(
   return selects(at(policy, 'spec', 'matchConstraints')) ? [] : edited(ofPolicy, 'excludes this namespace');
 }
 
-function installStep({ chartValue, folder }: Setup): string {
+export function installStep({ chartValue, folder }: Pick<Setup, 'chartValue' | 'folder'>): string {
   return `Set ${chartValue}=true in the operator's chart, or run \`kubectl apply -k config/${folder}\`.`;
 }
 

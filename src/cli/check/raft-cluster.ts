@@ -21,6 +21,7 @@ import { needsAttention, remedyFor } from '../report/operation.ts';
 import { conditionOf } from '../report/report.ts';
 import type { Reads } from './cached-reads.ts';
 import { checkClientPort } from './client-port.ts';
+import { installStep } from './guard-setup.ts';
 import { checkGuards } from './guards.ts';
 import type { Operator } from './installation.ts';
 import { checkMembers } from './members.ts';
@@ -101,7 +102,6 @@ function requiredPermissions(
   { admin, replicas, removal, disruptionGuard }: RaftClusterSpec,
   namespace: string,
 ): readonly PermissionCheck[] {
-  const enable = (component: string, value: string) => `Apply config/${component}, or set ${value}=true in the chart.`;
   const { tokenSecretRef, passwordSecretRef, caSecretRef, clientCertificateSecretRef, caConfigMapRef, restApi } = admin;
   const account = admin.kubernetesAuth?.serviceAccountRef;
   const secretRefs = [
@@ -128,12 +128,12 @@ function requiredPermissions(
       check: 'permission to scale',
       permissions:
         replicas === undefined ? [] : [{ verb: 'update', resource: statefulSets, subresource: 'scale', namespace }],
-      fix: enable('rbac-scaling', 'rbac.scaleStatefulSets'),
+      fix: installStep({ folder: 'rbac-scaling', chartValue: 'rbac.scaleStatefulSets' }),
     },
     {
       check: 'permission to read volumes',
       permissions: removal.lostDisks === 'Remove' ? [{ verb: 'get', resource: persistentVolumes }] : [],
-      fix: enable('rbac-disks', 'rbac.readVolumes'),
+      fix: installStep({ folder: 'rbac-disks', chartValue: 'rbac.readVolumes' }),
     },
     {
       check: 'permission to guard disruptions',
@@ -152,7 +152,10 @@ function requiredPermissions(
           namespace,
         }),
       ],
-      fix: enable('rbac-disruption', `disruptionGuard.${disruptionGuard?.rollouts ? 'rollouts' : 'evictions'}`),
+      fix: installStep({
+        folder: 'rbac-disruption',
+        chartValue: `disruptionGuard.${disruptionGuard?.rollouts ? 'rollouts' : 'evictions'}`,
+      }),
     },
   ];
   return checks.filter(({ permissions }) => permissions.length > 0);

@@ -1,3 +1,4 @@
+import { sh } from '../../api/shell.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { cachedReads } from '../check/cached-reads.ts';
@@ -71,8 +72,14 @@ function isOff({ verdict, isGuarded }: CheckResult): boolean {
 /** The steps that enable each guard of each RaftCluster would bury the failures. */
 function briefLines(results: readonly CheckResult[]): readonly Line[] {
   const lines = results.flatMap((result) => linesOf(result).slice(0, isOff(result) ? 1 : undefined));
-  const hint = 'To see how to enable a guard that is off, run `kubectl raft check -n NAMESPACE`.';
-  return results.some(isOff) ? [...lines, '', hint] : lines;
+  const namespace = results.find(isOff)?.check.match(/^RaftCluster ([^/]+)\//)?.[1];
+  if (namespace === undefined) return lines;
+  const command = sh`kubectl raft check -n ${namespace}`;
+  return [
+    ...lines,
+    '',
+    `To see how to enable a guard that is off, check its namespace. For the first, run \`${command}\`.`,
+  ];
 }
 
 function linesOf(result: CheckResult): readonly Line[] {
