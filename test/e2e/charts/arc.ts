@@ -18,7 +18,7 @@ export function oneWriterAndVotingReaders(namespace: string): Chart {
     ...release(namespace, 'A', 1),
     voters: [...podsOf(writer, 1), ...podsOf(reader, 2)],
     scaleDown: { statefulSet: reader, replicas: 1, voters: 2 },
-    steps: { rollout: rolloutWithSecondSeed },
+    steps: { rollout: rolloutWithSecondSeed, scaleDown: scaleDownWithoutCompactor },
   };
 }
 
@@ -107,6 +107,16 @@ async function rolloutWithSecondSeed(journey: Journey): Promise<void> {
     await journey.succeed(await journey.printed(status, / set env .*ARC_CLUSTER_SEEDS=/));
   });
   await journey.rollout();
+}
+
+/** The compactor counts as a fourth voter, until the user follows the advice that the refusal leads to. */
+async function scaleDownWithoutCompactor(journey: Journey): Promise<void> {
+  const refused = await journey.until(`kubectl scale sts/${reader} --replicas=1 2>&1`, 'lowest safe replica count');
+  const describe = /`(kubectl describe .*?)`/.exec(refused)?.[1] ?? 'false';
+  await journey.until(describe, new RegExp(`${compactor} has no member.*remove it from spec.members`));
+  const members = [writer, reader].map((statefulSet) => ({ statefulSet }));
+  await journey.succeed(`kubectl patch raft ${writer} --type=merge -p '${JSON.stringify({ spec: { members } })}'`);
+  await journey.scaleDown();
 }
 
 function podsOf(statefulSet: string, replicas: number): readonly string[] {

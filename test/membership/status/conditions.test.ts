@@ -279,6 +279,16 @@ describe('conditions', () => {
     );
   });
 
+  test('a StatefulSet without members is named if it may be why no other can be scaled down', () => {
+    const beside = (replicas: number) => {
+      const world = cluster().set('arc', { replicas: 3 }).set('compactor', { replicas }).voters(3);
+      world.reconcile();
+      return message(world, 'ScaleDownSafe');
+    };
+    expect(beside(1)).toMatch(/arc.* cannot be scaled down.* StatefulSet compactor has no member, so its pods count/);
+    expect(beside(0)).toBe('Every StatefulSet can be scaled down by one pod safely.');
+  });
+
   test('all waiting or blocked members are named', () => {
     const world = scaledDown();
     world.reconcile();

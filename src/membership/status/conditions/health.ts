@@ -168,7 +168,9 @@ function nextStep(dead: readonly Assessment[]): string {
 }
 
 /** True if every StatefulSet whose highest ordinal is not protected can lose one pod. */
-export function scaleDownSafety({ context: { state, raft }, setRows }: Findings): Finding {
+export function scaleDownSafety(findings: Findings): Finding {
+  const { context, setRows } = findings;
+  const { state, raft } = context;
   if (!state.leader) return { status: 'Unknown', ...state.problem };
   const tight = setRows.filter(({ row, mayShrink }) => mayShrink && row.minSafeReplicas >= row.replicas);
   const { voters, liveVoters, quorum } = raft;
@@ -186,8 +188,21 @@ export function scaleDownSafety({ context: { state, raft }, setRows }: Findings)
           message: 'Every StatefulSet can be scaled down by one pod safely.',
         };
   const warnings = [
+    ...(tight.length > 0 ? memberlessSets(findings) : []),
     ...tight.flatMap(({ row }) => row.minSafeCause ?? []),
     ...setRows.flatMap(({ row }) => row.scaleDownWarning ?? []),
   ];
   return { ...finding, message: [finding.message, ...warnings].join(' ') };
+}
+
+/** Explains a limit that the voter counts do not, as beside an Arc compactor that never joins. */
+function memberlessSets({ setRows, assessments }: Findings): readonly string[] {
+  const withMembers = new Set(assessments.map(({ target }) => target.podOrdinal?.set));
+  return setRows
+    .filter(({ row }) => row.replicas > 0 && !withMembers.has(row.name))
+    .map(
+      ({ row }) =>
+        `StatefulSet ${row.name} has no member, so its pods count as voters that are about to join. ` +
+        'If they never will, remove it from spec.members.',
+    );
 }
