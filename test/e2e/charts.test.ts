@@ -8,7 +8,9 @@ import {
   threeWritersAndVotingReaders,
 } from './charts/arc.ts';
 import type { Chart } from './charts/chart.ts';
+import { bitnamiEtcd } from './charts/etcd.ts';
 import { Journey } from './charts/journey.ts';
+import { rqliteChart } from './charts/rqlite.ts';
 import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
 import { runsAll } from './harness/selection.ts';
 import { isSelected } from './harness/store-versions.ts';
@@ -51,6 +53,8 @@ const cases: readonly Case[] = [
     chart: threeVotingWriters,
     isInEveryRun: true,
   },
+  { title: 'Bitnami etcd', store: 'etcd', namespace: 'etcd', chart: bitnamiEtcd, isInEveryRun: true },
+  { title: 'rqlite', store: 'rqlite', namespace: 'rqlite', chart: rqliteChart },
 ];
 
 let site: Site;

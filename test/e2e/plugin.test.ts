@@ -6,21 +6,13 @@ import { runsAll } from './harness/selection.ts';
 import { isOlder, isSelected } from './harness/store-versions.ts';
 import { credentialRules, likeKubectl } from './plugin/access.ts';
 import { beforeInstalling, broken, installed } from './plugin/check.ts';
+import { etcdWithCommonName, etcdWithHiddenTls, etcdWithoutGateway } from './plugin/etcd-access.ts';
 import { failureDomains } from './plugin/failure-domains.ts';
 import { guideExamples } from './plugin/guide.ts';
 import { anotherContext, underFlux } from './plugin/manual-changes.ts';
 import { anonymousNats, natsWithAccounts, natsWithoutRaft, natsWithTls } from './plugin/nats.ts';
 import { Site } from './plugin/site.ts';
-import {
-  arc,
-  etcdWithCommonName,
-  etcdWithPassword,
-  etcdWithTls,
-  openBao,
-  rqlite,
-  vault,
-  weaviate,
-} from './plugin/stores.ts';
+import { arc, etcdWithTls, openBao, rqlite, vault, weaviate } from './plugin/stores.ts';
 import { oneStoreInThreeSets } from './plugin/siblings.ts';
 import { User } from './plugin/user.ts';
 import { fromChartToReady, withoutRaftStorage } from './plugin/vault.ts';
@@ -34,8 +26,9 @@ const startTimeout = 1_500_000;
 const timeout = 3_000_000;
 
 const otherCharts: readonly Case[] = [
-  ['chart: Bitnami etcd with a password', 'etcd', etcdWithPassword],
-  ['chart: Bitnami etcd with a common name in its certificate', 'etcd-name', etcdWithCommonName],
+  ['chart: etcd with a common name in its certificate', 'etcd-name', etcdWithCommonName],
+  ['chart: etcd without its JSON gateway', 'etcd-gateway', etcdWithoutGateway],
+  ['chart: etcd whose start script sets up TLS', 'etcd-script', etcdWithHiddenTls],
   ['chart: rqlite with users', 'rqlite', rqlite],
   ['chart: OpenBao', 'openbao', openBao],
 ];

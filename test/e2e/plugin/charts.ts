@@ -2,9 +2,7 @@
  * Pod templates that configure each store the way its Helm chart does: the same names, variables, flags and Secrets.
  * Where the test node stands in for the store, it takes its own settings from `ARCD_` variables, which the plugin ignores.
  */
-import { etcdImage } from '../../testbed/etcd-cluster.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
-import { etcdVersion } from '../harness/etcd-version.ts';
 import type { Variables } from './shell.ts';
 
 export const emulatedImages = {
@@ -39,83 +37,6 @@ interface Template {
   readonly probe: { readonly path: string; readonly port: number; readonly scheme?: string };
 }
 
-/** Bitnami's chart with a root password. `tlsSecret` adds auth.client.secureTransport and enableAuthentication. */
-export function bitnamiChart(namespace: string, replicas: number, tlsSecret?: string): readonly Manifest[] {
-  const host = (pod: string) => `${pod}.etcd-headless.${namespace}.svc.cluster.local`;
-  const [scheme, certs] = [tlsSecret === undefined ? 'http' : 'https', '/opt/bitnami/etcd/certs/client'];
-  const peers = Array.from(
-    { length: replicas },
-    (_, ordinal) => `etcd-${ordinal}=http://${host(`etcd-${ordinal}`)}:2380`,
-  );
-  return [
-    secret('etcd', { 'etcd-root-password': credentials.etcd }),
-    ...workload({
-      name: 'etcd',
-      service: 'etcd-headless',
-      replicas,
-      image: etcdImage(etcdVersion),
-      fromSecrets: { ETCD_ROOT_PASSWORD: ['etcd', 'etcd-root-password'] },
-      values: {
-        ETCD_ON_K8S: 'yes',
-        ETCD_NAME: '$(POD_NAME)',
-        ETCD_DATA_DIR: '/bitnami/etcd/data',
-        ETCD_LISTEN_CLIENT_URLS: `${scheme}://0.0.0.0:2379`,
-        ETCD_ADVERTISE_CLIENT_URLS: `${scheme}://${host('$(POD_NAME)')}:2379`,
-        ETCD_LISTEN_PEER_URLS: 'http://0.0.0.0:2380',
-        ETCD_INITIAL_ADVERTISE_PEER_URLS: `http://${host('$(POD_NAME)')}:2380`,
-        ETCD_INITIAL_CLUSTER: peers.join(','),
-        ETCD_LISTEN_METRICS_URLS: 'http://0.0.0.0:2381',
-        ETCD_UNSAFE_NO_FSYNC: 'true',
-        ...(tlsSecret !== undefined && {
-          ETCD_CERT_FILE: `${certs}/cert.pem`,
-          ETCD_KEY_FILE: `${certs}/key.pem`,
-          ETCD_CLIENT_CERT_AUTH: 'true',
-          ETCD_TRUSTED_CA_FILE: `${certs}/ca.crt`,
-        }),
-      },
-      ...(tlsSecret !== undefined && { mounts: { [`${certs}/`]: tlsSecret } }),
-      data: '/bitnami/etcd',
-      probe: { path: '/health?serializable=true', port: 2381 },
-    }),
-  ];
-}
-
-/** rqlite's chart with config.users. The pods mount the users file, but not the Secret with the system password. */
-export function rqliteChart(namespace: string, replicas: number): readonly Manifest[] {
-  const users = [
-    { username: '*', perms: ['ready'] },
-    { username: 'app', password: 'canary-application-password', perms: ['all'] },
-    { username: '_system_rqlite', password: credentials.rqlite, perms: ['all'] },
-  ];
-  return [
-    secret('rqlite', { 'users.json': JSON.stringify(users) }),
-    secret('rqlite-internal', { rqlitePassword: credentials.rqlite }),
-    ...workload({
-      name: 'rqlite',
-      service: 'rqlite-headless',
-      replicas,
-      image: emulatedImages.rqlite,
-      command: ['/bin/sh', '-c', 'exec arcd', 'entrypoint'],
-      args: [
-        '-auth=/config/sensitive/users.json',
-        '-join-as=_system_rqlite',
-        '-disco-mode=dns-srv',
-        '-disco-config={"name":"rqlite-headless","service":"raft"}',
-        `-bootstrap-expect=${replicas}`,
-      ],
-      values: {
-        DATA_DIR: '/rqlite',
-        ...peer('rqlite', `rqlite-headless.${namespace}.svc.cluster.local`, replicas, 4002),
-        ...emulator('/rqlite', 4001, 4002),
-        ARCD_USERS: '/config/sensitive/users.json',
-      },
-      mounts: { '/config/sensitive': 'rqlite' },
-      data: '/rqlite',
-      probe: { path: '/readyz', port: 4001 },
-    }),
-  ];
-}
-
 /** OpenBao's chart with Raft storage. It provides no token: Secret `openbao-operator` is the user's. */
 export function openBaoChart(namespace: string, replicas: number): readonly Manifest[] {
   return [
@@ -142,7 +63,7 @@ export function openBaoChart(namespace: string, replicas: number): readonly Mani
   ];
 }
 
-function emulator(data: string, http: number, raft: number): Variables {
+export function emulator(data: string, http: number, raft: number): Variables {
   return {
     ARCD_DATA_DIR: data,
     ARCD_HTTP_ADDR: `$(POD_IP):${http}`,
@@ -152,7 +73,7 @@ function emulator(data: string, http: number, raft: number): Variables {
   };
 }
 
-function peer(store: string, domain: string, replicas: number, raft: number): Variables {
+export function peer(store: string, domain: string, replicas: number, raft: number): Variables {
   return {
     ARCD_STORE: store,
     ARCD_NODE_ID: '$(POD_NAME)',

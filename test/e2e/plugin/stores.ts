@@ -3,12 +3,13 @@ import { expect } from '@jest/globals';
 
 import { certificate } from '../../ports/self-signed.ts';
 import { arcChart } from '../../testbed/arc-chart.ts';
-import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { WeaviateData } from '../../testbed/weaviate-data.ts';
 import { weaviateCluster } from '../../testbed/weaviate-cluster.ts';
+import { addBitnamiImage, bitnamiRelease } from '../charts/etcd.ts';
+import { rqliteRelease } from '../charts/rqlite.ts';
 import { Scene } from '../harness/scene.ts';
 import { operatorToken } from '../harness/vault-store.ts';
-import { bitnamiChart, credentials, openBaoChart, rqliteChart, secret } from './charts.ts';
+import { credentials, openBaoChart, secret } from './charts.ts';
 import { User } from './user.ts';
 
 const observe = { removal: { mode: 'Observe' } };
@@ -53,29 +54,15 @@ export async function arc(user: User): Promise<void> {
   expect(user.sentTo('')).not.toContain('canary-license');
 }
 
-export async function etcdWithPassword(user: User): Promise<void> {
-  await user.apply(bitnamiChart(user.namespace, 3));
-  await user.ready('etcd', 3);
-  await user.report('sts/etcd', 'Healthy.');
-  await new EtcdNode(user.addressOf('etcd-0')).requirePassword(credentials.etcd);
-  expect(await user.initAndApply('sts/etcd', 'etcd')).toEqual({
-    store: { type: 'Etcd' },
-    members: [{ statefulSet: 'etcd' }],
-    admin: { passwordSecretRef: { name: 'etcd', key: 'etcd-root-password' } },
-    ...observe,
-  });
-  await expectDeadVoter(user, 'etcd');
-}
-
 export async function etcdWithTls(user: User): Promise<void> {
   const domain = `etcd-headless.${user.namespace}.svc.cluster.local`;
   const ca = certificate();
   const { cert, key } = certificate({ name: `*.${domain}`, commonName: '', issuer: ca });
   const files = { 'cert.pem': cert, 'key.pem': key, 'ca.crt': ca.cert };
-  await user.apply([secret('etcd-certs', files), ...bitnamiChart(user.namespace, 3, 'etcd-certs')]);
+  await addBitnamiImage(user.site.bed);
+  await user.apply([secret('etcd-certs', files), ...bitnamiRelease(user.namespace, 3, 'etcd-certs')]);
   await user.ready('etcd', 3);
   await user.report('sts/etcd', 'Healthy.');
-  await new EtcdNode(user.addressOf('etcd-0'), { tls: { cert, key, ca: ca.cert } }).requirePassword(credentials.etcd);
   expect(await user.initAndApply('sts/etcd', 'etcd')).toMatchObject({
     admin: {
       scheme: 'HTTPS',
@@ -92,31 +79,9 @@ export async function etcdWithTls(user: User): Promise<void> {
   expect(scan).toMatchObject({ code: 2, stdout: expect.stringContaining('--use-secrets') });
 }
 
-/** The server certificate, which the plugin borrows, has a common name. */
-export async function etcdWithCommonName(user: User): Promise<void> {
-  const ca = certificate();
-  const { cert, key } = certificate({
-    name: `*.etcd-headless.${user.namespace}.svc.cluster.local`,
-    commonName: 'etcd',
-    issuer: ca,
-  });
-  const client = certificate({ commonName: '', issuer: ca });
-  await user.apply([
-    secret('etcd-certs', { 'cert.pem': cert, 'key.pem': key, 'ca.crt': ca.cert }),
-    secret('client', { 'tls.crt': client.cert, 'tls.key': client.key }),
-    ...bitnamiChart(user.namespace, 1, 'etcd-certs'),
-  ]);
-  await user.ready('etcd', 1);
-  const tls = { cert: client.cert, key: client.key, ca: ca.cert };
-  await new EtcdNode(user.addressOf('etcd-0'), { tls }).requirePassword(credentials.etcd);
-  const { stdout } = await user.until('kubectl raft status sts/etcd', 'Secret etcd-certs has a common name');
-  expect(stdout).not.toContain('--password-secret');
-  const advised = /kubectl raft status .*--client-cert-secret=/.exec(stdout)?.[0];
-  await user.until(`${advised}client`, 'Healthy.');
-}
-
 export async function rqlite(user: User): Promise<void> {
-  await user.apply(rqliteChart(user.namespace, 3));
+  const app = { username: 'app', password: 'canary-application-password', perms: ['all'] };
+  await user.apply(rqliteRelease(user.namespace, 3, [app]));
   user.keepSecret(credentials.rqlite);
   await user.ready('rqlite', 3);
   await user.report('sts/rqlite', 'Healthy.');
