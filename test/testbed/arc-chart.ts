@@ -47,13 +47,12 @@ export function arcChart(release: ArcRelease): readonly Manifest[] {
     metadata: { name: `${release.name}-${suffix}`, namespace: release.namespace },
     stringData: { [key]: `canary-${key}-is-not-a-token` },
   });
-  // Helm creates the StatefulSets in the order of their file names.
   return [
     secret('license', 'license-key'),
     secret('shared-secret', 'shared-secret'),
-    ...(release.compactor ? manifestsOf(release, 'compactor', 1) : []),
-    ...manifestsOf(release, 'reader', release.readers),
     ...manifestsOf(release, 'writer', release.writers),
+    ...manifestsOf(release, 'reader', release.readers),
+    ...(release.compactor ? manifestsOf(release, 'compactor', 1) : []),
   ];
 }
 

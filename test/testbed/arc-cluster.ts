@@ -53,7 +53,7 @@ export function hostOf(namespace: string, set: string, ordinal: number): string 
   return `${set}-${ordinal}.${set}-headless.${namespace}.svc.cluster.local`;
 }
 
-export function headlessService({ namespace, name }: Pick<ArcSet, 'namespace' | 'name'>): Manifest {
+function headlessService({ namespace, name }: Pick<ArcSet, 'namespace' | 'name'>): Manifest {
   return {
     apiVersion: 'v1',
     kind: 'Service',
@@ -167,6 +167,6 @@ export function field(name: string, fieldPath: string): unknown {
   return { name, valueFrom: { fieldRef: { fieldPath } } };
 }
 
-export function labelsOf(name: string): Readonly<Record<string, string>> {
+function labelsOf(name: string): Readonly<Record<string, string>> {
   return { 'app.kubernetes.io/name': 'arc', 'app.kubernetes.io/instance': name };
 }

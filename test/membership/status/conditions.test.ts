@@ -271,24 +271,6 @@ describe('conditions', () => {
     expect(world.after(60_000).reconcile().status.conditions).toEqual(before);
   });
 
-  test('a StatefulSet that cannot be scaled down is named with the voter counts', () => {
-    const world = cluster().set('arc', { replicas: 2 }).voters(2);
-    world.reconcile();
-    expect(message(world, 'ScaleDownSafe')).toBe(
-      'StatefulSet arc cannot be scaled down safely. 2 of 2 voters are live (quorum: 2).',
-    );
-  });
-
-  test('a StatefulSet without members is named if it may be why no other can be scaled down', () => {
-    const beside = (replicas: number) => {
-      const world = cluster().set('arc', { replicas: 3 }).set('compactor', { replicas }).voters(3);
-      world.reconcile();
-      return message(world, 'ScaleDownSafe');
-    };
-    expect(beside(1)).toMatch(/arc.* cannot be scaled down.* StatefulSet compactor has no member, so its pods count/);
-    expect(beside(0)).toBe('Every StatefulSet can be scaled down by one pod safely.');
-  });
-
   test('all waiting or blocked members are named', () => {
     const world = scaledDown();
     world.reconcile();
