@@ -33,7 +33,8 @@ export function accessAdvice(inspection: Inspection, retry: readonly string[]): 
   if (certificate && hasCommonName)
     return [
       `The client certificate in ${describeSource(certificate.source)} has a common name, which etcd rejects whatever the ` +
-        `password. Issue one without a common name from the same CA, and name it: ${command(retry, withoutCertificate)} --client-cert-secret=NAME`,
+        `password. Issue one without a common name from the same CA, and name it: ${command(retry, withoutCertificate)} --client-cert-secret=NAME` +
+        (password ? '' : ' --password-secret=NAME'),
     ];
   const again = command(retry, withoutLogin(given));
   const logged = token ? undefined : loggedTokenAdvice(inspection, again);

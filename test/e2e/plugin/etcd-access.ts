@@ -117,8 +117,8 @@ export async function etcdWithCommonName(user: User): Promise<void> {
 
   await etcdctl(`user add operator:${credentials.etcd}`);
   await etcdctl('user grant-role operator root');
-  const advised = /kubectl raft status .*--client-cert-secret=/.exec(stdout)?.[0];
-  await user.until(`${advised}client --password-secret=login`, 'Healthy.');
+  const [advised = ''] = /kubectl raft status .*=NAME/.exec(stdout) ?? [];
+  await user.until(advised.replace('NAME', 'client').replace('NAME', 'login'), 'Healthy.');
   await user.run(
     'kubectl raft init sts/etcd --client-cert-secret=client --password-secret=login | kubectl apply -f -',
     asAdmin,
