@@ -41,11 +41,13 @@ export function accessAdvice(inspection: Inspection, retry: readonly string[]): 
   if (logged !== undefined) return [logged];
   const { auth }: Store = stores[type];
   const flag = auth.password ? '--password-secret' : '--token-secret';
-  const create =
-    auth.kubernetes === true && !token && !password
-      ? ` To see how to create them, run \`${command(['init'], withoutLogin(given))}\`.`
-      : '';
-  return [`Name valid credentials: \`${again} ${flag}=NAME[:KEY]\`.${create}`];
+  const named = `${again} ${flag}=NAME[:KEY]`;
+  // No chart of these stores provides a token, and `init` prints the commands that create one.
+  if (auth.kubernetes === true && !token && !password && retry[0] !== 'init')
+    return [
+      `To see how to create a token, run \`${command(['init'], withoutLogin(given))}\`. If you have one, name it: \`${named}\`.`,
+    ];
+  return [`Name valid credentials: \`${named}\`.`];
 }
 
 /** A credential that a flag names goes only to the StatefulSets on the same command line, so all of them are named. */
