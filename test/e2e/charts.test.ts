@@ -10,7 +10,10 @@ import {
 import type { Chart } from './charts/chart.ts';
 import { bitnamiEtcd } from './charts/etcd.ts';
 import { Journey } from './charts/journey.ts';
+import { openBaoChart } from './charts/openbao.ts';
 import { rqliteChart } from './charts/rqlite.ts';
+import { vaultChart } from './charts/vault.ts';
+import { weaviateChart } from './charts/weaviate.ts';
 import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
 import { runsAll } from './harness/selection.ts';
 import { isSelected } from './harness/store-versions.ts';
@@ -55,6 +58,9 @@ const cases: readonly Case[] = [
   },
   { title: 'Bitnami etcd', store: 'etcd', namespace: 'etcd', chart: bitnamiEtcd, isInEveryRun: true },
   { title: 'rqlite', store: 'rqlite', namespace: 'rqlite', chart: rqliteChart },
+  { title: 'Vault', store: 'vault', namespace: 'vault', chart: vaultChart },
+  { title: 'OpenBao', store: 'openbao', namespace: 'openbao', chart: openBaoChart },
+  { title: 'Weaviate', store: 'weaviate', namespace: 'weaviate', chart: weaviateChart },
 ];
 
 let site: Site;

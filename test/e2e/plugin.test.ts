@@ -15,6 +15,7 @@ import { Site } from './plugin/site.ts';
 import { arc, etcdWithTls, openBao, rqlite, vault, weaviate } from './plugin/stores.ts';
 import { oneStoreInThreeSets } from './plugin/siblings.ts';
 import { User } from './plugin/user.ts';
+import { withIpAddresses } from './plugin/vault-addresses.ts';
 import { fromChartToReady, withoutRaftStorage } from './plugin/vault.ts';
 import { deadVoters, unreachable } from './plugin/verdicts.ts';
 
@@ -36,6 +37,7 @@ const otherCharts: readonly Case[] = [
 const vaultCharts: readonly Case[] = [
   ['chart: Vault', 'vault', vault],
   ['chart: Vault from its first start to Ready', 'vault-new', fromChartToReady],
+  ['chart: Vault with IP addresses', 'vault-ip', withIpAddresses],
   ['chart: Vault without Raft storage', 'vault-other', withoutRaftStorage],
 ];
 

@@ -6,10 +6,11 @@ import { arcChart } from '../../testbed/arc-chart.ts';
 import { WeaviateData } from '../../testbed/weaviate-data.ts';
 import { weaviateCluster } from '../../testbed/weaviate-cluster.ts';
 import { addBitnamiImage, bitnamiRelease } from '../charts/etcd.ts';
+import { openBaoManifests, openBaoToken } from '../charts/openbao.ts';
 import { rqliteRelease } from '../charts/rqlite.ts';
 import { Scene } from '../harness/scene.ts';
 import { operatorToken } from '../harness/vault-store.ts';
-import { credentials, openBaoChart, secret } from './charts.ts';
+import { credentials, secret } from './charts.ts';
 import { User } from './user.ts';
 
 const observe = { removal: { mode: 'Observe' } };
@@ -105,7 +106,7 @@ export async function rqlite(user: User): Promise<void> {
 }
 
 export async function openBao(user: User): Promise<void> {
-  await user.apply(openBaoChart(user.namespace, 3));
+  await user.apply([openBaoToken, ...openBaoManifests(user.namespace)]);
   await user.ready('openbao', 3);
   await withNamedToken(user, {
     type: 'OpenBao',

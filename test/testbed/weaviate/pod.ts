@@ -19,7 +19,7 @@ const address = env['POD_ADDRESS'] ?? '';
 const dataPort = await claimPort();
 const own = {
   CLUSTER_BIND_ADDR: address,
-  CLUSTER_JOIN: addressesOf(env['CLUSTER_JOIN'] ?? '').join(','),
+  CLUSTER_JOIN: addressesOf((env['CLUSTER_JOIN'] ?? '').replace(/\.$/, '')).join(','),
   CLUSTER_DATA_BIND_PORT: String(dataPort),
   GRPC_PORT: String(await claimPort()),
   // Keeps the leader from stepping down on a busy machine.
