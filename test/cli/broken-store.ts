@@ -82,10 +82,11 @@ export class BrokenStore {
       context: world.context(),
       status: world.reconcile().status,
       snapshot,
-      discovered: { group: [{ set, type, hints: {} }], port: 2379, credentials: {} },
+      discovered: { group: [{ set, type, hints: {} }], port: 2379, credentials: { token: {} } },
       given: { named: Object.keys(sets), flags: {} },
       unreached: new Map(),
       readErrors: [],
+      skipped: [],
     } as unknown as Inspection);
   }
 

@@ -103,6 +103,7 @@ function containerOf(release: ArcRelease, role: Role): unknown {
     name: variable,
     valueFrom: { secretKeyRef: { name: secret, key } },
   });
+  const variables = variablesOf(release, role);
   const health = { httpGet: { path: '/health', port: ARC_PORTS.http }, periodSeconds: 10 };
   return {
     name: 'arc',
@@ -113,11 +114,11 @@ function containerOf(release: ArcRelease, role: Role): unknown {
     }),
     env: [
       field('POD_NAME', 'metadata.name'),
-      field('ARC_CLUSTER_NODE_ID', 'metadata.name'),
+      ...('ARC_CLUSTER_NODE_ID' in variables ? [] : [field('ARC_CLUSTER_NODE_ID', 'metadata.name')]),
       fromSecret('ARC_CLUSTER_SHARED_SECRET', `${name}-shared-secret`, 'shared-secret'),
       fromSecret('ARC_LICENSE_KEY', `${name}-license`, 'license-key'),
       ...(tokenSecret === undefined ? [] : [fromSecret('ARC_AUTH_BOOTSTRAP_TOKEN', tokenSecret, 'bootstrap-token')]),
-      ...Object.entries(variablesOf(release, role)).map(([variable, value]) => ({ name: variable, value })),
+      ...Object.entries(variables).map(([variable, value]) => ({ name: variable, value })),
     ],
     ports: portsOf(release, role).map((port) => ({ name: port, containerPort: ARC_PORTS[port] })),
     startupProbe: { ...health, failureThreshold: 30 },
