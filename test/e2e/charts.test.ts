@@ -10,6 +10,7 @@ import {
 import type { Chart } from './charts/chart.ts';
 import { bitnamiEtcd } from './charts/etcd.ts';
 import { Journey } from './charts/journey.ts';
+import { nats } from './charts/nats.ts';
 import { openBaoChart } from './charts/openbao.ts';
 import { rqliteChart } from './charts/rqlite.ts';
 import { vaultChart } from './charts/vault.ts';
@@ -61,6 +62,7 @@ const cases: readonly Case[] = [
   { title: 'Vault', store: 'vault', namespace: 'vault', chart: vaultChart },
   { title: 'OpenBao', store: 'openbao', namespace: 'openbao', chart: openBaoChart },
   { title: 'Weaviate', store: 'weaviate', namespace: 'weaviate', chart: weaviateChart },
+  { title: 'NATS cluster with JetStream', store: 'nats', namespace: 'chart-nats', chart: nats },
 ];
 
 let site: Site;

@@ -180,7 +180,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
         ['deadServersEvacuated', 'namelessPeers', 'onlyEmptyServers', 'acceptedStreamLoss'],
         ['onlyCopyLeaves', 'allReplicasLeave', 'survivorLags', 'lagAndRestart', 'lagAndRestartBlocks'],
         ['consumerLeaves', 'watcherLeaves', 'stayingConsumers', 'stayingConsumersBlock'],
-        ['roomForData', 'roomForReservations', 'fullServers'],
+        ['roomForData', 'roomForReservations', 'roomBySingleMoves', 'fullServers'],
         ['inRangePods', 'rollingRestart', 'quorumLost', 'thereAndBack'],
         ['natsSample', 'natsWithoutCredentials', 'natsGuardedRollout', 'natsPlannedUnderGuard'],
         ['natsOnDeletedPvcs', 'natsWithoutPvcs', 'natsNeverCurrent', 'wrongProbe', 'deletionsRefused'],

@@ -57,7 +57,7 @@ export function natsCertificate(): Certificate {
   return (certificate ??= selfSigned({ name: NATS_TLS.serverName }));
 }
 
-/** A StatefulSet of real NATS pods and what they need, equivalent to the official chart without its reloader. */
+/** A StatefulSet of real NATS pods and what they need, for scenarios. `nats-chart.ts` has the chart's defaults. */
 export function natsCluster(set: NatsSet): readonly Manifest[] {
   const { namespace, name, replicas, jetStream = true } = set;
   const labels = { 'app.kubernetes.io/name': 'nats', 'app.kubernetes.io/instance': name };
@@ -162,7 +162,6 @@ function podSpec(set: NatsSet): unknown {
   };
 }
 
-/** JSON, in which the chart's `<< … >>` marks a value without quotes. */
 function configOf(set: NatsSet): string {
   const { name, replicas, routes = replicas, accounts = 'named', jetStream = true, clustered = true } = set;
   const route = (ordinal: number) => `nats://${name}-${ordinal}.${name}-headless:${NATS_PORTS.cluster}`;
@@ -202,6 +201,11 @@ function configOf(set: NatsSet): string {
     }),
     ...accountSettings(accounts).config,
   };
-  const json = JSON.stringify(settings, undefined, 2).replaceAll(/"<< (.*?) >>"/g, '$1');
+  const json = natsConfigText(settings);
   return set.extraConfig === undefined ? `${json}\n` : `${json.slice(0, -2)},\n${set.extraConfig}\n}\n`;
+}
+
+/** JSON, in which the chart's `<< … >>` marks a value without quotes. */
+export function natsConfigText(settings: object): string {
+  return JSON.stringify(settings, undefined, 2).replaceAll(/"<< (.*?) >>"/g, '$1');
 }

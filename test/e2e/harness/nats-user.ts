@@ -34,15 +34,21 @@ export class NatsUser {
     await suite.bed.kube.patch({ ...raftClusters, namespace, name: 'arc' }, { spec: { replicas } });
   }
 
+  /** The messages of the status, one on each line. In `RaftCluster.status`, names replace the IDs. */
+  async messages(): Promise<string> {
+    const { suite, namespace } = this.#scene;
+    const { status = {} } = await suite.bed.kube.get<RaftClusterObject>({ ...raftClusters, namespace, name: 'arc' });
+    return messagesIn(status).join('\n');
+  }
+
   /** Waits until the status suggests a command of this kind, and runs it in a shell. */
   async follow(kind: keyof typeof commands): Promise<void> {
-    const { suite, namespace } = this.#scene;
-    const { kube, controlPlane, run, adminKubeconfig } = suite.bed;
-    const command = await waitUntil(`${kind} in the status`, { timeout: 60_000, interval: 250 }, async () => {
-      // Not `RaftCluster.status`, in which names replace the IDs.
-      const { status = {} } = await kube.get<RaftClusterObject>({ ...raftClusters, namespace, name: 'arc' });
-      return commands[kind].exec(messagesIn(status).join('\n'))?.[0];
-    });
+    const { controlPlane, run, adminKubeconfig } = this.#scene.suite.bed;
+    const command = await waitUntil(
+      `${kind} in the status`,
+      { timeout: 60_000, interval: 250 },
+      async () => commands[kind].exec(await this.messages())?.[0],
+    );
     this.#scene.skipTimings();
     this.#raft.changedByOthers();
     const PATH = `${dirname(controlPlane.kubectl)}:${process.env['PATH'] ?? ''}`;

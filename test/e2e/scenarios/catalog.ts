@@ -103,7 +103,7 @@ export { natsAuthCallout, natsMissingPermission, natsWrongUsers } from './nats-c
 export { natsGuardedRollout, natsNeverCurrent, natsPlannedUnderGuard, natsWithoutCredentials } from './nats-guards.ts';
 export { recoverNats } from './nats-recovery.ts';
 export { movedByHand, natsUpgrade, removedByHand } from './nats-versions.ts';
-export { fullServers, roomForData, roomForReservations } from './nats-room.ts';
+export { fullServers, roomBySingleMoves, roomForData, roomForReservations } from './nats-room.ts';
 export { natsSample } from './nats-sample.ts';
 export { natsClientTls, natsHandshakeFirst, natsMutualTls, natsWithoutTls } from './nats-tls.ts';
 export {

@@ -1,9 +1,12 @@
 /** Scale-downs of NATS servers that are nearly full, and servers that are. */
 import { expect } from '@jest/globals';
 
+import { buildNatsCli } from '../../testbed/build/nats.ts';
+import { testUserOf } from '../../testbed/nats-accounts.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { type HealthyNats, healthyNats, onNats } from '../harness/nats-scenario.ts';
 import type { NatsStream, StreamPlan } from '../harness/nats-stream.ts';
+import { runAsUser } from '../harness/runbook.ts';
 import { ids, type Scene } from '../harness/scene.ts';
 
 const [kib, mib, gib] = [2 ** 10, 2 ** 20, 2 ** 30];
@@ -22,6 +25,31 @@ export const roomForReservations = onNats(
     const nats = await healthyNats(scene, 5, { dataOn: 0, maxFileStore: 10 * gib });
     const streams = await addSpread(nats, 12, { maxBytes: gib });
     await blocksThenFits(scene, nats, streams, 9, /could need 12 GiB of file storage.* limit is 10 GiB/);
+  },
+);
+
+export const roomBySingleMoves = onNats(
+  '2.15',
+  'room: five half-full servers reach four with the moves in the status',
+  async (scene) => {
+    const { store, raft, user } = await healthyNats(scene, 5, { dataOn: 0, maxFileStore: 8 * mib });
+    for (let index = 0; index < 20; index++) {
+      const stream = await store.data.add({ name: `S${index}`, on: [index % 5] });
+      await stream.writeMany(4, 256 * kib);
+    }
+    await user.planReplicas(4);
+
+    const done = new Set<string>();
+    await waitUntil('the evacuation of the rest', { timeout: 180_000, interval: 250 }, async () => {
+      const [, command] = /not enough room.*`(nats request [^`]*)`/.exec(await user.messages()) ?? [];
+      if (command === undefined || done.has(command)) return store.evacuated.length > 0;
+      await runAsOwner(scene, store, command);
+      done.add(command);
+      return false;
+    });
+    expect(done.size).toBeGreaterThan(0);
+    await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);
+    scene.expectDeletes([{ member: 'arc-4', status: 200 }]);
   },
 );
 
@@ -44,6 +72,13 @@ export const fullServers = onNats('2.15', 'room: the status names servers that a
   await raft.conditionIs('Ready', { status: 'True', message: /is the leader\.$/ });
   expect(problems()).toEqual([undefined, undefined, undefined]);
 });
+
+/** Runs the real `nats` CLI as a user of the streams' account. */
+async function runAsOwner(scene: Scene, store: HealthyNats['store'], command: string): Promise<void> {
+  const { user, password } = testUserOf('ORDERS');
+  const script = [store.cliTarget('arc-0'), `export NATS_USER=${user} NATS_PASSWORD=${password}`, command];
+  await runAsUser(scene, script.join('\n'), [await buildNatsCli(() => undefined)]);
+}
 
 /** Adds R3 streams evenly over five servers. */
 async function addSpread({ store }: HealthyNats, count: number, more: Partial<StreamPlan> = {}) {
