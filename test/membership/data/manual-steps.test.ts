@@ -36,6 +36,13 @@ describe('the commands that empty a member', () => {
     expect(withTarget(world, 'arc-4', manualSteps).map((steps) => steps.map(({ text }) => text))).toEqual([expected]);
   });
 
+  test('stay whole in the status, however long the names are', () => {
+    const groups = ['A', 'B', 'C'].map((letter) => odd(letter.repeat(115)));
+    const world = listing(natsCluster(5).spec({ replicas: 4 }), groups);
+    world.reconcile();
+    expect(conditionOf(world, 'Scaled')).toMatch(/`move A+ arc-4`\. For all .* --replicas=4`\.$/);
+  });
+
   test.each([
     [5, 'arc-4', /`kubectl raft status sts\/arc -n \S+ --replicas=4`\.$/],
     [4, 'arc-4', /`kubectl raft status sts\/arc -n \S+ -o wide`\.$/],

@@ -2,6 +2,7 @@ import { labelOf } from '../../../api/text.ts';
 import { firstFailure } from '../../model/check.ts';
 import type { CheckTable } from '../../model/check.ts';
 import { dataSafe } from '../../checks/data-checks.ts';
+import { fitted } from '../../data/accepted-loss.ts';
 import { evacuationChecks, groupsToMove } from '../../data/evacuation-checks.ts';
 import { removalChecks } from '../../checks/removal-checks.ts';
 import { evacuationState } from '../../data/replica-risk.ts';
@@ -37,7 +38,7 @@ export function planStepEvacuation(
 ): Outcome {
   const { context, set } = scaling;
   const obstacle = firstFailure(evacuationChecks, target, context);
-  if (obstacle?.verdict === 'Blocked') return blocked(`${risk} ${obstacle.message}`);
+  if (obstacle?.verdict === 'Blocked') return blocked(fitted([risk, obstacle.message]));
   const state = evacuationState(target, obstacle, context);
   const message = `${risk} ${state.message}`;
   const isDue = !obstacle && groupsToMove(target, context).length > 0;
