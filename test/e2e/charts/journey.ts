@@ -34,10 +34,12 @@ export class Journey {
   /** What `Chart.credentials` returned. */
   flags = '';
   readonly #sets: readonly StatefulSet[];
+  #remainingBudget: string | undefined;
 
   private constructor(user: User, chart: Chart) {
     this.user = user;
     this.chart = chart;
+    this.#remainingBudget = chart.budget;
     this.pods = new WatchedPods(user.site.bed.kube, user.namespace);
     this.#sets = chart.manifests.filter((each): each is StatefulSet => each.kind === 'StatefulSet');
   }
@@ -113,22 +115,20 @@ export class Journey {
 
   /** Follows the fixes of `check` until `isDone` accepts its result. By default, every line must be `ok`. */
   async check(isDone = ({ code, stdout }: KubectlResult) => code === 0 && !/^off /m.test(stdout)): Promise<void> {
-    const { budget } = this.chart;
-    let remainingBudget = budget;
     await waitUntil('check to pass', waitOptions, async () => {
       const result = await this.run('kubectl raft check');
       if (isDone(result)) return true;
       const fixes = commandsIn(result.stdout).filter((each) => /^kubectl (apply -k|label) /.test(each));
       // This can fail while another journey installs the same policies.
       for (const fix of new Set(fixes)) await this.run(`cd ${root} && ${fix}`);
-      if (remainingBudget !== undefined && result.stdout.includes('To use the guard, remove that budget')) {
+      if (this.#remainingBudget !== undefined && result.stdout.includes('To use the guard, remove that budget')) {
         // As `helm upgrade` does with the value that the message names.
-        await this.succeed(`kubectl delete pdb ${remainingBudget}`);
-        remainingBudget = undefined;
+        await this.succeed(`kubectl delete pdb ${this.#remainingBudget}`);
+        this.#remainingBudget = undefined;
       }
       throw new Error(result.stdout);
     });
-    expect(remainingBudget).toBeUndefined();
+    expect(this.#remainingBudget).toBeUndefined();
   }
 
   /** The test bed has one node for all journeys, and schedules the evicted pods on it again. */
