@@ -24,6 +24,7 @@ test('every deleting command that a user is shown has a scenario that follows it
 
 const elsewhere = new Set<string>([
   'recoverVault',
+  'withIpAddresses',
   'replace',
   'matrix',
   ...natsAdviceTests,

@@ -24,10 +24,14 @@ interface Followed {
   readonly file: string;
   /** In the order in which they appear, repeats included. */
   readonly commands: readonly string[];
-  /** `recoverVault` runs its whole page on real Vault. `replace` is test/e2e/replace.test.ts, and `matrix` is test/matrix. */
+  /**
+   * `recoverVault` runs its whole page on real Vault, and `withIpAddresses` is in test/e2e/plugin. `replace` is
+   * test/e2e/replace.test.ts, and `matrix` is test/matrix.
+   */
   readonly by:
     | AdviceTest
     | 'recoverVault'
+    | 'withIpAddresses'
     | 'replace'
     | 'matrix'
     | (typeof natsAdviceTests)[number]
@@ -49,6 +53,7 @@ export const followed: readonly Followed[] = [
   { file: 'src/membership/assess/repair-advice.ts', commands: [pod], by: 'matrix' },
   { file: 'src/cli/replace/commands.ts', commands: [pod, pvc], by: 'replace' },
   { file: 'src/cli/replace/procedures.ts', commands: ['operator raft remove-peer'], by: 'replace' },
+  { file: 'src/cli/report/vault-setup.ts', commands: ['operator raft remove-peer'], by: 'withIpAddresses' },
   { file: 'docs/guides/replace-member.md', commands: ['kubectl delete statefulset', member, pvc, pod], by: 'replace' },
   { file: 'docs/quickstart.md', commands: [pvc], by: 'quickstart' },
   { file: 'docs/guides/old-data.md', commands: [pvc, pod], by: 'preUpgradeJob' },

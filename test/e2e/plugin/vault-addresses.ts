@@ -12,6 +12,8 @@ export async function withIpAddresses(user: User): Promise<void> {
   // As in OpenBao's chart, only the first pod exists until it is initialized and unsealed.
   await user.apply(vaultManifests({ replicas: 5, podManagementPolicy: 'OrderedReady', values }));
   await admin.start(5);
+  await admin.node.call('POST', 'sys/mounts/secret', { type: 'kv' });
+  await admin.node.call('POST', 'secret/key', { value: 'kept' });
   const idOf = async (pod: string) =>
     (await admin.node.servers()).find(({ address }) => address === `${user.addressOf(pod)}:8201`)?.node_id;
   const ids = await Promise.all([0, 1, 2, 3, 4].map(async (ordinal) => idOf(`vault-${ordinal}`)));
@@ -47,4 +49,5 @@ export async function withIpAddresses(user: User): Promise<void> {
   await user.scale('vault', 2);
   await user.until(field('voters'), /^2$/);
   expect((await admin.node.servers()).map(({ node_id }) => node_id)).toEqual(ids.slice(0, 2));
+  expect(await admin.node.call('GET', 'secret/key')).toMatchObject({ data: { value: 'kept' } });
 }

@@ -39,6 +39,15 @@ export const storeRows: Cases<
     ],
     ['the store reports no heartbeats, and the pod is 404', removed, () => withoutHeartbeats(scaledDown())],
     [
+      'the store reports no heartbeats, and only a response of its pod named it',
+      'Blocked IdentityAmbiguous',
+      () => {
+        const world = scaledDown();
+        world.configuration = world.configuration.map((member) => ({ ...member, isAnonymous: true }));
+        return withoutHeartbeats(world);
+      },
+    ],
+    [
       'the read of its heartbeats failed',
       'Blocked AdminUnreachable',
       () => withoutHeartbeats(scaledDown()).responds('arc-0', { recordsError: 'GET /metrics failed: HTTP 503' }),
