@@ -153,8 +153,8 @@ export const viewDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/checks/store-checks.ts',
-        find: '{ facts, state, raft, memory, traits }: Context)',
-        replace: '{ facts, state, raft, memory, traits, now }: Context)',
+        find: '{ facts, state, raft, memory, traits } = context;',
+        replace: '{ facts, state, raft, memory, traits, now } = context;',
       },
       {
         file: 'src/membership/checks/store-checks.ts',
