@@ -1,6 +1,7 @@
 /** The lane of `make test`. Its steps need only the README's prerequisites, and install no system packages. */
 import { join } from 'node:path';
 
+import { coveredFolders } from '../../test/jest/covered-tests.ts';
 import { checks } from '../steps/checks.ts';
 import { endToEnd, jest, script, suite } from '../steps/commands.ts';
 import type { Step } from '../steps/step.ts';
@@ -28,19 +29,19 @@ const scenarios = [
 ];
 
 /** The code that decides and sends removals needs 100% branch coverage. Measuring it is slow, so other tests run without. */
-const covered = '(membership|stores|controller)/';
 const coverage = [
   '--coverage',
   '--coverageThreshold={"global":{"branches":100}}',
   ...['membership/**', 'stores/**', 'controller/execute/**'].map((path) => `--collectCoverageFrom=src/${path}`),
 ];
 const tests = RegExp.escape(join(import.meta.dirname, '../../test/'));
+const covered = `(${coveredFolders.join('|')})/`;
 const seeds = /^\d+ seeds from/;
 
 /** Within each kind, the longest steps come first. */
 export const core: readonly Step[] = withSetup(coreBinaries, [
   {
-    ...jest('unit tests: membership, stores, controller', 'unit', { files: `${tests}${covered}`, args: coverage }),
+    ...jest('unit tests: membership, stores, controller', 'covered', { args: [...coverage, '--verbose=false'] }),
     shown: /^Jest: |\.ts +\|/,
   },
   ...checks,

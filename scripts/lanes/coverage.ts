@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { matchesGlob, resolve } from 'node:path';
 
 import { storeNames, stores } from '../../test/e2e/stores.ts';
+import { coveredTests } from '../../test/jest/covered-tests.ts';
 import type { Step } from '../steps/step.ts';
 
 /** Entry points under `test/` that are tools or child processes, not tests. */
@@ -19,6 +20,9 @@ const notTests = [
 
 /** The files that a make target runs. */
 const makeTargets: Readonly<Record<string, string>> = { 'e2e-cluster': 'test/cluster/{e2e,*.scenarios}.ts' };
+
+/** Loads every file of `coveredTests`. */
+const coveredSuite = 'test/jest/covered.suite.ts';
 
 interface JestProject {
   readonly displayName: string;
@@ -80,7 +84,7 @@ function runs({ command, args, folder = '.' }: Step, file: string): boolean {
     case 'go':
       return args[0] === 'test' && args.includes('./...') && matchesGlob(file, `${folder}/**/*_test.go`);
     case 'jest':
-      return jestRuns(args, file);
+      return jestRuns(args, file) || (jestRuns(args, coveredSuite) && matchesGlob(file, coveredTests));
     default:
       return false;
   }

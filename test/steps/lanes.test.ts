@@ -30,6 +30,7 @@ describe('the check that every test is in a lane', () => {
   test.each([
     ['^end-to-end tests: plugin', 'test/e2e/plugin.test.ts'],
     ['^unit tests: all others', 'test/steps/lanes.test.ts'],
+    ['^unit tests: membership', 'test/membership/decide.test.ts'],
     ['^container tests', 'test/e2e/container/container.test.ts'],
     ['^alerts', 'test/alerts/rules.check.ts'],
     ['^minSafeReplicas', 'test/simulation/exhaustive/min-safe-replicas.ts'],
