@@ -1,30 +1,37 @@
 import { test } from '@jest/globals';
 
 import { startBed } from '../testbed/bed.ts';
+import { buildEtcd } from '../testbed/build/etcd.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
+import { etcdImage } from '../testbed/etcd-cluster.ts';
 import { RunFolder } from '../testbed/run-folder.ts';
 import { Installation } from './installation/installation.ts';
 import { helmInstaller, kustomizeInstaller } from './installation/installers.ts';
 import { OperatorExecutable, operatorImage } from './installation/operator-image.ts';
-import { buildReleased, hasReleasedCommit, releasedCommit } from './installation/released-operator.ts';
+import { buildReleased, hasReleasedCommit, releases } from './installation/released-operator.ts';
+import { arcKind, etcdKind } from './installation/store-kinds.ts';
 import { upgradeAndRollBack } from './installation/upgrade-and-rollback.ts';
 
 if (!hasReleasedCommit) console.info('the rollback test is skipped: this clone lacks the history');
 
-(hasReleasedCommit ? test : test.skip).each(['Helm', 'kustomize'])(
-  '%s: the guides upgrade from the previous release and roll back to it, with guards on and a removal in flight',
-  async (tool) => {
+const kinds = { '0.2.0': etcdKind, '0.1.0': arcKind };
+const cases = releases.flatMap((release) => ['Helm', 'kustomize'].map((tool) => ({ ...release, tool })));
+
+(hasReleasedCommit ? test : test.skip).each(cases)(
+  '$tool: the guides upgrade from $version and roll back to it, with guards on and a removal in flight',
+  async ({ tool, version, commit }) => {
     const source = new RunFolder();
     const executables: OperatorExecutable[] = [];
     try {
-      const released = await buildReleased(source.path, releasedCommit);
+      const released = await buildReleased(source.path, commit);
       const [current, previous] = [await OperatorExecutable.build(), new OperatorExecutable(released.bundle)];
       executables.push(current, previous);
       const file = await buildHelm(console.error);
       const images = {
         [operatorImage]: current.path,
-        'raftcluster-operator:0.1.0': previous.path,
+        [`raftcluster-operator:${version}`]: previous.path,
         'raftcluster-operator:previous': previous.path,
+        [etcdImage('3.7')]: await buildEtcd('3.7', console.error),
       };
       const bed = await startBed({ images });
       const helm = { file, home: bed.run.folder('helm-home'), kubeconfig: bed.adminKubeconfig };
@@ -32,7 +39,7 @@ if (!hasReleasedCommit) console.info('the rollback test is skipped: this clone l
         const operator = new Installation(bed, 'raftcluster-system');
         const installer =
           tool === 'Helm' ? helmInstaller(bed, operator, released, helm) : kustomizeInstaller(bed, operator, released);
-        await upgradeAndRollBack(bed, operator, installer);
+        await upgradeAndRollBack(bed, operator, installer, { version, config: released.config, kind: kinds[version] });
       } finally {
         await bed.stop();
       }

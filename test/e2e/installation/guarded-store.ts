@@ -1,15 +1,13 @@
 import { deletionsIn } from '../harness/deletions.ts';
 import type { Deletion } from '../harness/deletions.ts';
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
-import { arcCluster, tokenSecret } from '../../testbed/arc-cluster.ts';
-import { ArcNode } from '../../testbed/arc-node.ts';
 import type { Bed } from '../../testbed/bed.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { arcKind } from './store-kinds.ts';
+import type { StoreKind, StoreNode } from './store-kinds.ts';
 
 const waitOptions = { timeout: 90_000, interval: 250 };
-const secret = 'arc-bootstrap-token';
-const token = 'a-token-of-at-least-thirty-two-characters';
 const raftClusters = { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster' };
 
 interface RaftClusterObject extends KubeObject {
@@ -20,9 +18,11 @@ interface RaftClusterObject extends KubeObject {
 export class GuardedStore {
   readonly namespace: string;
   readonly #bed: Bed;
+  readonly #kind: StoreKind;
 
-  private constructor(bed: Bed, namespace: string) {
+  private constructor(bed: Bed, namespace: string, kind: StoreKind) {
     this.#bed = bed;
+    this.#kind = kind;
     this.namespace = namespace;
   }
 
@@ -30,13 +30,10 @@ export class GuardedStore {
    * Resolves when all nodes are voters. There is no RaftCluster yet. Deleted pods are killed without leaving the
    * cluster.
    */
-  static async start(bed: Bed, namespace: string, replicas: number): Promise<GuardedStore> {
-    const store = new GuardedStore(bed, await bed.namespace(namespace));
+  static async start(bed: Bed, namespace: string, replicas: number, kind = arcKind): Promise<GuardedStore> {
+    const store = new GuardedStore(bed, await bed.namespace(namespace), kind);
     bed.agent.ungraceful(namespace);
-    await bed.kube.apply([
-      tokenSecret(namespace, secret, token),
-      ...arcCluster({ namespace, name: 'arc', replicas, tokenSecret: secret }),
-    ]);
+    await bed.kube.apply(kind.manifests(namespace, replicas));
     await waitUntil(`${replicas} voters in ${namespace}`, waitOptions, async () => {
       const lists = await Promise.all(store.#nodes.map((node) => node.voters()));
       return lists.length === replicas && lists.every((voters) => voters.length === replicas);
@@ -46,13 +43,9 @@ export class GuardedStore {
 
   async guard(): Promise<void> {
     const spec = {
-      store: { type: 'Arc' },
+      store: { type: this.#kind.type },
       members: [{ statefulSet: 'arc' }],
-      admin: {
-        tokenSecretRef: { name: secret, key: 'bootstrap-token' },
-        pollInterval: '10s',
-        removeTimeout: '120s',
-      },
+      admin: { ...this.#kind.admin, pollInterval: '10s', removeTimeout: '120s' },
       removal: { delay: '10s' },
     };
     await this.#bed.kube.apply([{ ...raftClusters, metadata: { name: 'arc', namespace: this.namespace }, spec }]);
@@ -67,17 +60,17 @@ export class GuardedStore {
     await this.#bed.kube.scale(this.namespace, 'arc', replicas);
   }
 
-  /** The next DELETE has no effect and gets no response. */
+  /** The next removal request has no effect and gets no response. */
   async hangNextRemoval(): Promise<void> {
     await Promise.all(this.#nodes.map((node) => node.setFaults({ delete: 'hang', count: 1 })));
   }
 
   /** Does what a request that hangs would do if it took effect late. */
-  async removeLate(member: string): Promise<void> {
+  async removeLate(id: string): Promise<void> {
     await Promise.all(this.#nodes.map((node) => node.setFaults({})));
-    await waitUntil(`the removal of ${member}`, waitOptions, async () => {
-      const responses = await Promise.all(this.#nodes.map((node) => node.remove(member)));
-      return responses.some(({ status }) => status === 200);
+    await waitUntil(`the removal of ${id}`, waitOptions, async () => {
+      const results = await Promise.all(this.#addresses.map((address) => this.#kind.remove(address, id)));
+      return results.includes(true);
     });
   }
 
@@ -113,10 +106,14 @@ export class GuardedStore {
     });
   }
 
-  get #nodes(): readonly ArcNode[] {
+  get #nodes(): readonly StoreNode[] {
+    return this.#addresses.map((address) => this.#kind.nodeAt(address));
+  }
+
+  get #addresses(): readonly string[] {
     return this.#bed.agent.pods
       .filter(({ key, ready }) => ready && key.startsWith(`${this.namespace}/arc-`))
-      .map(({ address }) => new ArcNode(address, { token }));
+      .map(({ address }) => address);
   }
 }
 

@@ -7,12 +7,20 @@ import { promisify } from 'node:util';
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 const run = promisify(execFile);
 
-/** The previous release. */
-export const releasedCommit = 'af07574c';
+export interface Release {
+  readonly version: '0.1.0' | '0.2.0';
+  /** The last build with that version. */
+  readonly commit: string;
+}
+
+export const releases: readonly Release[] = [
+  { version: '0.2.0', commit: '4e1a68d7' },
+  { version: '0.1.0', commit: 'af07574c' },
+];
 /** An earlier build, without the disruption guard and the Kubernetes login. */
 export const earlyCommit = '1422023';
 
-/** False in a shallow clone or a source archive. A clone with the early commit has the later one too. */
+/** False in a shallow clone or a source archive. A clone with the early commit has the later ones too. */
 export const hasReleasedCommit = spawnSync('git', ['cat-file', '-e', earlyCommit], { cwd: root }).status === 0;
 
 export interface Released {

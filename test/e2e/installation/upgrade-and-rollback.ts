@@ -18,6 +18,8 @@ import type { Variables } from '../plugin/shell.ts';
 import { GuardedStore, isReady } from './guarded-store.ts';
 import type { Installation } from './installation.ts';
 import type { Installer } from './installers.ts';
+import type { Release } from './released-operator.ts';
+import type { StoreKind } from './store-kinds.ts';
 
 const rollbackPage = 'docs/guides/rollback.md';
 /** Holds RaftClusters that use every spec field between them. Their StatefulSets do not exist. */
@@ -30,6 +32,13 @@ interface RaftCluster extends KubeObject {
   readonly status: RaftClusterStatus;
 }
 
+interface Previous {
+  readonly version: Release['version'];
+  /** The path of its `config` folder. */
+  readonly config: string;
+  readonly kind: StoreKind;
+}
+
 interface Stage {
   readonly bed: Bed;
   readonly operator: Installation;
@@ -40,13 +49,19 @@ interface Stage {
  * Installs the previous release, and follows the upgrade guide and the rollback guide, each during a removal. Then it
  * runs the current operator with the previous CRD and roles.
  */
-export async function upgradeAndRollBack(bed: Bed, operator: Installation, installer: Installer): Promise<void> {
+export async function upgradeAndRollBack(
+  bed: Bed,
+  operator: Installation,
+  installer: Installer,
+  { version, config, kind }: Previous,
+): Promise<void> {
+  const hasDeletionGuard = version !== '0.1.0';
   // A leader that finds a request in flight sends that store no other until it expires, so each direction has a store.
   const [store, otherStore, plugin] = await Promise.all([
-    GuardedStore.start(bed, 'upgrade', 4),
-    GuardedStore.start(bed, 'rollback', 4),
+    GuardedStore.start(bed, 'upgrade', 4, kind),
+    GuardedStore.start(bed, 'rollback', 4, kind),
     installPlugin(bed.run.folder('plugin')),
-    installer.applyReleased('0.1.0'),
+    installer.applyReleased(version),
     operator.identify(),
   ]);
   const [stage, otherStage] = [
@@ -55,17 +70,17 @@ export async function upgradeAndRollBack(bed: Bed, operator: Installation, insta
   ];
   const user = { ...userEnvironment(bed, plugin), KUBECONFIG: bed.adminKubeconfig };
 
-  const [beforeUpgrade] = await Promise.all([
-    enableGuards(stage).then(() => hangRemoval(stage)),
-    enableGuards(otherStage),
-  ]);
+  await Promise.all([enableGuards(stage), enableGuards(otherStage)]);
+  if (hasDeletionGuard) await enableDeletionGuard(stage, config);
+  const beforeUpgrade = await hangRemoval(stage);
   await installer.upgrade();
   await onlyImage(operator, packageJson.version);
+  if (hasDeletionGuard) await expectDeletionGuarded(stage);
   const [beforeRollback, specs] = await Promise.all([
     hangRemoval(otherStage),
     applySpecimens(bed),
     expectContinued(stage, beforeUpgrade),
-    enableDeletionGuard(stage),
+    enableDeletionGuard(stage, 'config'),
     expectCheck(user, /^ok +Operator version: .* \(commit [0-9a-f]{12}/m, 0),
   ]);
 
@@ -76,10 +91,12 @@ export async function upgradeAndRollBack(bed: Bed, operator: Installation, insta
   await Promise.all([
     expectContinued(otherStage, beforeRollback),
     rewriteStatuses(bed, operator),
-    store.becomes('no deletion guard', ({ deletionGuard }) => deletionGuard === undefined),
+    store.becomes('a status of the older operator', ({ lastHandledReconcileAt }) => lastHandledReconcileAt === 'again'),
     // The Lease still has the annotations of the newer leader.
-    expectCheck(user, /^FAILED +Operator version: The leader runs 0\.1\.0 .* older than this plugin/m, 1),
+    expectCheck(user, new RegExp(`^FAILED +Operator version: The leader runs ${version} .* older than`, 'm'), 1),
   ]);
+  if (hasDeletionGuard) await expectDeletionGuarded(stage);
+  else await store.becomes('no deletion guard', ({ deletionGuard }) => deletionGuard === undefined);
   const observed = specs.map((spec) =>
     ['Nats', 'Weaviate'].includes(spec.store.type) ? { ...spec, removal: { ...spec.removal, mode: 'Observe' } } : spec,
   );
@@ -88,7 +105,9 @@ export async function upgradeAndRollBack(bed: Bed, operator: Installation, insta
 
   await installer.applyReleased(packageJson.version);
   await onlyImage(operator, packageJson.version);
-  await expectOutdatedManifests(stage);
+  if (version === '0.1.0') await expectOutdatedManifests(stage);
+  await expectCheck(user, /^FAILED +CRD: .* older/m, 1);
+  await expectGuarded(stage);
   expect(await reconciledSpecs(bed)).not.toEqual(observed);
   await expectOneEviction(stage);
 
@@ -109,10 +128,15 @@ async function enableGuards(stage: Stage): Promise<void> {
   await expectGuarded(stage);
 }
 
-async function enableDeletionGuard({ bed, operator, store }: Stage): Promise<void> {
-  await operator.kubectl('apply', '-k', 'config/deletion-guard');
-  await store.patch({ deletionGuard: { pods: true } });
-  await expectDenied(bed, ['delete', 'pod/arc-0', '-n', store.namespace, '--dry-run=server']);
+async function enableDeletionGuard(stage: Stage, config: string): Promise<void> {
+  await stage.operator.kubectl('apply', '-k', `${config}/deletion-guard`);
+  await stage.store.patch({ deletionGuard: { pods: true, volumes: true } });
+  await expectDeletionGuarded(stage);
+}
+
+async function expectDeletionGuarded({ bed, store }: Stage): Promise<void> {
+  for (const object of ['pod/arc-0', 'pvc/data-arc-0'])
+    await expectDenied(bed, ['delete', object, '-n', store.namespace, '--dry-run=server']);
 }
 
 async function applySpecimens(bed: Bed): Promise<readonly RaftClusterSpec[]> {
@@ -128,8 +152,10 @@ async function hangRemoval(stage: Stage) {
   await store.hangNextRemoval();
   await waitUntil('the scale-down guard to allow three pods', waitOptions, () => store.scaleTo(3).then(() => true));
   await store.inMidRemoval();
-  const { removal } = await store.becomes('a removal', (status) => status.removal?.member === 'arc-3');
-  return { removal, budget: await budgetUid(stage) };
+  const { removal, members } = await store.becomes('a removal', (status) => status.removal !== undefined);
+  const id = members?.find(({ ordinal }) => ordinal === 3)?.id ?? 'arc-3';
+  expect(removal?.member).toBe(id);
+  return { id, removal, budget: await budgetUid(stage) };
 }
 
 /** The next leader keeps the guards, sends no second request, and verifies the first one when it takes effect. */
@@ -141,11 +167,11 @@ async function expectContinued(stage: Stage, before: Awaited<ReturnType<typeof h
   await expectGuarded(stage);
   expect(store.deletions).toMatchObject([{ member: 'arc-3', status: undefined }]);
 
-  await store.removeLate('arc-3');
+  await store.removeLate(before.id);
   // The record stays until the request expires.
   await store.patch({ admin: { removeTimeout: '15s' } });
   const { removals } = await store.becomes('three voters', (status) => status.voters === 3 && isReady(status));
-  expect(removals).toMatchObject([{ member: 'arc-3', startedAt: removal?.startedAt, result: 'Removed' }]);
+  expect(removals).toMatchObject([{ member: before.id, startedAt: removal?.startedAt, result: 'Removed' }]);
   expect(await budgetUid(stage)).toBe(before.budget);
 }
 
@@ -179,7 +205,7 @@ async function expectCheck(user: Variables, line: RegExp, code: number): Promise
   });
 }
 
-/** The operator names what the previous CRD and role lack. */
+/** The operator names what the CRD and the role of 0.1.0 lack. */
 async function expectOutdatedManifests(stage: Stage): Promise<void> {
   const { operator, store } = stage;
   await store.becomes('the missing permission', ({ conditions = [] }) =>
@@ -190,7 +216,6 @@ async function expectOutdatedManifests(stage: Stage): Promise<void> {
     return (await operator.kubectl('get', 'events', '-n', store.namespace, selector, '--no-headers')) || undefined;
   });
   expect(warning).toContain('Upgrade the CRD');
-  await expectGuarded(stage);
 }
 
 /** Three voters can spare one. */
