@@ -9,6 +9,7 @@ const builtIns =
  * Jest's environment, with faster built-ins. Its global object is a proxy, so that every use of `Map` or `Math` is a
  * call that V8 cannot optimize. A constant in the global scope has the same value, and is found first.
  */
+// oxlint-disable-next-line import/no-default-export -- Jest loads the default export.
 export default class Environment extends TestEnvironment {
   override async setup(): Promise<void> {
     await super.setup();
