@@ -18,7 +18,7 @@ export interface StoreKind {
   readonly admin: object;
   manifests(namespace: string, replicas: number): readonly Manifest[];
   nodeAt(address: string): StoreNode;
-  /** Asks one node to remove a member, as the operator would. Resolves with whether it did. */
+  /** Sends one node a removal request, as the operator would. Resolves with whether it succeeded. */
   remove(address: string, id: string): Promise<boolean>;
 }
 
