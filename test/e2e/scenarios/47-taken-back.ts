@@ -2,7 +2,7 @@ import { expect } from '@jest/globals';
 
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { enforced, guard, scaled } from '../guard/scaling.ts';
+import { enforced, guard } from '../guard/scaling.ts';
 import { EtcdUser } from '../harness/etcd-user.ts';
 import type { RaftCluster, SpecOptions } from '../harness/raft-cluster.ts';
 import { runAsUser } from '../harness/runbook.ts';
@@ -99,10 +99,9 @@ export const failedScaleUp = scenario(
       message: /arc-1 is not a live member/,
     });
     await user.run('kubectl scale raft/arc --replicas=1');
-    await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /set spec.scaleDownGuard to Warn/ });
+    await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /If it cannot add itself, run / });
     const takeBack = commandIn(raft, /`(kubectl scale [^`]+)`/);
-    expect(await scaled(scene, 1)).toBeDefined();
-    await user.run(`kubectl patch raft arc --type=merge -p '{"spec":{"scaleDownGuard":"Warn"}}'`);
+    // The guard still enforces, and lets a pod go that is not a member.
     await user.run(`for try in $(seq 50); do ${takeBack} && exit; sleep 0.2; done; exit 1`);
     await raft.conditionIs('Scaled', { reason: 'SizeReached', message: /has 1 pod/ });
 
