@@ -105,7 +105,8 @@ export const failedScaleUp = scenario(
     await user.run(`for try in $(seq 50); do ${takeBack} && exit; sleep 0.2; done; exit 1`);
     await raft.conditionIs('Scaled', { reason: 'SizeReached', message: /has 1 pod/ });
 
-    await store.scaleTo(0);
+    await user.run(`kubectl patch raft arc --type=merge -p '{"spec":{"scaleDownGuard":"Warn"}}'`);
+    await user.run('for try in $(seq 50); do kubectl scale sts/arc --replicas=0 && exit; sleep 0.2; done; exit 1');
     await raft.conditionIs('Scaled', { status: 'Unknown', reason: 'Hibernating' });
     expect(raft.status.conditions?.map(({ type }) => type)).not.toContain('Stalled');
     await waitUntil('the pod to stop', { timeout: 60_000 }, () => store.running.length === 0);
