@@ -34,6 +34,11 @@ export const evacuationChecks = [
   ['allMovable', allMovable],
 ] as const satisfies CheckTable<Target, DataInputs>;
 
+/** A move by hand needs no version that evacuates. */
+const manualMoveChecks = evacuationChecks.filter(([name]) => name !== 'versionEvacuates');
+/** The steps include the remedies for immovable groups. */
+const manualStepChecks = manualMoveChecks.filter(([name]) => name !== 'allMovable');
+
 /** The store's word for a replica group. */
 export function nounOf({ traits: { data } }: Pick<Context, 'traits'>): string {
   return data.kind === 'replicas' ? data.noun : 'group';
@@ -67,7 +72,7 @@ function firstMove(target: Target, context: DataInputs): string {
   const [command, ...others] = groups.flatMap((group) => group.moveCommand?.(target.id) ?? []);
   if (!command) return '';
   // The other checks would find no receiver for a group that is moving.
-  const obstacle = describeMoveInProgress(groups) ?? firstFailure(evacuationChecks.slice(1), target, context)?.message;
+  const obstacle = describeMoveInProgress(groups) ?? firstFailure(manualMoveChecks, target, context)?.message;
   return ` ${obstacle ?? describeCommand(command) + (others.length > 0 ? referToList(target, context) : '')}`;
 }
 
@@ -82,7 +87,7 @@ export function manualSteps(target: Target, context: DataInputs): readonly Manua
   const isOld = versionEvacuates(target, context) !== undefined;
   if (isOld && !groups.some(({ moveCommand }) => moveCommand?.(target.id))) return [];
   if (isOld && describeMoveInProgress(groups) !== undefined) return [];
-  if (firstFailure(evacuationChecks.slice(1, -1), target, context)) return [];
+  if (firstFailure(manualStepChecks, target, context)) return [];
   const immovable = firstImmovable(groups);
   return (isOld && immovable.length === 0 ? groups : immovable).flatMap((group) => {
     const command = commandFor(group, target.id);
