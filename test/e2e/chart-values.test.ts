@@ -1,27 +1,23 @@
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import { cpSync, writeFileSync } from 'node:fs';
 import { stringify } from 'yaml';
 
 import { readOptions } from '../../src/options.ts';
-import { buildHelm } from '../testbed/build/helm.ts';
-import { RunFolder } from '../testbed/run-folder.ts';
-import { helmMajor } from './chart/helm-version.ts';
+import type { RunFolder } from '../testbed/run-folder.ts';
 import { runHelm, helm } from './chart/helm.ts';
 import type { HelmSetup } from './chart/helm.ts';
 import { objectsByName } from './chart/objects.ts';
 import type { ChartObject } from './chart/objects.ts';
+import { withOfflineHelm } from './chart/offline-helm.ts';
 import { chart } from './chart/rendered.ts';
 
 let run: RunFolder;
 let place: HelmSetup;
 
-beforeAll(async () => {
-  const file = await buildHelm(() => undefined, helmMajor);
-  run = new RunFolder();
-  place = { file, home: run.folder('home') };
-}, 1_500_000);
-
-afterAll(() => run.remove());
+withOfflineHelm((helmSetup, folder) => {
+  place = helmSetup;
+  run = folder;
+});
 
 /** Renders the chart with a values file. */
 async function rendered(values: object, path = chart): Promise<string> {

@@ -1,5 +1,5 @@
 /** Builds what a release ships, with a known repository, and looks for paths of the manual that are not URLs. */
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -8,12 +8,11 @@ import manifest from '../../package.json' with { type: 'json' };
 import { packageChart } from '../../scripts/release/chart.ts';
 import { writeInstallManifest } from '../../scripts/release/install-manifest.ts';
 import { alertRules } from '../alerts/alert-rules.ts';
-import { buildHelm } from '../testbed/build/helm.ts';
-import { RunFolder } from '../testbed/run-folder.ts';
-import { helmMajor } from './chart/helm-version.ts';
+import type { RunFolder } from '../testbed/run-folder.ts';
 import { helm } from './chart/helm.ts';
 import type { HelmSetup } from './chart/helm.ts';
 import { objectsByName } from './chart/objects.ts';
+import { withOfflineHelm } from './chart/offline-helm.ts';
 import { chart } from './chart/rendered.ts';
 
 const tag = `v${manifest.version}`;
@@ -23,13 +22,10 @@ const env = { ...process.env, SOURCE: 'https://user:hunter2@git.example/team/ope
 let run: RunFolder;
 let place: HelmSetup;
 
-beforeAll(async () => {
-  const file = await buildHelm(() => undefined, helmMajor);
-  run = new RunFolder();
-  place = { file, home: run.folder('home') };
-}, 1_500_000);
-
-afterAll(() => run.remove());
+withOfflineHelm((helmSetup, folder) => {
+  place = helmSetup;
+  run = folder;
+});
 
 /** The text has URLs of existing pages, and no other mention of a page. */
 function expectLinked(text: string): void {
