@@ -41,6 +41,8 @@ async function bringBack(user: User, store: NatsStore): Promise<void> {
 
 export async function anonymousNats(owner: User): Promise<void> {
   await withServers(owner, { accounts: 'none' }, async (user, store) => {
+    // SIGKILL would make 2.11 delete a stream that was just created and updated (docs/stores/nats.md#limitations).
+    user.site.bed.agent.ungraceful(user.namespace, false);
     await user.until('kubectl raft scan', /^arc +NATS +3 +3 +0 +1 +Healthy\./m);
     expect(await user.initAndApply('sts/arc', 'arc')).toEqual(base);
     expect((await user.run('kubectl raft init sts/arc')).stderr).toMatch(

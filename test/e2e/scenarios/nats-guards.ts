@@ -33,13 +33,18 @@ export const natsWithoutCredentials = guarded(
       (await store.at(pod).monitor<RaftGroups>(`/raftz?acc=%24G&group=${group}`))['$G']?.[group]?.pindex ?? NaN;
     const backlog = await logIndexOn('arc-0');
     agent.release(store.pod('arc-4'));
+    const [evicted] = store.uidsOf(['arc-1']);
     await waitUntil('the second eviction', { timeout: 120_000, interval: 100 }, () =>
       guard.evict('arc-1').then(() => true),
     );
     // Older versions may still be applying their log, which does not keep them from voting or acknowledging.
     expect(await logIndexOn('arc-4')).toBeGreaterThanOrEqual(backlog);
     await orders.writeMany(10);
-    await raft.becomes('arc-1 to stop', ({ liveVoters }) => liveVoters !== 5);
+    // The server can be back between two polls, so the status may never show it as down.
+    await waitUntil('a new arc-1', { timeout: 90_000, interval: 100 }, () =>
+      store.uidsOf(['arc-1']).some((uid) => uid !== undefined && uid !== evicted),
+    );
+    await scene.pollsLater(1);
     await raft.settledAs({ voters: ids(5), tolerance: 2 }, store);
   },
 );
