@@ -46,7 +46,8 @@ export function leaderless(facts: Facts, settings: Settings, raft: RaftState): D
   const hung = withoutLeader.length > 0 ? [...silent.keys()] : [];
   if (leavesNoQuorum([...stopped, ...hung.filter((id) => silent.get(id)?.ready === false)]))
     return { ...verifiedProblem(present), isOfStoppedPods, quorumHealthy: 'False' };
-  return leavesNoQuorum([...stopped, ...hung])
+  // A quorum that responds can still elect a leader, or follow one that only the operator cannot reach.
+  return present.responding.length < quorum && leavesNoQuorum([...stopped, ...hung])
     ? { ...probableLoss(present), isOfStoppedPods, quorumHealthy: 'Unknown' }
     : unknown;
 }

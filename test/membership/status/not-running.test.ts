@@ -129,6 +129,11 @@ describe('what Kubernetes reports', () => {
     ));
 });
 
+test('a silent leader that only one of two responding voters has given up is no lost quorum', () => {
+  const world = down(known().leader('arc-0'), { ready: true }, 'arc-0').responds('arc-1', { leaderId: null });
+  expect(ready(world)).toMatch(/^Unknown AdminUnreachable: /);
+});
+
 describe('a majority that hangs', () => {
   const hung = (world: Cluster, isReady: boolean) =>
     down(world, { ready: isReady }, 'arc-1', 'arc-2').hangs('arc-1', 'arc-2');
