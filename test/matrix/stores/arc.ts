@@ -1,14 +1,17 @@
 import type { ArcAccess, ArcNode } from '../../testbed/arc-node.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
 import type { RunningPod } from '../../testbed/node-agent/agent.ts';
-import { withContainer } from '../../twins/stateful-set.ts';
+import { withContainer, withVariables } from '../../twins/stateful-set.ts';
 import { ArcStore } from '../../twins/stores/arc.ts';
 import type { Site, Store } from '../../twins/stores/store.ts';
 import { Certificates } from './certificates.ts';
 import type { MatrixStore, StoreOptions } from './store.ts';
 
 const TLS = '/etc/arc/tls';
-const TLS_FLAGS = [`--tls-cert=${TLS}/tls.crt`, `--tls-key=${TLS}/tls.key`];
+const TLS_VARIABLES = [
+  { name: 'ARCD_TLS_CERT', value: `${TLS}/tls.crt` },
+  { name: 'ARCD_TLS_KEY', value: `${TLS}/tls.key` },
+];
 
 /** Arc from 26.09.2, in which only the writers vote. Their files are in object storage, so they outlive a volume. */
 export class Arc extends ArcStore implements MatrixStore {
@@ -36,9 +39,7 @@ export class Arc extends ArcStore implements MatrixStore {
     if (!this.#hasTls) return super.manifests();
     const own = super
       .manifests()
-      .map((each) =>
-        withContainer(each, (container) => ({ ...container, args: container.args?.concat(TLS_FLAGS) ?? [] })),
-      )
+      .map((each) => withContainer(each, (container) => withVariables(container, TLS_VARIABLES)))
       .map((each) => this.certificates.mountIn(each, TLS));
     return this.certificates.addTo(own, this.#site.namespace);
   }
