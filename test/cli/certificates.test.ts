@@ -80,6 +80,19 @@ test('init finds TLS, the CA and the client certificate that only a start script
   });
 });
 
+const reissued = { 'ca.crt': otherCa.cert, 'tls.crt': certificate({ name: 'db.example.com', issuer: otherCa }).cert };
+const ofOtherName = { ...reissued, 'tls.crt': certificate({ name: 'peer.example.com', issuer: otherCa }).cert };
+
+test.each<[string, Secrets, object | undefined]>([
+  ['replaces the one that the server presents', { tls: reissued }, { name: 'tls', key: 'ca.crt' }],
+  ['is mounted beside the one that the server presents', { tls: reissued, own: { a: server.cert } }, undefined],
+  ['is for another name', { tls: ofOtherName }, undefined],
+])('the CA of a certificate that %s', async (_, mounted, expected) => {
+  const { verdict, admin } = await initWith({}, mounted);
+  expect(verdict).toBe('unknown');
+  expect((admin as { caSecretRef?: object }).caSecretRef).toEqual(expected);
+});
+
 test('--scheme=HTTP is obeyed', async () => {
   expect(await initWith({ scheme: 'HTTP' }, pixie)).toEqual({ verdict: 'unknown', admin: undefined });
 });

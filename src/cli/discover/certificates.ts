@@ -1,10 +1,11 @@
 /** Finds certificates and private keys in Secrets by their content, because charts name those keys freely. */
-import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { createPrivateKey } from 'node:crypto';
+import type { X509Certificate } from 'node:crypto';
 
 import type { KeyRef } from '../../controller/observe/container.ts';
 import type { SecretFlag } from '../io/arguments.ts';
 import { CommandError } from '../io/outcome.ts';
-import { isTrustAnchor } from './tls.ts';
+import { chainIn, isTrustAnchor } from './tls.ts';
 import type { ResolvedValue, ValueReader } from './values.ts';
 import type { Workload } from './workloads.ts';
 
@@ -63,7 +64,23 @@ export async function derivedCa(
 ): Promise<Entry | undefined> {
   const candidates = [...workload.container.filesNamed('ca.crt'), ...(workload.hints.ca ?? [])];
   const found = await values.first(candidates, (pem) => isTrustAnchor(pem, chain));
-  return found ?? issuerIn(await mountedEntries(workload, values), chain);
+  if (found) return found;
+  const entries = await mountedEntries(workload, values);
+  return issuerIn(entries, chain) ?? issuerOfReplacement(entries, chain);
+}
+
+/**
+ * The CA of a mounted certificate that replaces the server's, and that the server has not loaded. New clients trust only that
+ * CA, so they fail. Without it, a NATS server would look healthy on its plain monitor port.
+ */
+function issuerOfReplacement(entries: readonly Entry[], [served]: readonly X509Certificate[]): Entry | undefined {
+  if (served?.subjectAltName === undefined) return undefined;
+  const sameNames = entries
+    .map(({ value }) => chainIn(value))
+    .filter(([leaf]) => leaf?.subjectAltName === served.subjectAltName);
+  const isLoaded = sameNames.some(([leaf]) => leaf?.fingerprint256 === served.fingerprint256);
+  const [replacement] = sameNames;
+  return replacement && !isLoaded ? issuerIn(entries, replacement) : undefined;
 }
 
 /** The CA that a flag names. Without a key or `ca.crt`, the one that issued the server's `chain`. Throws `CommandError`. */
@@ -84,7 +101,7 @@ async function mountedEntries({ container }: Workload, values: ValueReader): Pro
 
 /** Skips the server's own certificate, which would stop being valid as a CA when it is renewed. */
 function issuerIn(entries: readonly Entry[], chain: readonly X509Certificate[]): Entry | undefined {
-  const isOwn = (pem: string) => certificateIn(pem)?.fingerprint256 === chain[0]?.fingerprint256;
+  const isOwn = (pem: string) => chainIn(pem)[0]?.fingerprint256 === chain[0]?.fingerprint256;
   return entries.find(({ value }) => !isOwn(value) && isTrustAnchor(value, chain));
 }
 
@@ -95,18 +112,10 @@ function pairsIn(entries: readonly Entry[]): readonly KeyPair[] {
     .toSorted((a, b) => Number(b.source.key === 'tls.key') - Number(a.source.key === 'tls.key'));
   return entries.flatMap((certificate) => {
     const { kind, name } = certificate.source;
-    const parsed = kind === 'Secret' ? certificateIn(certificate.value) : undefined;
+    const parsed = kind === 'Secret' ? chainIn(certificate.value)[0] : undefined;
     const privateKey = parsed && keys.find(({ source, value }) => source.name === name && isKeyOf(parsed, value));
     return privateKey ? { certificate, privateKey } : [];
   });
-}
-
-function certificateIn(pem: string): X509Certificate | undefined {
-  try {
-    return new X509Certificate(pem);
-  } catch {
-    return undefined;
-  }
 }
 
 function isKeyOf(certificate: X509Certificate, pem: string): boolean {

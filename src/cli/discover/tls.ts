@@ -47,12 +47,22 @@ export async function offersTls(socket: Duplex, clock: Clock): Promise<boolean> 
 
 /** Whether a PEM bundle contains a certificate of the chain, or an issuer of one. */
 export function isTrustAnchor(bundle: string, chain: readonly X509Certificate[]): boolean {
-  return (bundle.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).some((pem) => {
+  return chainIn(bundle).some((ca) => {
     try {
-      const ca = new X509Certificate(pem);
       return chain.some((each) => each.fingerprint256 === ca.fingerprint256 || each.verify(ca.publicKey));
     } catch {
       return false;
+    }
+  });
+}
+
+/** The certificates of a PEM bundle that can be parsed. */
+export function chainIn(bundle: string): readonly X509Certificate[] {
+  return (bundle.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).flatMap((pem) => {
+    try {
+      return new X509Certificate(pem);
+    } catch {
+      return [];
     }
   });
 }
