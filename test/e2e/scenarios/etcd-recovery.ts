@@ -9,6 +9,7 @@ import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { EtcdUser } from '../harness/etcd-user.ts';
+import { DeletionGuard } from '../harness/deletion-guard.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/every-guard.ts';
 import { replaceVolumes } from '../harness/on-disks.ts';
 import { Provisioner } from '../harness/provisioner.ts';
@@ -86,6 +87,7 @@ export const recoverEtcd = scenario(
       const raft = await scene.raftCluster(everyGuard);
       await raft.settledAs({ voters: ids(3) }, store);
       await raft.conditionIs('DisruptionGuarded', { status: 'True' });
+      await new DeletionGuard(scene).enforced();
       await store.leadBy('arc-2');
       const user = await EtcdUser.withData(scene, store);
       await user.stopWriting();

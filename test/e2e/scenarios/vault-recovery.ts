@@ -26,6 +26,7 @@ function recovery(replicas: number, surviving: number, setNodeId: boolean): Scen
     const [store, { raft }] = [asVault(healthy.store), healthy];
     const [survivors, lost] = [ids(surviving), ids(replicas).slice(surviving)];
     await raft.conditionIs('DisruptionGuarded', { status: 'True' });
+    const deletionGuard = await new DeletionGuard(scene).enforced();
     // The leader has every acknowledged write, so none may be lost.
     await store.leadBy('arc-0');
     for (const path of secrets) await store.at('arc-0').call('POST', path, { value: path });
@@ -34,7 +35,9 @@ function recovery(replicas: number, surviving: number, setNodeId: boolean): Scen
     store.ungraceful();
     await store.scaleTo(surviving);
     await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost', message: /still have their data, so run/ });
-    await new DeletionGuard(scene).deleteAnyway(`pvc ${lost.map((pod) => `data-${pod}`).join(' ')}`);
+    const pvcs = `pvc ${lost.map((pod) => `data-${pod}`).join(' ')}`;
+    expect(await deletionGuard.refusalsOf(`delete ${pvcs} --dry-run=server`)).toHaveLength(lost.length);
+    await deletionGuard.deleteAnyway(pvcs);
     await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost', message: /^(?!.*kubectl scale).*Only a minority/ });
 
     // The store unseals every pod that starts, as the key holders do. The empty ones must join first.
