@@ -27,14 +27,21 @@ const needsRoot = process.getuid?.() === 0 ? {} : { unavailable: 'real nodes nee
 const versionResult = /[✓✗] .*: end-to-end scenarios/;
 
 /** Arc is the default store. Its scenarios run as in `make e2e`, which also checks the operator's use of its permissions. */
+const arcSteps: readonly Step[] = [
+  endToEnd('end-to-end tests: all scenarios', 'e2e', { env: { SCENARIOS: 'all' } }),
+  endToEnd("end-to-end tests: every shape of Arc's chart", 'charts', {
+    select: { titles: ['chart: Arc '], atLeast: 4 },
+    env: { SCENARIOS: 'all' },
+  }),
+];
+
 const storeParts: readonly Part[] = storeNames.map((name) => ({
   name,
   description: `All end-to-end scenarios on ${[name, stores[name].versions.join(', ') || '(emulated)'].join(' ')}`,
-  steps: [
+  steps:
     name === 'arc'
-      ? endToEnd('end-to-end tests: all scenarios', 'e2e', { env: { SCENARIOS: 'all' } })
-      : real({ ...suite(`${name}: end-to-end scenarios`, 'scripts/e2e-stores.ts', name), shown: versionResult }),
-  ],
+      ? arcSteps
+      : [real({ ...suite(`${name}: end-to-end scenarios`, 'scripts/e2e-stores.ts', name), shown: versionResult })],
 }));
 
 /** The parts with real servers. `PART=bed` selects all of them. */
