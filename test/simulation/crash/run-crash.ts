@@ -33,15 +33,17 @@ export interface CrashReport {
 export async function runCrash(task: CrashTask): Promise<CrashReport & Varied> {
   const { number, store, seed, plan, expected } = task;
   let crashes: Crashes | undefined;
+  const isInjected = (): boolean => crashes?.isDone === true;
   const varied = await runVaried(scenarioOf(number), {
     seed,
     store,
     expected,
+    isInjected,
     prepare: (stage) => {
       crashes = new Crashes(stage, plan);
     },
   });
-  const missed = crashes?.isDone === true ? [] : ['the run did not reach its crash point'];
+  const missed = isInjected() ? [] : ['the run did not reach its crash point'];
   return { ...varied, failures: [...varied.failures, ...missed], points: crashes?.points ?? [] };
 }
 

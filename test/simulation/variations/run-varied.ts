@@ -24,6 +24,8 @@ export interface VariedOptions {
   readonly store?: StoreType;
   /** Injects the fault before the run starts. */
   readonly prepare?: (stage: Stage) => void;
+  /** Whether the fault has happened. It may be due after the scenario's last step. Default: true. */
+  readonly isInjected?: () => boolean;
   /** The baseline's final state. If undefined, this run is the baseline, and all the scenario's assertions apply. */
   readonly expected?: Ending | undefined;
   /** How the removals must compare with the baseline's. Default: `equal`. */
@@ -35,7 +37,7 @@ export interface VariedOptions {
  */
 export async function runVaried(
   scenario: Scenario,
-  { seed, store, prepare, expected, removals = 'equal' }: VariedOptions,
+  { seed, store, prepare, isInjected = () => true, expected, removals = 'equal' }: VariedOptions,
 ): Promise<Varied> {
   const { stage, failures } = await runScenario(scenario, {
     seed,
@@ -48,6 +50,7 @@ export async function runVaried(
   const differing = (): readonly string[] =>
     expected ? differences(scenario, expected, endingOf(scenario, stage), removals) : [];
   if (expected !== undefined) {
+    await world.until(() => oracles.isBroken || isInjected(), convergenceTimeout);
     const isOver = (): boolean => oracles.isBroken || differing().length === 0;
     const isSpent = (): boolean => (stage.status.members ?? []).some(({ reason }) => reason === 'BudgetSpent');
     if (!(await world.until(isOver, convergenceTimeout)) && isSpent()) await world.until(isOver, hourlyLimitTimeout);
