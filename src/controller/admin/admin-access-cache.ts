@@ -17,7 +17,6 @@ import type { ConnectMessaging } from '../../ports/messaging.ts';
 import type { Drivers } from '../../stores/drivers.ts';
 import type { CachedCluster, ReadableCluster } from '../cache/projections.ts';
 import { AdminAccess, isPerPodName } from './admin-access.ts';
-import { reviewInterval } from './certificate-watch.ts';
 import type { CertificateWatch } from './certificate-watch.ts';
 import { readCredentials } from './credentials.ts';
 import type { Credentials } from './credentials.ts';
@@ -260,7 +259,7 @@ function dueAt({ admin, access, readAt, failures }: Entry): number {
   if (failures.length > 0) return readAt + failedReadPause;
   const usesTls = admin.scheme === 'HTTPS' || clientPortTls(admin) !== 'Disabled';
   const forToken = access.tokenExpiresAt === undefined ? Infinity : expiringTokenPause;
-  return readAt + Math.min(usesTls ? reviewInterval : Infinity, forToken);
+  return Math.min(usesTls ? access.certificates.nextTurn : Infinity, readAt + forToken);
 }
 
 /** Failures that an updated token or CA could fix. */

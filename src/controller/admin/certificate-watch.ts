@@ -74,6 +74,11 @@ export class CertificateWatch {
     return Math.min(...all.flatMap((each) => [overdueAt(each), endOf(each)]).filter((at) => at > this.#readAt));
   }
 
+  /** When the next pod has its turn, which needs a review, in monotonic milliseconds. */
+  get nextTurn(): number {
+    return this.#turnAt + reviewInterval;
+  }
+
   /** Takes the Secrets that were just read, and selects the pods whose certificates the next poll verifies again. */
   review(credentials: Credentials): void {
     const { wall, monotonic } = this.#clock.now();
@@ -89,7 +94,7 @@ export class CertificateWatch {
     const pods = [...this.#pods.values()];
     for (const pod of pods)
       if (pod.last === 'tls' || dependenciesIn(pod).some((each) => wall >= overdueAt(each))) pod.checked.clear();
-    if (monotonic < this.#turnAt + reviewInterval) return;
+    if (monotonic < this.nextTurn) return;
     this.#turnAt = monotonic;
     const [next] = pods.filter(({ last }) => last === 'view').toSorted((a, b) => a.reviewedAt - b.reviewedAt);
     if (!next) return;

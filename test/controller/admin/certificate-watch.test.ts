@@ -65,6 +65,26 @@ describe('a store at rest', () => {
     expect(seen).toEqual(['211', '221', '222', '322']);
   });
 
+  test('skips no handshake because the previous read of its Secrets was slow', async () => {
+    const store = await serving(lasting, root.cert);
+    store.kube.before = async () => store.clock.advance(10 * second);
+    await store.poll();
+    store.kube.before = async () => undefined;
+    await store.poll(5 * minute - 5 * second);
+    await store.poll(minute);
+    expect(store.handshakes).toEqual([2, 1, 1]);
+  });
+
+  test('delays no handshake because its Secrets were reread in between', async () => {
+    const store = await serving(lasting, root.cert);
+    await store.poll();
+    store.requestedAt = 'now';
+    await store.poll(4 * minute);
+    expect(store.handshakes).toEqual([2, 2, 2]);
+    await store.poll(minute);
+    expect(store.handshakes).toEqual([3, 2, 2]);
+  });
+
   test('keeps working if the API server fails during a review', async () => {
     const store = await serving(lasting, root.cert);
     await store.poll();
